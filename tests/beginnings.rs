@@ -1,23 +1,24 @@
 //! Tests registers whose initial value is one of several (`any of`), in searches and in scenes.
 
-use crate::foretold::{self, BEGINNINGS};
-use crate::protocols::{LOSSES, explore, read};
+use crate::foretold::{self, INITIAL_VALUES};
+use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
 use std::collections::BTreeSet;
 use synod::protocol::show;
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
 use synod::scene::{link, proof};
 use synod::simulation::moves::Move;
-use synod::simulation::timeline::{Until, play};
+use synod::simulation::timeline::{Until, play_run};
 
 #[test]
-fn a_search_tries_every_beginning() {
-    let [plain, reduced] =
-        [false, true].map(|reduced| explore(&read(BEGINNINGS), &[1, 2], LOSSES, reduced));
+fn a_search_tries_every_initial_value() {
+    let [plain, reduced] = [false, true].map(|reduced| {
+        search_exhaustively(&parse_protocol(INITIAL_VALUES), &[1, 2], LOSSES, reduced)
+    });
     assert!(
-        plain.complete && plain.broken.is_none(),
+        plain.complete && plain.counterexample.is_none(),
         "{:?}",
-        plain.broken
+        plain.counterexample
     );
     assert!(
         reduced.states < plain.states,
@@ -41,7 +42,7 @@ fn a_search_tries_every_beginning() {
 
 /// With two actors and two initial values, the states are those of the four combinations together.
 #[test]
-fn a_search_adds_up_the_runs_for_each_beginning() {
+fn the_states_of_all_initial_values_add_up() {
     let text = |initial_value: &str| {
         format!(
             "role node\n    own = {initial_value}\n    heard = none\n\n    action tell by hand\n        \
@@ -50,11 +51,12 @@ fn a_search_adds_up_the_runs_for_each_beginning() {
         )
     };
     let states = |initial_value| {
-        let report = explore(&read(&text(initial_value)), &[2], LOSSES, false);
+        let report =
+            search_exhaustively(&parse_protocol(&text(initial_value)), &[2], LOSSES, false);
         assert!(
-            report.complete && report.broken.is_none(),
+            report.complete && report.counterexample.is_none(),
             "{:?}",
-            report.broken
+            report.counterexample
         );
         report.states
     };
@@ -66,12 +68,16 @@ fn a_search_adds_up_the_runs_for_each_beginning() {
     );
 }
 
-fn scene(extra_toml: &str) -> Play {
+fn parse_test_scene(extra_toml: &str) -> Play {
     let scene = format!(
         "[scene.a]\nprotocol = \"beginnings\"\ncast = {{ coordinator = 1, participant = 3 }}\n\
          drive = \"auto\"\n{extra_toml}"
     );
-    let mut scenes = foretold::read("en", &[("beginnings", BEGINNINGS.into())], scene.as_bytes());
+    let mut scenes = foretold::parse_scenes(
+        "en",
+        &[("beginnings", INITIAL_VALUES.into())],
+        scene.as_bytes(),
+    );
     scenes
         .remove("a")
         .and_then(|scene| scene.play)
@@ -79,21 +85,22 @@ fn scene(extra_toml: &str) -> Play {
 }
 
 /// Plays the run that a link describes, and returns each participant's final value of a register.
-fn held(play: &Play, register_index: usize, run: &str) -> String {
-    let (seed, clicks) = link::read(run).expect("it is a run");
-    let run = self::play(play.stage(seed), &clicks, Until::Rest).expect("it can be played");
+fn final_register_values(play: &Play, register_index: usize, run: &str) -> String {
+    let (seed, clicks) = link::decode_run(run).expect("it is a run");
+    let run =
+        self::play_run(play.run_config(seed), &clicks, Until::Rest).expect("it can be played");
     let values = (1..=3u8).map(ActorId).map(|actor| {
         let registers = &run.world.actors[usize::from(actor.0)].registers;
-        show::value(&play.program, &play.cluster, &registers[register_index])
+        show::format_value(&play.program, &play.cluster, &registers[register_index])
     });
     values.collect::<Vec<_>>().join(" ")
 }
 
 /// Seed 0 starts with the values that the picture shows.
 #[test]
-fn chance_chooses_a_beginning_and_readers_change_it() {
-    let play = scene("seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9]\n");
-    let votes = |seed: u32| held(&play, 0, &format!("{seed}/"));
+fn the_seed_picks_initial_values_and_readers_change_them() {
+    let play = parse_test_scene("seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9]\n");
+    let votes = |seed: u32| final_register_values(&play, 0, &format!("{seed}/"));
     assert_eq!(votes(0), "yes yes yes");
     let all: BTreeSet<String> = (1..9).map(votes).collect();
     assert!(all.len() > 3, "{all:?}");
@@ -107,32 +114,36 @@ fn chance_chooses_a_beginning_and_readers_change_it() {
         // Once a participant has voted, it is too late.
         (0, "0/2a0.9000d1-3-1", "yes yes yes"),
     ] {
-        assert_eq!(held(&play, register, clicks), expected, "{clicks}");
+        assert_eq!(
+            final_register_values(&play, register, clicks),
+            expected,
+            "{clicks}"
+        );
     }
 }
 
 #[test]
-fn scenes_and_stories_say_how_actors_begin() {
+fn scenes_and_stories_set_initial_values() {
     let start = "start = [\"participant 1: vote yes\", \"participant 2: vote no\"]\n";
-    let play = scene(&format!("seeds = [1, 2, 3, 4]\n{start}"));
+    let play = parse_test_scene(&format!("seeds = [1, 2, 3, 4]\n{start}"));
     for seed in 0..4 {
-        assert!(held(&play, 0, &format!("{seed}/")).starts_with("yes no"));
-        assert!(held(&play, 0, &format!("{seed}/1d1-3-1")).starts_with("yes no"));
+        assert!(final_register_values(&play, 0, &format!("{seed}/")).starts_with("yes no"));
+        assert!(final_register_values(&play, 0, &format!("{seed}/1d1-3-1")).starts_with("yes no"));
     }
-    let with_story = scene(
+    let with_story = parse_test_scene(
         "story = [\n{ say = \"One votes no.\", do = \"participant 2: vote no\" },\n\
          { say = \"They abort.\", do = \"coordinator 1\", \
          until = \"all p in participants: p.decision = abort\" }]\n",
     );
-    let read = proof::read(&with_story);
+    let read = proof::format_transcript(&with_story);
     assert!(read.contains("- Participant 2: vote no."), "{read}");
-    let draft = proof::draft(&scene(
+    let draft = proof::draft_story_toml(&parse_test_scene(
         "demo = [\"participant 2: vote no\", \"coordinator 1\"]\n",
     ));
     assert!(draft.contains("do = \"participant 2: vote no\""), "{draft}");
     let demo =
         "demo = [\"participant 3: luck 2\", \"participant 2: vote no\", \"coordinator 1\"]\n";
-    let text = &scene(demo).story.beats[0].text;
+    let text = &parse_test_scene(demo).story.beats[0].text;
     assert_eq!(
         text, "Participant 3: luck 2. Participant 2: vote no.",
         "they are one beat"
@@ -141,8 +152,8 @@ fn scenes_and_stories_say_how_actors_begin() {
 
 /// A run found by a search includes the moves that choose the initial values.
 #[test]
-fn a_goal_that_needs_a_beginning_is_found() {
-    let report = explore(&read(BEGINNINGS), &[1, 2], LOSSES, true);
+fn a_goal_that_needs_certain_initial_values_is_found() {
+    let report = search_exhaustively(&parse_protocol(INITIAL_VALUES), &[1, 2], LOSSES, true);
     let moves = report.goals.values().next().expect("all commit");
     let chosen = moves
         .iter()

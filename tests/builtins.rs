@@ -83,7 +83,7 @@ fn a_role_takes_precedence_over_a_function_of_the_same_name() {
         let text = format!(
             "role {name}\n    peer = none\n    action pick by hand\n        peer = {name}(1)\n"
         );
-        let program = synod::protocol::read(&Source::new("test.protocol", text));
+        let program = synod::protocol::compile(&Source::new("test.protocol", text));
         assert!(program.is_ok(), "{name}: {program:?}");
     }
 }

@@ -1,8 +1,8 @@
 //! Tests the display names that a deck gives to roles. They can be any text, such as `Käufer` or
 //! `Alice`.
 
-use crate::deck::{HEADER, build, built, inputs, page};
-use synod::site::{Extras, Inputs};
+use crate::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
+use synod::site::{BuildOptions, Inputs};
 
 const SHOP: &str = "role buyer outside
     paid = none  \"paid to\"
@@ -27,18 +27,18 @@ invariant each_pays_once
 search every order of 1 buyer, 1 seller
 ";
 
-const NAMES: &str = "[role.buyer]\nname = \"Käufer\"\nplural = \"Käufer\"\n\
+const ROLE_SETTINGS: &str = "[role.buyer]\nname = \"Käufer\"\nplural = \"Käufer\"\n\
                      [role.seller]\nname = \"Alice\"\n";
 
 /// Returns a deck with two buyers and one seller. `role_settings` is appended to its `deck.toml`.
-fn shop(protocol: &str, role_settings: &str) -> Inputs {
+fn shop_deck(protocol: &str, role_settings: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\t1\t1\t0\n");
     let scenes = "[scene.shop]\nslides = [0]\nprotocol = \"shop\"\ndrive = \"auto\"\n\
                   cast = { buyer = 2, seller = 1 }\nfaults = [\"kill\"]\nendings = \"paid\"\n\
                   demo = [\"buyer 1\", \"buyer 2\", \"kill seller 1\"]\n\
                   [scene.still]\nslides = [1]\ncast = { buyer = 2, seller = 1 }\n\
                   dead = [\"buyer 2\"]\nlit = [\"buyer\"]\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     let settings = format!("title = \"A deck\"\n{role_settings}");
     deck.content
         .files
@@ -51,7 +51,7 @@ fn shop(protocol: &str, role_settings: &str) -> Inputs {
 
 /// Strips a page down to what readers see and hear, by removing styles, scripts, data and the
 /// protocol's source.
-fn read(page: &str) -> String {
+fn reader_visible_html(page: &str) -> String {
     let mut rest = page.to_string();
     for (open, close) in [
         ("<style", "</style>"),
@@ -76,13 +76,14 @@ fn read(page: &str) -> String {
 
 #[test]
 fn readers_see_the_names_of_the_deck_and_authors_write_those_of_the_protocol() {
-    let mut deck = shop(SHOP, NAMES);
-    deck.extras = Extras {
+    let mut deck = shop_deck(SHOP, ROLE_SETTINGS);
+    deck.extras = BuildOptions {
         single: true,
-        ..Extras::default()
+        ..BuildOptions::default()
     };
-    let site = built(&deck);
-    let [plays, still] = ["index.html", "1.html"].map(|name| read(&page(&site, name)));
+    let site = build_or_panic(&deck);
+    let [plays, still] =
+        ["index.html", "1.html"].map(|name| reader_visible_html(&page_html(&site, name)));
     for (page, text) in [
         (&plays, "Käufer 1 pays Alice."),
         (&plays, "Käufer 1 and 2 paid."),
@@ -99,7 +100,7 @@ fn readers_see_the_names_of_the_deck_and_authors_write_those_of_the_protocol() {
         assert!(page.contains(text), "{text}: {page}");
     }
     for name in ["index.html", "1.html", "overview.html", "print.html"] {
-        let page = read(&page(&site, name));
+        let page = reader_visible_html(&page_html(&site, name));
         assert!(
             !page.contains("buyer") && !page.contains("seller"),
             "{name}: {page}"
@@ -109,30 +110,30 @@ fn readers_see_the_names_of_the_deck_and_authors_write_those_of_the_protocol() {
 
 /// Search results are cached, and only an outcome that mentions an actor depends on display names.
 #[test]
-fn a_name_changes_what_was_kept_only_if_it_is_a_part_of_it() {
+fn renaming_a_role_invalidates_only_cached_results_that_mention_it() {
     let rebuild = |protocol: &str, names: &str, checks: &str| {
         let deck = Inputs {
             checks: checks.to_string(),
-            ..shop(protocol, names)
+            ..shop_deck(protocol, names)
         };
-        let site = built(&deck);
-        (page(&site, "index.html"), site.checks)
+        let site = build_or_panic(&deck);
+        (page_html(&site, "index.html"), site.checks)
     };
-    let renamed = NAMES.replace("Alice", "Alicia");
-    let (_, cached) = rebuild(SHOP, NAMES, "");
+    let renamed = ROLE_SETTINGS.replace("Alice", "Alicia");
+    let (_, cached) = rebuild(SHOP, ROLE_SETTINGS, "");
     assert_eq!(
         rebuild(SHOP, &renamed, &cached),
         rebuild(SHOP, &renamed, "")
     );
     let counted = SHOP.replace("paid = s\n", "paid = 1\n");
     let (_, cached) = rebuild(&counted, "", "");
-    assert_eq!(rebuild(&counted, NAMES, "").1, cached);
+    assert_eq!(rebuild(&counted, ROLE_SETTINGS, "").1, cached);
 }
 
 #[test]
 fn two_roles_of_a_picture_have_different_names() {
-    let names = NAMES.replace("Alice", "Käufer");
-    let (site, messages) = build(&shop(SHOP, &names));
+    let names = ROLE_SETTINGS.replace("Alice", "Käufer");
+    let (site, messages) = try_build(&shop_deck(SHOP, &names));
     let expected = "readers see the name `Käufer` for `seller` and for `buyer`";
     assert!(site.is_none() && messages.contains(expected), "{messages}");
 }

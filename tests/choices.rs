@@ -2,19 +2,19 @@
 //! `any of`.
 
 use crate::foretold::{self, CHOICES, RANKS};
-use crate::protocols::{LOSSES, explore, read};
+use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
 use std::collections::BTreeSet;
 use synod::checker::finding::Finding;
 use synod::protocol::program::ClaimId;
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
 use synod::scene::proof;
-use synod::simulation::timeline::{Act, Timeline, Until, play};
+use synod::simulation::timeline::{ClickAction, Timeline, Until, play_run};
 use synod::simulation::timing::Timing;
 
 /// An action with a parameter is equivalent to one action for each value of the parameter.
 #[test]
-fn a_search_tries_whatever_can_be_chosen() {
+fn a_search_tries_every_value_of_a_parameter() {
     let rest =
         "        when n > 0 and not n in seen\n        add n to seen\n        send hi(n) to n\n";
     let role =
@@ -31,7 +31,8 @@ fn a_search_tries_whatever_can_be_chosen() {
         format!("    action greet_{n} by hand\n{rest}")
     };
     let apart = format!("{role}{}", (1..=3).map(apart).collect::<String>());
-    let [one, other] = [chosen, apart].map(|text| explore(&read(&text), &[3], LOSSES, false));
+    let [one, other] = [chosen, apart]
+        .map(|text| search_exhaustively(&parse_protocol(&text), &[3], LOSSES, false));
     assert!(one.complete && one.states > 100);
     assert_eq!(
         (one.states, one.transitions),
@@ -50,7 +51,7 @@ fn a_search_tries_any_of_several_values() {
         )
     };
     let [one, other] = [text("", "any of others"), text("(n in others)", "n")]
-        .map(|text| explore(&read(&text), &[3], LOSSES, false));
+        .map(|text| search_exhaustively(&parse_protocol(&text), &[3], LOSSES, false));
     assert!(one.complete && one.states > 20);
     assert_eq!(
         (one.states, one.transitions),
@@ -72,11 +73,11 @@ fn a_remainder_has_the_sign_of_the_divisor_and_ties_go_by_number() {
         a.other = node(3)\n\
         invariant nobody\n    first(a in nodes - nodes by 1) = none and last(nodes) = node(4)\n";
     for reduced in [false, true] {
-        let report = explore(&read(text), &[4], LOSSES, reduced);
+        let report = search_exhaustively(&parse_protocol(text), &[4], LOSSES, reduced);
         assert!(
-            report.complete && report.broken.is_none(),
+            report.complete && report.counterexample.is_none(),
             "{:?}",
-            report.broken
+            report.counterexample
         );
         assert_eq!(
             report.states, 16,
@@ -86,9 +87,10 @@ fn a_remainder_has_the_sign_of_the_divisor_and_ties_go_by_number() {
 }
 
 #[test]
-fn the_order_of_members_keeps_them_apart() {
-    let program = read(RANKS);
-    let [plain, reduced] = [false, true].map(|reduced| explore(&program, &[2], LOSSES, reduced));
+fn ordering_a_set_disables_symmetry_reduction() {
+    let program = parse_protocol(RANKS);
+    let [plain, reduced] =
+        [false, true].map(|reduced| search_exhaustively(&program, &[2], LOSSES, reduced));
     assert!(
         plain.complete && plain.states == reduced.states,
         "{} states",
@@ -98,9 +100,10 @@ fn the_order_of_members_keeps_them_apart() {
 }
 
 #[test]
-fn interchangeable_actors_stay_so_where_one_is_chosen() {
-    let program = read(CHOICES);
-    let [plain, reduced] = [false, true].map(|reduced| explore(&program, &[2], LOSSES, reduced));
+fn choosing_an_actor_preserves_symmetry() {
+    let program = parse_protocol(CHOICES);
+    let [plain, reduced] =
+        [false, true].map(|reduced| search_exhaustively(&program, &[2], LOSSES, reduced));
     let (all, fewer) = (plain.states, reduced.states);
     assert!(plain.complete && fewer < all * 3 / 5, "{fewer} of {all}");
     let found = |report: &Finding| {
@@ -115,9 +118,9 @@ fn interchangeable_actors_stay_so_where_one_is_chosen() {
     assert_eq!(found(&plain).0.len(), 2, "both goals are reached");
 }
 
-fn scene(extra_toml: &str) -> Play {
+fn parse_test_scene(extra_toml: &str) -> Play {
     let scene = format!("[scene.a]\nprotocol = \"choices\"\ncast = {{ node = 3 }}\n{extra_toml}");
-    let mut scenes = foretold::read("en", &[("choices", CHOICES.into())], scene.as_bytes());
+    let mut scenes = foretold::parse_scenes("en", &[("choices", CHOICES.into())], scene.as_bytes());
     scenes
         .remove("a")
         .and_then(|scene| scene.play)
@@ -125,45 +128,55 @@ fn scene(extra_toml: &str) -> Play {
 }
 
 /// Returns the options that a reader has at node 1 after the clicks of a link.
-fn offers(play: &Play, clicks: &str) -> Vec<Act> {
-    let (_, clicks) = synod::scene::link::read(clicks).expect("it is a run");
+fn options_after_clicks(play: &Play, clicks: &str) -> Vec<ClickAction> {
+    let (_, clicks) = synod::scene::link::decode_run(clicks).expect("it is a run");
     let run = play_to_rest(play, &clicks);
-    run.offers(play.stage(0), ActorId(0))
+    run.click_options(play.run_config(0), ActorId(0))
         .expect("nothing fails")
 }
 
 fn play_to_rest(scene: &Play, clicks: &[synod::simulation::timeline::Click]) -> Timeline {
-    play(scene.stage(0), clicks, Until::Rest).expect("it can be played")
+    play_run(scene.run_config(0), clicks, Until::Rest).expect("it can be played")
 }
 
 #[test]
 fn a_reader_chooses_among_all_actions_by_hand() {
     for drive in ["auto", "step"] {
-        let play = scene(&format!("drive = \"{drive}\"\n"));
-        assert_eq!(offers(&play, "0/").len(), 2, "yes or no");
-        assert_eq!(offers(&play, "0/0d0-0").len(), 3, "three proposals");
+        let play = parse_test_scene(&format!("drive = \"{drive}\"\n"));
+        assert_eq!(options_after_clicks(&play, "0/").len(), 2, "yes or no");
         assert_eq!(
-            offers(&play, "0/0d0-0.10d0-1-1").len(),
+            options_after_clicks(&play, "0/0d0-0").len(),
+            3,
+            "three proposals"
+        );
+        assert_eq!(
+            options_after_clicks(&play, "0/0d0-0.10d0-1-1").len(),
             3,
             "one more proposal, two to help"
         );
-        assert_eq!(offers(&play, "0/0d0-0-1"), [], "nothing to do after a no");
+        assert_eq!(
+            options_after_clicks(&play, "0/0d0-0-1"),
+            [],
+            "nothing to do after a no"
+        );
     }
 }
 
 #[test]
-fn chance_chooses_where_nobody_does() {
-    let busy = scene("drive = \"auto\"\nstart = [\"node 1: cast yes\", \"node 1: propose 3\"]\n");
-    let (_, clicks) = synod::scene::link::read("0/0d0-2.10d0-2").expect("it is a run");
+fn an_automatic_action_picks_its_argument_at_random() {
+    let busy = parse_test_scene(
+        "drive = \"auto\"\nstart = [\"node 1: cast yes\", \"node 1: propose 3\"]\n",
+    );
+    let (_, clicks) = synod::scene::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
     let mut shared = BTreeSet::new();
     for seed in 0..20 {
-        let timing = Timing::drawn(seed);
-        let stage = synod::simulation::timeline::Stage {
+        let timing = Timing::from_seed(seed);
+        let stage = synod::simulation::timeline::RunConfig {
             timing: &timing,
-            ..busy.stage(0)
+            ..busy.run_config(0)
         };
-        let run = play(stage, &clicks, Until::Rest).expect("it can be played");
-        let mut said = run.events.iter().map(|event| &event.happened.said);
+        let run = play_run(stage, &clicks, Until::Rest).expect("it can be played");
+        let mut said = run.events.iter().map(|event| &event.outcome.sentence);
         shared.extend(said.find(|said| said.contains(" shares with ")).cloned());
     }
     assert_eq!(shared.len(), 2, "{shared:?}");
@@ -174,14 +187,14 @@ fn a_story_says_what_is_chosen() {
     let story = "[\n{ say = \"Yes.\", do = \"node 1: cast yes\" },\n\
         { say = \"Two.\", do = \"node 1: propose 2\", until = \"node 1: propose 2\" },\n\
         { say = \"Help.\", do = \"node 1: help node 3\", until = \"node 3 gets job\" },\n]\n";
-    let with_story = scene(&format!("story = {story}"));
+    let with_story = parse_test_scene(&format!("story = {story}"));
     assert!(
-        proof::read(&with_story).contains("- Node 1 helps node 3."),
+        proof::format_transcript(&with_story).contains("- Node 1 helps node 3."),
         "{}",
-        proof::read(&with_story)
+        proof::format_transcript(&with_story)
     );
     let demo = "[\"node 1: cast yes\", \"node 1: propose 2\", \"node 1: help node 3\"]";
-    let draft = proof::draft(&scene(&format!("demo = {demo}\n")));
+    let draft = proof::draft_story_toml(&parse_test_scene(&format!("demo = {demo}\n")));
     assert!(draft.contains("do = \"node 1: help node 3\""), "{draft}");
 }
 
@@ -200,7 +213,7 @@ fn a_click_that_cannot_be_chosen_lists_those_that_can() {
             "[scene.a]\nslides = [0]\nprotocol = \"choices\"\ncast = {{ node = 1 }}\n\
              story = [{{ say = \"A.\", do = \"{click}\" }}]\n"
         );
-        let mut deck = crate::deck::inputs(
+        let mut deck = crate::deck::make_inputs(
             format!("{}0\tA\tB\t1\t0\t1\t0\n", crate::deck::HEADER).as_bytes(),
             &deck,
         );
@@ -208,7 +221,7 @@ fn a_click_that_cannot_be_chosen_lists_those_that_can() {
         deck.content
             .files
             .insert("protocols/choices.protocol".into(), text.into_bytes());
-        let (_, messages) = crate::deck::build(&deck);
+        let (_, messages) = crate::deck::try_build(&deck);
         assert!(messages.contains(expected), "{click}: {messages}");
     }
 }

@@ -10,14 +10,14 @@ use std::path::{Path, PathBuf};
 use synod::diagnostic::Source;
 use synod::protocol::LANGUAGE;
 use synod::protocol::builtin::function_names;
-use synod::protocol::tree::STATEMENTS;
-use synod::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN, colours};
+use synod::protocol::tree::STATEMENT_KEYWORDS;
+use synod::protocol::words::{KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS, highlight_line};
 
-fn root() -> PathBuf {
+fn repository_root() -> PathBuf {
     PathBuf::from(env!("SYNOD_ROOT"))
 }
 
-fn assert_same(path: &Path, value: &Value) {
+fn assert_golden_json(path: &Path, value: &Value) {
     let text = serde_json::to_string_pretty(value).expect("it can be written");
     expect_file![path].assert_eq(&(text + "\n"));
 }
@@ -40,12 +40,15 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
     let words = [
         colour(
             "keyword.control.protocol",
-            &one_of(&[&STATEMENTS, &KEYWORDS]),
+            &one_of(&[&STATEMENT_KEYWORDS, &KEYWORDS]),
         ),
         // These are highlighted like plain names, as on slides.
-        colour("meta.word.protocol", &one_of(&[&PLAIN, &functions])),
+        colour(
+            "meta.word.protocol",
+            &one_of(&[&UNCOLOURED_KEYWORDS, &functions]),
+        ),
     ];
-    let at_margin = colour("keyword.other.protocol", &one_of(&[&AT_MARGIN]));
+    let at_margin = colour("keyword.other.protocol", &one_of(&[&TOP_LEVEL_KEYWORDS]));
     let [texts, words] = [&texts[..], &words].map(|patterns| json!({ "patterns": patterns }));
     let [all_texts, all_words] = ["#texts", "#words"].map(|part| json!({ "include": part }));
     let grammar = json!({
@@ -57,16 +60,23 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
         ],
         "repository": { "texts": texts, "words": words },
     });
-    assert_same(
-        &root().join("editors/vscode/grammars/protocol.json"),
+    assert_golden_json(
+        &repository_root().join("editors/vscode/grammars/protocol.json"),
         &grammar,
     );
 }
 
 #[test]
-fn every_word_of_the_language_is_known() {
+fn the_highlighter_knows_every_keyword_of_the_grammar_and_the_parser() {
     let functions: Vec<&str> = function_names().collect();
-    let known = [&STATEMENTS[..], &KEYWORDS, &AT_MARGIN, &PLAIN, &functions].concat();
+    let known = [
+        &STATEMENT_KEYWORDS[..],
+        &KEYWORDS,
+        &TOP_LEVEL_KEYWORDS,
+        &UNCOLOURED_KEYWORDS,
+        &functions,
+    ]
+    .concat();
     let (_, grammar) = LANGUAGE
         .split_once("### Grammar")
         .expect("the reference has a grammar");
@@ -106,7 +116,7 @@ fn examples_have_the_colours_of_slides() {
             let source = Source::new("", line);
             // The editor's test is JavaScript, which measures strings in UTF-16 code units.
             let utf16_offset = |offset: usize| line[..offset].encode_utf16().count();
-            let parts = colours(&source, 0..line.len(), |_| false).into_iter();
+            let parts = highlight_line(&source, 0..line.len(), |_| false).into_iter();
             let parts = parts.map(|(part, colour)| {
                 json!([
                     utf16_offset(part.start),
@@ -117,5 +127,8 @@ fn examples_have_the_colours_of_slides() {
             json!({ "line": line, "colours": parts.collect::<Vec<Value>>() })
         })
         .collect();
-    assert_same(&root().join("tests/golden/colours.json"), &rows.into());
+    assert_golden_json(
+        &repository_root().join("tests/golden/colours.json"),
+        &rows.into(),
+    );
 }

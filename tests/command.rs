@@ -2,7 +2,7 @@
 
 use crate::binary::synod_binary;
 use crate::deck::HEADER;
-use crate::watched::Watched;
+use crate::watched::WatchProcess;
 use expect_test::expect_file;
 use std::fs;
 use std::path::Path;
@@ -12,25 +12,27 @@ use svg::parser::{Event, Parser};
 use tempfile::TempDir;
 
 /// Runs `synod` in `folder`.
-pub fn synod(folder: &Path, arguments: &[&str]) -> Output {
-    command(folder, arguments).output().expect("synod starts")
+pub fn run_synod(folder: &Path, arguments: &[&str]) -> Output {
+    synod_command(folder, arguments)
+        .output()
+        .expect("synod starts")
 }
 
 /// Prepares to run `synod` in `folder`.
-pub fn command(folder: &Path, arguments: &[&str]) -> Command {
+pub fn synod_command(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(synod_binary());
     command.current_dir(folder).args(arguments);
     command
 }
 
 /// Returns standard output and standard error as text.
-pub fn said(output: &Output) -> (String, String) {
+pub fn stdout_and_stderr(output: &Output) -> (String, String) {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     (text(&output.stdout), text(&output.stderr))
 }
 
 /// Creates a temporary folder that contains a deck of two slides.
-pub fn deck() -> TempDir {
+pub fn create_temp_deck() -> TempDir {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let content = folder.path().join("content");
     fs::create_dir(&content).expect("it is new");
@@ -45,9 +47,9 @@ pub fn deck() -> TempDir {
 
 #[test]
 fn without_arguments_it_builds_and_says_so() {
-    let folder = deck();
-    let output = synod(folder.path(), &[]);
-    let (out, err) = said(&output);
+    let folder = create_temp_deck();
+    let output = run_synod(folder.path(), &[]);
+    let (out, err) = stdout_and_stderr(&output);
     assert_eq!(output.status.code(), Some(0), "{err}");
     assert_eq!(err, "");
     assert!(
@@ -55,15 +57,15 @@ fn without_arguments_it_builds_and_says_so() {
         "{out}"
     );
     assert!(folder.path().join("dist/1.html").is_file());
-    let (out, _) = said(&synod(folder.path(), &["build"]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["build"]));
     assert!(out.contains("0 files written"), "{out}");
 }
 
 #[test]
 fn quiet_says_nothing_and_verbose_says_more() {
-    let folder = deck();
+    let folder = create_temp_deck();
     assert_eq!(
-        said(&synod(folder.path(), &["-q"])),
+        stdout_and_stderr(&run_synod(folder.path(), &["-q"])),
         (String::new(), String::new())
     );
     fs::write(
@@ -71,38 +73,42 @@ fn quiet_says_nothing_and_verbose_says_more() {
         "title = \"Another\"\n",
     )
     .expect("it can be written");
-    let (out, _) = said(&synod(folder.path(), &["build", "-v"]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["build", "-v"]));
     assert!(out.contains("wrote dist/1.html"), "{out}");
 }
 
 #[test]
 fn check_writes_nothing() {
-    let folder = deck();
-    let output = synod(folder.path(), &["check"]);
+    let folder = create_temp_deck();
+    let output = run_synod(folder.path(), &["check"]);
     assert_eq!(
-        (output.status.code(), said(&output).0.as_str()),
+        (output.status.code(), stdout_and_stderr(&output).0.as_str()),
         (Some(0), "no mistakes\n")
     );
     assert!(!folder.path().join("dist").exists());
     fs::write(folder.path().join("content/slides.tsv"), "").expect("it can be written");
-    let output = synod(folder.path(), &["check"]);
+    let output = run_synod(folder.path(), &["check"]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(said(&output).1.contains("error: the table is empty"));
+    assert!(
+        stdout_and_stderr(&output)
+            .1
+            .contains("error: the table is empty")
+    );
 }
 
 #[test]
-fn mistakes_leave_the_earlier_deck_and_colours_stay_on_terminals() {
-    let folder = deck();
-    synod(folder.path(), &[]);
+fn a_failed_build_keeps_the_old_output_and_pipes_get_no_colours() {
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &[]);
     let before = fs::read(folder.path().join("dist/1.html")).expect("it was built");
     fs::write(
         folder.path().join("content/slides.tsv"),
         format!("{HEADER}0\tA\tB\t2\t0\t1\t0\n"),
     )
     .expect("written");
-    let output = synod(folder.path(), &[]);
+    let output = run_synod(folder.path(), &[]);
     assert_eq!(output.status.code(), Some(1));
-    let (out, err) = said(&output);
+    let (out, err) = stdout_and_stderr(&output);
     assert_eq!(out, "");
     assert!(
         err.starts_with("error: `2` is not an opacity\n --> content/slides.tsv:2:7\n"),
@@ -117,10 +123,13 @@ fn mistakes_leave_the_earlier_deck_and_colours_stay_on_terminals() {
 
 #[test]
 fn a_theme_of_ones_own_is_a_copy_of_the_built_in_one() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let built_in = include_str!("../templates/theme/calm.css");
-    assert_eq!(said(&synod(folder.path(), &["theme"])).0, built_in);
-    let (out, err) = said(&synod(folder.path(), &["theme", "mine"]));
+    assert_eq!(
+        stdout_and_stderr(&run_synod(folder.path(), &["theme"])).0,
+        built_in
+    );
+    let (out, err) = stdout_and_stderr(&run_synod(folder.path(), &["theme", "mine"]));
     assert!(out.contains("\n  theme = \"mine\"\n"), "{out}{err}");
     let file = folder.path().join("templates/theme/mine.css");
     assert_eq!(fs::read_to_string(&file).expect("it was written"), built_in);
@@ -131,30 +140,30 @@ fn a_theme_of_ones_own_is_a_copy_of_the_built_in_one() {
     .expect("it is ours");
     let settings = "title = \"A deck\"\ntheme = \"mine\"\n";
     fs::write(folder.path().join("content/deck.toml"), settings).expect("it can be written");
-    assert_eq!(synod(folder.path(), &[]).status.code(), Some(0));
+    assert_eq!(run_synod(folder.path(), &[]).status.code(), Some(0));
     let page = fs::read_to_string(folder.path().join("dist/1.html")).expect("it was built");
     assert!(page.contains("--text-size: 1.2;"));
     // An existing theme is never overwritten.
-    let output = synod(folder.path(), &["theme", "mine"]);
+    let output = run_synod(folder.path(), &["theme", "mine"]);
     assert_eq!(output.status.code(), Some(3));
-    assert!(said(&output).1.contains("already exists"));
+    assert!(stdout_and_stderr(&output).1.contains("already exists"));
 }
 
 #[test]
-fn wrong_usage_is_two_and_suggests() {
-    let folder = deck();
+fn a_usage_error_exits_with_2_and_makes_a_suggestion() {
+    let folder = create_temp_deck();
     for (arguments, expected) in [
         (&["biuld"][..], "similar subcommand exists: 'build'"),
         (&["--contnet", "x"], "--content"),
         (&["-q", "-v"], "cannot be used with"),
         (&["new"], "<DIR>"),
     ] {
-        let output = synod(folder.path(), arguments);
+        let output = run_synod(folder.path(), arguments);
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
         assert!(
-            said(&output).1.contains(expected),
+            stdout_and_stderr(&output).1.contains(expected),
             "{arguments:?}: {}",
-            said(&output).1
+            stdout_and_stderr(&output).1
         );
     }
 }
@@ -162,32 +171,32 @@ fn wrong_usage_is_two_and_suggests() {
 #[test]
 fn help_prints_the_reference_of_the_language_and_the_help_of_commands() {
     let here = Path::new(".");
-    let output = synod(here, &["help", "language"]);
+    let output = run_synod(here, &["help", "language"]);
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(
-        said(&output).0,
+        stdout_and_stderr(&output).0,
         include_str!("../crates/protocol/LANGUAGE.md")
     );
     assert_eq!(
-        said(&synod(here, &["help"])),
-        said(&synod(here, &["--help"]))
+        stdout_and_stderr(&run_synod(here, &["help"])),
+        stdout_and_stderr(&run_synod(here, &["--help"]))
     );
     assert_eq!(
-        said(&synod(here, &["help", "zip"])),
-        said(&synod(here, &["zip", "--help"]))
+        stdout_and_stderr(&run_synod(here, &["help", "zip"])),
+        stdout_and_stderr(&run_synod(here, &["zip", "--help"]))
     );
-    let output = synod(here, &["help", "lamguage"]);
+    let output = run_synod(here, &["help", "lamguage"]);
     assert_eq!(output.status.code(), Some(2));
     assert!(
-        said(&output).1.contains("'lamguage'"),
+        stdout_and_stderr(&output).1.contains("'lamguage'"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
 }
 
 #[test]
 fn help_names_every_command_and_the_exit_codes() {
-    let (out, _) = said(&synod(Path::new("."), &["--help"]));
+    let (out, _) = stdout_and_stderr(&run_synod(Path::new("."), &["--help"]));
     for word in [
         "build",
         "check",
@@ -202,41 +211,50 @@ fn help_names_every_command_and_the_exit_codes() {
 }
 
 #[test]
-fn a_missing_folder_is_the_machine() {
+fn a_missing_content_folder_exits_with_3() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    let output = synod(folder.path(), &[]);
+    let output = run_synod(folder.path(), &[]);
     assert_eq!(output.status.code(), Some(3));
-    assert!(said(&output).1.contains("there is no folder `content`"));
+    assert!(
+        stdout_and_stderr(&output)
+            .1
+            .contains("there is no folder `content`")
+    );
 }
 
 #[test]
 fn a_new_deck_builds_at_once_and_is_never_written_over() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    let output = synod(folder.path(), &["new", "lesson"]);
+    let output = run_synod(folder.path(), &["new", "lesson"]);
     assert_eq!(output.status.code(), Some(0));
-    assert!(said(&output).0.contains("cd lesson && synod"));
+    assert!(stdout_and_stderr(&output).0.contains("cd lesson && synod"));
     let lesson = folder.path().join("lesson");
-    let output = synod(&lesson, &[]);
+    let output = run_synod(&lesson, &[]);
     assert_eq!(
-        (output.status.code(), said(&output).1.as_str()),
+        (output.status.code(), stdout_and_stderr(&output).1.as_str()),
         (Some(0), "")
     );
-    let output = synod(folder.path(), &["new", "lesson"]);
+    let output = run_synod(folder.path(), &["new", "lesson"]);
     assert_eq!(output.status.code(), Some(3));
-    assert!(said(&output).1.contains("already exists"));
+    assert!(stdout_and_stderr(&output).1.contains("already exists"));
 }
 
 /// Adding a row is the first thing that a newcomer does.
 #[test]
 fn a_slide_that_is_added_to_a_new_deck_can_be_reached() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    synod(folder.path(), &["new", "deck"]);
+    run_synod(folder.path(), &["new", "deck"]);
     let deck = folder.path().join("deck");
     let table = deck.join("content/slides.tsv");
     let slides = fs::read_to_string(&table).expect("it was written");
     fs::write(&table, slides + "\tMine\t\tHello\n").expect("it can be written");
-    let output = synod(&deck, &[]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let output = run_synod(&deck, &[]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
     let before = fs::read_to_string(deck.join("dist/5.html"));
     let before = before.expect("it was built");
     assert!(
@@ -250,22 +268,36 @@ fn a_slide_that_is_added_to_a_new_deck_can_be_reached() {
 #[test]
 fn a_deck_is_found_in_the_folder_that_was_made_for_it() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    let (out, _) = said(&synod(folder.path(), &["new", "My lesson"]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["new", "My lesson"]));
     assert!(
         out.contains("\n  cd 'My lesson' && synod watch --open\n"),
         "{out}"
     );
-    let output = synod(folder.path(), &["--content", "My lesson", "--out", "one"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
-    let output = synod(folder.path(), &["site", "My lesson"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let output = run_synod(folder.path(), &["--content", "My lesson", "--out", "one"]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
+    let output = run_synod(folder.path(), &["site", "My lesson"]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
     assert!(folder.path().join("dist/My lesson/index.html").is_file());
-    let output = synod(&folder.path().join("My lesson/content"), &[]);
-    assert!(said(&output).1.contains("`cd ..`"), "{}", said(&output).1);
+    let output = run_synod(&folder.path().join("My lesson/content"), &[]);
+    assert!(
+        stdout_and_stderr(&output).1.contains("`cd ..`"),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
 }
 
 /// Returns a file of Italian interface texts in which only `overview` differs from English.
-fn italian(overview: &str) -> String {
+fn italian_words_toml(overview: &str) -> String {
     let english = include_str!("../templates/words/en.toml");
     english.replace(
         "overview = \"Overview\"",
@@ -274,31 +306,31 @@ fn italian(overview: &str) -> String {
 }
 
 #[test]
-fn a_deck_brings_words_of_its_own() {
-    let folder = deck();
+fn a_deck_can_supply_its_own_interface_texts() {
+    let folder = create_temp_deck();
     let words = folder.path().join("templates/words");
     fs::create_dir_all(&words).expect("it is new");
-    fs::write(words.join("it.toml"), italian("Panoramica")).expect("it can be written");
+    fs::write(words.join("it.toml"), italian_words_toml("Panoramica")).expect("it can be written");
     let settings = folder.path().join("content/deck.toml");
     fs::write(settings, "title = \"A\"\nlanguage = \"it\"\n").expect("it can be written");
-    let output = synod(folder.path(), &["-q"]);
+    let output = run_synod(folder.path(), &["-q"]);
     assert_eq!(
-        (output.status.code(), said(&output).1.as_str()),
+        (output.status.code(), stdout_and_stderr(&output).1.as_str()),
         (Some(0), "")
     );
     let page = fs::read_to_string(folder.path().join("dist/1.html")).expect("it was built");
     assert!(page.contains(">Panoramica<"), "{page}");
-    let watched = Watched::start(folder, &[]);
-    fs::write(words.join("it.toml"), italian("Sommario")).expect("it can be written");
+    let watched = WatchProcess::start(folder, &[]);
+    fs::write(words.join("it.toml"), italian_words_toml("Sommario")).expect("it can be written");
     let built = watched.folder.path().join("dist/1.html");
-    watched.until("another word", |_| {
+    watched.wait_until("another word", |_| {
         fs::read_to_string(&built).is_ok_and(|page| page.contains(">Sommario<"))
     });
 }
 
 #[test]
 fn a_deck_brings_templates_of_its_own() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let theme = folder.path().join("templates/theme");
     fs::create_dir_all(&theme).expect("it is new");
     fs::write(theme.join("loud.css"), ":root { --paper: hotpink; }").expect("it can be written");
@@ -307,25 +339,31 @@ fn a_deck_brings_templates_of_its_own() {
         "title = \"A\"\ntheme = \"loud\"\n",
     )
     .expect("written");
-    let output = synod(folder.path(), &["-q"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let output = run_synod(folder.path(), &["-q"]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
     let page = fs::read_to_string(folder.path().join("dist/1.html")).expect("it was built");
     assert!(page.contains("--paper: hotpink"), "{page}");
 }
 
 #[test]
-fn notes_stay_at_home_unless_they_are_asked_for() {
-    let folder = deck();
+fn speaker_notes_are_published_only_on_request() {
+    let folder = create_temp_deck();
     let slides = HEADER.trim_end().to_string() + "\tnotes:string\n";
     let slides = slides + "0\tA\tB\t1\t0\t1\t0\tsmile here\n1\tC\tD\t1\t1\t0\t0\t\n";
     fs::write(folder.path().join("content/slides.tsv"), slides).expect("it can be written");
     let with_notes = |arguments: &[&str]| -> Vec<String> {
-        let output = synod(folder.path(), arguments);
+        let output = run_synod(folder.path(), arguments);
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         let dist = fs::read_dir(folder.path().join("dist"))
             .expect("it is there")
             .flatten();
-        let has = |path: &Path| fs::read(path).is_ok_and(|bytes| holds(&bytes, b"smile here"));
+        let has =
+            |path: &Path| fs::read(path).is_ok_and(|bytes| contains_bytes(&bytes, b"smile here"));
         let mut names: Vec<String> = dist
             .filter(|entry| has(&entry.path()))
             .map(|entry| entry.file_name().to_string_lossy().into_owned())
@@ -342,29 +380,29 @@ fn notes_stay_at_home_unless_they_are_asked_for() {
 }
 
 #[test]
-fn a_build_keeps_the_single_file_of_another_one_up_to_date() {
-    let folder = deck();
+fn a_plain_build_updates_an_existing_single_file() {
+    let folder = create_temp_deck();
     assert!(
-        synod(folder.path(), &["build", "--single", "-q"])
+        run_synod(folder.path(), &["build", "--single", "-q"])
             .status
             .success()
     );
     let settings = folder.path().join("content/deck.toml");
     fs::write(settings, "title = \"Another deck\"\n").expect("it can be written");
-    assert!(synod(folder.path(), &["-q"]).status.success());
+    assert!(run_synod(folder.path(), &["-q"]).status.success());
     let single = folder.path().join("dist/deck.html");
     assert!(fs::read_to_string(&single).is_ok_and(|page| page.contains("Another deck")));
 
     fs::remove_file(&single).expect("it is there");
-    assert!(synod(folder.path(), &["-q"]).status.success());
+    assert!(run_synod(folder.path(), &["-q"]).status.success());
     assert!(!single.exists());
 }
 
 #[test]
 fn an_archive_is_the_same_for_the_same_deck() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let pack = |file: &str| {
-        let output = synod(folder.path(), &["zip", file]);
+        let output = run_synod(folder.path(), &["zip", file]);
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         fs::read(folder.path().join(file)).expect("it is there")
     };
@@ -375,23 +413,25 @@ fn an_archive_is_the_same_for_the_same_deck() {
         "a-deck/index.html",
         "a-deck/present.html",
     ] {
-        assert!(holds(&one, name.as_bytes()), "{name}");
+        assert!(contains_bytes(&one, name.as_bytes()), "{name}");
     }
     assert!(
         !folder.path().join("dist").exists(),
         "a deck is packed from memory"
     );
-    let refused = synod(folder.path(), &["zip", "content"]);
+    let refused = run_synod(folder.path(), &["zip", "content"]);
     assert_eq!(refused.status.code(), Some(3));
     assert!(
-        said(&refused).1.contains("`content` is a folder"),
+        stdout_and_stderr(&refused)
+            .1
+            .contains("`content` is a folder"),
         "{refused:?}"
     );
-    assert_eq!(synod(folder.path(), &["zip"]).status.code(), Some(0));
+    assert_eq!(run_synod(folder.path(), &["zip"]).status.code(), Some(0));
     assert!(fs::read(folder.path().join("a-deck.zip")).is_ok_and(|bytes| bytes == one));
 }
 
-pub fn holds(haystack: &[u8], needle: &[u8]) -> bool {
+pub fn contains_bytes(haystack: &[u8], needle: &[u8]) -> bool {
     haystack
         .windows(needle.len())
         .any(|window| window == needle)
@@ -399,7 +439,7 @@ pub fn holds(haystack: &[u8], needle: &[u8]) -> bool {
 
 /// Returns the shapes without a literal `fill`, which a program without CSS, such as PowerPoint,
 /// would draw in black.
-fn unpainted(svg: &str) -> Vec<String> {
+fn shapes_without_fill(svg: &str) -> Vec<String> {
     // `fill` is inherited, so `painted` is a stack with one entry for each open element.
     let (mut unpainted, mut painted) = (Vec::new(), vec![false]);
     for event in Parser::new(svg) {
@@ -433,8 +473,8 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let file = folder.path().join("large.svg");
     let path = file.to_str().expect("it is text");
-    let output = synod(root, &["picture", "large"]);
-    let (svg, err) = said(&output);
+    let output = run_synod(root, &["picture", "large"]);
+    let (svg, err) = stdout_and_stderr(&output);
     assert_eq!((output.status.code(), err.as_str()), (Some(0), ""));
     assert!(
         svg.starts_with("<svg ") && !svg.contains("<script"),
@@ -448,24 +488,31 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
         svg.contains("Proposer 2 crashes before it can tell anyone."),
         "{svg}"
     );
-    let unpainted = unpainted(&svg);
+    let unpainted = shapes_without_fill(&svg);
     assert!(unpainted.is_empty(), "{unpainted:?}");
     // The README embeds this golden file.
     expect_file![root.join("tests/golden/paxos.svg")].assert_eq(&svg);
     // The same picture can be written to a file, and can replace itself there, but not a version
     // that the user has changed.
     for _ in 0..2 {
-        let output = synod(root, &["picture", "large", path]);
-        assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+        let output = run_synod(root, &["picture", "large", path]);
+        assert_eq!(
+            output.status.code(),
+            Some(0),
+            "{}",
+            stdout_and_stderr(&output).1
+        );
         assert_eq!(fs::read_to_string(&file).expect("it was written"), svg);
     }
     fs::write(&file, svg.replace("Proposer 2 crashes", "It crashes")).expect("it can be written");
-    let output = synod(root, &["picture", "large", path]);
+    let output = run_synod(root, &["picture", "large", path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(
-        said(&output).1.contains("not a picture that Synod wrote"),
+        stdout_and_stderr(&output)
+            .1
+            .contains("not a picture that Synod wrote"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
 }
 
@@ -476,8 +523,8 @@ fn a_scene_without_a_story_becomes_no_picture() {
         ("larg", "did you mean `large`?"),
         ("roles", "nothing happens in the scene `roles`"),
     ] {
-        let output = synod(root, &["picture", scene]);
-        let (out, err) = said(&output);
+        let output = run_synod(root, &["picture", scene]);
+        let (out, err) = stdout_and_stderr(&output);
         assert_eq!(
             (output.status.code(), out.as_str()),
             (Some(1), ""),
@@ -489,10 +536,10 @@ fn a_scene_without_a_story_becomes_no_picture() {
 
 #[test]
 fn a_link_to_a_slide_works_on_paper() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let slides = format!("{HEADER}0\tA\t[on](1.html#beat=1)\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t0\n");
     fs::write(folder.path().join("content/slides.tsv"), slides).expect("it can be written");
-    let (_, err) = said(&synod(folder.path(), &["build"]));
+    let (_, err) = stdout_and_stderr(&run_synod(folder.path(), &["build"]));
     assert_eq!(err, "");
     let paper = fs::read_to_string(folder.path().join("dist/print.html")).expect("it was built");
     for part in [
@@ -507,7 +554,7 @@ fn a_link_to_a_slide_works_on_paper() {
 /// Quirks of real browsers when they print to PDF, each with a shell script that imitates it.
 /// `WRITE` stands for the command that writes the file.
 #[cfg(unix)]
-const BROWSERS: [(&str, &str); 5] = [
+const BROWSER_QUIRKS: [(&str, &str); 5] = [
     (
         "Chrome on a Mac does not end while one of its windows is open",
         "WRITE; sleep 30; rm \"$file\"",
@@ -532,13 +579,13 @@ const BROWSERS: [(&str, &str); 5] = [
 
 #[cfg(unix)]
 #[test]
-fn every_browser_makes_a_document() {
+fn pdf_export_copes_with_the_quirks_of_each_browser() {
     use std::os::unix::fs::PermissionsExt;
 
     let home = tempfile::Builder::new().prefix("home").tempdir();
     let home = home.expect("a folder for a test can be made");
     let program = home.path().join("browser");
-    for (quirk, behaviour) in BROWSERS {
+    for (quirk, behaviour) in BROWSER_QUIRKS {
         let write = "printf '%%PDF-1.4\\n%%%%EOF\\n' > \"$file\"";
         let behaviour = behaviour.replace("WRITE", write);
         let script = format!(
@@ -548,8 +595,8 @@ fn every_browser_makes_a_document() {
         fs::write(&program, script).expect("it can be written");
         fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("it is ours");
 
-        let folder = deck();
-        let output = command(folder.path(), &["pdf", "deck.pdf"])
+        let folder = create_temp_deck();
+        let output = synod_command(folder.path(), &["pdf", "deck.pdf"])
             .env("CHROME_PATH", &program)
             .env("HOME", home.path())
             .output()
@@ -558,7 +605,7 @@ fn every_browser_makes_a_document() {
             output.status.code(),
             Some(0),
             "{quirk}: {}",
-            said(&output).1
+            stdout_and_stderr(&output).1
         );
         let document = fs::read(folder.path().join("deck.pdf")).expect("it was written");
         assert!(document.starts_with(b"%PDF-1.4\n%%EOF\n"), "{quirk}");

@@ -1,8 +1,8 @@
 //! Checks that the JavaScript player and the Rust simulation produce the same runs, event by event.
 //! Here the player runs in Node; the browser tests repeat the comparison in browsers.
 
-use crate::foretold::{lines, lines_in, words};
-use crate::suite::sized;
+use crate::foretold::{all_reference_runs, built_in_words, reference_runs_in_language};
+use crate::suite::quick_or_full;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 #[test]
 fn the_page_plays_what_rust_plays() {
-    let (lines, runs) = lines();
+    let (lines, runs) = all_reference_runs();
     let faults: BTreeSet<String> = lines
         .lines()
         .filter_map(|line| {
@@ -19,10 +19,10 @@ fn the_page_plays_what_rust_plays() {
         })
         .collect();
     assert!(
-        faults.len() > sized(2, 5),
+        faults.len() > quick_or_full(2, 5),
         "too few kinds of faults: {faults:?}"
     );
-    let summary = compare("en", &lines);
+    let summary = compare_with_player("en", &lines);
     assert!(summary.starts_with(&format!("{runs} runs, ")), "{summary}");
     // Make sure that enough different verdicts have been compared: violated claims and step
     // invariants, and reached goals.
@@ -31,16 +31,16 @@ fn the_page_plays_what_rust_plays() {
         .trim_end_matches(" verdicts")
         .parse()
         .expect("it counts");
-    assert!(verdicts > sized(1, 15), "{summary}");
+    assert!(verdicts > quick_or_full(1, 15), "{summary}");
 }
 
 #[test]
 fn pages_in_other_languages_say_what_rust_says() {
     for language in ["de", "es", "fr"] {
-        let (lines, runs) = lines_in(language);
-        let summary = compare(language, &lines);
+        let (lines, runs) = reference_runs_in_language(language);
+        let summary = compare_with_player(language, &lines);
         assert!(
-            runs > sized(10, 100) && summary.starts_with(&format!("{runs} runs, ")),
+            runs > quick_or_full(10, 100) && summary.starts_with(&format!("{runs} runs, ")),
             "{language}: {summary}"
         );
     }
@@ -48,8 +48,8 @@ fn pages_in_other_languages_say_what_rust_says() {
 
 /// Replays reference runs in Node with the interface texts of a language, and returns the report of
 /// `tests/player/compare.mjs`.
-fn compare(language: &str, reference_lines: &str) -> String {
-    let words = serde_json::to_string(&words(language).all()).expect("words are JSON");
+fn compare_with_player(language: &str, reference_lines: &str) -> String {
+    let words = serde_json::to_string(&built_in_words(language).to_json()).expect("words are JSON");
     let mut node = Command::new("node")
         .arg(concat!(env!("SYNOD_ROOT"), "/tests/player/contract.mjs"))
         .arg(words)

@@ -1,7 +1,7 @@
 //! Tests claims about messages in flight (`under way`).
 
 use crate::foretold::TOKENS;
-use crate::protocols::{explore, read};
+use crate::protocols::{parse_protocol, search_exhaustively};
 use synod::checker::finding::Violation;
 use synod::checker::question::Faults;
 use synod::protocol::program::ClaimId;
@@ -10,15 +10,15 @@ use synod::simulation::moves::Move;
 #[test]
 fn a_token_is_counted_while_it_is_under_way() {
     let none = Faults::default();
-    let report = explore(&read(TOKENS), &[3], none, true);
+    let report = search_exhaustively(&parse_protocol(TOKENS), &[3], none, true);
     assert!(
-        report.complete && report.broken.is_none(),
+        report.complete && report.counterexample.is_none(),
         "{:?}",
-        report.broken
+        report.counterexample
     );
     assert_eq!(report.goals.len(), 1);
     let twice = TOKENS.replace("turn = turn - 1", "turn = turn");
-    let broken = explore(&read(&twice), &[3], none, true).broken;
+    let broken = search_exhaustively(&parse_protocol(&twice), &[3], none, true).counterexample;
     let broken = broken.map(|it| (it.violation, it.moves.len()));
     assert_eq!(
         broken,
@@ -51,16 +51,16 @@ fn a_lost_token_is_seen() {
         ),
     ] {
         for reduced in [false, true] {
-            let program = read(&text);
-            let report = explore(&program, &[3], faults, reduced);
+            let program = parse_protocol(&text);
+            let report = search_exhaustively(&program, &[3], faults, reduced);
             assert!(
-                report.complete && report.broken.is_none(),
+                report.complete && report.counterexample.is_none(),
                 "{:?}",
-                report.broken
+                report.counterexample
             );
             let moves = report
                 .goals
-                .get(&program.claim("lost").expect("it is claimed"));
+                .get(&program.find_claim("lost").expect("it is claimed"));
             assert_eq!(moves.map(Vec::len), steps, "{faults:?}: {moves:?}");
             let has_loss = |moves: &Vec<Move>| matches!(moves[1], Move::Lose { .. });
             assert_eq!(moves.is_some_and(has_loss), faults.losses);

@@ -1,11 +1,11 @@
 //! Tests `on crash of` rules, which run when another actor has crashed.
 
-use crate::protocols::{BOUNDS, read};
+use crate::protocols::{BOUNDS, parse_protocol};
 use std::ops::ControlFlow;
 use synod::checker::breadth;
 use synod::checker::finding::{Finding, Violation};
-use synod::checker::question::{Bounds, Faults, Question, Within};
-use synod::protocol::ablation::without;
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{ClaimId, Program};
 use synod::protocol::value::ActorId;
@@ -17,16 +17,16 @@ use synod::simulation::world::{Rules, Step, World};
 pub const HIERARCHY: &str = include_str!("protocols/hierarchy.protocol");
 
 /// Searches all interleavings of three actors that may crash.
-fn search(program: &Program) -> Finding {
+fn search_with_crashes(program: &Program) -> Finding {
     let cluster = Cluster::new(&[3], Vec::new());
     let rules = Rules {
         program,
         cluster: &cluster,
     };
-    let restarts = !program.stays_down();
-    let question = Question {
+    let restarts = !program.is_crash_stop();
+    let question = SearchSpec {
         rules,
-        start: World::first(rules).expect("it has first values"),
+        start: World::initial(rules).expect("it has first values"),
         drive: Drive::Step,
         faults: Faults {
             crashes: true,
@@ -34,13 +34,13 @@ fn search(program: &Program) -> Finding {
             losses: true,
             ..Faults::default()
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
     // With restarts, crash notifications can pile up without bound.
-    let bounds = Bounds {
-        states: 100_000,
+    let bounds = ResourceLimits {
+        states_max: 100_000,
         ..BOUNDS
     };
     breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()))
@@ -48,8 +48,8 @@ fn search(program: &Program) -> Finding {
 
 #[test]
 fn processes_agree_if_they_are_told_of_crashes() {
-    let program = read(HIERARCHY);
-    let report = search(&program);
+    let program = parse_protocol(HIERARCHY);
+    let report = search_with_crashes(&program);
     assert!(report.complete && report.states > 1_000, "{report:?}");
     assert_eq!(
         report.goals.len(),
@@ -57,9 +57,9 @@ fn processes_agree_if_they_are_told_of_crashes() {
         "the last process decides if the others have crashed"
     );
     for label in ["adopt", "in-turn"] {
-        let id = program.label(label).expect("there is such a line");
-        let broken = search(&without(&program, &[id]))
-            .broken
+        let id = program.find_label(label).expect("there is such a line");
+        let broken = search_with_crashes(&without_labelled_lines(&program, &[id]))
+            .counterexample
             .map(|it| it.violation);
         assert_eq!(broken, Some(Violation::Claim(ClaimId(0))), "{label}");
     }
@@ -67,12 +67,16 @@ fn processes_agree_if_they_are_told_of_crashes() {
 
 /// This is the crash-stop model of textbooks. An `on restart` rule opts out of it.
 #[test]
-fn who_has_crashed_stays_down_where_others_are_told() {
+fn crashed_actors_stay_down_if_crashes_are_detected() {
     let text = "role node\n    down = {}\n    on crash of p\n        add p to down\n\
                 goal back\n    some a, b in nodes: a in b.down and alive(a)\n";
     let back = text.replace("goal back", "    on restart\n        down = {}\ngoal back");
     for (text, goals) in [(text, 0), (&back, 1)] {
-        assert_eq!(search(&read(text)).goals.len(), goals, "{text}");
+        assert_eq!(
+            search_with_crashes(&parse_protocol(text)).goals.len(),
+            goals,
+            "{text}"
+        );
     }
 }
 
@@ -83,13 +87,13 @@ fn news_of_a_crash_waits_for_no_other_message() {
     let text = "channels keep order\nrole node\n    got = []\n    action go\n        when got = []\n        \
                 got = [self]\n        send hi() to self\n    on hi() from p\n        append p to got\n    \
                 on crash of p\n        append p to got\n";
-    let program = read(text);
+    let program = parse_protocol(text);
     let cluster = Cluster::new(&[3], Vec::new());
     let rules = Rules {
         program: &program,
         cluster: &cluster,
     };
-    let mut world = World::first(rules).expect("it has first values");
+    let mut world = World::initial(rules).expect("it has first values");
     let mut apply = |step| {
         world
             .apply(rules, step)
@@ -98,7 +102,7 @@ fn news_of_a_crash_waits_for_no_other_message() {
     };
     apply(Step::Act(ActorId(2)));
     for actor in [0, 1] {
-        let notifications = apply(Step::Actor(Fault::Kill, ActorId(actor))).sent;
+        let notifications = apply(Step::ActorFault(Fault::Kill, ActorId(actor))).sent;
         assert_eq!(notifications.len(), 2);
     }
     let channels: Vec<_> = world

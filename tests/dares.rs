@@ -1,10 +1,10 @@
 //! Checks that the search behind a `dare` terminates quickly, even if readers could play forever.
 
-use crate::deck::{HEADER, inputs, page};
+use crate::deck::{HEADER, make_inputs, page_html};
 use std::ops::ControlFlow;
 use synod::diagnostic::{Diagnostics, report};
 use synod::site::{self, Progress};
-use synod::verify::session::News;
+use synod::verify::session::SearchEvent;
 
 /// Readers can knock any number of times, and every knock stays in flight until they deliver it.
 const DOOR: &str = r#"
@@ -27,23 +27,23 @@ invariant counts_up
     host(1).heard >= 0
 "#;
 
-const BOUND: &str = "search every order of 1 guest, 1 host, clicks 4\n";
+const BOUNDED_SEARCH: &str = "search every order of 1 guest, 1 host, clicks 4\n";
 
 /// Builds a scene that dares readers to reach or break `claim`, and returns its page. If a search
 /// exceeds 50,000 states, cancels the build and returns the description of that search.
-fn game(protocol: &str, claim: &str) -> Result<String, String> {
+fn build_dare_page(protocol: &str, claim: &str) -> Result<String, String> {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t1\n");
     let scenes = format!(
         "[scene.a]\nslides = [0]\nprotocol = \"p\"\ncast = {{ guest = 1, host = 1 }}\n\
          drive = \"network\"\ndare = \"{claim}\"\n"
     );
-    let mut deck = inputs(table.as_bytes(), &scenes);
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
     let files = &mut deck.content.files;
     files.insert("protocols/p.protocol".into(), protocol.into());
 
     let mut too_long = None;
     let mut on_progress = |progress: Progress<'_>| match progress {
-        Progress::Searches(News::Search { of, states, .. }) if states > 50_000 => {
+        Progress::Searches(SearchEvent::Search { of, states, .. }) if states > 50_000 => {
             too_long = Some(of.to_string());
             ControlFlow::Break(())
         }
@@ -56,20 +56,21 @@ fn game(protocol: &str, claim: &str) -> Result<String, String> {
         return Err(search);
     }
     let site = site.unwrap_or_else(|| panic!("{}", report::render(&found)));
-    Ok(page(&site, "index.html"))
+    Ok(page_html(&site, "index.html"))
 }
 
 #[test]
 fn the_search_stops_when_it_has_the_fewest_moves() {
-    for protocol in [DOOR.to_string(), format!("{DOOR}{BOUND}")] {
-        let page = game(&protocol, "twice").expect("the search is short");
+    for protocol in [DOOR.to_string(), format!("{DOOR}{BOUNDED_SEARCH}")] {
+        let page = build_dare_page(&protocol, "twice").expect("the search is short");
         assert!(page.contains("possible in 4"));
     }
 }
 
 #[test]
 fn a_game_that_cannot_be_won_is_searched_within_the_bounds_of_its_protocol() {
-    let page = game(&format!("{DOOR}{BOUND}"), "counts_up").expect("the search is short");
+    let page = build_dare_page(&format!("{DOOR}{BOUNDED_SEARCH}"), "counts_up")
+        .expect("the search is short");
 
     // Readers may click more often, so the page must not say that all states were tried.
     let (_, dare) = page.split_once("\"dare\":[null,").expect("no run wins");
@@ -79,6 +80,6 @@ fn a_game_that_cannot_be_won_is_searched_within_the_bounds_of_its_protocol() {
 
 #[test]
 fn a_search_without_bounds_says_that_it_is_endless() {
-    let search = game(DOOR, "counts_up").expect_err("the search is long");
+    let search = build_dare_page(DOOR, "counts_up").expect_err("the search is long");
     assert!(search.contains("endless; stops at 3,000,000"), "{search}");
 }

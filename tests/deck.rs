@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 use synod::diagnostic::{Diagnostics, report};
-use synod::site::{self, Extras, Folder, Inputs, Site};
-use synod::verify::Searches;
+use synod::site::{self, BuildOptions, Folder, Inputs, Site};
+use synod::verify::SearchMode;
 
 pub const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\tprevenabled:int\tnextenabled:int\tresetenabled:int\n";
 
 /// Returns the inputs of a deck with this slide table, this `scenes.toml`, and a default title.
-pub fn inputs(slides_tsv: &[u8], scenes_toml: &str) -> Inputs {
+pub fn make_inputs(slides_tsv: &[u8], scenes_toml: &str) -> Inputs {
     let mut files = BTreeMap::new();
     files.insert("deck.toml".to_string(), b"title = \"A deck\"\n".to_vec());
     files.insert("slides.tsv".to_string(), slides_tsv.to_vec());
@@ -23,21 +23,21 @@ pub fn inputs(slides_tsv: &[u8], scenes_toml: &str) -> Inputs {
             files: BTreeMap::new(),
         },
         checks: String::new(),
-        extras: Extras::default(),
-        searches: Searches::Now,
+        extras: BuildOptions::default(),
+        searches: SearchMode::Run,
         series: None,
     }
 }
 
 /// Returns the Paxos protocol of the shipped deck without its slow `search` lines.
-pub fn paxos() -> String {
+pub fn paxos_without_searches() -> String {
     let text = include_str!("../content/protocols/paxos.protocol");
     let lines = text.lines().filter(|line| !line.starts_with("search "));
     lines.map(|line| format!("{line}\n")).collect()
 }
 
 /// Builds a deck. Returns the site and the diagnostics as text without colours.
-pub fn build(inputs: &Inputs) -> (Option<Site>, String) {
+pub fn try_build(inputs: &Inputs) -> (Option<Site>, String) {
     let mut diagnostics = Diagnostics::new();
     let site = site::build(
         inputs,
@@ -51,12 +51,12 @@ pub fn build(inputs: &Inputs) -> (Option<Site>, String) {
 }
 
 /// Builds a deck, and panics with the diagnostics if it has errors.
-pub fn built(inputs: &Inputs) -> Site {
-    let (site, messages) = build(inputs);
+pub fn build_or_panic(inputs: &Inputs) -> Site {
+    let (site, messages) = try_build(inputs);
     site.unwrap_or_else(|| panic!("{messages}"))
 }
 
 /// Returns the HTML of the page with this file name.
-pub fn page(site: &Site, name: &str) -> String {
+pub fn page_html(site: &Site, name: &str) -> String {
     site.files[name].text()
 }

@@ -1,14 +1,14 @@
 //! Compares the diagnostics for slides, scenes, settings and templates with the golden files in
 //! `tests/golden/diagnostics`.
 
-use crate::deck::{HEADER, build, inputs, paxos};
+use crate::deck::{HEADER, make_inputs, paxos_without_searches, try_build};
 use expect_test::expect_file;
 use std::fs;
 use std::path::Path;
 use synod::site::Inputs;
 
 #[test]
-fn every_mistake_in_slides_has_a_place_and_a_remedy() {
+fn every_error_in_slides_has_a_location_and_a_hint() {
     let row = "0\tTitle\tCaption\t1\t0\t1\t0\n";
     let h = HEADER;
     for (name, table) in [
@@ -126,12 +126,12 @@ fn every_mistake_in_slides_has_a_place_and_a_remedy() {
             ),
         ),
     ] {
-        golden(name, &inputs(table.as_bytes(), ""));
+        assert_golden_diagnostics(name, &make_inputs(table.as_bytes(), ""));
     }
 }
 
 #[test]
-fn mistakes_in_formulas_and_images_have_a_place_too() {
+fn errors_in_formulas_and_images_have_a_location() {
     let captions = [
         "A quorum of $\\fracc{n}{2}$, or $\\frac{n}{2$ for $5",
         "![a](legder.png) ![a](../x.png) ![a](https://example.org/x.png) ![a](x.tiff)",
@@ -139,7 +139,7 @@ fn mistakes_in_formulas_and_images_have_a_place_too() {
     ];
     let row = |(nth, caption)| format!("{nth}\tA\t{caption}\t1\t1\t1\t0\n");
     let rows: String = captions.iter().enumerate().map(row).collect();
-    let mut deck = inputs(format!("{HEADER}{rows}").as_bytes(), "");
+    let mut deck = make_inputs(format!("{HEADER}{rows}").as_bytes(), "");
     // The signature and the start of the IHDR chunk, which holds the width and the height.
     let png = |width: u32| {
         let size = [width.to_be_bytes(), 10_u32.to_be_bytes()].concat();
@@ -152,43 +152,46 @@ fn mistakes_in_formulas_and_images_have_a_place_too() {
     ] {
         deck.content.files.insert(name.to_string(), bytes);
     }
-    golden("formulas-and-images", &deck);
+    assert_golden_diagnostics("formulas-and-images", &deck);
 }
 
 #[test]
-fn bytes_that_are_no_text_have_a_place_too() {
+fn encoding_errors_have_a_location() {
     let mut table = HEADER.as_bytes().to_vec();
     table.extend(b"0\tCaf\xE9\tna\xC3\xAFve \xFF\xFE\t1\t0\t1\t0\n");
-    golden("slides-not-utf-8", &inputs(&table, ""));
+    assert_golden_diagnostics("slides-not-utf-8", &make_inputs(&table, ""));
     let mut table: Vec<u8> = format!("\u{feff}{HEADER}0\tA\tB\t1\t0\t1\t0")
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
     table.pop();
-    golden("slides-utf-16-cut-off", &inputs(&table, ""));
+    assert_golden_diagnostics("slides-utf-16-cut-off", &make_inputs(&table, ""));
 }
 
 #[test]
-fn a_scene_and_a_slide_that_contradict_each_other_have_a_place_each() {
+fn a_conflict_between_a_scene_and_a_slide_shows_both_locations() {
     let table = format!(
         "{}0\tA\tB\t1\t0\t1\t0\tone\n1\tC\tD\t1\t1\t1\t0\ttow\n",
         HEADER.replace('\n', "\tscene:string\n")
     );
     let scenes =
         "[scene.one]\ncast = { client = 1 }\n[scene.two]\nslides = [0]\ncast = { client = 1 }\n";
-    golden("slides-scenes", &inputs(table.as_bytes(), scenes));
+    assert_golden_diagnostics("slides-scenes", &make_inputs(table.as_bytes(), scenes));
 }
 
 #[test]
 fn a_row_that_cannot_be_read_is_reported_once() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\n");
     let scenes = "[scene.a]\nslides = [1]\ncast = { client = 1 }\n";
-    golden("slides-short-row-shown", &inputs(table.as_bytes(), scenes));
+    assert_golden_diagnostics(
+        "slides-short-row-shown",
+        &make_inputs(table.as_bytes(), scenes),
+    );
 }
 
 /// Two scenes play the same protocol, which has a runtime error.
 #[test]
-fn a_fault_that_several_scenes_find_is_reported_once() {
+fn a_runtime_error_that_several_scenes_hit_is_reported_once() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\t1\t1\t0\n");
     let scene = |nth: u32| {
         format!(
@@ -196,14 +199,14 @@ fn a_fault_that_several_scenes_find_is_reported_once() {
              demo = [\"client 1\"]\n"
         )
     };
-    let mut inputs = inputs(table.as_bytes(), &(scene(0) + &scene(1)));
+    let mut inputs = make_inputs(table.as_bytes(), &(scene(0) + &scene(1)));
     let protocol = "role client\n    log = []\n    last = 0\n    action ask by hand\n        \
                     when last = 0\n        last = first(log)\n";
     inputs
         .content
         .files
         .insert("protocols/p.protocol".to_string(), protocol.into());
-    let (_, messages) = build(&inputs);
+    let (_, messages) = try_build(&inputs);
     assert!(
         messages.contains("an empty list has no first entry"),
         "{messages}"
@@ -212,7 +215,7 @@ fn a_fault_that_several_scenes_find_is_reported_once() {
 }
 
 #[test]
-fn advice_has_a_place_and_a_remedy_too() {
+fn warnings_have_a_location_and_a_hint() {
     let long = "A caption that goes on, and then goes on some more. ".repeat(40);
     let table = format!(
         "{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\t{long}\t1\t1\t1\t0\n2\tA\tB\t1\t0\t0\t0\n\
@@ -224,7 +227,7 @@ fn advice_has_a_place_and_a_remedy_too() {
                   registers = { one = [\"written value\"], two = [\"written value\"], three = [\"written value\", \"term 1\"] }\n\
                   [scene.peers]\nslides = [3]\nprotocol = \"peers\"\ncast = { peer = 3 }\n\
                   story = [{ say = \"Nobody writes.\", until = \"rest\" }]\n";
-    let mut inputs = inputs(table.as_bytes(), scenes);
+    let mut inputs = make_inputs(table.as_bytes(), scenes);
     let peers = "role peer outside\n    log = []  \"log\"\n    action write by hand\n        when count(log) < 3\n        \
                  append self to log\n        send a_message_with_a_very_long_name(self) to peers\n    \
                  on a_message_with_a_very_long_name(who) from s\n        say \"{self} hears {who}.\"\n";
@@ -246,15 +249,15 @@ fn advice_has_a_place_and_a_remedy_too() {
         .files
         .insert("theme/pale.css".to_string(), theme.into_bytes());
     // Without `advice`, a build warns only about slides and pictures that no reader would see.
-    assert!(build(&inputs).0.is_some(), "a warning is no mistake");
-    golden("unseen", &inputs);
+    assert!(try_build(&inputs).0.is_some(), "a warning is no mistake");
+    assert_golden_diagnostics("unseen", &inputs);
     inputs.extras.advice = true;
-    assert!(build(&inputs).0.is_some(), "advice is no mistake");
-    golden("advice", &inputs);
+    assert!(try_build(&inputs).0.is_some(), "advice is no mistake");
+    assert_golden_diagnostics("advice", &inputs);
 }
 
 #[test]
-fn every_mistake_in_scenes_has_a_place_and_a_remedy() {
+fn every_error_in_scenes_has_a_location_and_a_hint() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\t1\t1\t0\n");
     for (name, scenes) in [
         (
@@ -316,15 +319,15 @@ fn every_mistake_in_scenes_has_a_place_and_a_remedy() {
             "[scene.a]\nslides = [0]\ncast = { client = 1, server = 1 }\nchannels = [\"client\", \"client sever\"]\ncluster = { roles = [\"srver\"], titel = \"x\" }\n",
         ),
     ] {
-        golden(name, &inputs(table.as_bytes(), scenes));
+        assert_golden_diagnostics(name, &make_inputs(table.as_bytes(), scenes));
     }
 }
 
 /// Covers errors in how a scene uses its protocol.
 #[test]
-fn every_mistake_in_what_a_scene_plays_has_a_place_and_a_remedy() {
+fn every_error_in_a_playable_scene_has_a_location_and_a_hint() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
-    let paxos = paxos();
+    let paxos = paxos_without_searches();
     let restless = "role server\n    busy = no or yes\n    flips = 0\n    action flip after 100 to 200\n        when busy = no\n        busy = yes\n        flips = flips + 1\n        send tick() to self\n    on tick() from s\n        busy = no\n";
     let full = "role server outside\n    log = []\n    action fill by hand\n        when count(log) = 0\n        send tick(1) to self\n    on tick(n) from s\n        append n to log\n        send tick(n + 1) to self\n";
     let filled = "cast = { server = 1 }\ndrive = \"auto\"\ndemo = [\"server 1\"]";
@@ -494,7 +497,7 @@ fn every_mistake_in_what_a_scene_plays_has_a_place_and_a_remedy() {
             protocol => format!("protocol = \"{protocol}\"\n"),
         };
         let scenes = format!("[scene.a]\nslides = [0]\n{plays}{rest}\n");
-        let mut deck = inputs(table.as_bytes(), &scenes);
+        let mut deck = make_inputs(table.as_bytes(), &scenes);
         for (file, text) in [
             ("paxos", paxos.as_str()),
             ("restless", restless),
@@ -508,12 +511,12 @@ fn every_mistake_in_what_a_scene_plays_has_a_place_and_a_remedy() {
                 deck.content.files.insert(path, text.as_bytes().to_vec());
             }
         }
-        golden(name, &deck);
+        assert_golden_diagnostics(name, &deck);
     }
 }
 
 #[test]
-fn every_mistake_in_settings_and_templates_has_a_place_and_a_remedy() {
+fn every_error_in_settings_and_templates_has_a_location_and_a_hint() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     for (name, settings) in [
         ("deck-no-title", "language = \"en\"\n"),
@@ -536,11 +539,11 @@ fn every_mistake_in_settings_and_templates_has_a_place_and_a_remedy() {
     ] {
         let scenes =
             "[scene.a]\nslides = [0]\ncast = { client = 1, server = 1, participant = 2 }\n";
-        let mut deck = inputs(table.as_bytes(), scenes);
+        let mut deck = make_inputs(table.as_bytes(), scenes);
         deck.content
             .files
             .insert("deck.toml".to_string(), settings.as_bytes().to_vec());
-        golden(name, &deck);
+        assert_golden_diagnostics(name, &deck);
     }
     for (name, path, text) in [
         (
@@ -565,22 +568,22 @@ fn every_mistake_in_settings_and_templates_has_a_place_and_a_remedy() {
         ),
         ("template-unknown-file", "pge.html", "<main></main>\n"),
     ] {
-        let mut deck = inputs(table.as_bytes(), "");
+        let mut deck = make_inputs(table.as_bytes(), "");
         deck.templates
             .files
             .insert(path.to_string(), text.as_bytes().to_vec());
-        golden(name, &deck);
+        assert_golden_diagnostics(name, &deck);
     }
-    let mut deck = inputs(b"", "");
+    let mut deck = make_inputs(b"", "");
     deck.content.files.clear();
-    golden("nothing-there", &deck);
+    assert_golden_diagnostics("nothing-there", &deck);
 }
 
 /// Every node that knows the news keeps telling it to a random node.
 const GOSSIP: &str = include_str!("protocols/gossip.protocol");
 
 #[test]
-fn a_remedy_fits_what_is_there() {
+fn hints_are_specific_to_the_deck() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let first = "{ say = \"One hears it.\", do = \"node 1\" }";
     for (name, rest) in [
@@ -614,12 +617,12 @@ fn a_remedy_fits_what_is_there() {
         let scene = format!(
             "[scene.one]\nslides = [0]\nprotocol = \"gossip\"\ncast = {{ node = 6 }}\n{rest}\n"
         );
-        let mut deck = inputs(table.as_bytes(), &scene);
+        let mut deck = make_inputs(table.as_bytes(), &scene);
         let settings = "title = \"A deck\"\n[role.node]\nnames = [\"Ada\", \"Ben\"]\n";
         let files = &mut deck.content.files;
         files.insert("deck.toml".to_string(), settings.into());
         files.insert("protocols/gossip.protocol".to_string(), GOSSIP.into());
-        golden(name, &deck);
+        assert_golden_diagnostics(name, &deck);
     }
 }
 
@@ -627,17 +630,17 @@ fn a_remedy_fits_what_is_there() {
 #[test]
 fn an_unfair_choice_leads_to_a_claim_that_holds() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
-    let mut deck = inputs(table.as_bytes(), "");
+    let mut deck = make_inputs(table.as_bytes(), "");
     let claim = GOSSIP.replace("possible everybody", "eventually everybody");
     let files = &mut deck.content.files;
     files.insert("protocols/gossip.protocol".to_string(), claim.into());
-    golden("remedy-unfair-choice", &deck);
+    assert_golden_diagnostics("remedy-unfair-choice", &deck);
 }
 
 /// Builds a deck and compares its diagnostics with a golden file. Also checks that the build fails
 /// exactly if there is an error, and that the output includes a hint.
-fn golden(name: &str, inputs: &Inputs) {
-    let (site, messages) = build(inputs);
+fn assert_golden_diagnostics(name: &str, inputs: &Inputs) {
+    let (site, messages) = try_build(inputs);
     let path = format!("{}/tests/golden/diagnostics/{name}.txt", env!("SYNOD_ROOT"));
     expect_file![&path].assert_eq(&messages);
     assert_eq!(

@@ -33,55 +33,57 @@
 mod generated;
 mod naive;
 
-use crate::differential::generated::{Generated, generated};
+use crate::differential::generated::{GeneratedCase, generate_case};
 use crate::differential::naive::{
-    Explored, Future, explore, in_passing, is_stuck_somewhere, judged, kind, queues, take, ways,
+    Exploration, WorldGraph, apply_and_settle, check_claims_in_world, explore_all_worlds,
+    has_queued_messages, intermediate_violations, is_possible_claim_violated, next_transitions,
+    violation_label,
 };
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::ops::Range;
-use synod::checker::finding::{Counterexample, Endless, Finding, Violation};
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::finding::{Counterexample, Finding, Lasso, Violation};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, counterexample, eventually, random};
 use synod::diagnostic::{Diagnostics, Source, report};
-use synod::protocol::ablation::without;
+use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Claim, ClaimId, Condition, Expr, Program, RoleId};
-use synod::protocol::value::{ActorId, Value, members};
+use synod::protocol::value::{ActorId, Value, actors_in_set};
 use synod::simulation::fault::Fault;
-use synod::simulation::moves::{Move, steps};
+use synod::simulation::moves::{Move, apply_move};
 use synod::simulation::settle::Drive;
 use synod::simulation::world::{Envelope, Rules, Step, World, is_queued};
 
 /// The limits for a generated protocol.
-const SMALL: Room = Room {
+const SMALL_LIMITS: SizeLimits = SizeLimits {
     states: 1_500,
     worlds: 2_000,
 };
 /// The maximum number of worlds in which the explorer looks for fair loops.
-const SMALL_WORLDS: usize = 400;
+const LIVENESS_WORLDS_MAX: usize = 400;
 /// The limits for a protocol of the deck.
-const LARGE: Room = Room {
+const LARGE_LIMITS: SizeLimits = SizeLimits {
     states: 50_000,
     worlds: 20_000,
 };
 /// The number of random walks.
 const WALKS: u32 = 12;
 /// The value of `top`, the limit that every generated protocol declares.
-const LIMIT: i32 = 2;
+const TOP_LIMIT: i32 = 2;
 /// Both ways in which actors act: on clicks and by themselves.
-const BOTH: [Drive; 2] = [Drive::Step, Drive::Auto];
+const BOTH_DRIVES: [Drive; 2] = [Drive::Step, Drive::Auto];
 /// The maximum length of a probe in bytes, which leaves a margin below the parser's line limit.
-const LINE_MAX: usize = 380;
+const PROBE_LENGTH_MAX: usize = 380;
 /// The approximate number of the explorer's worlds that the reduced search must reach.
 const PROBES: usize = 6;
 
 /// The limits of a search and of the explorer. If the reduced search does not finish, the protocol
 /// is skipped. If only the others do not finish, we compare the part that they have seen.
 #[derive(Clone, Copy)]
-struct Room {
+struct SizeLimits {
     states: usize,
     worlds: usize,
 }
@@ -91,17 +93,17 @@ type Tally = BTreeMap<String, u32>;
 
 /// The result of a comparison.
 #[derive(Default)]
-struct Compared {
+struct Comparison {
     /// Labels for the tally. Empty if the protocol was too large.
-    was: Vec<&'static str>,
+    labels: Vec<&'static str>,
     /// Goals that describe worlds seen by the explorer.
     probes: Vec<String>,
 }
 
 /// Returns the numbers of the protocols to compare.
-fn cases() -> Range<u32> {
+fn case_numbers() -> Range<u32> {
     let Ok(setting) = std::env::var("SYNOD_DIFFERENTIAL") else {
-        return 0..sized(200, 1_600);
+        return 0..quick_or_full(200, 1_600);
     };
     let number = |text: &str| {
         text.trim()
@@ -114,38 +116,38 @@ fn cases() -> Range<u32> {
     }
 }
 
-fn read(text: &str) -> Result<Program, String> {
+fn parse_program(text: &str) -> Result<Program, String> {
     let mut diagnostics = Diagnostics::new();
-    let source = Source::read("generated.protocol", text.as_bytes(), &mut diagnostics);
-    synod::protocol::read(&source).map_err(|diagnostics| report::render(&diagnostics))
+    let source = Source::from_bytes("generated.protocol", text.as_bytes(), &mut diagnostics);
+    synod::protocol::compile(&source).map_err(|diagnostics| report::render(&diagnostics))
 }
 
-fn search(spec: &Question<'_>, states: usize, threads: usize) -> Finding {
-    let bounds = Bounds {
-        states,
-        bytes: 1 << 30,
-        endless: usize::MAX,
+fn search_breadth_first(spec: &SearchSpec<'_>, states: usize, threads: usize) -> Finding {
+    let bounds = ResourceLimits {
+        states_max: states,
+        bytes_max: 1 << 30,
+        infinite_states_max: usize::MAX,
         threads,
     };
     breadth::search(spec, bounds, &mut |_, _| ControlFlow::Continue(()))
 }
 
 /// Whether a search stopped early without finding a violation.
-fn is_open(finding: &Finding) -> bool {
-    !finding.complete && finding.broken.is_none()
+fn is_inconclusive(finding: &Finding) -> bool {
+    !finding.complete && finding.counterexample.is_none()
 }
 
 /// Builds the search for a generated case, including its start state. Returns `None` if a step on
 /// the way to that state fails.
-fn question<'a>(
-    case: &Generated,
+fn build_spec<'a>(
+    case: &GeneratedCase,
     program: &'a Program,
     cluster: &'a Cluster,
-) -> Option<Question<'a>> {
+) -> Option<SearchSpec<'a>> {
     let rules = Rules { program, cluster };
-    let mut spec = Question {
+    let mut spec = SearchSpec {
         rules,
-        start: World::first(rules).ok()?,
+        start: World::initial(rules).ok()?,
         drive: if case.auto { Drive::Auto } else { Drive::Step },
         faults: Faults {
             crashes: case.crashes,
@@ -154,28 +156,29 @@ fn question<'a>(
             losses: case.losses,
             isolates: false,
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
-    for actor in &case.dead {
+    for actor in &case.crashed_at_start {
         spec.start
-            .apply(rules, Step::Actor(Fault::Kill, ActorId(*actor)))
+            .apply(rules, Step::ActorFault(Fault::Kill, ActorId(*actor)))
             .ok()?;
     }
     for actor in cluster.actors() {
-        let settled = take(&spec, &spec.start, &[], actor).ok()?;
-        spec.start = settled.last().unwrap_or(spec.start);
+        let settled = apply_and_settle(&spec, &spec.start, &[], actor).ok()?;
+        spec.start = settled.into_last_world().unwrap_or(spec.start);
     }
-    for choice in &case.before {
-        let mut all = ways(&spec, &spec.start);
+    for choice in &case.warm_up_choices {
+        let mut all = next_transitions(&spec, &spec.start);
         if !all.is_empty() {
             let way = all.swap_remove(*choice as usize % all.len()).ok()?;
-            spec.start = way.last()?;
+            spec.start = way.into_last_world()?;
         }
     }
-    let arrives =
-        |it: &Envelope| is_queued(rules, it.to, &it.message) && !case.auto && case.arrived;
+    let arrives = |it: &Envelope| {
+        is_queued(rules, it.to, &it.message) && !case.auto && case.starts_with_messages_queued
+    };
     for envelope in spec.start.flying.clone().iter().filter(|it| arrives(it)) {
         spec.start.apply(rules, Step::Deliver(envelope.id)).ok()?;
     }
@@ -184,80 +187,97 @@ fn question<'a>(
 
 /// Returns the number of steps after which a violation occurs. A runtime error in a rule occurs one
 /// step after the reported moves.
-fn level(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> usize {
+fn violation_depth(spec: &SearchSpec<'_>, violation: &Violation, moves: &[Move]) -> usize {
     let is_rule_error = matches!(violation, Violation::Error(_))
-        && !is_wrong_after(spec, violation, moves)
-        && !cannot_begin(spec, violation, moves);
+        && !is_violated_in_final_state(spec, violation, moves)
+        && !fails_on_initial_value(spec, violation, moves);
     // Choosing an initial value is a move, but not a step.
     let n_initial_choices: usize = spec.start.actors.iter().map(|actor| actor.open.len()).sum();
     moves.len().saturating_sub(n_initial_choices) + usize::from(is_rule_error)
 }
 
 /// Whether one of these moves chooses an initial value that causes a runtime error at once.
-fn cannot_begin(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> bool {
+fn fails_on_initial_value(spec: &SearchSpec<'_>, violation: &Violation, moves: &[Move]) -> bool {
     let mut world = spec.start.clone();
     let is_open = |world: &World| world.actors.iter().any(|actor| !actor.open.is_empty());
     matches!(violation, Violation::Error(_))
         && moves.iter().any(|next_move| {
-            is_open(&world) && steps(spec.rules, &mut world, next_move, spec.drive).is_err()
+            is_open(&world) && apply_move(spec.rules, &mut world, next_move, spec.drive).is_err()
         })
 }
 
-fn is_wrong_after(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> bool {
+fn is_violated_in_final_state(
+    spec: &SearchSpec<'_>,
+    violation: &Violation,
+    moves: &[Move],
+) -> bool {
     let mut world = spec.start.clone();
     for next_move in moves {
-        if steps(spec.rules, &mut world, next_move, spec.drive).is_err() {
+        if apply_move(spec.rules, &mut world, next_move, spec.drive).is_err() {
             return false;
         }
     }
-    judged(spec, &world, &mut BTreeSet::new()).contains(&kind(violation))
+    check_claims_in_world(spec, &world, &mut BTreeSet::new()).contains(&violation_label(violation))
 }
 
 /// Checks that a run, played step by step, causes this violation with its last move. For an error
 /// in a rule, the violation may also occur in the step after that.
-fn is_true(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> Result<(), String> {
-    let fail = |reason: &str| Err(format!("{} after {moves:?}: {reason}", kind(violation)));
+fn check_counterexample(
+    spec: &SearchSpec<'_>,
+    violation: &Violation,
+    moves: &[Move],
+) -> Result<(), String> {
+    let fail = |reason: &str| {
+        Err(format!(
+            "{} after {moves:?}: {reason}",
+            violation_label(violation)
+        ))
+    };
     let mut world = spec.start.clone();
-    let mut violations = judged(spec, &world, &mut BTreeSet::new());
+    let mut violations = check_claims_in_world(spec, &world, &mut BTreeSet::new());
     for next_move in moves {
         let before = world.clone();
-        let Ok(taken) = steps(spec.rules, &mut world, next_move, spec.drive) else {
-            return match cannot_begin(spec, violation, moves) {
+        let Ok(taken) = apply_move(spec.rules, &mut world, next_move, spec.drive) else {
+            return match fails_on_initial_value(spec, violation, moves) {
                 true => Ok(()),
                 false => fail("a move cannot be made"),
             };
         };
         // `taken` already includes the automatic steps, so replay them without adding any.
-        let stepwise = Question {
+        let stepwise = SearchSpec {
             drive: Drive::Step,
             start: before.clone(),
             ..spec.clone()
         };
-        let passed = take(&stepwise, &before, &taken, ActorId(0));
+        let passed = apply_and_settle(&stepwise, &before, &taken, ActorId(0));
         let Ok(passed) = passed else {
             return fail("a step cannot be taken");
         };
-        violations = in_passing(spec, &before, &passed);
-        violations.append(&mut judged(spec, &world, &mut BTreeSet::new()));
+        violations = intermediate_violations(spec, &before, &passed);
+        violations.append(&mut check_claims_in_world(
+            spec,
+            &world,
+            &mut BTreeSet::new(),
+        ));
     }
-    if asks_in_vain(spec, &world) {
+    if can_next_step_fail(spec, &world) {
         violations.insert("fault".to_string());
     }
-    if !violations.contains(&kind(violation)) {
+    if !violations.contains(&violation_label(violation)) {
         return fail("nothing of the kind");
     }
-    match counterexample::goes_wrong(spec, violation, moves) {
+    match counterexample::reproduces_violation(spec, violation, moves) {
         true => Ok(()),
         false => fail("`goes_wrong` says that nothing is"),
     }
 }
 
 /// Whether some next step causes an error in a rule.
-fn asks_in_vain(spec: &Question<'_>, world: &World) -> bool {
+fn can_next_step_fail(spec: &SearchSpec<'_>, world: &World) -> bool {
     let second_step_fails = |step: Step, next: Step, actor: ActorId| {
         let mut world = world.clone();
         let result = world.apply(spec.rules, step);
-        matches!(result, Ok(Some(_))) && take(spec, &world, &[next], actor).is_err()
+        matches!(result, Ok(Some(_))) && apply_and_settle(spec, &world, &[next], actor).is_err()
     };
     // The checker can treat two steps as one transition: a delivery and its handling, or a crash
     // and its restart. So the error may be in the second of them.
@@ -268,18 +288,22 @@ fn asks_in_vain(spec: &Question<'_>, world: &World) -> bool {
     let crashes = spec.faults.crashes && spec.faults.restarts;
     let mut crash_restarts = spec.rules.cluster.actors().map(|it| {
         (
-            Step::Actor(Fault::Kill, it),
-            Step::Actor(Fault::Restart, it),
+            Step::ActorFault(Fault::Kill, it),
+            Step::ActorFault(Fault::Restart, it),
             it,
         )
     });
-    ways(spec, world).iter().any(Result::is_err)
+    next_transitions(spec, world).iter().any(Result::is_err)
         || deliveries.any(|(step, next, actor)| second_step_fails(step, next, actor))
         || (crashes
             && crash_restarts.any(|(step, next, actor)| second_step_fails(step, next, actor)))
 }
 
-fn must<T: PartialEq + std::fmt::Debug>(label: &str, left: &T, right: &T) -> Result<(), String> {
+fn check_equal<T: PartialEq + std::fmt::Debug>(
+    label: &str,
+    left: &T,
+    right: &T,
+) -> Result<(), String> {
     match left == right {
         true => Ok(()),
         false => Err(format!("{label}: {left:?} and {right:?}")),
@@ -287,18 +311,22 @@ fn must<T: PartialEq + std::fmt::Debug>(label: &str, left: &T, right: &T) -> Res
 }
 
 /// Compares a reduced search with the same search without reductions.
-fn beside_plain(spec: &Question<'_>, reduced: &Finding, unreduced: &Finding) -> Result<(), String> {
-    must("complete", &reduced.complete, &unreduced.complete)?;
+fn compare_with_unreduced(
+    spec: &SearchSpec<'_>,
+    reduced: &Finding,
+    unreduced: &Finding,
+) -> Result<(), String> {
+    check_equal("complete", &reduced.complete, &unreduced.complete)?;
     let depth_of = |report: &Finding| {
-        let broken = report.broken.as_ref()?;
-        Some(level(spec, &broken.violation, &broken.moves))
+        let broken = report.counterexample.as_ref()?;
+        Some(violation_depth(spec, &broken.violation, &broken.moves))
     };
-    must(
+    check_equal(
         "steps to what is wrong",
         &depth_of(reduced),
         &depth_of(unreduced),
     )?;
-    if reduced.broken.is_some() {
+    if reduced.counterexample.is_some() {
         return Ok(());
     }
     if reduced.depth > unreduced.depth || reduced.states > unreduced.states {
@@ -315,61 +343,69 @@ fn beside_plain(spec: &Question<'_>, reduced: &Finding, unreduced: &Finding) -> 
             .map(|(goal, moves)| (*goal, moves.len()))
             .collect::<Vec<_>>()
     };
-    must("goals and their steps", &goals(reduced), &goals(unreduced))?;
+    check_equal("goals and their steps", &goals(reduced), &goals(unreduced))?;
     for (goal, moves) in &reduced.goals {
-        let holds = counterexample::holds_after(spec, *goal, moves);
-        must("the goal holds after its run", &holds, &Some(true))?;
+        let holds = counterexample::claim_holds_after(spec, *goal, moves);
+        check_equal("the goal holds after its run", &holds, &Some(true))?;
     }
     let outcomes = |report: &Finding| report.outcomes.keys().cloned().collect::<Vec<_>>();
-    must("outcomes", &outcomes(reduced), &outcomes(unreduced))
+    check_equal("outcomes", &outcomes(reduced), &outcomes(unreduced))
 }
 
 /// Compares a reduced search with the explorer.
-fn beside_naive(spec: &Question<'_>, reduced: &Finding, naive: &Explored) -> Result<(), String> {
-    let is_wrong = naive.wrong.is_some();
-    must("something is wrong", &reduced.broken.is_some(), &is_wrong)?;
+fn compare_with_explorer(
+    spec: &SearchSpec<'_>,
+    reduced: &Finding,
+    naive: &Exploration,
+) -> Result<(), String> {
+    let is_wrong = naive.first_violations.is_some();
+    check_equal(
+        "something is wrong",
+        &reduced.counterexample.is_some(),
+        &is_wrong,
+    )?;
     // Depths are comparable only if each transition of the checker is one step of the explorer.
-    let is_one_to_one = !spec.crash_is_restart()
-        && (spec.drive == Drive::Auto || !queues(spec) || spec.keeps_order());
-    match (&reduced.broken, &naive.wrong) {
+    let is_one_to_one = !spec.merges_crash_and_restart()
+        && (spec.drive == Drive::Auto || !has_queued_messages(spec) || spec.keeps_order());
+    match (&reduced.counterexample, &naive.first_violations) {
         (Some(broken), Some((depth, kinds))) if is_one_to_one => {
-            let level = level(spec, &broken.violation, &broken.moves);
-            must("steps of the explorer", &level, depth)?;
-            must(
+            let level = violation_depth(spec, &broken.violation, &broken.moves);
+            check_equal("steps of the explorer", &level, depth)?;
+            check_equal(
                 "a kind of the explorer's",
-                &kinds.contains(&kind(&broken.violation)),
+                &kinds.contains(&violation_label(&broken.violation)),
                 &true,
             )
         }
         (Some(_), _) => Ok(()),
         _ => {
             let goals: BTreeSet<ClaimId> = reduced.goals.keys().copied().collect();
-            must("goals of the explorer", &goals, &naive.goals)?;
+            check_equal("goals of the explorer", &goals, &naive.goals)?;
             let outcomes: BTreeSet<String> = reduced.outcomes.keys().cloned().collect();
-            must("outcomes of the explorer", &outcomes, &naive.outcomes)
+            check_equal("outcomes of the explorer", &outcomes, &naive.outcomes)
         }
     }
 }
 
 /// Checks that the search gives the same result on two and three threads as on one.
-fn on_threads(
-    spec: &Question<'_>,
+fn check_thread_independence(
+    spec: &SearchSpec<'_>,
     states_max: usize,
     single_threaded: &Finding,
 ) -> Result<(), String> {
     for threads in [2, 3] {
-        let other = search(spec, states_max, threads);
-        must(
+        let other = search_breadth_first(spec, states_max, threads);
+        check_equal(
             "what is wrong on more threads",
-            &single_threaded.broken,
-            &other.broken,
+            &single_threaded.counterexample,
+            &other.counterexample,
         )?;
-        must(
+        check_equal(
             "goals on more threads",
             &single_threaded.goals,
             &other.goals,
         )?;
-        must(
+        check_equal(
             "outcomes on more threads",
             &single_threaded.outcomes,
             &other.outcomes,
@@ -384,7 +420,7 @@ fn on_threads(
             } = report;
             (*states_max, *transitions, *depth, *complete)
         };
-        must(
+        check_equal(
             "sizes on more threads",
             &sizes(single_threaded),
             &sizes(&other),
@@ -395,11 +431,11 @@ fn on_threads(
 
 /// Compares random walks with a full search: they must not find or reach anything else. Returns
 /// whether they find a violation.
-fn beside_walks(spec: &Question<'_>, exhaustive: &Finding) -> Result<bool, String> {
-    let bounds = Bounds {
-        states: usize::MAX,
-        bytes: 1 << 30,
-        endless: usize::MAX,
+fn compare_with_random_walks(spec: &SearchSpec<'_>, exhaustive: &Finding) -> Result<bool, String> {
+    let bounds = ResourceLimits {
+        states_max: usize::MAX,
+        bytes_max: 1 << 30,
+        infinite_states_max: usize::MAX,
         threads: 1,
     };
     let walks = random::search(
@@ -409,54 +445,58 @@ fn beside_walks(spec: &Question<'_>, exhaustive: &Finding) -> Result<bool, Strin
         bounds,
         &mut |_, _| ControlFlow::Continue(()),
     );
-    if let Some(broken) = &walks.broken {
-        must(
+    if let Some(broken) = &walks.counterexample {
+        check_equal(
             "walks find what is wrong",
-            &exhaustive.broken.is_some(),
+            &exhaustive.counterexample.is_some(),
             &true,
         )?;
-        is_true(spec, &broken.violation, &broken.moves)
+        check_counterexample(spec, &broken.violation, &broken.moves)
             .map_err(|reason| format!("a walk: {reason}"))?;
         return Ok(true);
     }
     for (goal, moves) in &walks.goals {
-        let holds = counterexample::holds_after(spec, *goal, moves);
-        must("the goal holds after the walk", &holds, &Some(true))?;
+        let holds = counterexample::claim_holds_after(spec, *goal, moves);
+        check_equal("the goal holds after the walk", &holds, &Some(true))?;
     }
-    beside_part(exhaustive, walks.goals.keys(), walks.outcomes.keys())?;
+    compare_with_partial_search(exhaustive, walks.goals.keys(), walks.outcomes.keys())?;
     Ok(false)
 }
 
 /// Checks that a complete search has all the goals and outcomes that a partial one found.
-fn beside_part<'r>(
+fn compare_with_partial_search<'r>(
     complete: &Finding,
     goals: impl Iterator<Item = &'r ClaimId>,
     outcomes: impl Iterator<Item = &'r String>,
 ) -> Result<(), String> {
-    if complete.broken.is_some() {
+    if complete.counterexample.is_some() {
         return Ok(());
     }
     let goals: Vec<&ClaimId> = goals
         .filter(|goal| !complete.goals.contains_key(goal))
         .collect();
-    must("goals that only a part reaches", &goals, &Vec::new())?;
+    check_equal("goals that only a part reaches", &goals, &Vec::new())?;
     let ends: Vec<&String> = outcomes
         .filter(|it| !complete.outcomes.contains_key(*it))
         .collect();
-    must("outcomes that only a part has", &ends, &Vec::new())
+    check_equal("outcomes that only a part has", &ends, &Vec::new())
 }
 
 /// Runs every kind of search and compares the results. `Err` describes a difference.
-fn compare(spec: &Question<'_>, limits: Room) -> Result<Compared, String> {
-    let mut comparison = Compared::default();
-    let reduced = search(spec, limits.states, 1);
-    if is_open(&reduced) {
+fn compare_all_searches(spec: &SearchSpec<'_>, limits: SizeLimits) -> Result<Comparison, String> {
+    let mut comparison = Comparison::default();
+    let reduced = search_breadth_first(spec, limits.states, 1);
+    if is_inconclusive(&reduced) {
         return Ok(comparison);
     }
-    on_threads(spec, limits.states, &reduced)?;
-    let labels = &mut comparison.was;
+    check_thread_independence(spec, limits.states, &reduced)?;
+    let labels = &mut comparison.labels;
     labels.push(
-        match reduced.broken.as_ref().map(|broken| &broken.violation) {
+        match reduced
+            .counterexample
+            .as_ref()
+            .map(|broken| &broken.violation)
+        {
             None => "nothing is wrong",
             Some(Violation::Claim(claim)) => match spec.rules.program.claims[*claim].kind {
                 ClaimKind::Invariant => "an invariant breaks",
@@ -466,51 +506,52 @@ fn compare(spec: &Question<'_>, limits: Room) -> Result<Compared, String> {
             Some(Violation::Error(_)) => "somebody asks in vain",
         },
     );
-    let plain = Question {
+    let plain = SearchSpec {
         reduced: false,
         ..spec.clone()
     };
-    let unreduced = search(&plain, limits.states, 1);
-    if is_open(&unreduced) {
+    let unreduced = search_breadth_first(&plain, limits.states, 1);
+    if is_inconclusive(&unreduced) {
         labels.push("too large without reductions");
-        beside_part(&reduced, unreduced.goals.keys(), unreduced.outcomes.keys())?;
+        compare_with_partial_search(&reduced, unreduced.goals.keys(), unreduced.outcomes.keys())?;
     } else {
-        beside_plain(spec, &reduced, &unreduced)?;
+        compare_with_unreduced(spec, &reduced, &unreduced)?;
     }
     for (spec, report) in [(spec, &reduced), (&plain, &unreduced)] {
-        if let Some(broken) = &report.broken {
-            is_true(spec, &broken.violation, &broken.moves)?;
+        if let Some(broken) = &report.counterexample {
+            check_counterexample(spec, &broken.violation, &broken.moves)?;
         }
     }
-    labels.extend(beside_walks(spec, &reduced)?.then_some("a walk finds what is wrong"));
-    let is_smaller = reduced.broken.is_none() && reduced.states < unreduced.states;
+    labels
+        .extend(compare_with_random_walks(spec, &reduced)?.then_some("a walk finds what is wrong"));
+    let is_smaller = reduced.counterexample.is_none() && reduced.states < unreduced.states;
     labels.extend(is_smaller.then_some("reductions leave states out"));
     labels.extend((reduced.states > 500).then_some("more than 500 states"));
-    let naive = explore(spec, limits.worlds);
+    let naive = explore_all_worlds(spec, limits.worlds);
     if naive.complete {
         labels.push("explored to the end");
-        beside_naive(spec, &reduced, &naive)?;
+        compare_with_explorer(spec, &reduced, &naive)?;
     } else {
-        beside_part(&reduced, naive.goals.iter(), naive.outcomes.iter())?;
+        compare_with_partial_search(&reduced, naive.goals.iter(), naive.outcomes.iter())?;
     }
-    if reduced.broken.is_none() {
+    if reduced.counterexample.is_none() {
         let some = naive
-            .some
+            .sample
             .iter()
             .rev()
-            .step_by(naive.some.len().div_ceil(PROBES).max(1));
-        comparison.probes = some.map(|world| probe(spec, world)).collect();
+            .step_by(naive.sample.len().div_ceil(PROBES).max(1));
+        comparison.probes = some.map(|world| probe_condition(spec, world)).collect();
     }
     Ok(comparison)
 }
 
 /// Returns a goal condition that describes this world, up to a permutation of actors.
-fn probe(spec: &Question<'_>, world: &World) -> String {
+fn probe_condition(spec: &SearchSpec<'_>, world: &World) -> String {
     let Rules { program, cluster } = spec.rules;
     let (mut text, mut conditions) = (String::new(), Vec::new());
     for (role_id, role) in (0..).map(RoleId).zip(&program.roles) {
         let names: Vec<String> = cluster
-            .of(role_id)
+            .actors_of_role(role_id)
             .map(|actor| format!("x{}", actor.0))
             .collect();
         text.push_str(&format!("some {} in {}s: ", names.join(", "), role.name));
@@ -523,28 +564,30 @@ fn probe(spec: &Question<'_>, world: &World) -> String {
         }
     }
     for actor in cluster.actors() {
-        let registers = &program.roles[cluster.role(actor)].registers;
+        let registers = &program.roles[cluster.role_of(actor)].registers;
         let held = &world.actors[usize::from(actor.0)].registers;
         for (register, value) in registers.iter().zip(held) {
             let held = format!("x{}.{}", actor.0, register.name);
             match value {
                 Value::Set(set) => {
                     conditions.push(format!("count({held}) = {}", set.count_ones()));
-                    conditions.extend(members(*set).map(|it| format!("x{} in {held}", it.0)));
+                    conditions.extend(actors_in_set(*set).map(|it| format!("x{} in {held}", it.0)));
                 }
                 Value::List(list) => {
                     conditions.push(format!("count({held}) = {}", list.len()));
                     let first = list
                         .first()
-                        .map(|it| format!("first({held}) = {}", plain(program, it)));
+                        .map(|it| format!("first({held}) = {}", format_probe_value(program, it)));
                     conditions.extend(first);
                 }
                 Value::Table(first, places) => {
                     conditions.extend((first.0..).zip(places).map(|(actor, place)| {
-                        format!("{held}[x{actor}] = {}", plain(program, place))
+                        format!("{held}[x{actor}] = {}", format_probe_value(program, place))
                     }));
                 }
-                value => conditions.push(format!("{held} = {}", plain(program, value))),
+                value => {
+                    conditions.push(format!("{held} = {}", format_probe_value(program, value)))
+                }
             }
         }
     }
@@ -553,7 +596,7 @@ fn probe(spec: &Question<'_>, world: &World) -> String {
     let mut length = text.len();
     conditions.retain(|condition| {
         length += condition.len() + " and ".len() + "()".len();
-        length < LINE_MAX
+        length < PROBE_LENGTH_MAX
     });
     let groups = conditions
         .chunks(8)
@@ -561,7 +604,7 @@ fn probe(spec: &Question<'_>, world: &World) -> String {
     text + &groups.collect::<Vec<_>>().join(" and ")
 }
 
-fn plain(program: &Program, value: &Value) -> String {
+fn format_probe_value(program: &Program, value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
         Value::Word(word) => program.words[usize::from(*word)].clone(),
@@ -571,7 +614,7 @@ fn plain(program: &Program, value: &Value) -> String {
 }
 
 /// Snippets of protocol text that mark a feature. The tally counts how often each occurs.
-const MARKS: [&str; 51] = [
+const FEATURE_MARKERS: [&str; 51] = [
     "on crash of q",
     "(q in ",
     " to q",
@@ -626,9 +669,9 @@ const MARKS: [&str; 51] = [
 ];
 
 /// Returns the tally labels for the features of a case's text and of its search.
-fn features(case: &Generated, spec: &Question<'_>) -> Vec<String> {
-    let text = case.text();
-    let marks = MARKS
+fn feature_labels(case: &GeneratedCase, spec: &SearchSpec<'_>) -> Vec<String> {
+    let text = case.protocol_source();
+    let marks = FEATURE_MARKERS
         .iter()
         .filter(|mark| text.contains(**mark))
         .map(|mark| format!("{mark:?}"));
@@ -642,9 +685,9 @@ fn features(case: &Generated, spec: &Question<'_>) -> Vec<String> {
         (case.auto, "actors act at once"),
         (case.crashes && case.restarts, "crashes and restarts"),
         (case.crashes && !case.restarts, "crashes for good"),
-        (spec.crash_is_restart(), "a crash is a restart"),
+        (spec.merges_crash_and_restart(), "a crash is a restart"),
         (
-            case.crashes && !spec.crash_is_restart() && spec.has_crashes(),
+            case.crashes && !spec.merges_crash_and_restart() && spec.explores_crashes(),
             "a crash is seen",
         ),
         (case.duplicates, "duplicates"),
@@ -659,14 +702,14 @@ fn features(case: &Generated, spec: &Question<'_>) -> Vec<String> {
             "channels keep order to who crashes",
         ),
         (
-            spec.keeps_order() && queues(spec),
+            spec.keeps_order() && has_queued_messages(spec),
             "channels keep order to who waits",
         ),
         (case.losses, "losses"),
         (!case.losses, "no losses"),
-        (!case.dead.is_empty(), "dead at the start"),
+        (!case.crashed_at_start.is_empty(), "dead at the start"),
         (
-            !case.dead.is_empty() && case.restarts,
+            !case.crashed_at_start.is_empty() && case.restarts,
             "dead at the start, and comes back",
         ),
         (has_queued, "waits at the start"),
@@ -681,24 +724,29 @@ fn features(case: &Generated, spec: &Question<'_>) -> Vec<String> {
 }
 
 /// Compiles the protocol of a case, and removes the lines that the case omits.
-fn program(case: &Generated) -> Program {
-    let whole = read(&case.text()).unwrap_or_else(|messages| panic!("{messages}\n{}", case.text()));
+fn compile_case(case: &GeneratedCase) -> Program {
+    let whole = parse_program(&case.protocol_source())
+        .unwrap_or_else(|messages| panic!("{messages}\n{}", case.protocol_source()));
     let labels: Vec<u8> = case
         .without
         .iter()
-        .filter_map(|label| whole.label(label))
+        .filter_map(|label| whole.find_label(label))
         .collect();
-    without(&whole, &labels)
+    without_labelled_lines(&whole, &labels)
 }
 
 /// Generates the case with this number. Most cases leave out claims that are already violated at
 /// the start.
-fn case(index: u32) -> Generated {
-    let mut case = generated(index);
-    let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
-    if let Some(question) = question(&case, &program, &cluster).filter(|_| !index.is_multiple_of(8))
+fn prepare_case(index: u32) -> GeneratedCase {
+    let mut case = generate_case(index);
+    let (program, cluster) = (
+        compile_case(&case),
+        Cluster::new(&case.cast, vec![TOP_LIMIT]),
+    );
+    if let Some(question) =
+        build_spec(&case, &program, &cluster).filter(|_| !index.is_multiple_of(8))
     {
-        let wrong = judged(&question, &question.start, &mut BTreeSet::new());
+        let wrong = check_claims_in_world(&question, &question.start, &mut BTreeSet::new());
         let claims = std::mem::take(&mut case.claims).into_iter().enumerate();
         let is_right = |index: usize| !wrong.contains(&format!("invariant {index}"));
         case.claims = claims
@@ -710,40 +758,50 @@ fn case(index: u32) -> Generated {
 }
 
 /// Compares one generated case. `Err` describes a difference.
-fn one(case: &Generated, tally: &mut Tally) -> Result<(), String> {
+fn check_case(case: &GeneratedCase, tally: &mut Tally) -> Result<(), String> {
     let mut add = |label: &str| *tally.entry(label.to_string()).or_default() += 1;
-    let (program, cluster) = (program(case), Cluster::new(&case.cast, vec![LIMIT]));
-    let Some(question) = question(case, &program, &cluster) else {
+    let (program, cluster) = (
+        compile_case(case),
+        Cluster::new(&case.cast, vec![TOP_LIMIT]),
+    );
+    let Some(question) = build_spec(case, &program, &cluster) else {
         add("cannot be started");
         return Ok(());
     };
-    let Compared { was, probes } = compare(&question, SMALL)?;
+    let Comparison {
+        labels: was,
+        probes,
+    } = compare_all_searches(&question, SMALL_LIMITS)?;
     if was.is_empty() {
         add("too large");
         return Ok(());
     }
     add("compared");
     was.into_iter().for_each(&mut add);
-    features(case, &question)
+    feature_labels(case, &question)
         .iter()
         .for_each(|label| add(label));
     if !probes.is_empty() {
         add("asked for what the explorer has seen");
-        reaches(case, &question, &probes)?;
+        check_probes_reachable(case, &question, &probes)?;
     }
     Ok(())
 }
 
 /// Searches for worlds that the explorer has seen. If the reduced search does not reach one of
 /// them, it leaves something out, even if no claim is affected.
-fn reaches(case: &Generated, spec: &Question<'_>, probes: &[String]) -> Result<(), String> {
+fn check_probes_reachable(
+    case: &GeneratedCase,
+    spec: &SearchSpec<'_>,
+    probes: &[String],
+) -> Result<(), String> {
     let first = spec.rules.program.claims.len();
     let probes: Vec<String> = (0..)
         .zip(probes)
         .map(|(index, probe)| format!("goal x{index}\n    {probe}\n"))
         .collect();
     let claims = case.claims.iter().chain(&probes).cloned().collect();
-    let program = program(&Generated {
+    let program = compile_case(&GeneratedCase {
         claims,
         ..case.clone()
     });
@@ -751,22 +809,26 @@ fn reaches(case: &Generated, spec: &Question<'_>, probes: &[String]) -> Result<(
         program: &program,
         ..spec.rules
     };
-    let report = search(
-        &Question {
+    let report = search_breadth_first(
+        &SearchSpec {
             rules,
             ..spec.clone()
         },
-        SMALL.states,
+        SMALL_LIMITS.states,
         1,
     );
-    must("something is wrong with more goals", &report.broken, &None)?;
+    check_equal(
+        "something is wrong with more goals",
+        &report.counterexample,
+        &None,
+    )?;
     let mut goals = (first..).map(ClaimId).zip(&probes);
     let missed = goals.find(|(goal, _)| !report.goals.contains_key(goal));
-    must("a world that is not reached", &missed, &None)
+    check_equal("a world that is not reached", &missed, &None)
 }
 
 /// Formats a difference with everything needed to reproduce it.
-fn told(case_number: u32, case: &Generated, difference: &str) -> String {
+fn format_difference(case_number: u32, case: &GeneratedCase, difference: &str) -> String {
     format!(
         "SYNOD_DIFFERENTIAL={case_number}..{}: {difference}\n{case}",
         case_number + 1
@@ -776,14 +838,14 @@ fn told(case_number: u32, case: &Generated, difference: &str) -> String {
 #[test]
 fn reductions_keep_every_verdict_goal_and_outcome_of_generated_protocols() {
     let mut tally = Tally::new();
-    let cases = cases();
+    let cases = case_numbers();
     let mut differences = Vec::new();
     for nth in cases.clone() {
-        let case = case(nth);
+        let case = prepare_case(nth);
         differences.extend(
-            one(&case, &mut tally)
+            check_case(&case, &mut tally)
                 .err()
-                .map(|why| told(nth, &case, &why)),
+                .map(|why| format_difference(nth, &case, &why)),
         );
     }
     println!("{tally:#?}");
@@ -795,7 +857,7 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_generated_protocols() {
     );
     // The expected frequencies only hold for a large sample.
     if cases.len() >= 1_000 {
-        assert_many(&tally, u32::try_from(cases.len()).expect("a few thousand"));
+        assert_feature_coverage(&tally, u32::try_from(cases.len()).expect("a few thousand"));
     }
 }
 
@@ -804,13 +866,19 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_generated_protocols() {
 #[test]
 fn nobody_needs_fewer_moves_than_the_search() {
     let (mut broken, mut whole) = (0, 0);
-    for nth in 0..sized(300, 3_000) {
-        let case = case(nth);
-        let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
-        let Some(question) = question(&case, &program, &cluster) else {
+    for nth in 0..quick_or_full(300, 3_000) {
+        let case = prepare_case(nth);
+        let (program, cluster) = (
+            compile_case(&case),
+            Cluster::new(&case.cast, vec![TOP_LIMIT]),
+        );
+        let Some(question) = build_spec(&case, &program, &cluster) else {
             continue;
         };
-        if program.keeps_order() || queues(&question) || !question.start.flying.is_empty() {
+        if program.has_fifo_channels()
+            || has_queued_messages(&question)
+            || !question.start.flying.is_empty()
+        {
             continue;
         }
         // Multiplicative hashing with the golden ratio turns the case number into a pseudorandom
@@ -821,44 +889,44 @@ fn nobody_needs_fewer_moves_than_the_search() {
             losses: false,
             ..question.faults
         };
-        let question = Question {
+        let question = SearchSpec {
             drive,
             faults,
             ..question
         };
         let (ours, naive) = (
-            search(&question, SMALL.states, 1),
-            explore(&question, SMALL.worlds),
+            search_breadth_first(&question, SMALL_LIMITS.states, 1),
+            explore_all_worlds(&question, SMALL_LIMITS.worlds),
         );
         let is_endless = naive
-            .wrong
+            .first_violations
             .as_ref()
             .is_some_and(|(_, kinds)| kinds.contains("fault"));
-        if is_open(&ours) || !naive.complete || is_endless {
+        if is_inconclusive(&ours) || !naive.complete || is_endless {
             continue;
         }
         let moves = ours
-            .broken
+            .counterexample
             .as_ref()
-            .map(|it| level(&question, &it.violation, &it.moves));
-        let least = naive.wrong.as_ref().map(|(depth, _)| *depth);
+            .map(|it| violation_depth(&question, &it.violation, &it.moves));
+        let least = naive.first_violations.as_ref().map(|(depth, _)| *depth);
         assert_eq!(
             moves,
             least,
             "{}",
-            told(nth, &case, "another number of moves")
+            format_difference(nth, &case, "another number of moves")
         );
         let goals: BTreeSet<ClaimId> = ours.goals.keys().copied().collect();
         assert!(
             moves.is_some() || goals == naive.goals,
             "{}",
-            told(nth, &case, "other goals")
+            format_difference(nth, &case, "other goals")
         );
         broken += u32::from(moves.is_some());
         whole += u32::from(moves.is_none());
     }
     assert!(
-        broken > sized(10, 100) && whole > sized(30, 300),
+        broken > quick_or_full(10, 100) && whole > quick_or_full(30, 300),
         "{broken} and {whole}"
     );
 }
@@ -868,15 +936,18 @@ fn nobody_needs_fewer_moves_than_the_search() {
 #[test]
 fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
     let (mut tally, mut n_made_finite) = (Tally::new(), 0);
-    for nth in 0..sized(200, 3_000) {
-        let case = case(nth);
-        let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
-        let Some(question) = question(&case, &program, &cluster) else {
+    for nth in 0..quick_or_full(200, 3_000) {
+        let case = prepare_case(nth);
+        let (program, cluster) = (
+            compile_case(&case),
+            Cluster::new(&case.cast, vec![TOP_LIMIT]),
+        );
+        let Some(question) = build_spec(&case, &program, &cluster) else {
             continue;
         };
         // Cycle through a bound on channels, on clicks, and on both, each with the values 1 and 2.
         let most = u16::try_from(nth / 3 % 2).expect("it is small");
-        let within = Within {
+        let within = SearchBounds {
             clicks: (nth % 3 != 0).then_some(most + 1),
             per_channel: (nth % 3 != 1).then_some(most + 1),
         };
@@ -893,57 +964,66 @@ fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
         if within.per_channel.is_some() && is_incomparable {
             continue;
         }
-        let unbounded = search(&question, SMALL.states, 1);
-        let question = Question { within, ..question };
-        let compared = compare(&question, SMALL);
-        let compared = compared.unwrap_or_else(|why| panic!("{}", told(nth, &case, &why)));
+        let unbounded = search_breadth_first(&question, SMALL_LIMITS.states, 1);
+        let question = SearchSpec { within, ..question };
+        let compared = compare_all_searches(&question, SMALL_LIMITS);
+        let compared =
+            compared.unwrap_or_else(|why| panic!("{}", format_difference(nth, &case, &why)));
         compared
-            .was
+            .labels
             .iter()
             .for_each(|what| *tally.entry((*what).to_string()).or_default() += 1);
-        n_made_finite += u32::from(is_open(&unbounded) && !compared.was.is_empty());
+        n_made_finite += u32::from(is_inconclusive(&unbounded) && !compared.labels.is_empty());
     }
     println!("{tally:#?}, {n_made_finite} of them endless without bounds");
     let ended = tally.get("explored to the end").copied().unwrap_or(0);
     assert!(
-        ended > sized(80, 1_200) && n_made_finite > sized(2, 30),
+        ended > quick_or_full(80, 1_200) && n_made_finite > quick_or_full(2, 30),
         "{ended}, {n_made_finite}"
     );
 }
 
 /// The heuristic that detects unbounded state spaces never fires for a finite one.
 #[test]
-fn only_endless_protocols_are_taken_for_endless_ones() {
+fn a_finite_protocol_is_never_reported_as_unbounded() {
     let (mut finite, mut endless) = (0, 0);
-    for nth in 0..sized(200, 3_000) {
-        let case = case(nth);
-        let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
-        let Some(question) = question(&case, &program, &cluster) else {
+    for nth in 0..quick_or_full(200, 3_000) {
+        let case = prepare_case(nth);
+        let (program, cluster) = (
+            compile_case(&case),
+            Cluster::new(&case.cast, vec![TOP_LIMIT]),
+        );
+        let Some(question) = build_spec(&case, &program, &cluster) else {
             continue;
         };
-        let whole = search(&question, SMALL.states * 10, 1);
-        let bounds = Bounds {
-            states: 5_000,
-            bytes: 1 << 30,
-            endless: 20,
+        let whole = search_breadth_first(&question, SMALL_LIMITS.states * 10, 1);
+        let bounds = ResourceLimits {
+            states_max: 5_000,
+            bytes_max: 1 << 30,
+            infinite_states_max: 20,
             threads: 1,
         };
         let found = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
-        if is_open(&whole) {
+        if is_inconclusive(&whole) {
             endless += u32::from(found.unbounded.is_some());
-        } else if whole.broken.is_none() {
-            assert_eq!(found.unbounded, None, "{}", told(nth, &case, "it does end"));
+        } else if whole.counterexample.is_none() {
+            assert_eq!(
+                found.unbounded,
+                None,
+                "{}",
+                format_difference(nth, &case, "it does end")
+            );
             finite += 1;
         }
     }
     assert!(
-        finite > sized(40, 600) && endless > sized(3, 50),
+        finite > quick_or_full(40, 600) && endless > quick_or_full(3, 50),
         "{finite} and {endless}"
     );
 }
 
 /// A feature that never occurs is never tested, so this checks that each occurs often enough.
-fn assert_many(tally: &Tally, n_cases: u32) {
+fn assert_feature_coverage(tally: &Tally, n_cases: u32) {
     let often = [
         ("compared", 70),
         ("explored to the end", 60),
@@ -975,7 +1055,7 @@ fn assert_many(tally: &Tally, n_cases: u32) {
     let rare = ["too large without reductions", "waits at the start"];
     let rare = rare.iter().map(|label| (*label).to_string());
     let rare = rare
-        .chain(MARKS.iter().map(|mark| format!("{mark:?}")))
+        .chain(FEATURE_MARKERS.iter().map(|mark| format!("{mark:?}")))
         .map(|label| (label, 8));
     let often = often
         .iter()
@@ -1023,30 +1103,42 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
             &[3, 1][..],
             &[][..],
             &[none, losses, crashes, only_duplicates][..],
-            &BOTH[..],
+            &BOTH_DRIVES[..],
         ),
-        ("broadcast", &[2, 2], &[], &[none, losses, crashes], &BOTH),
-        ("primary", &[2, 1, 2], &[], &[none, losses, crashes], &BOTH),
+        (
+            "broadcast",
+            &[2, 2],
+            &[],
+            &[none, losses, crashes],
+            &BOTH_DRIVES,
+        ),
+        (
+            "primary",
+            &[2, 1, 2],
+            &[],
+            &[none, losses, crashes],
+            &BOTH_DRIVES,
+        ),
         (
             "paxos",
             &[1, 1, 1, 1],
             &[1],
             &[none, losses, crashes, duplicates],
-            &BOTH,
+            &BOTH_DRIVES,
         ),
         (
             "paxos",
             &[1, 1, 1, 1],
             &[2],
             &[none, losses, crashes],
-            &BOTH,
+            &BOTH_DRIVES,
         ),
-        ("paxos", &[1, 1, 2, 1], &[1], &[none, losses], &BOTH),
-        ("paxos", &[2, 2, 1, 1], &[1], &[none], &BOTH[1..]),
+        ("paxos", &[1, 1, 2, 1], &[1], &[none, losses], &BOTH_DRIVES),
+        ("paxos", &[2, 2, 1, 1], &[1], &[none], &BOTH_DRIVES[1..]),
     ] {
         let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
         let text = std::fs::read_to_string(path).expect("the protocol is there");
-        let program = read(&text).unwrap_or_else(|told| panic!("{told}"));
+        let program = parse_program(&text).unwrap_or_else(|told| panic!("{told}"));
         let cluster = Cluster::new(cast, limits.to_vec());
         let rules = Rules {
             program: &program,
@@ -1056,25 +1148,26 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
             .iter()
             .flat_map(|it| drives.iter().map(move |at| (it, at)))
         {
-            let start = World::first(rules).expect("it has first values");
+            let start = World::initial(rules).expect("it has first values");
             let faults = *faults;
-            let question = Question {
+            let question = SearchSpec {
                 rules,
                 start,
                 drive: *drive,
                 faults,
-                within: Within::default(),
+                within: SearchBounds::default(),
                 possibles: false,
                 reduced: true,
             };
             let told = format!("{name} {cast:?} {faults:?} {drive:?}");
-            let compared = compare(&question, LARGE).unwrap_or_else(|why| panic!("{told}: {why}"));
+            let compared = compare_all_searches(&question, LARGE_LIMITS)
+                .unwrap_or_else(|why| panic!("{told}: {why}"));
             assert!(
-                compared.was.contains(&"explored to the end"),
+                compared.labels.contains(&"explored to the end"),
                 "{told}: {:?}",
-                compared.was
+                compared.labels
             );
-            smaller += u32::from(compared.was.contains(&"reductions leave states out"));
+            smaller += u32::from(compared.labels.contains(&"reductions leave states out"));
         }
     }
     assert!(smaller >= 10, "reductions change something: {smaller}");
@@ -1083,14 +1176,14 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
 /// Tests `possible` with the goals and invariants of generated protocols. Each must stay reachable
 /// from the states in which the next one holds, and the last from every state.
 #[test]
-fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
+fn possible_claims_fail_exactly_when_the_explorer_gets_stuck() {
     // The bits of the index are: 1 for stuck, 2 for confirmed by the explorer, 4 for lossless.
     let mut tally = [0; 8];
-    for nth in cases().take(sized(32, 80)) {
-        let case = case(nth);
-        let mut program = program(&case);
-        let asked: Vec<Claim> = of_states(&program).cloned().collect();
-        let cluster = Cluster::new(&case.cast, vec![LIMIT; program.limits.len()]);
+    for nth in case_numbers().take(quick_or_full(32, 80)) {
+        let case = prepare_case(nth);
+        let mut program = compile_case(&case);
+        let asked: Vec<Claim> = state_claims(&program).cloned().collect();
+        let cluster = Cluster::new(&case.cast, vec![TOP_LIMIT; program.limits.len()]);
         let both = [false, true]
             .into_iter()
             .filter(|is_so| !is_so || !case.duplicates);
@@ -1106,7 +1199,7 @@ fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
                 ..goal.clone()
             });
             program.loses_nothing = loses_nothing;
-            let Some(question) = question(&case, &program, &cluster) else {
+            let Some(question) = build_spec(&case, &program, &cluster) else {
                 continue;
             };
             let losses = question.faults.losses && !program.loses_nothing;
@@ -1114,7 +1207,7 @@ fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
                 losses,
                 ..question.faults
             };
-            let question = Question {
+            let question = SearchSpec {
                 possibles: true,
                 faults,
                 ..question
@@ -1124,48 +1217,56 @@ fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
             // crash later.
             let is_incomparable = (!losses && !program.loses_nothing)
                 || actors.iter().any(|it| !it.inbox.is_empty())
-                || (question.crash_is_restart() && actors.iter().any(|it| !it.alive));
-            let reduced = search(&question, SMALL.states, 1);
-            if is_incomparable || is_open(&reduced) {
+                || (question.merges_crash_and_restart() && actors.iter().any(|it| !it.alive));
+            let reduced = search_breadth_first(&question, SMALL_LIMITS.states, 1);
+            if is_incomparable || is_inconclusive(&reduced) {
                 continue;
             }
-            let plain = Question {
+            let plain = SearchSpec {
                 reduced: false,
                 ..question.clone()
             };
-            let plain = search(&plain, SMALL.states * 20, 2);
+            let plain = search_breadth_first(&plain, SMALL_LIMITS.states * 20, 2);
             let summary = |report: &Finding| {
                 report
-                    .broken
+                    .counterexample
                     .as_ref()
-                    .map(|it| (kind(&it.violation), it.moves.len()))
+                    .map(|it| (violation_label(&it.violation), it.moves.len()))
             };
-            if !is_open(&plain) {
-                assert_eq!(summary(&reduced), summary(&plain), "{nth}: {}", case.text());
+            if !is_inconclusive(&plain) {
+                assert_eq!(
+                    summary(&reduced),
+                    summary(&plain),
+                    "{nth}: {}",
+                    case.protocol_source()
+                );
             }
             let stuck = Violation::Claim(ClaimId(program.claims.len() - 1));
             let is_stuck = reduced
-                .broken
+                .counterexample
                 .as_ref()
                 .is_some_and(|it| it.violation == stuck);
-            if !is_stuck && reduced.broken.is_some() {
+            if !is_stuck && reduced.counterexample.is_some() {
                 continue;
             }
             let kind = usize::from(is_stuck) + 4 * usize::from(program.loses_nothing);
             tally[kind] += 1;
-            if let Some(naive) = is_stuck_somewhere(&question, SMALL.worlds) {
+            if let Some(naive) = is_possible_claim_violated(&question, SMALL_LIMITS.worlds) {
                 assert_eq!(
                     is_stuck,
                     naive,
                     "{nth}: {:?}\n{}",
-                    reduced.broken,
-                    case.text()
+                    reduced.counterexample,
+                    case.protocol_source()
                 );
                 tally[kind + 2] += 1;
             }
         }
     }
-    assert!(tally.iter().all(|count| *count > sized(0, 1)), "{tally:?}");
+    assert!(
+        tally.iter().all(|count| *count > quick_or_full(0, 1)),
+        "{tally:?}"
+    );
 }
 
 /// A role that never stops acting. Fairness requires that all others still get their turn.
@@ -1183,25 +1284,25 @@ const CLOCK: &str = "role clock outside
 /// negations. Each is required after the states in which the next one holds, and the last from the
 /// start.
 #[test]
-fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
+fn eventually_claims_fail_exactly_when_the_explorer_finds_a_fair_loop() {
     let mut tally = Tally::new();
-    for nth in cases().take(sized(100, 1_600)) {
-        let mut case = case(nth);
+    for nth in case_numbers().take(quick_or_full(100, 1_600)) {
+        let mut case = prepare_case(nth);
         if nth % 3 > 0 {
             case.rules.push_str(CLOCK);
             case.cast.push(1);
             case.claims
                 .push("goal ticks\n    clock(1).ticks = yes\n".to_string());
         }
-        let mut program = program(&case);
+        let mut program = compile_case(&case);
         let negated = |condition: &Condition| Condition {
             body: Expr::Not(condition.body.clone().into()),
             ..condition.clone()
         };
-        let asked = of_states(&program).map(|claim| &claim.condition);
+        let asked = state_claims(&program).map(|claim| &claim.condition);
         let asked = asked.flat_map(|it| [negated(it), it.clone()]);
         let asked: Vec<Condition> = asked.collect();
-        let Some(first) = of_states(&program).next().cloned() else {
+        let Some(first) = state_claims(&program).next().cloned() else {
             continue;
         };
         let eventually = Claim {
@@ -1213,16 +1314,18 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
             condition: asked[0].clone(),
             ..eventually.clone()
         });
-        let cluster = Cluster::new(&case.cast, vec![LIMIT; program.limits.len()]);
-        let Some(base_spec) = question(&case, &program, &cluster) else {
+        let cluster = Cluster::new(&case.cast, vec![TOP_LIMIT; program.limits.len()]);
+        let Some(base_spec) = build_spec(&case, &program, &cluster) else {
             continue;
         };
         // Skip what the explorer models differently: it loses messages one by one, and handles
         // queued messages in order.
         let is_incomparable = case.duplicates
             || (base_spec.keeps_order() && case.losses)
-            || (queues(&base_spec) && !base_spec.keeps_order() && !case.auto);
-        let Some(graph) = Future::of(&base_spec, SMALL_WORLDS).filter(|_| !is_incomparable) else {
+            || (has_queued_messages(&base_spec) && !base_spec.keeps_order() && !case.auto);
+        let Some(graph) =
+            WorldGraph::build(&base_spec, LIVENESS_WORLDS_MAX).filter(|_| !is_incomparable)
+        else {
             continue;
         };
         for (at, goal) in asked.iter().enumerate() {
@@ -1238,8 +1341,8 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
                 program: &program,
                 ..base_spec.rules
             };
-            let what = compare_futures(
-                &Question {
+            let what = compare_liveness(
+                &SearchSpec {
                     rules,
                     ..base_spec.clone()
                 },
@@ -1265,70 +1368,73 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
         "a loop goes on without it",
     ] {
         assert!(
-            tally.get(what).copied().unwrap_or(0) > sized(2, 25),
+            tally.get(what).copied().unwrap_or(0) > quick_or_full(2, 25),
             "{what}: {tally:?}"
         );
     }
 }
 
 /// Returns the claims that searches check in each state: invariants and goals.
-fn of_states(program: &Program) -> impl Iterator<Item = &Claim> {
+fn state_claims(program: &Program) -> impl Iterator<Item = &Claim> {
     let is_of_states = |it: &&Claim| matches!(it.kind, ClaimKind::Invariant | ClaimKind::Goal);
     program.claims.iter().filter(is_of_states)
 }
 
 /// Compares the search for a fair loop with the explorer's, and returns a label for the tally.
 /// Returns `None` if evaluating the claim causes an error.
-fn compare_futures(spec: &Question<'_>, graph: &Future) -> Result<Option<&'static str>, String> {
+fn compare_liveness(
+    spec: &SearchSpec<'_>,
+    graph: &WorldGraph,
+) -> Result<Option<&'static str>, String> {
     let claim = spec
         .rules
         .program
         .claims
         .last()
         .ok_or("there is no claim")?;
-    let holds = |condition: &Condition| graph.holds(spec, condition);
+    let holds = |condition: &Condition| graph.evaluate_in_each_world(spec, condition);
     let Some(goal_holds) = holds(&claim.condition) else {
         return Ok(None);
     };
     let is_missing: Vec<bool> = goal_holds.iter().map(|holds| !holds).collect();
     let is_triggered = match claim.when.as_ref().map(holds) {
         None => (0..is_missing.len())
-            .map(|at| at < graph.beginnings)
+            .map(|at| at < graph.n_initial)
             .collect(),
         Some(Some(asked)) => asked,
         Some(None) => return Ok(None),
     };
-    let bounds = Bounds {
-        states: SMALL.worlds * 20,
-        bytes: 1 << 30,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: SMALL_LIMITS.worlds * 20,
+        bytes_max: 1 << 30,
+        infinite_states_max: usize::MAX,
         threads: 1,
     };
     let ours = eventually::search(spec, false, bounds, &mut |_, _| ControlFlow::Continue(()));
-    let naive = graph.may_miss(&is_missing, &is_triggered);
+    let naive = graph.can_miss_goal_forever(&is_missing, &is_triggered);
     let Some(Counterexample {
         violation,
         moves,
-        endless,
+        lasso: endless,
         ..
-    }) = ours.broken
+    }) = ours.counterexample
     else {
-        must("it is decided", &ours.complete, &true)?;
-        must("it may never happen", &false, &naive)?;
+        check_equal("it is decided", &ours.complete, &true)?;
+        check_equal("it may never happen", &false, &naive)?;
         return Ok(Some("it happens"));
     };
-    let Some(Endless {
-        repeats_from: from, ..
+    let Some(Lasso {
+        loop_start: from, ..
     }) = endless
     else {
         return Err(format!(
             "an error that the explorer does not find: {violation:?}"
         ));
     };
-    must("it may never happen", &true, &naive)?;
-    must(
+    check_equal("it may never happen", &true, &naive)?;
+    check_equal(
         &format!("{moves:?} loop"),
-        &graph.is_loop(spec, &moves, from),
+        &graph.is_fair_loop(spec, &moves, from),
         &true,
     )?;
     let ends = from == moves.len();
@@ -1361,7 +1467,7 @@ invariant few
 /// The last level has many violations of each kind: in a state, in an intermediate state, and by an
 /// error in a rule.
 #[test]
-fn what_is_told_does_not_depend_on_the_number_of_threads() {
+fn the_reported_violation_does_not_depend_on_the_number_of_threads() {
     for (claim, wrong) in [
         ("all a, b in counters: a = b or a.at + b.at < 8", "claim 1"),
         (
@@ -1377,30 +1483,31 @@ fn what_is_told_does_not_depend_on_the_number_of_threads() {
             "fault",
         ),
     ] {
-        let program = read(&format!("{COUNTERS}    {claim}\n"));
+        let program = parse_program(&format!("{COUNTERS}    {claim}\n"));
         let program = program.unwrap_or_else(|told| panic!("{told}"));
         let cluster = Cluster::new(&[6], Vec::new());
         let rules = Rules {
             program: &program,
             cluster: &cluster,
         };
-        let start = World::first(rules).expect("it has first values");
+        let start = World::initial(rules).expect("it has first values");
         let (drive, faults) = (Drive::Auto, Faults::default());
-        let question = Question {
+        let question = SearchSpec {
             rules,
             start,
             drive,
             faults,
-            within: Within::default(),
+            within: SearchBounds::default(),
             possibles: false,
             reduced: false,
         };
-        let report = search(&question, LARGE.states, 1);
+        let report = search_breadth_first(&question, LARGE_LIMITS.states, 1);
         let told = report
-            .broken
+            .counterexample
             .as_ref()
-            .map(|it| (kind(&it.violation), it.moves.len()));
+            .map(|it| (violation_label(&it.violation), it.moves.len()));
         assert_eq!(told, Some((wrong.to_string(), 8)), "{claim}");
-        on_threads(&question, LARGE.states, &report).unwrap_or_else(|why| panic!("{claim}: {why}"));
+        check_thread_independence(&question, LARGE_LIMITS.states, &report)
+            .unwrap_or_else(|why| panic!("{claim}: {why}"));
     }
 }

@@ -1,9 +1,9 @@
 //! Edits decks through the requests of the editor, in `synod watch` and in memory.
 
-use crate::command::deck;
-use crate::deck::inputs;
-use crate::suite::sized;
-use crate::watched::Watched;
+use crate::command::create_temp_deck;
+use crate::deck::make_inputs;
+use crate::suite::quick_or_full;
+use crate::watched::WatchProcess;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,7 +12,7 @@ use std::net::TcpStream;
 use std::ops::ControlFlow;
 use std::path::Path;
 use synod::diagnostic::{Diagnostics, report};
-use synod::simulation::chance::Stream;
+use synod::simulation::chance::SeededRng;
 use synod::site::{self, Inputs};
 use synod::workspace::Workspace;
 
@@ -29,7 +29,7 @@ pub fn first_problem(response: &Value) -> &str {
     message.unwrap_or_else(|| panic!("not rejected: {response}"))
 }
 
-impl Watched {
+impl WatchProcess {
     /// Sends an HTTP request, and returns the whole response.
     fn send_http(&self, line: &str, headers: &str, body: &str) -> String {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it listens");
@@ -90,14 +90,16 @@ impl Watched {
     /// Reads all files of the deck, except the search cache.
     fn read_files(&self) -> BTreeMap<String, Vec<u8>> {
         let mut files = BTreeMap::new();
-        let mut folders = vec![self.path("")];
+        let mut folders = vec![self.content_path("")];
         while let Some(folder) = folders.pop() {
             for entry in fs::read_dir(folder).expect("it is there") {
                 let path = entry.expect("it can be read").path();
                 if path.is_dir() {
                     folders.push(path);
                 } else if !path.ends_with(".checks") {
-                    let name = path.strip_prefix(self.path("")).expect("it is in there");
+                    let name = path
+                        .strip_prefix(self.content_path(""))
+                        .expect("it is in there");
                     let bytes = fs::read(&path).expect("it can be read");
                     files.insert(name.display().to_string(), bytes);
                 }
@@ -139,7 +141,7 @@ fn sample_files() -> Vec<(&'static str, &'static str)> {
 
 #[test]
 fn a_text_is_changed_where_it_is_written_and_nothing_else() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     for (page, label, text, file, old, new) in [
         (
             "index.html",
@@ -242,16 +244,16 @@ fn a_text_is_changed_where_it_is_written_and_nothing_else() {
 
 #[test]
 fn random_texts_on_disk_are_undone_one_at_a_time() {
-    let watched = Watched::of(&sample_files());
-    let mut chance = Stream::new([1; 4]);
-    let mut pick = |n: usize| chance.below(n as u32) as usize;
+    let watched = WatchProcess::from_files(&sample_files());
+    let mut chance = SeededRng::new([1; 4]);
+    let mut pick = |n: usize| chance.next_below(n as u32) as usize;
     let words = [
         "a", "\"", "'", "\\", ";", "\n", "é", "**b**", "- ", "[x]", "{self}", "$",
     ];
     let pages = ["index.html", "one.html", "de/one.html", "de/index.html"];
 
     let mut versions = vec![watched.read_files()];
-    for _ in 0..sized(25, 400) {
+    for _ in 0..quick_or_full(25, 400) {
         let page = pages[pick(pages.len())];
         let texts = watched.list_fields(page);
         let text: String = (0..1 + pick(5)).map(|_| words[pick(words.len())]).collect();
@@ -279,7 +281,7 @@ fn random_texts_on_disk_are_undone_one_at_a_time() {
 
 #[test]
 fn nobody_else_can_change_a_deck() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     let host = format!("Host: localhost:{}\r\n", watched.port);
     let token = watched
         .fetch_token("1.html", &host)
@@ -327,7 +329,7 @@ fn nobody_else_can_change_a_deck() {
 
 #[test]
 fn no_text_gets_lost() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let texts = watched.list_fields("one.html");
     let caption = texts
         .iter()
@@ -335,8 +337,8 @@ fn no_text_gets_lost() {
         .expect("it has one");
 
     // Somebody else has changed the same text.
-    let table = fs::read_to_string(watched.path("slides.csv")).expect("it is there");
-    watched.save("slides.csv", &table.replace("A caption", "Theirs"));
+    let table = fs::read_to_string(watched.content_path("slides.csv")).expect("it is there");
+    watched.save_file("slides.csv", &table.replace("A caption", "Theirs"));
     let response = watched.set_text("one.html", caption, "Mine");
     assert_eq!(
         response["error"],
@@ -345,10 +347,10 @@ fn no_text_gets_lost() {
 
     // Another row above it makes no difference.
     let longer = table.replacen("A scene", "New;;;\r\nA scene", 1);
-    watched.save("slides.csv", &longer);
+    watched.save_file("slides.csv", &longer);
     let response = watched.set_text("one.html", caption, "Mine");
     assert!(response["saved"].is_string(), "{response}");
-    let now = fs::read_to_string(watched.path("slides.csv")).expect("it is there");
+    let now = fs::read_to_string(watched.content_path("slides.csv")).expect("it is there");
     assert_eq!(now, longer.replace("A caption", "Mine"));
 
     // A text with an error is not written.
@@ -359,13 +361,13 @@ fn no_text_gets_lost() {
     );
 
     // A spreadsheet program has the table open.
-    watched.save(".~lock.slides.csv#", "");
+    watched.save_file(".~lock.slides.csv#", "");
     let response = watched.set_text_by_label("one.html", "text", "Again");
     let why = first_problem(&response);
     assert!(why.contains("LibreOffice"), "{response}");
-    fs::remove_file(watched.path(".~lock.slides.csv#")).expect("it is there");
+    fs::remove_file(watched.content_path(".~lock.slides.csv#")).expect("it is there");
     assert_eq!(
-        fs::read_to_string(watched.path("slides.csv")).ok(),
+        fs::read_to_string(watched.content_path("slides.csv")).ok(),
         Some(now)
     );
 }
@@ -374,9 +376,9 @@ fn no_text_gets_lost() {
 #[test]
 fn nothing_is_written_through_a_link_that_leads_elsewhere() {
     use std::os::unix::fs::symlink;
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let (own, shared) = (
-        watched.path("slides.csv"),
+        watched.content_path("slides.csv"),
         watched.folder.path().join("shared.csv"),
     );
     fs::rename(&own, &shared).expect("it can be moved");
@@ -392,7 +394,7 @@ fn nothing_is_written_through_a_link_that_leads_elsewhere() {
 
 #[test]
 fn slides_are_moved_copied_hidden_removed_and_added() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let names = || {
         let response = watched.send_request(&json!({ "do": "slides" }));
         let slides = response["slides"]
@@ -462,7 +464,7 @@ fn slides_are_moved_copied_hidden_removed_and_added() {
 
 #[test]
 fn a_run_becomes_the_story_of_its_slide() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let page = watched.send_http("GET /one.html?record", "Host: localhost\r\n", "");
     let scene = page.split("id=\"scene\">").nth(1).expect("it has a scene");
     let scene = scene.split("</script>").next().unwrap_or_default();
@@ -489,7 +491,7 @@ fn a_run_becomes_the_story_of_its_slide() {
             json!({ "do": "record_story", "page": "one.html", "run": run, "sentences": sentences });
         let response = watched.send_request(&request);
         assert!(response["saved"].is_string(), "{response}");
-        let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+        let scenes = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
         for part in expected {
             assert!(
                 scenes.to_lowercase().contains(&part.to_lowercase()),
@@ -502,7 +504,7 @@ fn a_run_becomes_the_story_of_its_slide() {
 
 #[test]
 fn an_image_is_added_to_its_slide() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let before = watched.read_files();
     let image = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiLz4=";
     let dropped = json!({ "do": "add_image", "page": "index.html", "name": "My photo (1).SVG", "data": image });
@@ -530,13 +532,13 @@ fn an_image_is_added_to_its_slide() {
 
 #[test]
 fn a_slide_brings_its_protocol_into_a_deck_that_has_none() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     let act = json!({ "take": { "lesson": "clocks", "row": 1 } });
     let request = json!({ "do": "change_slide", "row": 0, "name": "A", "action": act });
     let response = watched.send_request(&request);
     assert!(response["saved"].is_string(), "{response}");
     assert_eq!(
-        fs::read_dir(watched.path("protocols"))
+        fs::read_dir(watched.content_path("protocols"))
             .expect("it is there")
             .count(),
         1
@@ -545,7 +547,7 @@ fn a_slide_brings_its_protocol_into_a_deck_that_has_none() {
 
 #[test]
 fn the_sentences_of_a_story_can_be_reordered_if_they_stay_true() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let story = json!([
         { "say": "Client 1 *asks*.", "does": ["client 1"], "until": [] },
         { "say": "So does client 2.", "does": ["client 2"], "until": ["rest"] },
@@ -553,7 +555,7 @@ fn the_sentences_of_a_story_can_be_reordered_if_they_stay_true() {
     let request = json!({ "do": "set_story", "page": "one.html", "story": story });
     let response = watched.send_request(&request);
     assert!(response["saved"].is_string(), "{response}");
-    let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    let scenes = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     assert!(
         scenes.contains("{ say = 'Client 1 *asks*.', do = \"client 1\" }"),
         "{scenes}"
@@ -570,14 +572,14 @@ fn the_sentences_of_a_story_can_be_reordered_if_they_stay_true() {
         "{response}"
     );
     assert_eq!(
-        fs::read_to_string(watched.path("scenes.toml")).ok(),
+        fs::read_to_string(watched.content_path("scenes.toml")).ok(),
         Some(scenes)
     );
 }
 
 #[test]
 fn selected_values_become_a_claim() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let readings = |run: &str, meaning: &str, values: &[(&str, &str)]| {
         let request = json!({
             "do": "conditions", "page": "one.html", "run": run, "purpose": meaning, "values": values,
@@ -607,7 +609,7 @@ fn selected_values_become_a_claim() {
         json!({ "do": "add_claim", "page": "one.html", "condition": busy[0], "purpose": "goal" });
     let response = watched.send_request(&meant);
     assert!(response["saved"].is_string(), "{response}");
-    let protocol = fs::read_to_string(watched.path("protocols/ask.protocol"));
+    let protocol = fs::read_to_string(watched.content_path("protocols/ask.protocol"));
     let claim = "\n\ngoal once_server_1_state_busy\n    server(1).state = busy\n    \
                  say \"Server 1 has state busy.\"\n";
     assert!(protocol.expect("it is there").ends_with(claim));
@@ -636,7 +638,7 @@ invariant quiet
 search every order of 1 client, 1 server
 ";
     let scene = "[scene.one]\nprotocol = \"ask\"\ncast = { client = 2, server = 1 }\n";
-    let mut deck = inputs(b"scene\ttitle\tsubtitle\none\tFirst\t\n\tLast\t\n", scene);
+    let mut deck = make_inputs(b"scene\ttitle\tsubtitle\none\tFirst\t\n\tLast\t\n", scene);
     let file = ("protocols/ask.protocol".to_string(), protocol.into());
     deck.content.files.extend([file]);
 
@@ -683,8 +685,8 @@ fn sample_workspace() -> Workspace {
 }
 
 /// Returns an edit of any kind. It may well be impossible, or break the deck.
-fn random_edit(workspace: &mut Workspace, chance: &mut Stream) -> Value {
-    let mut pick = |n: usize| chance.below(n as u32) as usize;
+fn random_edit(workspace: &mut Workspace, chance: &mut SeededRng) -> Value {
+    let mut pick = |n: usize| chance.next_below(n as u32) as usize;
     let mut request = match pick(4) {
         0 => add_drawing_request(3 * pick(3)),
         1 => {
@@ -724,15 +726,15 @@ fn random_edit(workspace: &mut Workspace, chance: &mut Stream) -> Value {
 #[test]
 fn undoing_any_edits_restores_every_byte_and_redoing_restores_the_edits() {
     let mut saved_kinds = BTreeSet::new();
-    for seed in 1..=sized(12, 200) as u32 {
-        let mut chance = Stream::new([seed, 0x9e37_79b9, seed.wrapping_mul(0x85eb_ca6b), 7]);
+    for seed in 1..=quick_or_full(12, 200) as u32 {
+        let mut chance = SeededRng::new([seed, 0x9e37_79b9, seed.wrapping_mul(0x85eb_ca6b), 7]);
         let mut workspace = sample_workspace();
         let files = |workspace: &Workspace| workspace.inputs().content.files.clone();
 
         // `versions[current]` is the deck; those after it can be redone.
         let (mut versions, mut current) = (vec![files(&workspace)], 0);
         for _ in 0..25 {
-            let request = match chance.below(8) {
+            let request = match chance.next_below(8) {
                 0 => json!({ "do": "undo" }),
                 1 => json!({ "do": "redo" }),
                 _ => random_edit(&mut workspace, &mut chance),
@@ -839,8 +841,8 @@ fn texts_and_slides_can_be_changed_under_the_earlier_names_of_their_requests() {
 
 #[test]
 fn a_moment_becomes_a_question_an_opening_or_a_shortest_path() {
-    let watched = Watched::of(&sample_files());
-    let scenes = || fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    let watched = WatchProcess::from_files(&sample_files());
+    let scenes = || fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     let ask = |answer: &str, run: &str, when: &str| {
         watched.send_request(&json!({
             "do": "set_question", "page": "one.html", "run": run, "question": "What does it do?",
@@ -862,7 +864,7 @@ fn a_moment_becomes_a_question_an_opening_or_a_shortest_path() {
     let guess = "guess = [\n  { say = \"It sleeps\" },\n  \
                  { say = \"It is busy\", when = \"server(1).state = busy\" },\n]\n";
     assert!(scenes().contains(guess), "{}", scenes());
-    let table = fs::read_to_string(watched.path("slides.csv")).expect("it is there");
+    let table = fs::read_to_string(watched.content_path("slides.csv")).expect("it is there");
     assert!(table.contains("What does it do?"), "{table}");
 
     // A question about an idea, and a run that somebody has played.
@@ -927,7 +929,7 @@ fn a_claim_about_any_actors_names_them() {
     let protocol = "role lamp\n    light = out or lit \"light\"\n    power = 0 \"power\"\n    \
                     action press by hand\n        when light = out\n        light = lit\n        \
                     power = 5\n\nsearch every order of 2 lamps\n";
-    let watched = Watched::of(&[
+    let watched = WatchProcess::from_files(&[
         ("deck.toml", "title = \"Lamps\"\n"),
         (
             "slides.tsv",
@@ -952,7 +954,7 @@ fn a_claim_about_any_actors_names_them() {
         json!({ "do": "add_claim", "page": "index.html", "condition": reading, "purpose": "goal" });
     let response = watched.send_request(&meant);
     assert!(response["saved"].is_string(), "{response}");
-    let protocol = fs::read_to_string(watched.path("protocols/lamps.protocol"));
+    let protocol = fs::read_to_string(watched.content_path("protocols/lamps.protocol"));
     let say = "say \"{a} has light lit and power 5, and {b} has light out and power 0.\"\n";
     assert!(protocol.expect("it is there").ends_with(say));
 }
@@ -965,7 +967,7 @@ fn no_request_changes_line_endings_or_a_byte_order_mark() {
     };
     let saved: Vec<(&str, String)> = sample_files().into_iter().map(windows).collect();
     let saved: Vec<(&str, &str)> = saved.iter().map(|(name, text)| (*name, &**text)).collect();
-    let watched = Watched::of(&saved);
+    let watched = WatchProcess::from_files(&saved);
     let before = watched.read_files();
 
     for mut request in sample_edit_requests() {
@@ -1026,7 +1028,7 @@ fn add_drawing_request(size: usize) -> Value {
 
 #[test]
 fn a_list_is_edited_as_lines_and_stays_a_list() {
-    let watched = Watched::of(&[
+    let watched = WatchProcess::from_files(&[
         ("deck.toml", "title = \"A\"\n"),
         (
             "slides.tsv",
@@ -1040,14 +1042,14 @@ fn a_list_is_edited_as_lines_and_stays_a_list() {
     watched.set_text_by_label("index.html", "text", "Ask:\n- one\n- two\n- three");
     watched.send_request(&add_drawing_request(0));
     assert_eq!(
-        fs::read_to_string(watched.path("slides.tsv")).expect("it is there"),
+        fs::read_to_string(watched.content_path("slides.tsv")).expect("it is there"),
         "title\tsubtitle\nA<br>B\tAsk:<br>- one<br>- two<br>- three<br><br>![a](a.svg)\n"
     );
 }
 
 #[test]
 fn an_image_that_a_build_could_not_read_is_refused() {
-    let watched = Watched::of(&sample_files());
+    let watched = WatchProcess::from_files(&sample_files());
     let before = watched.read_files();
     let response = watched.send_request(&add_drawing_request(17 << 20));
     let why = first_problem(&response);

@@ -3,10 +3,10 @@
 //! The messages are read and written by the same crate as in the server, and everything that the
 //! server says is compared with the types of the protocol.
 
-use crate::command::command;
-use crate::nonsense::text_of;
-use crate::suite::sized;
-use crate::watched::PATIENCE;
+use crate::command::synod_command;
+use crate::nonsense::mutate_protocol;
+use crate::suite::quick_or_full;
+use crate::watched::TIMEOUT;
 use gen_lsp_types as lsp;
 use lsp_server::{Message, Notification, Request, Response};
 use serde::Serialize;
@@ -18,7 +18,7 @@ use std::io::BufReader;
 use std::process::{Child, ChildStdin, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
-use synod::simulation::chance::Stream;
+use synod::simulation::chance::SeededRng;
 use synod::workspace::ide::code::{CodeRequest, respond};
 use tempfile::TempDir;
 use url::Url;
@@ -57,9 +57,10 @@ impl Editor {
     /// The same for an editor that is able to do this.
     fn able(lesson: &str, capabilities: &Value) -> Editor {
         let folder = TempDir::new().expect("a folder can be made");
-        let made = command(folder.path(), &["new", "deck", "--lesson", lesson, "-q"]).status();
+        let made =
+            synod_command(folder.path(), &["new", "deck", "--lesson", lesson, "-q"]).status();
         assert!(made.expect("synod starts").success());
-        let mut server = command(folder.path(), &["lsp"]);
+        let mut server = synod_command(folder.path(), &["lsp"]);
         let server = server.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut server = server.spawn().expect("synod starts");
         let (input, output) = (server.stdin.take(), server.stdout.take());
@@ -122,7 +123,7 @@ impl Editor {
             let Some(Response {
                 id,
                 response_result,
-            }) = self.hear(PATIENCE)
+            }) = self.hear(TIMEOUT)
             else {
                 continue;
             };
@@ -150,7 +151,7 @@ impl Editor {
                 self.asked.push(request);
                 None
             }
-            Err(RecvTimeoutError::Timeout) if patience < PATIENCE => None,
+            Err(RecvTimeoutError::Timeout) if patience < TIMEOUT => None,
             Err(error) => panic!("the server is silent: {error}"),
         }
     }
@@ -219,7 +220,7 @@ impl Editor {
                     return Value::Null;
                 }
                 Some(one) if !text.is_empty() => return one.clone(),
-                _ => assert!(begun.elapsed() < PATIENCE, "no `{text}` in {all:#?}"),
+                _ => assert!(begun.elapsed() < TIMEOUT, "no `{text}` in {all:#?}"),
             }
             let _ = self.hear(Duration::from_millis(20));
         }
@@ -530,7 +531,7 @@ fn a_request_that_makes_no_sense_gets_an_error() {
 fn ask_from_page(text: &str, query: &Value) -> Value {
     let request = json!({ "file": "protocols/p.protocol", "text": text, "query": query });
     let request: CodeRequest = serde_json::from_value(request).expect("it is a request");
-    let mut deck = crate::deck::inputs(b"title\tsubtitle\nA\tB\n", "");
+    let mut deck = crate::deck::make_inputs(b"title\tsubtitle\nA\tB\n", "");
     json!(respond(&mut deck, &request))
 }
 
@@ -653,9 +654,9 @@ fn nothing_that_somebody_types_stops_or_slows_the_server() {
         "references",
         "prepareRename",
     ];
-    let mut chance = Stream::new([0, 0, 0, 5]);
-    let mut below = |bound: usize| chance.below(bound.max(1) as u32) as usize;
-    for _ in 0..sized(2_000, 20_000) {
+    let mut chance = SeededRng::new([0, 0, 0, 5]);
+    let mut below = |bound: usize| chance.next_below(bound.max(1) as u32) as usize;
+    for _ in 0..quick_or_full(2_000, 20_000) {
         let nth = below(files.len());
         let (file, text) = (files[nth], &editor.texts[files[nth]]);
         let letter = |at: usize| text.floor_char_boundary(at.min(text.len()));
@@ -719,14 +720,14 @@ fn nothing_that_somebody_types_stops_or_slows_the_server() {
 #[test]
 fn names_are_found_in_protocols_that_cannot_be_read() {
     let mut found = 0;
-    for case in 0..sized(1_000, 20_000) {
-        let mut chance = Stream::new([case, 0, 0, 6]);
-        let text = text_of(
+    for case in 0..quick_or_full(1_000, 20_000) {
+        let mut chance = SeededRng::new([case, 0, 0, 6]);
+        let text = mutate_protocol(
             include_str!("../content/protocols/paxos.protocol"),
             &mut chance,
         );
-        let source = synod::diagnostic::Source::read("p", text.as_bytes(), &mut Vec::new());
-        found += synod::protocol::names(&source).len();
+        let source = synod::diagnostic::Source::from_bytes("p", text.as_bytes(), &mut Vec::new());
+        found += synod::protocol::resolve_names(&source).len();
     }
     assert!(found > 100_000, "{found}");
 }

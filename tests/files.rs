@@ -2,7 +2,9 @@
 //! folders, devices, and the user's own files.
 
 use crate::binary::synod_binary;
-use crate::command::{command, deck, holds, said, synod};
+use crate::command::{
+    contains_bytes, create_temp_deck, run_synod, stdout_and_stderr, synod_command,
+};
 use crate::deck::HEADER;
 use std::fs;
 use std::os::unix::fs::{FileTypeExt, symlink};
@@ -12,19 +14,19 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 /// How long a command with almost nothing to do may take before it counts as hanging.
-const PATIENCE: Duration = Duration::from_secs(240);
+const TIMEOUT: Duration = Duration::from_secs(240);
 
 /// Runs `synod` in `folder`. The test fails if the command blocks on a pipe.
-fn in_time(folder: &Path, arguments: &[&str]) -> Output {
+fn run_with_timeout(folder: &Path, arguments: &[&str]) -> Output {
     let piped = || Stdio::piped();
-    let mut child = command(folder, arguments)
+    let mut child = synod_command(folder, arguments)
         .stdout(piped())
         .stderr(piped())
         .spawn()
         .expect("synod starts");
     let began = Instant::now();
     while child.try_wait().expect("it is ours").is_none() {
-        if began.elapsed() > PATIENCE {
+        if began.elapsed() > TIMEOUT {
             child.kill().expect("it is ours");
             panic!("{arguments:?} hangs");
         }
@@ -33,14 +35,14 @@ fn in_time(folder: &Path, arguments: &[&str]) -> Output {
     child.wait_with_output().expect("it has ended")
 }
 
-fn pipe(path: &Path) {
+fn create_fifo(path: &Path) {
     let made = Command::new("mkfifo").arg(path).status();
     assert!(made.expect("mkfifo starts").success());
 }
 
 /// Creates a deck, and next to it a folder `precious` whose files no command may touch.
-fn with_precious() -> TempDir {
-    let folder = deck();
+fn create_deck_with_precious_files() -> TempDir {
+    let folder = create_temp_deck();
     fs::create_dir(folder.path().join("precious")).expect("it is new");
     for name in ["letter.txt", "index.html", "lock", "1.html"] {
         fs::write(folder.path().join("precious").join(name), "mine").expect("it can be written");
@@ -48,7 +50,7 @@ fn with_precious() -> TempDir {
     folder
 }
 
-fn assert_precious(folder: &Path, context: &str) {
+fn assert_precious_files_intact(folder: &Path, context: &str) {
     let mut names: Vec<String> = fs::read_dir(folder.join("precious"))
         .expect("it stays")
         .map(|entry| {
@@ -82,7 +84,7 @@ fn nothing_is_written_through_a_link() {
         ("content/.checks", "../precious/letter.txt"),
         ("a-deck.zip", "precious/letter.txt"),
     ] {
-        let folder = with_precious();
+        let folder = create_deck_with_precious_files();
         let link = folder.path().join(place);
         fs::create_dir_all(link.parent().expect("it has one")).expect("it can be made");
         symlink(target, &link).expect("it is new");
@@ -95,8 +97,8 @@ fn nothing_is_written_through_a_link() {
             &["verify", "-q"],
             &["check", "-q"],
         ] {
-            let output = in_time(folder.path(), arguments);
-            let (_, err) = said(&output);
+            let output = run_with_timeout(folder.path(), arguments);
+            let (_, err) = stdout_and_stderr(&output);
             let code = output.status.code();
             assert!(
                 code == Some(0) || code == Some(3),
@@ -107,7 +109,7 @@ fn nothing_is_written_through_a_link() {
                 !err.is_empty(),
                 "{place} {arguments:?}: {err}"
             );
-            assert_precious(folder.path(), &format!("{place} {arguments:?} {err}"));
+            assert_precious_files_intact(folder.path(), &format!("{place} {arguments:?} {err}"));
         }
     }
 }
@@ -115,7 +117,7 @@ fn nothing_is_written_through_a_link() {
 /// The output folders of translations, and of the decks of a site, must not be symlinks either.
 #[test]
 fn nothing_is_written_through_a_link_to_a_folder() {
-    let folder = with_precious();
+    let folder = create_deck_with_precious_files();
     let translations = folder.path().join("content/translations");
     fs::create_dir(&translations).expect("it is new");
     fs::write(translations.join("de.tsv"), "text\ttranslation\nA\tB\n").expect("it is new");
@@ -126,10 +128,14 @@ fn nothing_is_written_through_a_link_to_a_folder() {
     ] {
         let link = folder.path().join(link);
         symlink("../precious", &link).expect("it is new");
-        let output = in_time(folder.path(), arguments);
+        let output = run_with_timeout(folder.path(), arguments);
         assert_eq!(output.status.code(), Some(3), "{output:?}");
-        assert!(said(&output).1.contains("is a link, not a folder"));
-        assert_precious(folder.path(), &format!("{arguments:?}"));
+        assert!(
+            stdout_and_stderr(&output)
+                .1
+                .contains("is a link, not a folder")
+        );
+        assert_precious_files_intact(folder.path(), &format!("{arguments:?}"));
         fs::remove_file(link).expect("it stays");
     }
 }
@@ -140,7 +146,7 @@ const PROTOCOL: &str = "role client outside\n    sent = no or yes\n    action as
 
 #[test]
 fn an_output_folder_may_be_a_link_to_one() {
-    let folder = deck();
+    let folder = create_temp_deck();
     fs::create_dir(folder.path().join("site")).expect("it is new");
     fs::write(folder.path().join("site/notes.txt"), "mine").expect("it can be written");
     symlink("site", folder.path().join("dist")).expect("it is new");
@@ -150,7 +156,7 @@ fn an_output_folder_may_be_a_link_to_one() {
             format!("title = \"{title}\"\n"),
         )
         .expect("it can be written");
-        let output = in_time(folder.path(), &["-q"]);
+        let output = run_with_timeout(folder.path(), &["-q"]);
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         let page = fs::read_to_string(folder.path().join("site/index.html"));
         assert!(page.expect("it is there").contains(title));
@@ -166,15 +172,18 @@ fn an_output_folder_may_be_a_link_to_one() {
 /// Decks may share protocols and templates through links.
 #[test]
 fn inputs_may_be_links_to_files() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let content = folder.path().join("content");
     fs::rename(content.join("slides.tsv"), folder.path().join("shared.tsv")).expect("it moves");
     symlink("../shared.tsv", content.join("slides.tsv")).expect("it is new");
-    assert_eq!(in_time(folder.path(), &["-q"]).status.code(), Some(0));
+    assert_eq!(
+        run_with_timeout(folder.path(), &["-q"]).status.code(),
+        Some(0)
+    );
 }
 
 #[test]
-fn a_pipe_at_any_place_is_told_and_never_waited_for() {
+fn a_pipe_at_any_path_is_reported_without_blocking() {
     for (place, arguments) in [
         ("content/deck.toml", &["-q"][..]),
         ("content/slides.tsv", &["check", "-q"]),
@@ -188,15 +197,15 @@ fn a_pipe_at_any_place_is_told_and_never_waited_for() {
         ("dist/index.html", &["-q"]),
         ("dist/.synod", &["-q"]),
     ] {
-        let folder = deck();
+        let folder = create_temp_deck();
         let path = folder.path().join(place);
         fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
         if path.exists() {
             fs::remove_file(&path).expect("it is there");
         }
-        pipe(&path);
-        let output = in_time(folder.path(), arguments);
-        let (_, err) = said(&output);
+        create_fifo(&path);
+        let output = run_with_timeout(folder.path(), arguments);
+        let (_, err) = stdout_and_stderr(&output);
         assert_eq!(output.status.code(), Some(3), "{place}: {output:?}");
         assert!(
             err.contains(&format!("{place}` is a pipe")),
@@ -215,16 +224,16 @@ fn a_pipe_at_any_place_is_told_and_never_waited_for() {
 
 #[test]
 fn an_archive_is_not_written_into_a_pipe() {
-    let folder = deck();
-    pipe(&folder.path().join("a-deck.zip"));
-    let output = in_time(folder.path(), &["zip", "-q"]);
+    let folder = create_temp_deck();
+    create_fifo(&folder.path().join("a-deck.zip"));
+    let output = run_with_timeout(folder.path(), &["zip", "-q"]);
     assert_eq!(output.status.code(), Some(3), "{output:?}");
-    let (_, err) = said(&output);
+    let (_, err) = stdout_and_stderr(&output);
     assert!(err.contains("`a-deck.zip` is a pipe"), "{err}");
 }
 
 #[test]
-fn devices_sockets_and_folders_are_told_too() {
+fn a_device_socket_or_folder_in_place_of_a_file_is_reported() {
     for (make, expected) in [
         ("ln -s /dev/zero content/deck.toml", "a device"),
         ("ln -s /dev/zero content/protocols/x.protocol", "a device"),
@@ -232,7 +241,7 @@ fn devices_sockets_and_folders_are_told_too() {
         ("ln -s ../content content/deck.toml", "is a folder"),
         ("ln -s deck.toml content/deck.toml", "links"),
     ] {
-        let folder = deck();
+        let folder = create_temp_deck();
         fs::remove_file(folder.path().join("content/deck.toml")).expect("it is there");
         fs::create_dir(folder.path().join("content/protocols")).expect("it is new");
         let made = Command::new("sh")
@@ -240,24 +249,27 @@ fn devices_sockets_and_folders_are_told_too() {
             .current_dir(folder.path())
             .status();
         assert!(made.expect("sh starts").success());
-        let output = in_time(folder.path(), &["-q"]);
+        let output = run_with_timeout(folder.path(), &["-q"]);
         assert_eq!(output.status.code(), Some(3), "{make}: {output:?}");
         assert!(
-            said(&output).1.contains(expected),
+            stdout_and_stderr(&output).1.contains(expected),
             "{make}: {}",
-            said(&output).1
+            stdout_and_stderr(&output).1
         );
     }
-    let folder = deck();
+    let folder = create_temp_deck();
     fs::remove_file(folder.path().join("content/deck.toml")).expect("it is there");
     let socket = std::os::unix::net::UnixListener::bind(folder.path().join("content/deck.toml"));
-    let output = in_time(folder.path(), &["-q"]);
-    assert!(said(&output).1.contains("a socket"), "{output:?}");
+    let output = run_with_timeout(folder.path(), &["-q"]);
+    assert!(
+        stdout_and_stderr(&output).1.contains("a socket"),
+        "{output:?}"
+    );
     drop(socket);
 }
 
 #[test]
-fn what_is_too_large_says_its_size_and_the_limit() {
+fn an_oversized_file_is_reported_with_its_size_and_the_limit() {
     for (name, size, limit) in [
         ("content/slides.tsv", 300_000_000, "16,777,216"),
         ("content/scenes.toml", 17_000_000, "16,777,216"),
@@ -266,28 +278,28 @@ fn what_is_too_large_says_its_size_and_the_limit() {
         ("content/protocols/x.protocol", 1_048_577, "1,048,576"),
         ("templates/page.html", 1_048_577, "1,048,576"),
     ] {
-        let folder = deck();
+        let folder = create_temp_deck();
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
         let file = fs::File::create(&path).expect("it can be made");
         file.set_len(size).expect("a file may have holes");
-        let output = in_time(folder.path(), &["-q"]);
-        let (_, err) = said(&output);
+        let output = run_with_timeout(folder.path(), &["-q"]);
+        let (_, err) = stdout_and_stderr(&output);
         assert_eq!(output.status.code(), Some(3), "{name}: {err}");
         assert!(err.contains(name) && err.contains(limit), "{err}");
-        assert!(err.contains(&synod_grouped(size)), "{err}");
+        assert!(err.contains(&format_with_commas(size)), "{err}");
     }
 }
 
 /// Formats a number of seven to nine digits the way Synod's messages do.
-fn synod_grouped(size: u64) -> String {
+fn format_with_commas(size: u64) -> String {
     let (millions, rest) = (size / 1_000_000, size % 1_000_000);
     format!("{millions},{:03},{:03}", rest / 1_000, rest % 1_000)
 }
 
 #[test]
-fn folders_that_hold_themselves_are_read_once() {
-    let folder = deck();
+fn folders_in_a_symlink_cycle_are_read_once() {
+    let folder = create_temp_deck();
     let templates = folder.path().join("templates");
     fs::create_dir_all(templates.join("theme")).expect("it is new");
     for nth in 0..12 {
@@ -304,17 +316,17 @@ fn folders_that_hold_themselves_are_read_once() {
         "title = \"A\"\ntheme = \"loud\"\n",
     )
     .expect("written");
-    let output = in_time(folder.path(), &["-q"]);
+    let output = run_with_timeout(folder.path(), &["-q"]);
     assert_eq!(
-        (output.status.code(), said(&output).1.as_str()),
+        (output.status.code(), stdout_and_stderr(&output).1.as_str()),
         (Some(0), "")
     );
 }
 
 #[test]
-fn folders_without_end_are_told() {
+fn a_folder_with_too_many_entries_is_reported() {
     // Eight folders, each with twelve links to the next one, give far too many paths to walk.
-    let folder = deck();
+    let folder = create_temp_deck();
     for depth in 0..8 {
         let here = folder.path().join(format!("depth-{depth}"));
         fs::create_dir(&here).expect("it is new");
@@ -328,24 +340,24 @@ fn folders_without_end_are_told() {
     }
     fs::create_dir(folder.path().join("depth-8")).expect("it is new");
     symlink("depth-0", folder.path().join("templates")).expect("it is new");
-    let output = in_time(folder.path(), &["-q"]);
+    let output = run_with_timeout(folder.path(), &["-q"]);
     assert_eq!(output.status.code(), Some(3), "{output:?}");
     assert!(
-        said(&output)
+        stdout_and_stderr(&output)
             .1
             .contains("more than 1,000 files and folders"),
         "{output:?}"
     );
     // The same limit applies to plain files.
-    let folder = deck();
+    let folder = create_temp_deck();
     fs::create_dir(folder.path().join("templates")).expect("it is new");
     for nth in 0..1_001 {
         fs::write(folder.path().join(format!("templates/{nth}.css")), "").expect("written");
     }
-    let output = in_time(folder.path(), &["-q"]);
+    let output = run_with_timeout(folder.path(), &["-q"]);
     assert_eq!(output.status.code(), Some(3), "{output:?}");
     assert!(
-        said(&output)
+        stdout_and_stderr(&output)
             .1
             .contains("more than 1,000 files and folders"),
         "{output:?}"
@@ -354,8 +366,8 @@ fn folders_without_end_are_told() {
 
 #[test]
 fn an_archive_replaces_archives_of_ours_only() {
-    let folder = deck();
-    assert_eq!(synod(folder.path(), &["-q"]).status.code(), Some(0));
+    let folder = create_temp_deck();
+    assert_eq!(run_synod(folder.path(), &["-q"]).status.code(), Some(0));
     fs::write(folder.path().join("letter.txt"), "mine").expect("it can be written");
     let mut foreign = b"PK\x03\x04".to_vec();
     foreign.resize(200, 0);
@@ -385,9 +397,9 @@ fn an_archive_replaces_archives_of_ours_only() {
         ("/dev/null", "`/dev/null` is a pipe, a socket or a device"),
     ] {
         let before = fs::read(folder.path().join(file)).ok();
-        let output = in_time(folder.path(), &["zip", file]);
+        let output = run_with_timeout(folder.path(), &["zip", file]);
         assert_eq!(output.status.code(), Some(3), "{file}: {output:?}");
-        let (_, err) = said(&output);
+        let (_, err) = stdout_and_stderr(&output);
         assert!(
             err.contains(expected) && err.contains("move it"),
             "{file}: {err}"
@@ -401,12 +413,12 @@ fn an_archive_replaces_archives_of_ours_only() {
         )
         .expect("it can be written");
         assert_eq!(
-            synod(folder.path(), &["zip", "deck.zip"]).status.code(),
+            run_synod(folder.path(), &["zip", "deck.zip"]).status.code(),
             Some(0),
             "{title}"
         );
         let bytes = fs::read(folder.path().join("deck.zip")).expect("it is there");
-        assert!(holds(&bytes, title.to_lowercase().as_bytes()));
+        assert!(contains_bytes(&bytes, title.to_lowercase().as_bytes()));
     }
     let left: Vec<_> = fs::read_dir(folder.path())
         .expect("it is there")
@@ -423,7 +435,7 @@ fn an_archive_replaces_archives_of_ours_only() {
 /// A killed command leaves draft files behind or, in some versions of Synod, draft folders.
 #[test]
 fn what_a_killed_command_left_is_cleared_away_and_nothing_else() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let path = |name: &str| folder.path().join("dist").join(name);
     fs::create_dir_all(path(".synod-x1Y2z3.draft")).expect("it is new");
     let ours = [".synod-a1B2c3.draft", ".synod-x1Y2z3.draft/1.html"];
@@ -431,7 +443,10 @@ fn what_a_killed_command_left_is_cleared_away_and_nothing_else() {
     for name in ours.iter().chain(&theirs) {
         fs::write(path(name), "mine").expect("it can be written");
     }
-    assert_eq!(in_time(folder.path(), &["-q"]).status.code(), Some(0));
+    assert_eq!(
+        run_with_timeout(folder.path(), &["-q"]).status.code(),
+        Some(0)
+    );
     assert!(theirs.iter().all(|name| path(name).exists()));
     for name in [".synod-a1B2c3.draft", ".synod-x1Y2z3.draft"] {
         assert!(!path(name).exists(), "{name}");
@@ -442,10 +457,12 @@ fn what_a_killed_command_left_is_cleared_away_and_nothing_else() {
 fn an_export_replaces_only_what_it_wrote() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     assert_eq!(
-        in_time(folder.path(), &["new", "-q", "."]).status.code(),
+        run_with_timeout(folder.path(), &["new", "-q", "."])
+            .status
+            .code(),
         Some(0)
     );
-    let export = || in_time(folder.path(), &["export", "-q", "lock", "--tla", "specs"]);
+    let export = || run_with_timeout(folder.path(), &["export", "-q", "lock", "--tla", "specs"]);
     let specs = folder.path().join("specs");
     assert_eq!(export().status.code(), Some(0));
     let protocol = folder.path().join("content/protocols/lock.protocol");
@@ -466,7 +483,7 @@ fn an_export_replaces_only_what_it_wrote() {
         fs::write(specs.join(name), "mine").expect("it can be written");
         let output = export();
         assert_eq!(output.status.code(), Some(3), "{output:?}");
-        let (_, err) = said(&output);
+        let (_, err) = stdout_and_stderr(&output);
         assert!(
             err.contains(&format!("`specs/{name}` was not written by Synod")),
             "{err}"
@@ -497,14 +514,16 @@ fn a_new_deck_that_cannot_be_written_leaves_nothing() {
         .expect("bash starts");
     assert_eq!(output.status.code(), Some(3), "{output:?}");
     assert!(
-        said(&output).1.contains("cannot write `a/deck/content/"),
+        stdout_and_stderr(&output)
+            .1
+            .contains("cannot write `a/deck/content/"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
     let left = fs::read_dir(folder.path().join("a/deck")).expect("it stays");
     assert_eq!(left.count(), 0, "something was left behind");
     fs::create_dir_all(folder.path().join("a/deck/.synod-a1B2c3.draft/content")).expect("new");
-    let output = in_time(folder.path(), &["new", "a/deck", "--lesson", "raft"]);
+    let output = run_with_timeout(folder.path(), &["new", "a/deck", "--lesson", "raft"]);
     assert_eq!(
         output.status.code(),
         Some(0),
@@ -513,24 +532,26 @@ fn a_new_deck_that_cannot_be_written_leaves_nothing() {
 }
 
 #[test]
-fn a_name_that_is_not_utf_8_is_told() {
+fn a_file_name_that_is_not_utf_8_is_reported() {
     use std::os::unix::ffi::OsStrExt;
-    let folder = deck();
+    let folder = create_temp_deck();
     let protocols = folder.path().join("content/protocols");
     fs::create_dir(&protocols).expect("it is new");
     let name = std::ffi::OsStr::from_bytes(b"\xff.protocol");
     fs::write(protocols.join(name), PROTOCOL).expect("this disk takes any name");
-    let output = in_time(folder.path(), &["-q"]);
+    let output = run_with_timeout(folder.path(), &["-q"]);
     assert_eq!(output.status.code(), Some(3), "{output:?}");
     assert!(
-        said(&output).1.contains("is not UTF-8; rename it"),
+        stdout_and_stderr(&output)
+            .1
+            .contains("is not UTF-8; rename it"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
 }
 
 #[test]
-fn errors_of_the_machine_come_with_a_remedy() {
+fn file_system_errors_come_with_a_hint() {
     for (make, arguments, expected) in [
         ("touch dist", &["-q"][..], "move it"),
         ("ln -s nowhere dist", &["-q"], "move it"),
@@ -548,27 +569,27 @@ fn errors_of_the_machine_come_with_a_remedy() {
         ),
         ("touch templates", &["-q"], "move it"),
     ] {
-        let folder = deck();
+        let folder = create_temp_deck();
         let made = Command::new("sh")
             .args(["-c", make])
             .current_dir(folder.path())
             .status();
         assert!(made.expect("sh starts").success());
-        let output = in_time(folder.path(), arguments);
+        let output = run_with_timeout(folder.path(), arguments);
         assert_eq!(output.status.code(), Some(3), "{make}: {output:?}");
         assert!(
-            said(&output).1.contains(expected),
+            stdout_and_stderr(&output).1.contains(expected),
             "{make}: {}",
-            said(&output).1
+            stdout_and_stderr(&output).1
         );
     }
-    let folder = deck();
+    let folder = create_temp_deck();
     let name = "x".repeat(300);
-    let output = in_time(folder.path(), &["-q", "--out", &name]);
+    let output = run_with_timeout(folder.path(), &["-q", "--out", &name]);
     assert!(
-        said(&output).1.contains("a shorter name"),
+        stdout_and_stderr(&output).1.contains("a shorter name"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
 }
 
@@ -578,13 +599,13 @@ fn archives_have_names_that_every_system_takes() {
         ("CON".to_string(), "con-deck.zip"),
         ("x".repeat(250), "xxx"),
     ] {
-        let folder = deck();
+        let folder = create_temp_deck();
         fs::write(
             folder.path().join("content/deck.toml"),
             format!("title = \"{title}\"\n"),
         )
         .expect("it can be written");
-        let output = in_time(folder.path(), &["zip"]);
+        let output = run_with_timeout(folder.path(), &["zip"]);
         assert_eq!(output.status.code(), Some(0), "{output:?}");
         let mut names = fs::read_dir(folder.path()).expect("it is there").flatten();
         let is_it = |name: &str| name.starts_with(expected) && name.ends_with(".zip");
@@ -596,8 +617,8 @@ fn archives_have_names_that_every_system_takes() {
 }
 
 #[test]
-fn a_result_that_cannot_be_written_is_the_machine_and_a_closed_pipe_is_nothing() {
-    let folder = deck();
+fn a_full_stdout_exits_with_3_and_a_closed_pipe_is_ignored() {
+    let folder = create_temp_deck();
     let protocols = folder.path().join("content/protocols");
     fs::create_dir(&protocols).expect("it is new");
     fs::write(protocols.join("p.protocol"), PROTOCOL).expect("it can be written");
@@ -611,12 +632,12 @@ fn a_result_that_cannot_be_written_is_the_machine_and_a_closed_pipe_is_nothing()
             .write(true)
             .open("/dev/full")
             .expect("Linux has it");
-        let output = command(folder.path(), arguments)
+        let output = synod_command(folder.path(), arguments)
             .stdout(full)
             .stderr(Stdio::piped())
             .output()
             .expect("synod starts");
-        let (_, err) = said(&output);
+        let (_, err) = stdout_and_stderr(&output);
         assert_eq!(output.status.code(), Some(3), "{arguments:?}: {err}");
         assert!(
             err.contains("cannot write the result"),
@@ -630,25 +651,25 @@ fn a_result_that_cannot_be_written_is_the_machine_and_a_closed_pipe_is_nothing()
             .output()
             .expect("bash starts");
         assert_eq!(
-            (output.status.code(), said(&output).1.as_str()),
+            (output.status.code(), stdout_and_stderr(&output).1.as_str()),
             (Some(0), "")
         );
     }
 }
 
 #[test]
-fn templates_that_were_asked_for_and_are_not_there_are_told() {
-    let folder = deck();
-    let output = in_time(folder.path(), &["-q", "--templates", "nope"]);
+fn a_missing_explicit_templates_folder_is_reported() {
+    let folder = create_temp_deck();
+    let output = run_with_timeout(folder.path(), &["-q", "--templates", "nope"]);
     assert_eq!(output.status.code(), Some(3), "{output:?}");
-    let (_, err) = said(&output);
+    let (_, err) = stdout_and_stderr(&output);
     assert!(
         err.contains("there is no folder `nope`") && err.contains("--templates"),
         "{err}"
     );
     fs::create_dir(folder.path().join("nope")).expect("it is new");
     assert_eq!(
-        in_time(folder.path(), &["-q", "--templates", "nope"])
+        run_with_timeout(folder.path(), &["-q", "--templates", "nope"])
             .status
             .code(),
         Some(0)
@@ -658,5 +679,8 @@ fn templates_that_were_asked_for_and_are_not_there_are_told() {
         format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n"),
     )
     .expect("it can be written");
-    assert_eq!(in_time(folder.path(), &["-q"]).status.code(), Some(0));
+    assert_eq!(
+        run_with_timeout(folder.path(), &["-q"]).status.code(),
+        Some(0)
+    );
 }

@@ -1,7 +1,7 @@
 //! Tests guesses, the multiple-choice questions before a story. The build must prove that exactly
 //! one answer is right.
 
-use crate::deck::{build, inputs, page};
+use crate::deck::{make_inputs, page_html, try_build};
 use synod::site::Inputs;
 
 /// Two clients broadcast to two replicas, which may receive the requests in different orders.
@@ -34,12 +34,12 @@ const STORY: &str = r#"story = [
 ]
 "#;
 
-fn deck(scene_toml: &str) -> Inputs {
+fn deck_with_scene(scene_toml: &str) -> Inputs {
     let table = b"title\tsubtitle\tquestion\theadline\nOrder\tTwo ask.\tSame order?\tThey differ\n";
     let scenes = format!(
         "[scene.a]\nslides = [1]\nprotocol = \"shout\"\ncast = {{ client = 2, replica = 2 }}\n{scene_toml}"
     );
-    let mut deck = inputs(table, &scenes);
+    let mut deck = make_inputs(table, &scenes);
     deck.content.files.insert(
         "protocols/shout.protocol".to_string(),
         SHOUT.as_bytes().to_vec(),
@@ -48,9 +48,10 @@ fn deck(scene_toml: &str) -> Inputs {
 }
 
 /// Builds a slide with these answers. Returns its page, or the diagnostics if the build fails.
-fn answered(answers: &str) -> Result<String, String> {
-    let (site, messages) = build(&deck(&format!("{STORY}guess = [\n{answers}]\n")));
-    site.map(|site| page(&site, "index.html")).ok_or(messages)
+fn build_page_with_answers(answers: &str) -> Result<String, String> {
+    let (site, messages) = try_build(&deck_with_scene(&format!("{STORY}guess = [\n{answers}]\n")));
+    site.map(|site| page_html(&site, "index.html"))
+        .ok_or(messages)
 }
 
 const SAME: &str = "  { say = \"Same\", when = \"all a, b in replicas: a.log = b.log\" },\n";
@@ -58,7 +59,8 @@ const OTHER: &str = "  { say = \"Other\", when = \"some a, b in replicas: a.log 
 
 #[test]
 fn a_page_marks_the_answer_that_is_right_at_the_end_of_the_story() {
-    let page = answered(&format!("{SAME}{OTHER}")).unwrap_or_else(|why| panic!("{why}"));
+    let page =
+        build_page_with_answers(&format!("{SAME}{OTHER}")).unwrap_or_else(|why| panic!("{why}"));
     let button = |answer: &str| {
         let before = page
             .split(&format!("<span>{answer}</span>"))
@@ -81,13 +83,13 @@ fn a_page_marks_the_answer_that_is_right_at_the_end_of_the_story() {
 
 #[test]
 fn exactly_one_answer_must_be_right() {
-    let none = answered(&format!(
+    let none = build_page_with_answers(&format!(
         "{SAME}  {{ say = \"Lost\", when = \"all a in replicas: a.log = []\" }},\n"
     ));
     let none = none.expect_err("no answer is right");
     assert!(none.contains("none of these answers is right"), "{none}");
     assert!(none.contains("replica 1: log 2, 1"), "{none}");
-    let both = answered(&format!(
+    let both = build_page_with_answers(&format!(
         "{OTHER}  {{ say = \"Two\", when = \"all a in replicas: count(a.log) = 2\" }},\n"
     ));
     let both = both.expect_err("two answers are right");
@@ -99,7 +101,7 @@ fn exactly_one_answer_must_be_right() {
 
 /// Returns a deck of six slides with the same story and answers. Six slides can be divided evenly
 /// among two or three answers.
-fn six(answers: &str) -> Inputs {
+fn six_slide_deck(answers: &str) -> Inputs {
     let row = "Order\tTwo ask.\tSame order?\tThey differ\n";
     let table = format!("title\tsubtitle\tquestion\theadline\n{}", row.repeat(6));
     let scene = |number: usize| {
@@ -109,7 +111,7 @@ fn six(answers: &str) -> Inputs {
         )
     };
     let scenes: String = (1..=6).map(scene).collect();
-    let mut deck = inputs(table.as_bytes(), &scenes);
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
     let protocol = ("protocols/shout.protocol".to_string(), SHOUT.into());
     deck.content.files.extend([protocol]);
     deck
@@ -117,8 +119,8 @@ fn six(answers: &str) -> Inputs {
 
 /// Returns the position of the right answer on each slide, after checking that it is the same on
 /// screen and in print.
-fn places(answers: &str) -> Vec<usize> {
-    let (site, messages) = build(&six(answers));
+fn right_answer_positions(answers: &str) -> Vec<usize> {
+    let (site, messages) = try_build(&six_slide_deck(answers));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let position_of = |page: &str, answer_tag: &str, right_marker: &str| {
         let mut answers = page.split(answer_tag).skip(1);
@@ -130,7 +132,7 @@ fn places(answers: &str) -> Vec<usize> {
                 .contains(right_marker)
         })
     };
-    let paper = page(&site, "print.html");
+    let paper = page_html(&site, "print.html");
     let lists = paper.split("<ul class=\"answers\">").skip(1);
     let on_paper: Vec<_> = lists
         .map(|list| position_of(list, "<li", "right"))
@@ -139,7 +141,13 @@ fn places(answers: &str) -> Vec<usize> {
         .into_iter()
         .chain((2..=6).map(|number| format!("s{number}.html")));
     let on_screen: Vec<_> = names
-        .map(|name| position_of(&page(&site, &name), "<button aria-pressed", "data-right"))
+        .map(|name| {
+            position_of(
+                &page_html(&site, &name),
+                "<button aria-pressed",
+                "data-right",
+            )
+        })
         .collect();
     assert_eq!(on_screen, on_paper);
     on_screen
@@ -149,13 +157,13 @@ fn places(answers: &str) -> Vec<usize> {
 }
 
 #[test]
-fn the_right_answer_is_as_often_in_each_place() {
+fn the_right_answer_is_in_each_position_equally_often() {
     let lost = "  { say = \"Lost\", when = \"all a in replicas: a.log = []\" },\n";
     for (answers, count) in [
         (format!("{SAME}{OTHER}"), 2),
         (format!("{SAME}{lost}{OTHER}"), 3),
     ] {
-        let places = places(&answers);
+        let places = right_answer_positions(&answers);
         for nth in 0..count {
             let here = places.iter().filter(|place| **place == nth).count();
             assert_eq!(here, 6 / count, "{places:?}");
@@ -164,10 +172,10 @@ fn the_right_answer_is_as_often_in_each_place() {
 }
 
 #[test]
-fn numbers_stay_in_order() {
+fn numeric_answers_stay_sorted() {
     let number =
         |n: usize| format!("  {{ say = \"{n}\", when = \"count(replica(1).log) = {n}\" }},\n");
-    let places = places(&format!("{}{}{}", number(0), number(1), number(2)));
+    let places = right_answer_positions(&format!("{}{}{}", number(0), number(1), number(2)));
     // The right answer is the largest, so it is last in ascending and first in descending order.
     assert_eq!(
         places.iter().filter(|place| **place == 2).count(),
@@ -184,9 +192,9 @@ fn numbers_stay_in_order() {
 #[test]
 fn guesses_that_take_no_thought_are_reported() {
     let advice = |answers: &str| {
-        let mut deck = six(answers);
+        let mut deck = six_slide_deck(answers);
         deck.extras.advice = true;
-        build(&deck).1
+        try_build(&deck).1
     };
     let long = OTHER.replace(
         "Other",
@@ -205,7 +213,7 @@ fn guesses_that_take_no_thought_are_reported() {
 #[test]
 fn an_answer_may_be_about_every_run() {
     let every = |claim: &str| {
-        answered(&format!(
+        build_page_with_answers(&format!(
             "  {{ say = \"Never\", always = \"{claim}\" }},\n  {{ say = \"Sometimes\", breaks = \"{claim}\" }},\n"
         ))
         .unwrap_or_else(|why| panic!("{why}"))
@@ -229,7 +237,7 @@ fn an_answer_may_be_about_every_run() {
 /// The answer to a conceptual question cannot be derived from the run.
 #[test]
 fn an_author_may_say_which_answer_is_right() {
-    let page = answered("  { say = \"A\" },\n  { say = \"B\", right = true },\n");
+    let page = build_page_with_answers("  { say = \"A\" },\n  { say = \"B\", right = true },\n");
     let page = page.unwrap_or_else(|why| panic!("{why}"));
     let right = page.split("data-right").nth(1).expect("an answer is right");
     assert!(
@@ -244,10 +252,10 @@ fn an_author_may_say_which_answer_is_right() {
 /// claims must still hold.
 #[test]
 fn a_story_may_end_by_breaking_a_claim() {
-    let (site, messages) = build(&deck(STORY));
+    let (site, messages) = try_build(&deck_with_scene(STORY));
     assert!(site.is_some(), "{messages}");
     let without = STORY.replace(", until = \"same\"", "");
-    let (site, messages) = build(&deck(&without));
+    let (site, messages) = try_build(&deck_with_scene(&without));
     assert!(
         site.is_none() && messages.contains("`same` does not hold"),
         "{messages}"
@@ -255,7 +263,7 @@ fn a_story_may_end_by_breaking_a_claim() {
 }
 
 #[test]
-fn mistakes_in_answers_say_what_to_write() {
+fn errors_in_answers_say_what_to_write() {
     for (answers, message) in [
         (SAME.to_string(), "a guess has 2 to 4 answers"),
         (
@@ -280,7 +288,7 @@ fn mistakes_in_answers_say_what_to_write() {
             "this answer has both `always` and `breaks`",
         ),
     ] {
-        let messages = answered(&answers).expect_err("the answers are wrong");
+        let messages = build_page_with_answers(&answers).expect_err("the answers are wrong");
         assert!(messages.contains(message), "{answers}: {messages}");
     }
 }

@@ -3,9 +3,9 @@
 //! which counts them.
 
 use crate::binary::synod_binary;
-use crate::command::{said, synod};
-use crate::page::walk;
-use crate::work::no_more_than_before;
+use crate::command::{run_synod, stdout_and_stderr};
+use crate::page::read_files_recursively;
+use crate::work::check_or_update_baseline;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
@@ -15,7 +15,7 @@ use tempfile::TempDir;
 const SETTINGS: &str = "title = \"A deck\"\n";
 
 /// The files of a deck, by their paths.
-type Files = BTreeMap<String, Vec<u8>>;
+type DeckFiles = BTreeMap<String, Vec<u8>>;
 
 #[test]
 #[cfg_attr(
@@ -24,10 +24,11 @@ type Files = BTreeMap<String, Vec<u8>>;
 )]
 fn builds_take_no_more_instructions_than_before() {
     // The difference between the two decks is the cost of 200 slides without the fixed costs.
-    let [few, many] = [24, 224].map(|n_slides| instructions(&texts(n_slides), &["build"]));
-    let mut frozen_deck = Files::new();
+    let [few, many] =
+        [24, 224].map(|n_slides| count_instructions(&text_only_deck(n_slides), &["build"]));
+    let mut frozen_deck = DeckFiles::new();
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept/first/content");
-    walk(&folder, "", &mut frozen_deck);
+    read_files_recursively(&folder, "", &mut frozen_deck);
     // The deck's own settings would require its own templates.
     frozen_deck.insert("deck.toml".into(), SETTINGS.into());
 
@@ -36,24 +37,25 @@ fn builds_take_no_more_instructions_than_before() {
         ("each further one", (many - few) / 200),
         (
             "to check 100 slides of all kinds",
-            instructions(&mixed(100), &["check"]),
+            count_instructions(&mixed_content_deck(100), &["check"]),
         ),
         (
             "a deck whose slides play",
-            instructions(&frozen_deck, &["build"]),
+            count_instructions(&frozen_deck, &["build"]),
         ),
     ]
     .map(|(label, count)| (label, count / 1_000));
 
     // Counts depend on the instruction set, so each architecture has its own baseline.
     let file = format!("instructions-{}.txt", std::env::consts::ARCH);
-    no_more_than_before(&file, &thousands);
+    check_or_update_baseline(&file, &thousands);
 }
 
 #[test]
 fn a_slide_takes_no_longer_in_a_larger_deck() {
     for command in [&["check"][..], &["translate", "fr"]] {
-        let [small, medium, large] = [40, 80, 640].map(|n| instructions(&mixed(n), command));
+        let [small, medium, large] =
+            [40, 80, 640].map(|n| count_instructions(&mixed_content_deck(n), command));
         // Compare the marginal cost per slide from 40 to 80 slides with that from 80 to 640.
         // Anything quadratic makes the second one larger.
         let (early, late) = ((medium - small) / 40, (large - medium) / 560);
@@ -66,7 +68,7 @@ fn a_slide_takes_no_longer_in_a_larger_deck() {
 }
 
 /// Returns a deck of text-only slides.
-fn texts(n_slides: usize) -> Files {
+fn text_only_deck(n_slides: usize) -> DeckFiles {
     let row = |nth| format!("Slide {nth}\tAn *acceptor* answers with its last vote.\n");
     let rows: String = (0..n_slides).map(row).collect();
     let files = [
@@ -78,7 +80,7 @@ fn texts(n_slides: usize) -> Files {
 
 /// Returns a deck in two languages with links, formulas, captions long enough to need measuring,
 /// and a picture. Its slides are numbered in steps of ten.
-fn mixed(n_slides: usize) -> Files {
+fn mixed_content_deck(n_slides: usize) -> DeckFiles {
     let mut table = "page\ttitle\tsubtitle\tscene\n".to_string();
     let mut translation = "text\ttranslation\n".to_string();
     for number in 100..100 + n_slides {
@@ -94,7 +96,7 @@ fn mixed(n_slides: usize) -> Files {
     table.push_str("\tA picture\t\tlock\n");
 
     let scenes = "[scene.lock]\ncast = { client = 2, server = 1 }\n";
-    let mut files = texts(0);
+    let mut files = text_only_deck(0);
     files.insert("slides.tsv".into(), table.into());
     files.insert("scenes.toml".into(), scenes.into());
     files.insert("translations/de.tsv".into(), translation.into());
@@ -103,14 +105,14 @@ fn mixed(n_slides: usize) -> Files {
 
 /// Counts the instructions that a command executes on a deck whose search results are already
 /// cached.
-fn instructions(files: &Files, arguments: &[&str]) -> u64 {
+fn count_instructions(files: &DeckFiles, arguments: &[&str]) -> u64 {
     let folder = TempDir::new().expect("a folder for a test can be made");
     for (name, bytes) in files {
         let path = folder.path().join("content").join(name);
         fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
         fs::write(path, bytes).expect("it can be written");
     }
-    assert!(synod(folder.path(), &["verify"]).status.success());
+    assert!(run_synod(folder.path(), &["verify"]).status.success());
 
     let output = Command::new("valgrind")
         .args(["--tool=cachegrind", "--cache-sim=no"])
@@ -119,7 +121,7 @@ fn instructions(files: &Files, arguments: &[&str]) -> u64 {
         .current_dir(folder.path())
         .output();
     let output = output.expect("valgrind is installed, as by `tests/run`");
-    assert!(output.status.success(), "{}", said(&output).1);
+    assert!(output.status.success(), "{}", stdout_and_stderr(&output).1);
 
     let counted = fs::read_to_string(folder.path().join("counted")).expect("valgrind wrote it");
     let (_, summary) = counted.rsplit_once("summary:").expect("it ends with one");

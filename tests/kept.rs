@@ -1,9 +1,9 @@
 //! Tests backward compatibility. Each folder in `tests/kept/` is a frozen deck that every later
 //! version must build, with the same text and the same runs. `tests/kept/README.md` has the rules.
 
-use crate::command::{command, said};
-use crate::deck::{built, inputs};
-use crate::page::walk;
+use crate::command::{stdout_and_stderr, synod_command};
+use crate::deck::{build_or_panic, make_inputs};
+use crate::page::read_files_recursively;
 use expect_test::expect_file;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -15,12 +15,12 @@ use std::process::{Command, Stdio};
 use synod::diagnostic::{Diagnostic, Diagnostics, report};
 use synod::page::built_in;
 use synod::page::series::Series;
-use synod::site::{self, Extras, Inputs, Site, content};
-use synod::verify::Searches;
+use synod::site::{self, BuildOptions, Inputs, Site, content};
+use synod::verify::SearchMode;
 use tempfile::TempDir;
 
 /// Returns the name and the folder of each frozen deck.
-fn decks() -> Vec<(String, PathBuf)> {
+fn list_frozen_decks() -> Vec<(String, PathBuf)> {
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept");
     let entries = fs::read_dir(folder)
         .expect("it is there")
@@ -42,10 +42,10 @@ fn decks() -> Vec<(String, PathBuf)> {
 }
 
 /// Loads the inputs of a frozen deck. Building it runs no searches and uses only cached results.
-fn read(folder: &Path) -> Inputs {
-    let mut deck = inputs(b"", "");
+fn load_frozen_deck(folder: &Path) -> Inputs {
+    let mut deck = make_inputs(b"", "");
     deck.content.files.clear();
-    walk(&folder.join("content"), "", &mut deck.content.files);
+    read_files_recursively(&folder.join("content"), "", &mut deck.content.files);
     let checks = deck.content.files.remove(".checks").unwrap_or_default();
     deck.checks = String::from_utf8(checks).expect("it is text");
     // A deck without templates uses those of `first`, which print every variable as text.
@@ -55,19 +55,19 @@ fn read(folder: &Path) -> Inputs {
         .iter()
         .find(|folder| folder.exists())
         .expect("the first deck has some");
-    walk(template_folder, "", &mut deck.templates.files);
-    deck.extras = Extras {
+    read_files_recursively(template_folder, "", &mut deck.templates.files);
+    deck.extras = BuildOptions {
         single: true,
         notes: true,
         advice: false,
     };
-    deck.searches = Searches::Later;
+    deck.searches = SearchMode::CachedOnly;
     deck
 }
 
 /// Compares `actual` with a file that was recorded when the deck was added. A missing file is
 /// created, but an existing one is never updated.
-fn assert_kept(file: &Path, actual: &str) {
+fn assert_matches_frozen_file(file: &Path, actual: &str) {
     if !file.exists() && actual.is_empty() {
         return;
     }
@@ -102,7 +102,7 @@ fn assert_kept(file: &Path, actual: &str) {
 
 /// Extracts the text between `<pre>` and `</pre>` from a page rendered with a frozen deck's
 /// templates. Strips tags, decodes entities and normalises whitespace.
-fn text(page: &str) -> String {
+fn extract_plain_text(page: &str) -> String {
     let (_, text) = page.split_once("<pre>").expect("the templates have it");
     let (text, _) = text.rsplit_once("</pre>").expect("the templates have it");
     let mut plain = String::new();
@@ -133,12 +133,12 @@ fn text(page: &str) -> String {
         .collect()
 }
 
-fn pages(site: &Site) -> impl Iterator<Item = (&String, String)> {
+fn named_page_texts(site: &Site) -> impl Iterator<Item = (&String, String)> {
     site.files.iter().map(|(name, page)| (name, page.text()))
 }
 
 /// Returns every substring that lies between `start` and the next `end`.
-fn between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
+fn substrings_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
     text.split(start)
         .skip(1)
         .filter_map(|rest| Some(rest.split_once(end)?.0))
@@ -147,13 +147,13 @@ fn between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
 
 /// Keeps only the lines that later versions must not change. They may reword narration that the
 /// author did not write, and split a diagram across sheets differently.
-fn lasting(text: &str, scenes_toml: &str) -> String {
+fn filter_stable_lines(text: &str, scenes_toml: &str) -> String {
     let plain = |text: &str| {
         text.chars()
             .filter(|c| c.is_alphanumeric())
             .collect::<String>()
     };
-    let authored: Vec<String> = between(scenes_toml, "say = \"", "\"")
+    let authored: Vec<String> = substrings_between(scenes_toml, "say = \"", "\"")
         .into_iter()
         .map(plain)
         .collect();
@@ -171,12 +171,12 @@ fn lasting(text: &str, scenes_toml: &str) -> String {
 
 /// Returns the stable text of a deck: all its pages, its last page when another deck follows, and
 /// the front page of a site that contains it.
-fn says(deck: &Inputs, site: &Site) -> String {
-    let mut all: String = pages(site)
-        .map(|(name, page)| format!("== {name}\n{}", text(&page)))
+fn collect_page_text(deck: &Inputs, site: &Site) -> String {
+    let mut all: String = named_page_texts(site)
+        .map(|(name, page)| format!("== {name}\n{}", extract_plain_text(&page)))
         .collect();
     let next = Some(("other".to_string(), "Another deck".to_string()));
-    let in_series = built(&Inputs {
+    let in_series = build_or_panic(&Inputs {
         series: Some(Series {
             nth: 0,
             next,
@@ -184,21 +184,27 @@ fn says(deck: &Inputs, site: &Site) -> String {
         }),
         ..deck.clone()
     });
-    let last = pages(&in_series)
+    let last = named_page_texts(&in_series)
         .filter(|(name, page)| name.as_str() != "deck.html" && page.contains("../other/"));
-    all.extend(
-        last.map(|(name, page)| format!("== {name}, followed by another deck\n{}", text(&page))),
-    );
+    all.extend(last.map(|(name, page)| {
+        format!(
+            "== {name}, followed by another deck\n{}",
+            extract_plain_text(&page)
+        )
+    }));
     let cards = [("one".to_string(), site.card.clone())];
-    let front = site::front(
+    let front = site::build_front_page(
         &deck.templates,
         "All decks",
         &cards,
         &mut Diagnostics::new(),
     );
     let front = front.expect("it can be made");
-    all.extend(pages(&front).map(|(_, page)| format!("== the page in front\n{}", text(&page))));
-    lasting(
+    all.extend(
+        named_page_texts(&front)
+            .map(|(_, page)| format!("== the page in front\n{}", extract_plain_text(&page))),
+    );
+    filter_stable_lines(
         &all,
         &String::from_utf8_lossy(&deck.content.files["scenes.toml"]),
     )
@@ -206,14 +212,15 @@ fn says(deck: &Inputs, site: &Site) -> String {
 
 /// Runs the player in Node, and returns the events of the runs in `links.tsv` and the effects of
 /// the keys in `keys.tsv`.
-fn plays(folder: &Path, deck: &Inputs, site: &Site) -> String {
-    let files = content::template_files(&deck.templates, &mut Diagnostics::new());
-    let words = built_in::words("en", &files, &mut Diagnostics::new()).all();
+fn replay_links_and_keys(folder: &Path, deck: &Inputs, site: &Site) -> String {
+    let files = content::merge_templates(&deck.templates, &mut Diagnostics::new());
+    let words = built_in::load_words("en", &files, &mut Diagnostics::new()).to_json();
     let scene = |page: &str| {
         let (_, scene) = page.split_once("<script type=\"application/json\" id=\"scene\">")?;
         serde_json::from_str::<Value>(scene.split_once("</script>")?.0).ok()
     };
-    let scenes = pages(site).filter_map(|(name, page)| Some((name.clone(), scene(&page)?)));
+    let scenes =
+        named_page_texts(site).filter_map(|(name, page)| Some((name.clone(), scene(&page)?)));
     let rows = |name: &str| -> Vec<Vec<String>> {
         let text = fs::read_to_string(folder.join(name)).unwrap_or_default();
         text.lines()
@@ -248,9 +255,9 @@ fn plays(folder: &Path, deck: &Inputs, site: &Site) -> String {
 }
 
 #[test]
-fn kept_decks_say_and_play_what_they_did() {
-    for (name, folder) in decks() {
-        let deck = read(&folder);
+fn kept_decks_have_the_same_text_and_runs() {
+    for (name, folder) in list_frozen_decks() {
+        let deck = load_frozen_deck(&folder);
         let mut found = Diagnostics::new();
         let site = site::build(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
         let site = site.unwrap_or_else(|| panic!("{name}: {}", report::render(&found)));
@@ -270,11 +277,11 @@ fn kept_decks_say_and_play_what_they_did() {
             site.unsearched
         );
         expect_file![format!("kept/{name}-now.txt")].assert_eq(&now);
-        assert_kept(&folder.join("says.txt"), &says(&deck, &site));
-        let plays = plays(&folder, &deck, &site);
+        assert_matches_frozen_file(&folder.join("says.txt"), &collect_page_text(&deck, &site));
+        let plays = replay_links_and_keys(&folder, &deck, &site);
         let (runs, keys) = plays.split_once("== keys\n").expect("they come last");
-        assert_kept(&folder.join("runs.txt"), runs);
-        assert_kept(&folder.join("keys.tsv"), keys);
+        assert_matches_frozen_file(&folder.join("runs.txt"), runs);
+        assert_matches_frozen_file(&folder.join("keys.tsv"), keys);
     }
 }
 
@@ -282,16 +289,16 @@ fn kept_decks_say_and_play_what_they_did() {
 /// property of its theme.
 #[test]
 fn kept_styles_scripts_and_themes_have_an_effect() {
-    for (name, folder) in decks()
+    for (name, folder) in list_frozen_decks()
         .into_iter()
         .filter(|(_, deck)| deck.join("templates").exists())
     {
-        let deck = read(&folder);
-        let site = built(&deck);
-        let picture = site::picture(&deck, ("loans", None), &mut Diagnostics::new());
-        let mut all: String = pages(&site).map(|(_, page)| page).collect();
+        let deck = load_frozen_deck(&folder);
+        let site = build_or_panic(&deck);
+        let picture = site::render_scene_animation(&deck, ("loans", None), &mut Diagnostics::new());
+        let mut all: String = named_page_texts(&site).map(|(_, page)| page).collect();
         all.extend(picture.map(|picture| picture.svg));
-        let front = site::front(
+        let front = site::build_front_page(
             &deck.templates,
             "A",
             &[("a".to_string(), site.card.clone())],
@@ -300,7 +307,7 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
         all.extend(
             front
                 .iter()
-                .flat_map(|front| pages(front).map(|(_, page)| page)),
+                .flat_map(|front| named_page_texts(front).map(|(_, page)| page)),
         );
         let own = |folder: &'static str| {
             let files = deck
@@ -318,7 +325,7 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
             .templates
             .files
             .retain(|path, _| path.starts_with("theme/"));
-        let plain = built(&plain);
+        let plain = build_or_panic(&plain);
         for (_, theme) in own("theme/") {
             for property in theme
                 .lines()
@@ -328,7 +335,7 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
                 let is_used = |page: &str| page.contains(&format!("var({property}"));
                 let is_property = property.starts_with("--");
                 assert!(
-                    !is_property || pages(&plain).any(|(_, page)| is_used(&page)),
+                    !is_property || named_page_texts(&plain).any(|(_, page)| is_used(&page)),
                     "{name}: no page uses {property}"
                 );
             }
@@ -338,13 +345,13 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
 
 #[test]
 fn kept_commands_work() {
-    for (name, folder) in decks() {
+    for (name, folder) in list_frozen_decks() {
         let Ok(commands) = fs::read_to_string(folder.join("commands.txt")) else {
             continue;
         };
         let copy = TempDir::new().expect("a folder for a test can be made");
         let mut files = BTreeMap::new();
-        walk(&folder, "", &mut files);
+        read_files_recursively(&folder, "", &mut files);
         for (path, bytes) in files {
             let path = copy.path().join(path);
             fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
@@ -353,12 +360,14 @@ fn kept_commands_work() {
         for line in commands.lines() {
             let (words, made) = line.split_once(" =").expect("files come after the sign");
             let words: Vec<&str> = words.split(' ').collect();
-            let output = command(copy.path(), &words).output().expect("synod starts");
+            let output = synod_command(copy.path(), &words)
+                .output()
+                .expect("synod starts");
             assert_eq!(
                 output.status.code(),
                 Some(0),
                 "{name}: synod {line}: {}",
-                said(&output).1
+                stdout_and_stderr(&output).1
             );
             for file in made.split_whitespace() {
                 assert!(

@@ -1,8 +1,8 @@
 //! Tests every deck in `lessons/`.
 
-use crate::command::{deck, said, synod};
-use crate::page::{deck_in, no_page_is_heavy, walk};
-use crate::protocols::read;
+use crate::command::{create_temp_deck, run_synod, stdout_and_stderr};
+use crate::page::{assert_pages_are_small, read_deck, read_files_recursively};
+use crate::protocols::parse_protocol;
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::ControlFlow;
@@ -10,24 +10,24 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use synod::diagnostic::{Diagnostics, report};
 use synod::page::series::Series;
-use synod::protocol::ablation::without;
+use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
 use synod::scene::play::Play;
 use synod::simulation::claims;
 use synod::site::content::Content;
-use synod::site::{self, Extras, Inputs};
+use synod::site::{self, BuildOptions, Inputs};
 use synod::story::Until;
 use synod::verify::cache::ResultCache;
-use synod::verify::{Searches, verify};
+use synod::verify::{SearchMode, verify};
 use tempfile::TempDir;
 
 /// The allowed number of slides in a lesson.
-const SLIDES: std::ops::RangeInclusive<usize> = 8..=15;
+const SLIDE_COUNT_RANGE: std::ops::RangeInclusive<usize> = 8..=15;
 /// The maximum number of words in a caption.
-const WORDS_MAX: usize = 60;
+const CAPTION_WORDS_MAX: usize = 60;
 
 /// Returns the folder of each lesson, by name.
-pub fn lessons() -> BTreeMap<String, PathBuf> {
+pub fn lesson_folders() -> BTreeMap<String, PathBuf> {
     let folder = Path::new(env!("SYNOD_ROOT")).join("lessons");
     let entries = fs::read_dir(folder).expect("the lessons are there");
     let paths = entries.map(|entry| entry.expect("it can be listed").path());
@@ -47,9 +47,9 @@ pub fn lessons() -> BTreeMap<String, PathBuf> {
 }
 
 /// Reads a deck, which must not cause any diagnostics.
-pub fn content(name: &str, inputs: &Inputs) -> Content {
+pub fn read_clean_content(name: &str, inputs: &Inputs) -> Content {
     let mut diagnostics = Diagnostics::new();
-    let content = site::read_content(inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+    let content = site::load_content(inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
     assert!(
         diagnostics.is_empty(),
         "{name}: {}",
@@ -59,17 +59,17 @@ pub fn content(name: &str, inputs: &Inputs) -> Content {
 }
 
 #[test]
-fn every_lesson_is_kept_and_nothing_is_odd() {
-    for (name, folder) in lessons() {
-        let mut inputs = deck_in(&folder);
+fn every_lesson_builds_from_its_cache_without_warnings() {
+    for (name, folder) in lesson_folders() {
+        let mut inputs = read_deck(&folder);
         inputs.content.name = format!("lessons/{name}");
-        inputs.extras = Extras {
+        inputs.extras = BuildOptions {
             single: true,
             notes: true,
             advice: true,
         };
         inputs.series = Some(Series::default());
-        inputs.searches = Searches::Later;
+        inputs.searches = SearchMode::CachedOnly;
         let mut found = Diagnostics::new();
         let site = site::build(&inputs, &mut |_| ControlFlow::Continue(()), &mut found);
         assert!(found.is_empty(), "{name}: {}", report::render(&found));
@@ -86,38 +86,38 @@ fn every_lesson_is_kept_and_nothing_is_odd() {
             site.card.picture.is_some() && !site.card.description.is_empty(),
             "{name}"
         );
-        no_page_is_heavy(&name, &site);
+        assert_pages_are_small(&name, &site);
     }
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
-fn what_is_kept_of_a_lesson_is_what_a_search_finds() {
-    for (name, folder) in lessons() {
-        let mut inputs = deck_in(&folder);
+fn the_cached_results_of_every_lesson_match_a_fresh_search() {
+    for (name, folder) in lesson_folders() {
+        let mut inputs = read_deck(&folder);
         let kept = std::mem::take(&mut inputs.checks);
         assert!(
-            content(&name, &inputs).kept.write() == kept,
+            read_clean_content(&name, &inputs).search_cache.write() == kept,
             "{name}: search it again"
         );
     }
 }
 
 #[test]
-fn lessons_are_as_long_as_a_lesson_and_captions_as_short_as_a_caption() {
-    for (name, folder) in lessons() {
-        let deck = content(&name, &deck_in(&folder))
+fn lessons_and_captions_stay_within_their_length_limits() {
+    for (name, folder) in lesson_folders() {
+        let deck = read_clean_content(&name, &read_deck(&folder))
             .deck
             .expect("it is a deck");
         assert!(
-            SLIDES.contains(&deck.slides.len()),
+            SLIDE_COUNT_RANGE.contains(&deck.slides.len()),
             "{name} has {} slides",
             deck.slides.len()
         );
         for slide in &deck.slides {
             let words = slide.caption.text.split_whitespace().count();
             assert!(
-                words <= WORDS_MAX,
+                words <= CAPTION_WORDS_MAX,
                 "{name}: slide {} has {words} words",
                 slide.state
             );
@@ -126,16 +126,16 @@ fn lessons_are_as_long_as_a_lesson_and_captions_as_short_as_a_caption() {
 }
 
 /// The highest score, in percent, that a reader may get by always picking the last answer.
-const LAST_MAX: usize = 40;
+const LAST_ANSWER_PERCENT_MAX: usize = 40;
 
 #[test]
 fn to_pick_the_last_answer_does_not_help() {
-    let mut lessons = lessons();
+    let mut lessons = lesson_folders();
     let paxos = Path::new(env!("SYNOD_ROOT")).join("content");
     lessons.insert("paxos".to_string(), paxos);
     let (mut n_last, mut n_guesses) = (0, 0);
     for (name, folder) in lessons {
-        let scenes = content(&name, &deck_in(&folder)).scenes;
+        let scenes = read_clean_content(&name, &read_deck(&folder)).scenes;
         let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
         for last in plays.filter_map(|play| play.answers.last()) {
             n_guesses += 1;
@@ -143,7 +143,7 @@ fn to_pick_the_last_answer_does_not_help() {
         }
     }
     assert!(
-        n_last * 100 <= n_guesses * LAST_MAX,
+        n_last * 100 <= n_guesses * LAST_ANSWER_PERCENT_MAX,
         "{n_last} of {n_guesses} last answers are right"
     );
 }
@@ -151,9 +151,9 @@ fn to_pick_the_last_answer_does_not_help() {
 /// The first lesson summarises the rules of Paxos. With all of them the seat must never be sold
 /// twice, and without any one of them it must be possible.
 #[test]
-fn the_rules_that_one_seat_tells_sell_it_once() {
-    let folder = &lessons()["one-seat"];
-    let content = content("one-seat", &deck_in(folder));
+fn the_rules_in_one_seat_are_sufficient_and_necessary() {
+    let folder = &lesson_folders()["one-seat"];
+    let content = read_clean_content("one-seat", &read_deck(folder));
     let scene = content.scenes.iter().find(|scene| scene.name == "promise");
     let play = scene
         .and_then(|scene| scene.play.as_ref())
@@ -161,9 +161,9 @@ fn the_rules_that_one_seat_tells_sell_it_once() {
     let dare = play.findings.dare.as_ref().expect("readers are dared");
     assert!(dare.complete && dare.run.is_none(), "{dare:?}");
     for part in ["promise", "help", "highest"] {
-        let is_it = |variant: &&Play| variant.changed.as_deref() == Some(part);
+        let is_it = |variant: &&Play| variant.variant_label.as_deref() == Some(part);
         let variant = play
-            .switches
+            .switch_variants
             .iter()
             .find(is_it)
             .expect("it can be struck out");
@@ -174,9 +174,9 @@ fn the_rules_that_one_seat_tells_sell_it_once() {
 
 /// Each scene that searches for a violation or a goal ends at the event that reaches it.
 #[test]
-fn what_a_lesson_breaks_is_broken_before_ones_eyes() {
-    for (name, folder) in lessons() {
-        let content = content(&name, &deck_in(&folder));
+fn every_story_found_by_a_search_ends_at_its_verdict() {
+    for (name, folder) in lesson_folders() {
+        let content = read_clean_content(&name, &read_deck(&folder));
         let plays = content
             .scenes
             .iter()
@@ -197,7 +197,7 @@ fn what_a_lesson_breaks_is_broken_before_ones_eyes() {
                 );
                 continue;
             };
-            let end = end.unwrap_or_else(|| panic!("{name}: {:?} ends nowhere", find.place));
+            let end = end.unwrap_or_else(|| panic!("{name}: {:?} ends nowhere", find.span));
             assert_eq!(
                 end.event + 1,
                 play.story.events().len(),
@@ -209,7 +209,11 @@ fn what_a_lesson_breaks_is_broken_before_ones_eyes() {
             if matches!(claim.kind, ClaimKind::Invariant | ClaimKind::Goal)
                 && end.event + 1 == play.story.run.events.len()
             {
-                let holds = claims::holds_in(play.rules(), &claim.condition, &play.story.run.world);
+                let holds = claims::condition_holds_in_world(
+                    play.rules(),
+                    &claim.condition,
+                    &play.story.run.world,
+                );
                 assert_eq!(holds, Ok(end.is_goal), "{name}: {}", end.words);
             }
         }
@@ -221,8 +225,8 @@ fn what_a_lesson_breaks_is_broken_before_ones_eyes() {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn every_labelled_line_of_a_lesson_is_needed() {
-    for (lesson, folder) in lessons() {
-        let inputs = deck_in(&folder);
+    for (lesson, folder) in lesson_folders() {
+        let inputs = read_deck(&folder);
         let scenes = String::from_utf8_lossy(&inputs.content.files["scenes.toml"]);
         let protocols = inputs
             .content
@@ -230,20 +234,20 @@ fn every_labelled_line_of_a_lesson_is_needed() {
             .iter()
             .filter(|(file, _)| file.ends_with(".protocol"));
         for (file, bytes) in protocols {
-            let program = read(std::str::from_utf8(bytes).expect("it is text"));
+            let program = parse_protocol(std::str::from_utf8(bytes).expect("it is text"));
             for (nth, label) in (0..).zip(&program.labels) {
                 // Lines marked `off` are deliberate bugs that only some scenes enable.
-                if program.off.contains(&nth) {
+                if program.off_labels.contains(&nth) {
                     continue;
                 }
-                let broken = without(&program, &[nth]);
+                let broken = without_labelled_lines(&program, &[nth]);
                 let protocols = BTreeMap::from([("it".to_string(), Some(Arc::new(broken)))]);
                 let mut found = Diagnostics::new();
                 verify(
                     &protocols,
                     &[],
                     &mut ResultCache::default(),
-                    Searches::Now,
+                    SearchMode::Run,
                     &mut |_| ControlFlow::Continue(()),
                     &mut found,
                 );
@@ -262,13 +266,18 @@ fn every_labelled_line_of_a_lesson_is_needed() {
 #[test]
 fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    let (list, _) = said(&synod(folder.path(), &["new", "--list"]));
-    for (name, source) in lessons() {
-        let output = synod(folder.path(), &["new", &name, "--lesson", &name]);
-        assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let (list, _) = stdout_and_stderr(&run_synod(folder.path(), &["new", "--list"]));
+    for (name, source) in lesson_folders() {
+        let output = run_synod(folder.path(), &["new", &name, "--lesson", &name]);
+        assert_eq!(
+            output.status.code(),
+            Some(0),
+            "{}",
+            stdout_and_stderr(&output).1
+        );
         let (mut here, mut there) = (BTreeMap::new(), BTreeMap::new());
-        walk(&source, "", &mut here);
-        walk(&folder.path().join(&name).join("content"), "", &mut there);
+        read_files_recursively(&source, "", &mut here);
+        read_files_recursively(&folder.path().join(&name).join("content"), "", &mut there);
         let names = |files: &BTreeMap<String, Vec<u8>>| files.keys().cloned().collect::<Vec<_>>();
         assert_eq!(
             names(&here),
@@ -282,7 +291,7 @@ fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
             .unwrap_or(table)
             .to_vec();
         assert!(here == there, "{name}");
-        let deck = content(&name, &deck_in(&source))
+        let deck = read_clean_content(&name, &read_deck(&source))
             .deck
             .expect("it is a deck");
         let line = list
@@ -294,33 +303,35 @@ fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
         );
     }
     assert!(list.contains("Paxos, one step at a time"), "{list}");
-    let output = synod(folder.path(), &["new", "x", "--lesson", "clock"]);
+    let output = run_synod(folder.path(), &["new", "x", "--lesson", "clock"]);
     assert_eq!(output.status.code(), Some(2));
     assert!(
-        said(&output).1.contains("a similar value exists: 'clocks'"),
+        stdout_and_stderr(&output)
+            .1
+            .contains("a similar value exists: 'clocks'"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
-    assert_eq!(synod(folder.path(), &["new"]).status.code(), Some(2));
+    assert_eq!(run_synod(folder.path(), &["new"]).status.code(), Some(2));
 }
 
 /// Builds a site of two decks, with these lines appended to the `deck.toml` of the second. Returns
 /// the front page and the diagnostics.
-fn front(extra_settings: &str) -> (String, String) {
-    let folder = deck();
-    assert!(synod(folder.path(), &["new", "lock"]).status.success());
+fn build_front_page(extra_settings: &str) -> (String, String) {
+    let folder = create_temp_deck();
+    assert!(run_synod(folder.path(), &["new", "lock"]).status.success());
     let settings = folder.path().join("lock/content/deck.toml");
     let text = fs::read_to_string(&settings).expect("it is there");
     fs::write(&settings, text + extra_settings).expect("it can be written");
-    let output = synod(folder.path(), &["site", "a=content", "lock/content"]);
-    assert!(output.status.success(), "{}", said(&output).1);
+    let output = run_synod(folder.path(), &["site", "a=content", "lock/content"]);
+    assert!(output.status.success(), "{}", stdout_and_stderr(&output).1);
     let page = fs::read_to_string(folder.path().join("dist/index.html")).expect("it was built");
-    (page, said(&output).1)
+    (page, stdout_and_stderr(&output).1)
 }
 
 #[test]
 fn the_front_page_says_what_readers_will_understand() {
-    let (page, _) = front("learn = \"why a lock <has> one holder\"\n");
+    let (page, _) = build_front_page("learn = \"why a lock <has> one holder\"\n");
     for part in [
         "You will understand",
         "<li>why a lock &lt;has&gt; one holder",
@@ -328,9 +339,9 @@ fn the_front_page_says_what_readers_will_understand() {
     ] {
         assert!(page.contains(part), "{part}: {page}");
     }
-    let (page, _) = front("learn = [\"a\", \"b\"]\n");
+    let (page, _) = build_front_page("learn = [\"a\", \"b\"]\n");
     assert!(page.contains("<ul><li>a<li>b</ul>"), "{page}");
-    let (page, _) = front("");
+    let (page, _) = build_front_page("");
     assert!(
         page.contains("<p>Why people who share something need a lock.</p>"),
         "{page}"
@@ -339,12 +350,12 @@ fn the_front_page_says_what_readers_will_understand() {
 
 #[test]
 fn the_front_page_says_which_decks_to_read_first() {
-    let (page, warnings) = front("needs = \"a\"\n");
+    let (page, warnings) = build_front_page("needs = \"a\"\n");
     let link = "Read first: <a href=\"a/index.html\" lang=\"en\">";
     assert!(page.contains(link), "{page}");
     assert!(!warnings.contains("warning"), "{warnings}");
 
-    let (page, warnings) = front("needs = [\"lock\"]\n");
+    let (page, warnings) = build_front_page("needs = [\"lock\"]\n");
     assert!(!page.contains("Read first"), "{page}");
     assert!(
         warnings.contains("`lock` does not come before this deck"),
@@ -355,9 +366,9 @@ fn the_front_page_says_which_decks_to_read_first() {
 
 #[test]
 fn the_front_page_tells_the_story_that_its_author_has_chosen() {
-    let (page, _) = front("");
+    let (page, _) = build_front_page("");
     assert!(page.contains("class=\"moving\""), "{page}");
-    let (page, warnings) = front("picture = \"nowhere\"\n");
+    let (page, warnings) = build_front_page("picture = \"nowhere\"\n");
     assert!(
         warnings.contains("no scene called `nowhere` has a story"),
         "{warnings}"
@@ -371,12 +382,12 @@ fn the_front_page_tells_the_story_that_its_author_has_chosen() {
 
 #[test]
 fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
-    let folder = deck();
+    let folder = create_temp_deck();
     assert!(
-        synod(folder.path(), &[]).status.success(),
+        run_synod(folder.path(), &[]).status.success(),
         "the first deck was there alone"
     );
-    synod(folder.path(), &["new", "lock"]);
+    run_synod(folder.path(), &["new", "lock"]);
     let arguments = [
         "site",
         "one=content",
@@ -384,8 +395,8 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
         "--title",
         "Two <decks>",
     ];
-    let output = synod(folder.path(), &arguments);
-    let (out, err) = said(&output);
+    let output = run_synod(folder.path(), &arguments);
+    let (out, err) = stdout_and_stderr(&output);
     assert_eq!((output.status.code(), err.as_str()), (Some(0), ""));
     assert!(out.contains("one: 2 slides, 5 files written"), "{out}");
     assert!(
@@ -416,7 +427,7 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
     );
     let overview = page("lock/overview.html").expect("it was built");
     assert!(overview.contains("href=\"../index.html\""), "{overview}");
-    let (out, _) = said(&synod(folder.path(), &arguments));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &arguments));
     assert!(
         out.contains("one: 2 slides, 0 files written, 0 removed"),
         "{out}"
@@ -424,12 +435,14 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
 
     fs::write(folder.path().join("lock/content/slides.tsv"), "").expect("it can be written");
     fs::write(folder.path().join("content/deck.toml"), "title = \"B\"\n").expect("written");
-    let output = synod(folder.path(), &arguments);
+    let output = run_synod(folder.path(), &arguments);
     assert_eq!(output.status.code(), Some(1));
     assert!(
-        said(&output).1.ends_with("nothing was written\n"),
+        stdout_and_stderr(&output)
+            .1
+            .ends_with("nothing was written\n"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
     assert_eq!(page("index.html").expect("it is still there"), front);
 
@@ -441,12 +454,12 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
             "two decks are called `a`",
         ),
     ] {
-        let output = synod(folder.path(), arguments);
+        let output = run_synod(folder.path(), arguments);
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
         assert!(
-            said(&output).1.contains(expected),
+            stdout_and_stderr(&output).1.contains(expected),
             "{arguments:?}: {}",
-            said(&output).1
+            stdout_and_stderr(&output).1
         );
     }
 }

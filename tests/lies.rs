@@ -1,27 +1,27 @@
 //! Tests Byzantine actions that send a different value to each receiver.
 
 use crate::foretold::{self, GENERALS};
-use crate::protocols::{LOSSES, explore, read};
+use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
 use std::collections::BTreeSet;
 use synod::checker::finding::Violation;
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::value::ActorId;
 use synod::scene::play::Play;
 use synod::scene::{link, proof};
-use synod::simulation::timeline::{Act, Until, play};
+use synod::simulation::timeline::{ClickAction, Until, play_run};
 
 #[test]
 fn three_generals_cannot_agree_if_one_is_a_traitor_but_four_can() {
-    let program = read(GENERALS);
-    let broken = explore(&program, &[1, 2], LOSSES, true)
-        .broken
+    let program = parse_protocol(GENERALS);
+    let broken = search_exhaustively(&program, &[1, 2], LOSSES, true)
+        .counterexample
         .map(|it| it.violation);
     assert!(matches!(broken, Some(Violation::Claim(_))), "{broken:?}");
-    let report = explore(&program, &[1, 3], LOSSES, true);
+    let report = search_exhaustively(&program, &[1, 3], LOSSES, true);
     assert!(
-        report.complete && report.broken.is_none(),
+        report.complete && report.counterexample.is_none(),
         "{:?}",
-        report.broken
+        report.counterexample
     );
     assert_eq!(report.goals.len(), 1, "they can attack");
     assert!(report.states < 100_000, "{} states", report.states);
@@ -45,18 +45,19 @@ fn a_search_tries_every_lie() {
     let apart = [apart(1, 1), apart(1, 2), apart(2, 1), apart(2, 2)].concat();
     let apart = format!("{role}{apart}{rest}");
     let states = |text: &str| {
-        let report = explore(&read(text), &[3], LOSSES, false);
+        let report = search_exhaustively(&parse_protocol(text), &[3], LOSSES, false);
         assert!(report.complete);
         (report.states, report.transitions)
     };
     assert_eq!(states(&lie), states(&apart));
 }
 
-fn scene(extra_toml: &str) -> Play {
+fn parse_test_scene(extra_toml: &str) -> Play {
     let scene = format!(
         "[scene.a]\nprotocol = \"generals\"\ncast = {{ commander = 1, lieutenant = 3 }}\n{extra_toml}"
     );
-    let mut scenes = foretold::read("en", &[("generals", GENERALS.into())], scene.as_bytes());
+    let mut scenes =
+        foretold::parse_scenes("en", &[("generals", GENERALS.into())], scene.as_bytes());
     scenes
         .remove("a")
         .and_then(|scene| scene.play)
@@ -66,20 +67,24 @@ fn scene(extra_toml: &str) -> Play {
 #[test]
 fn readers_and_stories_choose_who_is_told_what() {
     let start = "start = [\"commander 1: loyal no\", \"commander 1: plan attack\"]\n";
-    let play_of = scene(start);
-    let (_, clicks) = link::read("0/").expect("it is a run");
-    let run = play(play_of.stage(0), &clicks, Until::Rest).expect("it can be played");
+    let play_of = parse_test_scene(start);
+    let (_, clicks) = link::decode_run("0/").expect("it is a run");
+    let run = play_run(play_of.run_config(0), &clicks, Until::Rest).expect("it can be played");
     let offers = run
-        .offers(play_of.stage(0), ActorId(0))
+        .click_options(play_of.run_config(0), ActorId(0))
         .expect("nothing fails");
     assert_eq!(
         offers.len(),
         8,
         "two orders for three lieutenants: {offers:?}"
     );
-    assert!(offers.iter().all(|offer| matches!(offer, Act::Do(..))));
+    assert!(
+        offers
+            .iter()
+            .all(|offer| matches!(offer, ClickAction::Do(..)))
+    );
     let lie = "lieutenant 1: attack, lieutenant 2: retreat, lieutenant 3: attack";
-    let with_story = scene(&format!(
+    let with_story = parse_test_scene(&format!(
         "{start}story = [{{ say = \"He lies.\", do = \"commander 1: deceive {lie}\", \
          until = \"lieutenant gets order\" }}]\n"
     ));
@@ -88,9 +93,9 @@ fn readers_and_stories_choose_who_is_told_what() {
         "Lieutenant 2 hears: retreat.",
     ]
     .into();
-    let read = proof::read(&with_story);
+    let read = proof::format_transcript(&with_story);
     assert!(heard.iter().all(|heard| read.contains(heard)), "{read}");
-    let draft = proof::draft(&with_story);
+    let draft = proof::draft_story_toml(&with_story);
     assert!(
         draft.contains(&format!("commander 1: deceive {lie}")),
         "{draft}"
@@ -98,7 +103,7 @@ fn readers_and_stories_choose_who_is_told_what() {
 }
 
 #[test]
-fn a_lie_that_cannot_be_told_has_a_remedy() {
+fn an_unsupported_use_of_any_of_gets_a_hint() {
     for (rule, expected_hint) in [
         (
             "on hi(n) from a\n        send hi(any of 0 to 1) to others",
@@ -150,8 +155,9 @@ fn a_lie_that_cannot_be_told_has_a_remedy() {
             "    on hi(n) from a\n        x = n\n"
         };
         let mut found = Diagnostics::new();
-        let source = Source::read("a.protocol", format!("{text}{more}").as_bytes(), &mut found);
-        let found = synod::protocol::read(&source).expect_err("it has a mistake");
+        let source =
+            Source::from_bytes("a.protocol", format!("{text}{more}").as_bytes(), &mut found);
+        let found = synod::protocol::compile(&source).expect_err("it has a mistake");
         let messages = report::render(&found);
         assert!(messages.contains(expected_hint), "{rule}: {messages}");
     }

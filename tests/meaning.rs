@@ -1,21 +1,21 @@
 //! Checks that the conditions suggested for selected values include the claims of the lessons.
 
 use crate::edit::respond;
-use crate::lessons::{content, lessons};
-use crate::page::deck_in;
+use crate::lessons::{lesson_folders, read_clean_content};
+use crate::page::read_deck;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use synod::diagnostic::Source;
 use synod::protocol::claim::ClaimKind;
-use synod::protocol::conditions;
+use synod::protocol::compile_conditions;
 use synod::protocol::program::Claim;
 use synod::scene::answer::RightIf;
 use synod::scene::play::Play;
 use synod::scene::random_runs::{RUNS, visit_random_run};
-use synod::scene::verdict::decides;
-use synod::simulation::chance::Stream;
-use synod::simulation::claims::holds_in;
+use synod::scene::verdict::deciding_registers;
+use synod::simulation::chance::SeededRng;
+use synod::simulation::claims::condition_holds_in_world;
 use synod::simulation::world::World;
 use synod::workspace::Workspace;
 use synod::workspace::edit::claims::{ConditionPurpose, suggest_for_values};
@@ -41,9 +41,9 @@ fn sample_worlds(play: &Play) -> Vec<World> {
         });
     }
 
-    let mut chance = Stream::new([7; 4]);
+    let mut chance = SeededRng::new([7; 4]);
     let real = seen.len();
-    let mut pick = |below: usize| chance.below(below as u32) as usize;
+    let mut pick = |below: usize| chance.next_below(below as u32) as usize;
     for nth in 0..2 * WORLDS_MAX {
         let mut mixed = seen[pick(real)].clone();
         for actor in 0..mixed.actors.len() {
@@ -73,19 +73,24 @@ fn find_rank_of_claim(
     let is = !matches!(purpose, ConditionPurpose::Never);
     let truths = |claim: &Claim| -> Vec<Option<bool>> {
         let all = worlds.iter();
-        all.map(|world| holds_in(rules, &claim.condition, world).ok())
+        all.map(|world| condition_holds_in_world(rules, &claim.condition, world).ok())
             .collect()
     };
     let wanted = truths(claim);
     let moment = &worlds[wanted.iter().position(|it| *it == Some(is))?];
-    let suggestions = suggest_for_values(play, moment, purpose, &decides(rules, claim, moment));
+    let suggestions = suggest_for_values(
+        play,
+        moment,
+        purpose,
+        &deciding_registers(rules, claim, moment),
+    );
 
-    let place = Source::new("", "").place(0..0);
+    let place = Source::new("", "").span(0..0);
     let texts = suggestions
         .iter()
         .flat_map(|it| [&it.expression, &it.negation])
         .map(|text| (text.as_str(), place.clone()));
-    let claims = conditions(rules.program, &texts.collect::<Vec<_>>());
+    let claims = compile_conditions(rules.program, &texts.collect::<Vec<_>>());
     let claims = claims.expect("the language has whatever is offered");
     let same = claims.chunks(2).position(|both| {
         let [holds, fails] = [0, 1].map(|nth| truths(&both[nth]));
@@ -103,7 +108,7 @@ fn find_rank_of_claim(
 fn list_authored_claims(play: &Play) -> Vec<(&'static str, String, Claim, ConditionPurpose)> {
     let mut claims = Vec::new();
     for claim in &play.program.claims {
-        let text = play.whole.source.text[claim.condition.range.clone()].to_string();
+        let text = play.full_program.source.text[claim.condition.range.clone()].to_string();
         match claim.kind {
             ClaimKind::Invariant => {
                 claims.push(("invariant", text, claim.clone(), ConditionPurpose::Never));
@@ -121,7 +126,7 @@ fn list_authored_claims(play: &Play) -> Vec<(&'static str, String, Claim, Condit
                 say: Vec::new(),
                 ..claim.clone()
             };
-            let text = format!("{} {}", play.place.range.start, answer.say.value);
+            let text = format!("{} {}", play.span.range.start, answer.say.value);
             claims.push(("answer", text, claim, ConditionPurpose::Answer));
         }
     }
@@ -130,14 +135,14 @@ fn list_authored_claims(play: &Play) -> Vec<(&'static str, String, Claim, Condit
 
 #[test]
 fn most_claims_of_the_lessons_are_among_the_suggestions() {
-    let mut decks = lessons();
+    let mut decks = lesson_folders();
     let paxos = Path::new(env!("SYNOD_ROOT")).join("content");
     decks.insert("paxos".to_string(), paxos);
 
     // How many there are of each kind, how many are offered, and how many among the first three.
     let mut found: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
     for (name, folder) in decks {
-        let content = content(&name, &deck_in(&folder));
+        let content = read_clean_content(&name, &read_deck(&folder));
         let mut known = BTreeSet::new();
         for play in content
             .scenes
@@ -169,7 +174,7 @@ fn most_claims_of_the_lessons_are_among_the_suggestions() {
 #[test]
 fn an_invalid_first_condition_leaves_the_others() {
     let mut workspace = Workspace::new(&[]);
-    workspace.set_inputs(deck_in(&lessons()["clocks"]));
+    workspace.set_inputs(read_deck(&lesson_folders()["clocks"]));
     let values = ["process 1", "process 2", "process 3"].map(|it| [(it, "past"), (it, "clock")]);
     let request = json!({
         "do": "conditions", "page": "10.html", "run": "#beat=3", "purpose": "answer",

@@ -1,11 +1,11 @@
 //! Compares the diagnostics for errors in protocols with the golden files in
 //! `tests/golden/protocols`.
 
-use crate::deck::{HEADER, build, inputs};
+use crate::deck::{HEADER, make_inputs, try_build};
 use expect_test::expect_file;
 
 /// A valid protocol into which each error is inserted.
-const RIGHT: &str = r#"limit tries = 3
+const VALID_PROTOCOL: &str = r#"limit tries = 3
 role client
     sent = no or yes
     action ask by hand
@@ -31,9 +31,9 @@ goal served
 search every order of 2 clients, 1 server
 "#;
 
-/// The name of a golden file, a text in [`RIGHT`], and the replacement that introduces the error.
+/// The name of a golden file, a text in [`VALID_PROTOCOL`], and the replacement that introduces the error.
 /// An empty text stands for an empty protocol.
-const MISTAKES: &[(&str, &str, &str)] = &[
+const ERROR_CASES: &[(&str, &str, &str)] = &[
     (
         "record-empty",
         "role server\n",
@@ -661,7 +661,7 @@ const MISTAKES: &[(&str, &str, &str)] = &[
         "for seen in servers\n            last = v",
     ),
     ("nothing-above", "limit tries", "  limit tries"),
-    ("too-deep-lines", "        last = v\n", DEEP),
+    ("too-deep-lines", "        last = v\n", TOO_DEEPLY_NESTED),
     ("limit-by-number", "limit tries", "limit 3"),
     (
         "register-by-number",
@@ -712,7 +712,7 @@ const MISTAKES: &[(&str, &str, &str)] = &[
 ];
 
 /// Nested lines, one level deeper than allowed.
-const DEEP: &str = "        if v = 1
+const TOO_DEEPLY_NESTED: &str = "        if v = 1
             if v = 1
                 if v = 1
                     if v = 1
@@ -724,7 +724,7 @@ const DEEP: &str = "        if v = 1
 
 /// Errors that only occur at run time: the name of a golden file, the declaration of a register,
 /// and the statement that uses it.
-const FAULTS: &[(&str, &str, &str)] = &[
+const RUNTIME_ERROR_CASES: &[(&str, &str, &str)] = &[
     ("fault-none-for-number", "x = none", "x = x + 1"),
     (
         "fault-none-for-actor",
@@ -762,7 +762,7 @@ const FAULTS: &[(&str, &str, &str)] = &[
 ];
 
 /// The name of a golden file, and a complete protocol that contains the error.
-const WHOLE: &[(&str, &str)] = &[
+const INVALID_PROTOCOLS: &[(&str, &str)] = &[
     (
         "nobody-crashes",
         "role one outside\n    done = 0\n    action go by hand\n        when done = 0\n        done = 1\nsearch every order of 1 one, crashes\n",
@@ -787,7 +787,7 @@ const WHOLE: &[(&str, &str)] = &[
 
 /// Syntax from other languages that is used throughout a protocol: the name of a golden file, and
 /// the replacements to make everywhere.
-const HABITS: &[(&str, &[(&str, &str)])] = &[
+const FOREIGN_SYNTAX_CASES: &[(&str, &[(&str, &str)])] = &[
     ("habit-everywhere-tabs", &[("    ", "\t")]),
     (
         "habit-everywhere-tabs-and-spaces",
@@ -802,36 +802,39 @@ const HABITS: &[(&str, &[(&str, &str)])] = &[
 ];
 
 #[test]
-fn every_mistake_in_a_protocol_has_a_place_and_a_remedy() {
-    for (name, right, wrong) in MISTAKES {
+fn every_error_in_a_protocol_has_a_location_and_a_hint() {
+    for (name, right, wrong) in ERROR_CASES {
         let text = match right.is_empty() {
             true => String::new(),
             false => {
-                assert!(RIGHT.contains(right), "{name}: there is no {right:?}");
-                RIGHT.replacen(right, wrong, 1)
+                assert!(
+                    VALID_PROTOCOL.contains(right),
+                    "{name}: there is no {right:?}"
+                );
+                VALID_PROTOCOL.replacen(right, wrong, 1)
             }
         };
-        golden(name, text);
+        assert_golden_errors(name, text);
     }
 }
 
 #[test]
-fn a_habit_from_another_language_is_told_once() {
-    for (name, replacements) in HABITS {
+fn syntax_from_another_language_is_reported_once() {
+    for (name, replacements) in FOREIGN_SYNTAX_CASES {
         let apply_replacement =
             |text: String, (right, wrong): &(&str, &str)| text.replace(right, wrong);
-        golden(
+        assert_golden_errors(
             name,
             replacements
                 .iter()
-                .fold(RIGHT.to_string(), apply_replacement),
+                .fold(VALID_PROTOCOL.to_string(), apply_replacement),
         );
     }
 }
 
 #[test]
-fn what_goes_wrong_only_in_runs_has_a_place_and_the_steps_to_it() {
-    for (name, register, statement) in FAULTS {
+fn a_runtime_error_has_a_location_and_a_trace() {
+    for (name, register, statement) in RUNTIME_ERROR_CASES {
         let protocol = format!(
             "record answered(is_so)\nrole client\n    asked = no or yes\n    action ask by hand\n        \
              when asked = no\n        asked = yes\n        send request() to servers\n    \
@@ -839,19 +842,19 @@ fn what_goes_wrong_only_in_runs_has_a_place_and_the_steps_to_it() {
              on request() from c\n        {statement}\n        send answer(1) to c\n\
              search every order of 1 client, 1 server\n"
         );
-        golden(name, protocol);
+        assert_golden_errors(name, protocol);
     }
 }
 
 #[test]
-fn every_mistake_in_a_whole_protocol_has_a_place_and_a_remedy() {
-    for (name, protocol) in WHOLE {
-        golden(name, protocol.to_string());
+fn every_error_in_a_whole_protocol_has_a_location_and_a_hint() {
+    for (name, protocol) in INVALID_PROTOCOLS {
+        assert_golden_errors(name, protocol.to_string());
     }
 }
 
 #[test]
-fn what_is_too_much_has_a_place_and_a_remedy() {
+fn an_exceeded_size_limit_has_a_location_and_a_hint() {
     let repeat_lines =
         |count: usize, one: &dyn Fn(usize) -> String| (0..count).map(one).collect::<String>();
     let in_role = |lines: &str| format!("role one\n    done = 0\n{lines}");
@@ -893,30 +896,30 @@ fn what_is_too_much_has_a_place_and_a_remedy() {
             })),
         ),
     ] {
-        golden(name, protocol);
+        assert_golden_errors(name, protocol);
     }
 }
 
-fn golden(name: &str, protocol: String) {
+fn assert_golden_errors(name: &str, protocol: String) {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
-    let mut deck = inputs(table.as_bytes(), "");
+    let mut deck = make_inputs(table.as_bytes(), "");
     deck.content
         .files
         .insert("protocols/p.protocol".to_string(), protocol.into_bytes());
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_none(), "{name} is no mistake");
     let path = format!("{}/tests/golden/protocols/{name}.txt", env!("SYNOD_ROOT"));
     expect_file![path].assert_eq(&messages);
 }
 
 #[test]
-fn the_protocol_without_mistakes_has_none() {
+fn the_unmodified_protocol_builds() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
-    let mut deck = inputs(table.as_bytes(), "");
+    let mut deck = make_inputs(table.as_bytes(), "");
     deck.content.files.insert(
         "protocols/p.protocol".to_string(),
-        RIGHT.as_bytes().to_vec(),
+        VALID_PROTOCOL.as_bytes().to_vec(),
     );
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_some(), "{messages}");
 }

@@ -1,17 +1,17 @@
 //! Mutation tests: injects one bug at a time into Paxos, and checks that the protocol's own
 //! searches find it, as they would in an author's build.
 
-use crate::protocols::read;
-use crate::suite::sized;
+use crate::protocols::parse_protocol;
+use crate::suite::quick_or_full;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use std::time::Instant;
 use synod::diagnostic::{Diagnostics, Severity};
-use synod::protocol::ablation::without;
+use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::program::Program;
 use synod::verify::cache::ResultCache;
-use synod::verify::{Searches, verify};
+use synod::verify::{SearchMode, verify};
 
 /// The name of a mutant, and the text replacements that create it.
 type Mutant = (&'static str, &'static [(&'static str, &'static str)]);
@@ -204,14 +204,14 @@ const MUTANTS: &[Mutant] = &[
 ];
 
 /// Runs the protocol's own searches, and returns what `synod build` would report.
-fn mistakes(program: Program) -> Diagnostics {
+fn verify_protocol(program: Program) -> Diagnostics {
     let protocols = BTreeMap::from([("paxos".to_string(), Some(Arc::new(program)))]);
     let mut diagnostics = Diagnostics::new();
     verify(
         &protocols,
         &[],
         &mut ResultCache::default(),
-        Searches::Now,
+        SearchMode::Run,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,
     );
@@ -220,14 +220,14 @@ fn mistakes(program: Program) -> Diagnostics {
 
 /// Checks that a mutant causes exactly one error. Prints the error and the time taken, visible with
 /// `--nocapture`.
-fn is_found(name: &str, program: Program) {
+fn assert_mutant_is_caught(name: &str, program: Program) {
     let started = Instant::now();
-    let diagnostics = mistakes(program);
+    let diagnostics = verify_protocol(program);
     let seconds = started.elapsed().as_secs_f64();
     assert_eq!(diagnostics.len(), 1, "{name}: {diagnostics:#?}");
     assert_eq!(
         diagnostics[0].severity,
-        Severity::Mistake,
+        Severity::Error,
         "{name}: {diagnostics:#?}"
     );
     let help = diagnostics[0].help.as_deref().unwrap_or_default();
@@ -239,8 +239,8 @@ fn is_found(name: &str, program: Program) {
 }
 
 #[test]
-fn every_mistake_put_into_paxos_is_told_once() {
-    for (name, changes) in MUTANTS.iter().step_by(sized(6, 1)) {
+fn every_bug_injected_into_paxos_is_reported_once() {
+    for (name, changes) in MUTANTS.iter().step_by(quick_or_full(6, 1)) {
         let mut text = include_str!("../content/protocols/paxos.protocol").to_string();
         for (old, new) in *changes {
             assert!(
@@ -249,26 +249,31 @@ fn every_mistake_put_into_paxos_is_told_once() {
             );
             text = text.replacen(old, new, 1);
         }
-        is_found(name, read(&text));
+        assert_mutant_is_caught(name, parse_protocol(&text));
     }
 }
 
 #[test]
 fn every_labelled_line_is_needed() {
-    let program = read(include_str!("../content/protocols/paxos.protocol"));
-    for (nth, label) in program.labels.iter().enumerate().step_by(sized(6, 1)) {
-        let broken = without(&program, &[u8::try_from(nth).expect("few labels")]);
-        is_found(&format!("without @{label}"), broken);
+    let program = parse_protocol(include_str!("../content/protocols/paxos.protocol"));
+    for (nth, label) in program
+        .labels
+        .iter()
+        .enumerate()
+        .step_by(quick_or_full(6, 1))
+    {
+        let broken = without_labelled_lines(&program, &[u8::try_from(nth).expect("few labels")]);
+        assert_mutant_is_caught(&format!("without @{label}"), broken);
     }
 }
 
 /// Returns a line without its `@label` and its quoted display name.
-fn unlabelled(line: &str) -> &str {
+fn strip_labels(line: &str) -> &str {
     line.split(['"', '@']).next().unwrap_or_default().trim()
 }
 
 #[test]
-fn the_lesson_about_paxos_without_a_line_leaves_out_lines_of_this_one() {
+fn the_labelled_lines_of_paxos_without_match_the_main_protocol() {
     let ours = include_str!("../content/protocols/paxos.protocol");
     let lesson = include_str!("../lessons/paxos-without/protocols/paxos.protocol");
     for line in lesson
@@ -277,13 +282,13 @@ fn the_lesson_about_paxos_without_a_line_leaves_out_lines_of_this_one() {
     {
         let is_ours = ours
             .lines()
-            .any(|other| unlabelled(other) == unlabelled(line));
+            .any(|other| strip_labels(other) == strip_labels(line));
         assert!(is_ours, "the deck about Paxos has no line {line:?}");
     }
-    let (ours, lesson) = (read(ours), read(lesson));
+    let (ours, lesson) = (parse_protocol(ours), parse_protocol(lesson));
     assert!(
         ours.labels
             .iter()
-            .all(|label| lesson.label(label).is_some())
+            .all(|label| lesson.find_label(label).is_some())
     );
 }

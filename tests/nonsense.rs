@@ -4,30 +4,30 @@
 //! `SYNOD_NONSENSE=10000000 cargo test --release fuzz_protocols` tries that many texts. A normal
 //! test run tries a few thousand, always the same ones.
 
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use std::ops::ControlFlow;
 use std::sync::Arc;
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, random};
 use synod::diagnostic::{Diagnostics, Source};
 use synod::protocol;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::Program;
-use synod::simulation::chance::Stream;
+use synod::simulation::chance::SeededRng;
 use synod::simulation::fault::Fault;
 use synod::simulation::settle::Drive;
-use synod::simulation::timeline::{Act, Click, Stage, Until, play};
+use synod::simulation::timeline::{Click, ClickAction, RunConfig, Until, play_run};
 use synod::simulation::timing::Timing;
 use synod::simulation::world::{Rules, World};
 
-pub const TEXTS: [&str; 4] = [
+pub const BASE_PROTOCOLS: [&str; 4] = [
     include_str!("../content/protocols/single.protocol"),
     include_str!("../content/protocols/broadcast.protocol"),
     include_str!("../content/protocols/primary.protocol"),
     include_str!("../content/protocols/paxos.protocol"),
 ];
 /// Tokens that mutations insert at random positions, separated by spaces.
-const PIECES: &str = "role on action when if else send say to from add append remove cut drop first last of limit \
+const TOKENS: &str = "role on action when if else send say to from add append remove cut drop first last of limit \
     invariant goal judge never decreases changes outcome channels keep losses search every order orders all some in \
     count sum majority number max min implies others record entry for each reset agree alive self none {} [] = != < <= > >= + - * / ( ) , : . @ @adopt \
     \" \"x\" \"{self}\" \"{ 0 1 -1 7 2147483647 -2147483648 99999999999 durable queued outside by hand after \
@@ -35,19 +35,19 @@ const PIECES: &str = "role on action when if else send say to from add append re
     phase idle \t \n \n\n # é 🙂 \u{0} \r == <> -> && || ! ++ -- += := ; // ' elif while myPhase 500ms true";
 
 #[test]
-fn no_text_panics_or_hangs_what_reads_and_runs_it() {
+fn no_mutated_protocol_causes_a_panic_or_a_hang() {
     let cases = std::env::var("SYNOD_NONSENSE")
         .ok()
         .and_then(|cases| cases.parse().ok());
-    let cases: u32 = cases.unwrap_or_else(|| sized(1_000, 4_000));
+    let cases: u32 = cases.unwrap_or_else(|| quick_or_full(1_000, 4_000));
     let mut n_parsed = 0;
     for case in 0..cases {
-        let mut rng = Stream::new([case, 0, 0, 77]);
-        let text = text(&mut rng);
+        let mut rng = SeededRng::new([case, 0, 0, 77]);
+        let text = random_protocol(&mut rng);
         let mut diagnostics = Diagnostics::new();
-        let source = Source::read("p.protocol", text.as_bytes(), &mut diagnostics);
-        if let Ok(program) = protocol::read(&source) {
-            run(&Arc::new(program), &mut rng);
+        let source = Source::from_bytes("p.protocol", text.as_bytes(), &mut diagnostics);
+        if let Ok(program) = protocol::compile(&source) {
+            play_and_search(&Arc::new(program), &mut rng);
             n_parsed += 1;
         }
     }
@@ -59,25 +59,25 @@ fn no_text_panics_or_hangs_what_reads_and_runs_it() {
 }
 
 /// Returns a random mutation of one of the shipped protocols.
-fn text(rng: &mut Stream) -> String {
-    let text = TEXTS[rng.below(TEXTS.len() as u32) as usize];
-    text_of(text, rng)
+fn random_protocol(rng: &mut SeededRng) -> String {
+    let text = BASE_PROTOCOLS[rng.next_below(BASE_PROTOCOLS.len() as u32) as usize];
+    mutate_protocol(text, rng)
 }
 
 /// Swaps, removes, duplicates, re-indents or changes up to four random lines.
-pub fn text_of(text: &str, rng: &mut Stream) -> String {
-    let below = |rng: &mut Stream, bound: usize| rng.below(bound as u32) as usize;
+pub fn mutate_protocol(text: &str, rng: &mut SeededRng) -> String {
+    let below = |rng: &mut SeededRng, bound: usize| rng.next_below(bound as u32) as usize;
     let mut lines: Vec<String> = text.lines().map(str::to_string).collect();
     for _ in 0..below(rng, 5) {
         let index = below(rng, lines.len());
         let other = below(rng, lines.len());
-        match rng.below(7) {
+        match rng.next_below(7) {
             0 => lines.swap(index, other),
             1 => drop(lines.remove(index)),
             2 => lines.insert(other, lines[index].clone()),
             3 => lines[index].insert_str(0, "    "),
             4 => lines[index] = lines[index].trim_start().to_string(),
-            _ => lines[index] = changed(&lines[index], rng),
+            _ => lines[index] = mutate_line(&lines[index], rng),
         }
         if lines.is_empty() {
             break;
@@ -86,12 +86,12 @@ pub fn text_of(text: &str, rng: &mut Stream) -> String {
     lines.join("\n")
 }
 
-fn changed(line: &str, rng: &mut Stream) -> String {
-    let tokens: Vec<&str> = PIECES.split(' ').collect();
+fn mutate_line(line: &str, rng: &mut SeededRng) -> String {
+    let tokens: Vec<&str> = TOKENS.split(' ').collect();
     let mut words: Vec<&str> = line.split_inclusive(' ').collect();
-    let index = rng.below(words.len().max(1) as u32) as usize;
-    let token = tokens[rng.below(tokens.len() as u32) as usize];
-    match rng.below(3) {
+    let index = rng.next_below(words.len().max(1) as u32) as usize;
+    let token = tokens[rng.next_below(tokens.len() as u32) as usize];
+    match rng.next_below(3) {
         0 if index < words.len() => words[index] = token,
         1 if index < words.len() => drop(words.remove(index)),
         _ => words.insert(index, token),
@@ -100,11 +100,11 @@ fn changed(line: &str, rng: &mut Stream) -> String {
 }
 
 /// Plays twelve random clicks, and for one program in twenty also runs two short searches.
-fn run(program: &Program, rng: &mut Stream) {
+fn play_and_search(program: &Program, rng: &mut SeededRng) {
     let cast: Vec<u8> = program
         .roles
         .iter()
-        .map(|_| 1 + rng.below(2) as u8)
+        .map(|_| 1 + rng.next_below(2) as u8)
         .collect();
     let limits = program.limits.iter().map(|(_, number)| *number).collect();
     let cluster = Cluster::new(&cast, limits);
@@ -112,42 +112,42 @@ fn run(program: &Program, rng: &mut Stream) {
         program,
         cluster: &cluster,
     };
-    let Ok(start) = World::first(rules) else {
+    let Ok(start) = World::initial(rules) else {
         return;
     };
-    let timing = Timing::drawn(rng.below(9));
-    let drive = if rng.below(2) == 0 {
+    let timing = Timing::from_seed(rng.next_below(9));
+    let drive = if rng.next_below(2) == 0 {
         Drive::Step
     } else {
         Drive::Auto
     };
-    let size = u32::from(cluster.size());
+    let size = u32::from(cluster.actor_count());
     let clicks: Vec<Click> = (0..12)
         .map(|index| {
-            let actor = synod::protocol::value::ActorId(rng.below(size) as u8);
-            let act = match rng.below(6) {
-                0 => Act::Actor(Fault::Kill, actor),
-                1 => Act::Actor(Fault::Restart, actor),
-                _ => Act::Act(actor),
+            let actor = synod::protocol::value::ActorId(rng.next_below(size) as u8);
+            let act = match rng.next_below(6) {
+                0 => ClickAction::ActorFault(Fault::Kill, actor),
+                1 => ClickAction::ActorFault(Fault::Restart, actor),
+                _ => ClickAction::Act(actor),
             };
             Click {
-                at: index * 500,
-                act,
+                time_ms: index * 500,
+                action: act,
             }
         })
         .collect();
     let (has_waits, told, is_varied) = (true, None, true);
-    let stage = Stage {
+    let stage = RunConfig {
         rules,
         drive,
         opening: &start,
         timing: &timing,
-        has_waits,
-        told,
-        is_varied,
+        has_timers: has_waits,
+        story: told,
+        randomizes_initial_values: is_varied,
     };
-    let _ = play(stage, &clicks, Until::Rest);
-    let spec = Question {
+    let _ = play_run(stage, &clicks, Until::Rest);
+    let spec = SearchSpec {
         rules,
         start: start.clone(),
         drive,
@@ -158,17 +158,17 @@ fn run(program: &Program, rng: &mut Stream) {
             losses: true,
             isolates: false,
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
-    let bounds = Bounds {
-        states: 100,
-        bytes: 1 << 24,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: 100,
+        bytes_max: 1 << 24,
+        infinite_states_max: usize::MAX,
         threads: 1,
     };
-    if rng.below(20) == 0 {
+    if rng.next_below(20) == 0 {
         let _ = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
         let _ = random::search(&spec, 1, 2, bounds, &mut |_, _| ControlFlow::Continue(()));
     }
@@ -180,29 +180,29 @@ fn run(program: &Program, rng: &mut Stream) {
 fn a_message_under_way_any_number_of_times_is_counted() {
     let text = "role client\n    sent = no or yes\n    action ask by hand\n        when sent = no\n        sent = yes\n        send tick() to self\n    on tick() from c\n        send tick() to self\n        send tick() to self\n";
     let mut diagnostics = Diagnostics::new();
-    let source = Source::read("p.protocol", text.as_bytes(), &mut diagnostics);
-    let program = protocol::read(&source).expect("it can be read");
+    let source = Source::from_bytes("p.protocol", text.as_bytes(), &mut diagnostics);
+    let program = protocol::compile(&source).expect("it can be read");
     let cluster = Cluster::new(&[1], Vec::new());
     let rules = Rules {
         program: &program,
         cluster: &cluster,
     };
-    let start = World::first(rules).expect("it has first values");
-    let spec = Question {
+    let start = World::initial(rules).expect("it has first values");
+    let spec = SearchSpec {
         rules,
         start,
         drive: Drive::Step,
         faults: Faults::default(),
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
-    let bounds = Bounds {
-        states: 900,
-        bytes: 1 << 28,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: 900,
+        bytes_max: 1 << 28,
+        infinite_states_max: usize::MAX,
         threads: 1,
     };
     let report = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
-    assert!(!report.complete && report.broken.is_none() && report.states > 900);
+    assert!(!report.complete && report.counterexample.is_none() && report.states > 900);
 }

@@ -2,7 +2,7 @@
 //! the complete new one, and files that Synod did not write are left alone.
 
 use crate::binary::synod_binary;
-use crate::command::{command, deck, said, synod};
+use crate::command::{create_temp_deck, run_synod, stdout_and_stderr, synod_command};
 use crate::deck::HEADER;
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,8 +14,8 @@ use std::process::{Command, Stdio};
 
 #[test]
 fn only_changed_files_are_written_and_only_ours_are_removed() {
-    let folder = deck();
-    synod(folder.path(), &[]);
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &[]);
     let dist = folder.path().join("dist");
     fs::write(dist.join("notes.txt"), "mine").expect("it can be written");
     fs::write(dist.join(".hidden"), "mine").expect("it can be written");
@@ -26,7 +26,7 @@ fn only_changed_files_are_written_and_only_ours_are_removed() {
         format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n"),
     )
     .expect("written");
-    let (out, _) = said(&synod(folder.path(), &[]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &[]));
     assert!(out.contains("4 files written, 1 removed"), "{out}");
     assert!(!dist.join("1.html").exists());
     for mine in ["notes.txt", ".hidden", "images/small/a.png"] {
@@ -36,7 +36,7 @@ fn only_changed_files_are_written_and_only_ours_are_removed() {
         );
     }
     assert_eq!(
-        names(folder.path()),
+        list_file_names(folder.path()),
         ["content", "dist"],
         "something was left behind"
     );
@@ -44,20 +44,24 @@ fn only_changed_files_are_written_and_only_ours_are_removed() {
 
 #[test]
 fn a_page_that_somebody_else_wrote_is_not_overwritten() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let dist = folder.path().join("dist");
     fs::create_dir(&dist).expect("it is new");
     fs::write(dist.join("1.html"), "my own page").expect("it can be written");
-    let output = synod(folder.path(), &[]);
+    let output = run_synod(folder.path(), &[]);
     assert_eq!(output.status.code(), Some(3));
     assert!(
-        said(&output)
+        stdout_and_stderr(&output)
             .1
             .contains("`dist/1.html` was not written by Synod, or has been changed"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
-    assert_eq!(names(&dist), ["1.html"], "something was left behind");
+    assert_eq!(
+        list_file_names(&dist),
+        ["1.html"],
+        "something was left behind"
+    );
     assert_eq!(
         fs::read_to_string(dist.join("1.html")).expect("it stays"),
         "my own page"
@@ -66,46 +70,50 @@ fn a_page_that_somebody_else_wrote_is_not_overwritten() {
 
 #[test]
 fn an_output_folder_that_holds_inputs_is_refused() {
-    let folder = deck();
+    let folder = create_temp_deck();
     for out in [".", "content", "content/dist", "..", "dist/../content"] {
-        let before = names(folder.path());
-        let output = synod(folder.path(), &["--out", out]);
+        let before = list_file_names(folder.path());
+        let output = run_synod(folder.path(), &["--out", out]);
         assert_eq!(output.status.code(), Some(3), "{out}");
         assert!(
-            said(&output).1.contains("contains the other"),
+            stdout_and_stderr(&output).1.contains("contains the other"),
             "{out}: {}",
-            said(&output).1
+            stdout_and_stderr(&output).1
         );
-        assert_eq!(names(folder.path()), before);
+        assert_eq!(list_file_names(folder.path()), before);
     }
 }
 
 #[cfg(unix)]
 #[test]
-fn an_output_folder_that_cannot_be_written_is_the_machine() {
-    let folder = deck();
+fn an_unwritable_output_folder_exits_with_code_3() {
+    let folder = create_temp_deck();
     fs::write(folder.path().join("dist"), "a file").expect("it can be written");
-    let output = synod(folder.path(), &[]);
+    let output = run_synod(folder.path(), &[]);
     assert_eq!(output.status.code(), Some(3));
-    assert!(said(&output).1.contains("`dist`"), "{}", said(&output).1);
+    assert!(
+        stdout_and_stderr(&output).1.contains("`dist`"),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
 
-    let folder = deck();
-    synod(folder.path(), &["-q"]);
-    let before = contents(&folder.path().join("dist"));
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &["-q"]);
+    let before = read_visible_files(&folder.path().join("dist"));
     fs::write(folder.path().join("content/deck.toml"), "title = \"B\"\n")
         .expect("it can be written");
-    let output = as_nobody(folder.path());
+    let output = build_in_read_only_folder(folder.path());
     assert_eq!(output.status.code(), Some(3), "{output:?}");
-    let (_, err) = said(&output);
+    let (_, err) = stdout_and_stderr(&output);
     assert!(err.contains("cannot write `dist`"), "{err}");
-    assert_eq!(contents(&folder.path().join("dist")), before);
+    assert_eq!(read_visible_files(&folder.path().join("dist")), before);
 }
 
 #[cfg(unix)]
 #[test]
-fn the_output_folder_stays_the_same_one() {
-    let folder = deck();
-    synod(folder.path(), &["-q"]);
+fn a_rebuild_keeps_the_inode_of_the_output_folder() {
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &["-q"]);
     let inode = || {
         fs::metadata(folder.path().join("dist"))
             .expect("it is there")
@@ -114,7 +122,7 @@ fn the_output_folder_stays_the_same_one() {
     let before = inode();
     fs::write(folder.path().join("content/deck.toml"), "title = \"B\"\n")
         .expect("it can be written");
-    synod(folder.path(), &["-q"]);
+    run_synod(folder.path(), &["-q"]);
     assert_eq!(
         inode(),
         before,
@@ -124,7 +132,7 @@ fn the_output_folder_stays_the_same_one() {
 
 /// Runs a build in a read-only folder, as an unprivileged user, because root can write anywhere.
 #[cfg(unix)]
-fn as_nobody(folder: &Path) -> std::process::Output {
+fn build_in_read_only_folder(folder: &Path) -> std::process::Output {
     let binary = folder.join("synod");
     fs::copy(synod_binary(), &binary).expect("it can be copied");
     let chmod = |mode: &str| {
@@ -155,9 +163,9 @@ fn as_nobody(folder: &Path) -> std::process::Output {
 #[cfg(unix)]
 #[test]
 fn a_full_disk_leaves_the_earlier_deck() {
-    let folder = deck();
-    assert_eq!(synod(folder.path(), &["-q"]).status.code(), Some(0));
-    let before = contents(&folder.path().join("dist"));
+    let folder = create_temp_deck();
+    assert_eq!(run_synod(folder.path(), &["-q"]).status.code(), Some(0));
+    let before = read_visible_files(&folder.path().join("dist"));
     fs::write(folder.path().join("content/deck.toml"), "title = \"B\"\n")
         .expect("it can be written");
     // A limit on file sizes simulates a full disk. With SIGXFSZ ignored, the write fails instead of
@@ -169,45 +177,47 @@ fn a_full_disk_leaves_the_earlier_deck() {
         .output()
         .expect("bash starts");
     assert_eq!(output.status.code(), Some(3), "{output:?}");
-    let (_, err) = said(&output);
+    let (_, err) = stdout_and_stderr(&output);
     assert!(
         err.contains("cannot write `dist/") && err.contains("nothing was changed"),
         "{err}"
     );
-    assert_eq!(contents(&folder.path().join("dist")), before);
+    assert_eq!(read_visible_files(&folder.path().join("dist")), before);
 }
 
 #[test]
 fn a_template_with_a_mistake_leaves_the_earlier_deck() {
-    let folder = deck();
-    synod(folder.path(), &["-q"]);
-    let before = contents(&folder.path().join("dist"));
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &["-q"]);
+    let before = read_visible_files(&folder.path().join("dist"));
     fs::create_dir(folder.path().join("templates")).expect("it is new");
     fs::write(
         folder.path().join("templates/page.html"),
         "{{ slide.nothing }}",
     )
     .expect("it can be written");
-    let output = synod(folder.path(), &["-q"]);
+    let output = run_synod(folder.path(), &["-q"]);
     assert_eq!(output.status.code(), Some(1));
     assert!(
-        said(&output).1.contains(" --> templates/page.html:1:"),
+        stdout_and_stderr(&output)
+            .1
+            .contains(" --> templates/page.html:1:"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
-    assert_eq!(contents(&folder.path().join("dist")), before);
+    assert_eq!(read_visible_files(&folder.path().join("dist")), before);
 }
 
 #[cfg(unix)]
 #[test]
 fn a_second_build_waits_and_says_so() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let dist = folder.path().join("dist");
     fs::create_dir(&dist).expect("it is new");
     for (arguments, prints_notice) in [(&["build"][..], true), (&["-q"], false)] {
         let lock = fs::File::open(&dist).expect("it is there");
         lock.lock().expect("it is free");
-        let mut second = command(folder.path(), arguments)
+        let mut second = synod_command(folder.path(), arguments)
             .stdout(Stdio::null())
             .stderr(Stdio::piped())
             .spawn()
@@ -228,9 +238,9 @@ fn a_second_build_waits_and_says_so() {
 #[cfg(unix)]
 #[test]
 fn a_new_output_folder_is_like_any_other_and_nothing_is_left_beside_it() {
-    let folder = deck();
-    assert!(synod(folder.path(), &[]).status.success());
-    assert_eq!(names(folder.path()), ["content", "dist"]);
+    let folder = create_temp_deck();
+    assert!(run_synod(folder.path(), &[]).status.success());
+    assert_eq!(list_file_names(folder.path()), ["content", "dist"]);
 
     // The output is staged in a temporary folder, whose private permissions must not stick.
     let [content, dist] = ["content", "dist"].map(|name| fs::metadata(folder.path().join(name)));
@@ -241,7 +251,7 @@ fn a_new_output_folder_is_like_any_other_and_nothing_is_left_beside_it() {
 #[cfg(unix)]
 #[test]
 fn a_build_that_has_waited_for_a_folder_that_was_replaced_waits_for_the_new_one() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let [dist, other] = ["dist", "other"].map(|name| folder.path().join(name));
     let [old, new] = [&dist, &other].map(|path| {
         fs::create_dir(path).expect("it is new");
@@ -250,7 +260,7 @@ fn a_build_that_has_waited_for_a_folder_that_was_replaced_waits_for_the_new_one(
         lock
     });
 
-    let mut build = command(folder.path(), &["build"]);
+    let mut build = synod_command(folder.path(), &["build"]);
     let build = build.stdout(Stdio::null()).stderr(Stdio::piped()).spawn();
     let mut build = build.expect("it starts");
     let mut lines = BufReader::new(build.stderr.take().expect("it is piped")).lines();
@@ -271,7 +281,7 @@ fn a_build_that_has_waited_for_a_folder_that_was_replaced_waits_for_the_new_one(
 }
 
 /// Changes the title of a deck, so that every page changes.
-fn rename(folder: &Path, title: &str) {
+fn set_title(folder: &Path, title: &str) {
     let settings = format!("title = \"{title}\"\n");
     fs::write(folder.join("content/deck.toml"), settings).expect("it can be written");
 }
@@ -279,17 +289,17 @@ fn rename(folder: &Path, title: &str) {
 /// Some people change all pages after each build, for example to make them smaller.
 #[test]
 fn a_page_that_somebody_has_edited_is_replaced_with_a_warning() {
-    let folder = deck();
-    synod(folder.path(), &["-q"]);
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &["-q"]);
     let page = |name: &str| folder.path().join("dist").join(name);
     for name in ["1.html", "index.html"] {
         let text = fs::read_to_string(page(name)).expect("it is there");
         // Some minifiers remove the `<meta>` tag that marks a page as Synod's.
         fs::write(page(name), text.replace("<meta", "<m")).expect("it can be written");
     }
-    rename(folder.path(), "B");
-    let output = synod(folder.path(), &[]);
-    let (out, err) = said(&output);
+    set_title(folder.path(), "B");
+    let output = run_synod(folder.path(), &[]);
+    let (out, err) = stdout_and_stderr(&output);
     assert!(out.contains("5 files written"), "{out}{err}");
     let warning = "warning: `dist/1.html` had been changed since Synod wrote it, and has been \
                    replaced (and 1 more like it)";
@@ -300,13 +310,13 @@ fn a_page_that_somebody_has_edited_is_replaced_with_a_warning() {
 /// The list is in `.synod`, and a hidden file is easily left behind when a folder is copied.
 #[test]
 fn our_files_are_recognized_without_the_list_of_them() {
-    let folder = deck();
-    synod(folder.path(), &["-q"]);
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &["-q"]);
     fs::remove_file(folder.path().join("dist/.synod")).expect("it is there");
-    rename(folder.path(), "B");
-    let output = synod(folder.path(), &["-q"]);
+    set_title(folder.path(), "B");
+    let output = run_synod(folder.path(), &["-q"]);
     assert_eq!(
-        (output.status.code(), said(&output).1.as_str()),
+        (output.status.code(), stdout_and_stderr(&output).1.as_str()),
         (Some(0), "")
     );
 }
@@ -314,8 +324,8 @@ fn our_files_are_recognized_without_the_list_of_them() {
 /// `.synod` may come from a cloned repository, so being listed there is no reason to delete a file.
 #[test]
 fn only_files_that_are_as_synod_wrote_them_are_removed() {
-    let folder = deck();
-    synod(folder.path(), &["-q"]);
+    let folder = create_temp_deck();
+    run_synod(folder.path(), &["-q"]);
     let dist = folder.path().join("dist");
     fs::write(dist.join("CNAME"), "example.org").expect("it can be written");
     let record = fs::read_to_string(dist.join(".synod")).expect("it is there");
@@ -329,8 +339,8 @@ fn only_files_that_are_as_synod_wrote_them_are_removed() {
         format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n"),
     )
     .expect("written");
-    let output = synod(folder.path(), &[]);
-    let (out, err) = said(&output);
+    let output = run_synod(folder.path(), &[]);
+    let (out, err) = stdout_and_stderr(&output);
     assert!(out.contains("4 files written, 0 removed"), "{out}");
     for name in ["1.html", "CNAME"] {
         let warning =
@@ -347,29 +357,29 @@ fn only_files_that_are_as_synod_wrote_them_are_removed() {
 #[test]
 fn several_decks_are_written_together_or_not_at_all() {
     for theirs in ["two/1.html", "index.html"] {
-        let folder = deck();
+        let folder = create_temp_deck();
         let dist = folder.path().join("dist");
         let path = dist.join(theirs);
         fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
         fs::write(&path, "mine").expect("it can be written");
-        let output = synod(folder.path(), &["site", "one=content", "two=content"]);
+        let output = run_synod(folder.path(), &["site", "one=content", "two=content"]);
         assert_eq!(output.status.code(), Some(3), "{output:?}");
         assert!(
-            said(&output)
+            stdout_and_stderr(&output)
                 .1
                 .contains(&format!("`dist/{theirs}` was not written by Synod"))
         );
         assert!(!dist.join("one/index.html").exists(), "{theirs}");
         assert_eq!(
-            names(path.parent().expect("it has one")),
+            list_file_names(path.parent().expect("it has one")),
             [theirs.trim_start_matches("two/")]
         );
     }
 }
 
 /// Reads the files in a folder, except hidden ones.
-fn contents(folder: &Path) -> BTreeMap<String, Vec<u8>> {
-    let visible = names(folder)
+fn read_visible_files(folder: &Path) -> BTreeMap<String, Vec<u8>> {
+    let visible = list_file_names(folder)
         .into_iter()
         .filter(|name| !name.starts_with('.'));
     visible
@@ -382,7 +392,7 @@ fn contents(folder: &Path) -> BTreeMap<String, Vec<u8>> {
         .collect()
 }
 
-fn names(folder: &Path) -> Vec<String> {
+fn list_file_names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).expect("the folder is there");
     let mut names: Vec<String> = entries
         .map(|entry| {

@@ -1,6 +1,8 @@
 //! Tests the generated pages: their markup, size and security, for small decks and the shipped one.
 
-use crate::deck::{HEADER, build, built, inputs, page, paxos};
+use crate::deck::{
+    HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
+};
 use expect_test::expect_file;
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -11,9 +13,9 @@ use std::path::Path;
 use synod::diagnostic::Source;
 use synod::protocol::program::Program;
 use synod::protocol::{self, ablation};
-use synod::site::{Extras, Folder, Inputs, Site};
+use synod::site::{BuildOptions, Folder, Inputs, Site};
 use synod::tla;
-use synod::verify::Searches;
+use synod::verify::SearchMode;
 
 const ROOT: &str = env!("SYNOD_ROOT");
 
@@ -24,7 +26,7 @@ fn a_page_is_the_markup_that_themes_and_scripts_rely_on() {
     );
     let scenes = "[scene.one]\nslides = [1]\ncast = { client = 1, server = 2 }\nchannels = [\"client server\"]\n\
                   dead = [\"server 2\"]\nregisters = { server = [\"highest -1\", \"request none\"] }\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     for path in [
         "style/page.css",
         "style/roles.css",
@@ -38,16 +40,19 @@ fn a_page_is_the_markup_that_themes_and_scripts_rely_on() {
             .files
             .insert(path.to_string(), format!("/* {path} */").into_bytes());
     }
-    let site = built(&deck);
+    let site = build_or_panic(&deck);
     for name in ["index.html", "1.html", "overview.html"] {
-        let text = without(&without(&page(&site, name), "script"), "meta http-equiv");
+        let text = elide_tag(
+            &elide_tag(&page_html(&site, name), "script"),
+            "meta http-equiv",
+        );
         expect_file![format!("{ROOT}/tests/golden/{name}")].assert_eq(&text);
     }
 }
 
 /// Replaces every inline script (if `tag` is `script`) or `<meta http-equiv>` tag with an ellipsis,
 /// so that the golden files are readable.
-fn without(page: &str, tag: &str) -> String {
+fn elide_tag(page: &str, tag: &str) -> String {
     let open = if tag == "script" {
         "<script>"
     } else {
@@ -89,7 +94,7 @@ fn a_role_looks_the_same_in_every_picture_and_in_captions() {
             shape.expect("it has a shape").to_string(),
         )
     };
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     let mut looks = Vec::new();
     for settings in [
         "",
@@ -99,11 +104,11 @@ fn a_role_looks_the_same_in_every_picture_and_in_captions() {
         deck.content
             .files
             .insert("deck.toml".to_string(), settings.into_bytes());
-        let site = built(&deck);
-        let [first, second] = ["index.html", "1.html"].map(|name| figure(&page(&site, name)));
+        let site = build_or_panic(&deck);
+        let [first, second] = ["index.html", "1.html"].map(|name| figure(&page_html(&site, name)));
         assert_eq!(first, second);
         let word = format!("<span class=\"{}\">participant</span>", first.0);
-        assert!(page(&site, "index.html").contains(&word), "{word}");
+        assert!(page_html(&site, "index.html").contains(&word), "{word}");
         looks.push(first);
     }
     assert_eq!(looks[1].0, "learner");
@@ -117,18 +122,19 @@ fn a_role_looks_the_same_in_every_picture_and_in_captions() {
 #[test]
 fn the_listing_has_a_block_for_each_rule_of_the_program() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
-    let labelled = paxos().replacen("    on restart\n", "    on restart  @back\n", 1);
+    let labelled =
+        paxos_without_searches().replacen("    on restart\n", "    on restart  @back\n", 1);
     for (without, lacking) in [("", 0), ("without = [\"back\"]\n", 1)] {
         let scenes = format!(
             "[scene.play]\nslides = [1]\nprotocol = \"paxos\"\ndemo = [\"client 1\"]\n{without}\
              cast = {{ client = 1, proposer = 1, acceptor = 1, learner = 1 }}\n"
         );
-        let mut deck = inputs(table.as_bytes(), &scenes);
+        let mut deck = make_inputs(table.as_bytes(), &scenes);
         let file = "protocols/paxos.protocol".to_string();
         deck.content
             .files
             .insert(file, labelled.clone().into_bytes());
-        let page = page(&built(&deck), "1.html");
+        let page = page_html(&build_or_panic(&deck), "1.html");
         let between = |open: &str, close: &str| {
             let (_, rest) = page.split_once(open).expect("it begins");
             rest.split_once(close).expect("it ends").0.to_string()
@@ -155,7 +161,7 @@ fn the_listing_has_a_block_for_each_rule_of_the_program() {
 /// One label can be on several lines. They are struck out together, and the rest is a valid
 /// protocol without them.
 #[test]
-fn a_label_stands_on_every_line_of_its_idea() {
+fn lines_with_the_same_label_are_struck_out_together() {
     let with = "role client outside
     tries = 0 durable \"tries\"  @idea
     action ask by hand
@@ -184,12 +190,12 @@ role server
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = "[scene.play]\nslides = [0]\nprotocol = \"it\"\ndemo = [\"client 1\"]\n\
                   without = [\"idea\"]\ncast = { client = 1, server = 1 }\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     deck.content.files.insert(
         "protocols/it.protocol".to_string(),
         with.as_bytes().to_vec(),
     );
-    let page = page(&built(&deck), "index.html");
+    let page = page_html(&build_or_panic(&deck), "index.html");
     // Lines nested under a labelled one are struck out too.
     assert_eq!(
         page.matches("<s>").count(),
@@ -198,16 +204,19 @@ role server
     );
     let read = |text: &str| {
         let mut found = Vec::new();
-        let source = Source::read("it.protocol", text.as_bytes(), &mut found);
-        protocol::read(&source).unwrap_or_else(|found| panic!("{found:?}"))
+        let source = Source::from_bytes("it.protocol", text.as_bytes(), &mut found);
+        protocol::compile(&source).unwrap_or_else(|found| panic!("{found:?}"))
     };
     let (with, left) = (read(with), read(&left));
     assert_eq!(with.labels, ["idea"]);
     let module = |program: &Program| {
-        let (_, text) = tla::export("it", program).swap_remove(0);
+        let (_, text) = tla::export_module("it", program).swap_remove(0);
         text
     };
-    assert_eq!(module(&ablation::without(&with, &[0])), module(&left));
+    assert_eq!(
+        module(&ablation::without_labelled_lines(&with, &[0])),
+        module(&left)
+    );
     // Two lines with the same label that become a single line of the TLA+ module have a single
     // comment.
     let module = module(&with);
@@ -216,7 +225,7 @@ role server
 }
 
 #[test]
-fn all_actors_of_a_role_are_called_as_the_protocol_says() {
+fn a_role_uses_the_plural_that_the_protocol_declares() {
     let text = "role process, processes outside
     heard = {} \"heard\"
     action call by hand
@@ -232,23 +241,23 @@ search every order of 2 processes
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = "[scene.play]\nslides = [0]\nprotocol = \"it\"\ndemo = [\"process 1\"]\n\
                   cast = { process = 2 }\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     deck.content.files.insert(
         "protocols/it.protocol".to_string(),
         text.as_bytes().to_vec(),
     );
-    let page = page(&built(&deck), "index.html");
+    let page = page_html(&build_or_panic(&deck), "index.html");
     assert!(page.contains("The picture shows 2 processes"), "{page}");
 }
 
 #[test]
 fn no_page_of_our_deck_is_heavy() {
-    no_page_is_heavy("Paxos", &built(&shipped()));
+    assert_pages_are_small("Paxos", &build_or_panic(&shipped_deck()));
 }
 
 /// Asserts that every page of a single slide is below 65 KiB after gzip, so that it loads quickly
 /// even on a phone.
-pub fn no_page_is_heavy(deck_name: &str, site: &Site) {
+pub fn assert_pages_are_small(deck_name: &str, site: &Site) {
     let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
     for (name, bytes) in site.all_bytes().filter(|(name, _)| !has_all_slides(name)) {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
@@ -261,39 +270,42 @@ pub fn no_page_is_heavy(deck_name: &str, site: &Site) {
 /// The built-in player comes in three sizes, and this slide needs the smallest. An override
 /// replaces all of them.
 #[test]
-fn a_player_of_a_deck_s_own_is_on_every_page_that_plays() {
+fn a_custom_player_bundle_replaces_the_built_in_one() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = "[scene.one]\nslides = [0]\nprotocol = \"paxos\"\n\
                   cast = { client = 1, proposer = 1, acceptor = 3, learner = 1 }\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
-    deck.content
-        .files
-        .insert("protocols/paxos.protocol".into(), paxos().into_bytes());
+    let mut deck = make_inputs(table.as_bytes(), scenes);
+    deck.content.files.insert(
+        "protocols/paxos.protocol".into(),
+        paxos_without_searches().into_bytes(),
+    );
 
     for player in ["own()", "other()"] {
         deck.templates
             .files
             .insert("bundles/player.js".into(), player.into());
-        let page = page(&built(&deck), "index.html");
+        let page = page_html(&build_or_panic(&deck), "index.html");
         assert!(page.contains(&format!("{player}</script>")), "{player}");
     }
 }
 
 /// Slides 2 and 3 are interactive. So is the cover, but it has its own prompt to click.
 #[test]
-fn the_first_slide_that_plays_explains_the_signs() {
+fn only_the_first_interactive_slide_has_the_hint() {
     let rows = "0\t\t\t0\t1\t1\t1\n1\tA\tB\t1\t1\t1\t1\n2\tA\tB\t1\t1\t1\t1\n3\tA\tB\t1\t1\t1\t1\n";
     let scenes = "[scene.one]\nslides = [0, 2, 3]\nprotocol = \"paxos\"\n\
                   cast = { client = 1, proposer = 1, acceptor = 3, learner = 1 }\n\
                   start = [\"isolate acceptor 2\"]\nfaults = [\"kill\", \"heal\"]\n\
                   dead = [\"acceptor 1\"]\n";
-    let mut deck = inputs(format!("{HEADER}{rows}").as_bytes(), scenes);
-    deck.content
-        .files
-        .insert("protocols/paxos.protocol".into(), paxos().into_bytes());
-    let site = built(&deck);
+    let mut deck = make_inputs(format!("{HEADER}{rows}").as_bytes(), scenes);
+    deck.content.files.insert(
+        "protocols/paxos.protocol".into(),
+        paxos_without_searches().into_bytes(),
+    );
+    let site = build_or_panic(&deck);
     let has = |text| {
-        ["index.html", "1.html", "2.html", "3.html"].map(|name| page(&site, name).contains(text))
+        ["index.html", "1.html", "2.html", "3.html"]
+            .map(|name| page_html(&site, name).contains(text))
     };
     assert_eq!(
         has("<p hidden class=\"hint\">"),
@@ -307,7 +319,7 @@ fn the_first_slide_that_plays_explains_the_signs() {
 /// travelled meanwhile.
 #[test]
 fn paper_has_a_picture_for_each_sentence() {
-    let paper = page(&built(&shipped()), "print.html");
+    let paper = page_html(&build_or_panic(&shipped_deck()), "print.html");
     let of_slide = |sheet: &&str| sheet.contains("aria-label=\"What happens on slide 22,");
     let sheets: Vec<&str> = paper.split("<section class=").filter(of_slide).collect();
     let figures: Vec<Vec<&str>> = sheets
@@ -342,8 +354,8 @@ fn paper_has_a_picture_for_each_sentence() {
 
 #[test]
 fn the_same_inputs_give_the_same_bytes() {
-    let first = built(&shipped());
-    let mut elsewhere = shipped();
+    let first = build_or_panic(&shipped_deck());
+    let mut elsewhere = shipped_deck();
     elsewhere.content.name = "/somewhere/else".to_string();
     elsewhere.templates.name = "t".to_string();
     let mut found = Vec::new();
@@ -358,7 +370,7 @@ fn the_same_inputs_give_the_same_bytes() {
 
 #[test]
 fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
-    let (site, messages) = build(&shipped());
+    let (site, messages) = try_build(&shipped_deck());
     assert_eq!(messages, "");
     let site = site.expect("it builds");
     assert_eq!(site.files.len(), 27);
@@ -403,7 +415,7 @@ fn no_script_makes_markup_of_texts() {
         "createContextualFragment",
     ];
     let live = include_str!("../web/bundles/live.js");
-    let files = synod::page::built_in::sources();
+    let files = synod::page::built_in::template_files();
     let scripts = files.iter().filter(|(path, _)| path.ends_with(".js"));
     let scripts = scripts.map(|(path, source)| (path.as_str(), source.text.as_str()));
     for (path, text) in scripts.chain([("live.js", live)]) {
@@ -416,7 +428,7 @@ fn no_script_makes_markup_of_texts() {
 /// Browsers have special rules for the contents of scripts: `<!--` and `<script` in a text would
 /// change where the script ends.
 #[test]
-fn data_in_a_page_has_no_sign_that_begins_a_tag() {
+fn embedded_json_escapes_every_opening_angle_bracket() {
     let text = "<!-- <script> </script> ]]> \u{2028}";
     let table = format!("{HEADER}0\t{text}\t`{text}`\t1\t0\t1\t0\n1\t{text}\t\t1\t1\t1\t1\n");
     let scenes = "[scene.play]\nslides = [1]\nprotocol = \"play\"\ncast = { client = 1 }\n";
@@ -424,18 +436,18 @@ fn data_in_a_page_has_no_sign_that_begins_a_tag() {
         "role client outside\n    sent = no or yes  \"{text}\"\n    action ask by hand\n        when sent = no\n\
          \x20       sent = yes\n        say \"{text}\"\n"
     );
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     deck.content
         .files
         .insert("protocols/play.protocol".to_string(), protocol.into_bytes());
     deck.extras.single = true;
-    let site = built(&deck);
+    let site = build_or_panic(&deck);
     for (name, id) in [
         ("1.html", "scene"),
         ("present.html", "deck"),
         ("deck.html", "deck"),
     ] {
-        let page = page(&site, name);
+        let page = page_html(&site, name);
         let (_, data) = page
             .split_once(&format!("id=\"{id}\">"))
             .expect("it has data");
@@ -450,7 +462,7 @@ fn data_in_a_page_has_no_sign_that_begins_a_tag() {
 }
 
 #[test]
-fn a_template_without_a_policy_is_told() {
+fn a_template_without_a_content_security_policy_gets_a_warning() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t0\t1\n");
     let head = include_str!("../templates/partials/head.html");
     let head_without_policy: String = head
@@ -458,12 +470,12 @@ fn a_template_without_a_policy_is_told() {
         .filter(|line| !line.contains("Security"))
         .map(|line| format!("{line}\n"))
         .collect();
-    let mut deck = inputs(table.as_bytes(), "");
+    let mut deck = make_inputs(table.as_bytes(), "");
     deck.templates.files.insert(
         "partials/head.html".to_string(),
         head_without_policy.into_bytes(),
     );
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_some(), "{messages}");
     let warning = "pages made with this template have no content security policy";
     assert_eq!(messages.matches(warning).count(), 1, "{messages}");
@@ -478,7 +490,7 @@ fn a_template_without_a_policy_is_told() {
     deck.templates
         .files
         .insert("overview.html".to_string(), own.into());
-    let (_, messages) = build(&deck);
+    let (_, messages) = try_build(&deck);
     assert_eq!(messages.matches(warning).count(), 1, "{messages}");
     assert!(
         messages.contains("templates/overview.html:1:1"),
@@ -488,7 +500,7 @@ fn a_template_without_a_policy_is_told() {
 
 #[test]
 fn a_link_may_ask_for_what_a_reader_could_click() {
-    let scenes = crate::foretold::large();
+    let scenes = crate::foretold::large_scenes();
     let play = scenes["automatic"].play.as_ref().expect("it plays");
     for (run, expected) in [
         ("0/0a0.400a1.2000k4.2600r4", true),
@@ -498,10 +510,10 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
         ("0/0x0-2-0", false),
         ("0/700000a0", false),
     ] {
-        let (_, clicks) = synod::scene::link::read(run).expect("it is a run");
+        let (_, clicks) = synod::scene::link::decode_run(run).expect("it is a run");
         let allowed = clicks
             .iter()
-            .all(|click| synod::scene::link::is_allowed(play, click));
+            .all(|click| synod::scene::link::is_click_allowed(play, click));
         assert_eq!(allowed, expected, "{run}");
     }
 }
@@ -510,20 +522,23 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
 fn the_style_has_the_same_limits_for_windows_as_the_crate() {
     let slide = include_str!("../templates/style/slide.css");
     let explore = include_str!("../templates/style/explore.css");
-    for (css, window) in [(slide, synod::page::WIDE), (explore, synod::page::ROOMY)] {
+    for (css, window) in [
+        (slide, synod::page::MEDIA_WIDE),
+        (explore, synod::page::MEDIA_SIDE_PANEL),
+    ] {
         assert!(css.contains(&format!("@media {window} {{")), "{window}");
     }
 }
 
 /// Reads the deck in `content/`.
-pub fn shipped() -> Inputs {
-    deck_in(&Path::new(ROOT).join("content"))
+pub fn shipped_deck() -> Inputs {
+    read_deck(&Path::new(ROOT).join("content"))
 }
 
 /// Reads the deck in a folder, with its cached search results.
-pub fn deck_in(folder: &Path) -> Inputs {
+pub fn read_deck(folder: &Path) -> Inputs {
     let mut files = BTreeMap::new();
-    walk(folder, "", &mut files);
+    read_files_recursively(folder, "", &mut files);
     let checks = files
         .remove(".checks")
         .expect("what was searched is kept beside the content");
@@ -536,14 +551,14 @@ pub fn deck_in(folder: &Path) -> Inputs {
         content,
         templates: Folder::default(),
         checks,
-        extras: Extras::default(),
-        searches: Searches::Now,
+        extras: BuildOptions::default(),
+        searches: SearchMode::Run,
         series: None,
     }
 }
 
 /// Adds all files below `folder` to `files`, keyed by `prefix` and their relative path.
-pub fn walk(folder: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
+pub fn read_files_recursively(folder: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
     for entry in fs::read_dir(folder).expect("the folder is there") {
         let path = entry.expect("it can be listed").path();
         let name = format!(
@@ -551,7 +566,7 @@ pub fn walk(folder: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) 
             path.file_name().expect("it has a name").to_string_lossy()
         );
         if path.is_dir() {
-            walk(&path, &format!("{name}/"), files);
+            read_files_recursively(&path, &format!("{name}/"), files);
         } else {
             files.insert(name, fs::read(&path).expect("it can be read"));
         }
@@ -564,18 +579,18 @@ fn notes_are_on_paper_only_if_they_are_asked_for() {
     let table = HEADER.replace('\n', "\tnotes:string\n");
     let table = format!("{table}0\tA\tB\t1\t0\t1\t0\tDo not tell them.\n");
     for notes in [false, true] {
-        let mut deck = inputs(table.as_bytes(), "");
-        deck.extras = Extras {
+        let mut deck = make_inputs(table.as_bytes(), "");
+        deck.extras = BuildOptions {
             notes,
             single: true,
-            ..Extras::default()
+            ..BuildOptions::default()
         };
-        let site = built(&deck);
+        let site = build_or_panic(&deck);
         for name in ["print.html", "deck.html"] {
-            let page = page(&site, name);
+            let page = page_html(&site, name);
             assert_eq!(page.contains("Do not tell them."), notes, "{name}");
             assert_eq!(page.contains("value=\"notes\""), notes, "{name}");
         }
-        assert!(!page(&site, "index.html").contains("Do not tell them."));
+        assert!(!page_html(&site, "index.html").contains("Do not tell them."));
     }
 }

@@ -1,29 +1,29 @@
 //! Regression tests for the shipped slides: their texts must stay true whatever readers click. Each
 //! test replays clicks that once contradicted a slide.
 
-use crate::foretold::{self, deck};
-use crate::lessons::content;
-use crate::page::deck_in;
+use crate::foretold::{self, parse_deck_scenes};
+use crate::lessons::read_clean_content;
+use crate::page::read_deck;
 use std::path::Path;
 use synod::protocol::show;
 use synod::scene::play::Play;
 use synod::scene::{Scene, describe, link};
 use synod::simulation::claims;
 use synod::simulation::fault::Fault;
-use synod::simulation::timeline::{self, Act, Click, Timeline, Until};
+use synod::simulation::timeline::{self, Click, ClickAction, Timeline, Until};
 use synod::simulation::world::World;
 
 /// Reads the scenes of the deck in `folder`, which is relative to the repository.
-fn scenes(folder: &str) -> Vec<Scene> {
-    content(
+fn read_scenes(folder: &str) -> Vec<Scene> {
+    read_clean_content(
         folder,
-        &deck_in(&Path::new(env!("SYNOD_ROOT")).join(folder)),
+        &read_deck(&Path::new(env!("SYNOD_ROOT")).join(folder)),
     )
     .scenes
 }
 
 /// Returns the playable part of the scene on a slide.
-fn on_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Play {
+fn find_play_of_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Play {
     let shows = |scene: &&Scene| scene.slides.iter().any(|shown| shown.value == slide);
     scenes
         .into_iter()
@@ -33,67 +33,69 @@ fn on_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s 
 }
 
 /// Plays the run of a link to its end.
-fn run(play: &Play, encoded_run: &str) -> Timeline {
-    let (seed, clicks) = link::read(encoded_run).expect("it is a link");
+fn play_link(play: &Play, encoded_run: &str) -> Timeline {
+    let (seed, clicks) = link::decode_run(encoded_run).expect("it is a link");
     assert!(
-        clicks.iter().all(|click| link::is_allowed(play, click)),
+        clicks
+            .iter()
+            .all(|click| link::is_click_allowed(play, click)),
         "{encoded_run}"
     );
-    timeline::play(play.stage(seed), &clicks, Until::Rest).expect("it plays")
+    timeline::play_run(play.run_config(seed), &clicks, Until::Rest).expect("it plays")
 }
 
 /// Returns the value of a register in each actor of a role that is up.
-fn held(play: &Play, world: &World, role: &str, register: &str) -> Vec<String> {
-    let role = play.program.role(role).expect("it has the role");
+fn register_values(play: &Play, world: &World, role: &str, register: &str) -> Vec<String> {
+    let role = play.program.find_role(role).expect("it has the role");
     let mut registers = play.program.roles[role].registers.iter();
     let register = registers
         .position(|it| it.name == register)
         .expect("it has the register");
     let actors = play
         .cluster
-        .of(role)
+        .actors_of_role(role)
         .map(|actor| &world.actors[usize::from(actor.0)]);
     let values = actors
         .filter(|actor| actor.alive)
         .map(|actor| &actor.registers[register]);
     values
-        .map(|value| show::raw(&play.program, &play.cluster, value))
+        .map(|value| show::format_machine_readable(&play.program, &play.cluster, value))
         .collect()
 }
 
 /// Plays `initial_clicks`, and crashes the current leader at each of `crash_times_ms`. A leader is
 /// a server with `leader_state` in a register. With several crashes, each leader restarts after ten
 /// seconds, so that a majority remains.
-fn without_leaders(
+fn play_with_leader_crashes(
     play: &Play,
     initial_clicks: &[Click],
     leader_state: &str,
     crash_times_ms: &[u32],
 ) -> Timeline {
-    let stage = play.stage(0);
-    let role = play.program.role("server").expect("servers lead");
+    let stage = play.run_config(0);
+    let role = play.program.find_role("server").expect("servers lead");
     let mut clicks = initial_clicks.to_vec();
     for at in crash_times_ms {
-        let now = timeline::play(stage, &clicks, Until::Time(*at))
+        let now = timeline::play_run(stage, &clicks, Until::Time(*at))
             .expect("it plays")
             .world;
-        let leader = play.cluster.of(role).find(|server| {
+        let leader = play.cluster.actors_of_role(role).find(|server| {
             let registers = &now.actors[usize::from(server.0)].registers;
             let holds = registers
                 .iter()
-                .map(|it| show::raw(&play.program, &play.cluster, it));
+                .map(|it| show::format_machine_readable(&play.program, &play.cluster, it));
             now.actors[usize::from(server.0)].alive
                 && holds.into_iter().any(|it| it == leader_state)
         });
         let Some(leader) = leader else { continue };
         clicks.push(Click {
-            at: *at,
-            act: Act::Actor(Fault::Kill, leader),
+            time_ms: *at,
+            action: ClickAction::ActorFault(Fault::Kill, leader),
         });
         if crash_times_ms.len() > 1 {
             clicks.push(Click {
-                at: at + 10_000,
-                act: Act::Actor(Fault::Restart, leader),
+                time_ms: at + 10_000,
+                action: ClickAction::ActorFault(Fault::Restart, leader),
             });
         }
     }
@@ -101,25 +103,26 @@ fn without_leaders(
         clicks.len() > initial_clicks.len(),
         "nobody led at {crash_times_ms:?}"
     );
-    timeline::play(stage, &clicks, Until::Rest).expect("it plays")
+    timeline::play_run(stage, &clicks, Until::Rest).expect("it plays")
 }
 
 #[test]
 fn whenever_a_leader_of_raft_crashes_there_is_another_one() {
-    let scenes = scenes("lessons/raft");
-    let asks = link::read("0/0a0").expect("it is a link").1;
+    let scenes = read_scenes("lessons/raft");
+    let asks = link::decode_run("0/0a0").expect("it is a link").1;
     for (slide, first, from) in [(12, asks.as_slice(), 1_200), (2, &[][..], 7_000)] {
-        let play = on_slide(&scenes, slide);
+        let play = find_play_of_slide(&scenes, slide);
         for at in (0..21).map(|nth| from + 200 * nth) {
-            let end = without_leaders(play, first, "leader", &[at]);
-            let states = held(play, &end.world, "server", "state");
+            let end = play_with_leader_crashes(play, first, "leader", &[at]);
+            let states = register_values(play, &end.world, "server", "state");
             assert!(
                 states.contains(&"leader".to_string()),
                 "{slide}: {at} ms: {states:?}"
             );
         }
-        let end = without_leaders(play, first, "leader", &[20_000, 40_000, 60_000, 80_000]);
-        let states = held(play, &end.world, "server", "state");
+        let end =
+            play_with_leader_crashes(play, first, "leader", &[20_000, 40_000, 60_000, 80_000]);
+        let states = register_values(play, &end.world, "server", "state");
         assert!(
             states.contains(&"leader".to_string()),
             "{slide}: {states:?}"
@@ -129,51 +132,51 @@ fn whenever_a_leader_of_raft_crashes_there_is_another_one() {
 
 #[test]
 fn raft_commits_what_it_had_committed_after_all_have_crashed() {
-    let scenes = scenes("lessons/raft");
-    let play = on_slide(&scenes, 12);
-    let end = run(
+    let scenes = read_scenes("lessons/raft");
+    let play = find_play_of_slide(&scenes, 12);
+    let end = play_link(
         play,
         "0/0a0.500a0.6000k1.6000k2.6000k3.7000r1.7000r2.7000r3",
     );
-    for log in held(play, &end.world, "server", "log") {
+    for log in register_values(play, &end.world, "server", "log") {
         assert!(log.contains('x') && log.contains('y'), "{log}");
     }
-    let committed = held(play, &end.world, "server", "commit");
+    let committed = register_values(play, &end.world, "server", "commit");
     assert!(committed.iter().all(|count| count == "3"), "{committed:?}");
 }
 
 #[test]
-fn once_a_majority_is_back_it_goes_on() {
-    let paxos = foretold::large();
-    let play = on_slide(paxos.values(), 23);
-    let end = run(play, "0/0k5.0k6.100a0.18000r5.18000r6");
+fn protocols_make_progress_once_a_majority_has_restarted() {
+    let paxos = foretold::large_scenes();
+    let play = find_play_of_slide(paxos.values(), 23);
+    let end = play_link(play, "0/0k5.0k6.100a0.18000r5.18000r6");
     assert_eq!(
-        held(play, &end.world, "learner", "request"),
+        register_values(play, &end.world, "learner", "request"),
         ["add_10", "add_10", "add_10"]
     );
-    let commit = scenes("lessons/two-phase-commit");
-    let play = on_slide(&commit, 12);
-    let end = run(play, "0/100k4.100k5.60000r4");
-    let decisions = held(play, &end.world, "participant", "decision");
+    let commit = read_scenes("lessons/two-phase-commit");
+    let play = find_play_of_slide(&commit, 12);
+    let end = play_link(play, "0/100k4.100k5.60000r4");
+    let decisions = register_values(play, &end.world, "participant", "decision");
     assert!(
         decisions.iter().all(|decision| decision != "none"),
         "{decisions:?}"
     );
-    let log = scenes("lessons/replicated-log");
-    let play = on_slide(&log, 12);
-    let end = without_leaders(play, &[], "leading", &[5_000, 25_000, 45_000, 65_000]);
-    let states = held(play, &end.world, "server", "state");
+    let log = read_scenes("lessons/replicated-log");
+    let play = find_play_of_slide(&log, 12);
+    let end = play_with_leader_crashes(play, &[], "leading", &[5_000, 25_000, 45_000, 65_000]);
+    let states = register_values(play, &end.world, "server", "state");
     assert!(states.contains(&"leading".to_string()), "{states:?}");
 }
 
 #[test]
 fn a_run_that_only_a_limit_ends_says_so() {
-    let scenes = deck(
+    let scenes = parse_deck_scenes(
         b"[scene.few]\nprotocol = \"paxos\"\ndrive = \"auto\"\nfaults = [\"kill\", \"restart\"]\n\
           cast = { client = 2, proposer = 3, acceptor = 3, learner = 3 }\nlimits = { tries = 3 }\n",
     );
     let play = scenes["few"].play.as_ref().expect("it plays");
-    let said = |link| describe::limit_reached(play, 0, &run(play, link));
+    let said = |link| describe::describe_reached_limit(play, 0, &play_link(play, link));
     let expected = "This run has used up its 3 tries. In a real cluster there would be more.";
     assert_eq!(
         said("0/0k5.0k6.100a0.18000r5.18000r6").as_deref(),
@@ -184,19 +187,19 @@ fn a_run_that_only_a_limit_ends_says_so() {
 
 #[test]
 fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
-    let mut deck = deck_in(&Path::new(env!("SYNOD_ROOT")).join("content"));
+    let mut deck = read_deck(&Path::new(env!("SYNOD_ROOT")).join("content"));
     deck.content.files.insert(
         "scenes.toml".to_string(),
-        foretold::LARGE.replace(" @ 0ms", "").into(),
+        foretold::LARGE_SCENES.replace(" @ 0ms", "").into(),
     );
     deck.content
         .files
         .insert("deck.toml".to_string(), "title = \"A\"\n".into());
-    let scenes = content("a deck with many actors", &deck).scenes;
-    let play = on_slide(&scenes, 23);
-    let lacks = |it: &&Play| it.changed.as_deref() == Some("keep-vote");
+    let scenes = read_clean_content("a deck with many actors", &deck).scenes;
+    let play = find_play_of_slide(&scenes, 23);
+    let lacks = |it: &&Play| it.variant_label.as_deref() == Some("keep-vote");
     let struck = play
-        .switches
+        .switch_variants
         .iter()
         .find(lacks)
         .expect("readers may strike it out");
@@ -214,17 +217,19 @@ fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
 
 #[test]
 fn nobody_is_called_blocked_while_the_decision_is_on_its_way() {
-    let scenes = scenes("lessons/two-phase-commit");
+    let scenes = read_scenes("lessons/two-phase-commit");
     for (slide, link) in [(4, "0/0a0.1k0"), (4, "0/0k0.0k1.0k2")] {
-        let play = on_slide(&scenes, slide);
+        let play = find_play_of_slide(&scenes, slide);
         let mut world = play.opening.clone();
         let mut said = Vec::new();
-        for event in &run(play, link).events {
+        for event in &play_link(play, link).events {
             world
                 .apply(play.rules(), event.step)
                 .expect("it was played before");
-            said.extend(play.judges().map(|(claim, yes, no)| {
-                if claims::holds_in(play.rules(), &claim.condition, &world) == Ok(true) {
+            said.extend(play.visible_judgments().map(|(claim, yes, no)| {
+                if claims::condition_holds_in_world(play.rules(), &claim.condition, &world)
+                    == Ok(true)
+                {
                     yes
                 } else {
                     no

@@ -2,26 +2,26 @@
 
 use std::ops::ControlFlow;
 use std::path::Path;
-use synod::checker::compiled::{Compiled, View, word};
+use synod::checker::compiled::{CompiledExpr, WordState, encode_word};
 use synod::checker::finding::{Finding, Violation};
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, counterexample, random};
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Claim, Program, RoleId};
 use synod::protocol::value::{ActorId, Value};
-use synod::simulation::chance::Stream;
+use synod::simulation::chance::SeededRng;
 use synod::simulation::claims;
 use synod::simulation::fault::Fault;
 use synod::simulation::moves::Move;
 use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress};
-use synod::verify::session::News;
+use synod::verify::session::SearchEvent;
 
 /// A search of Paxos. `cast` has the numbers of clients, proposers, acceptors and learners.
 #[derive(Clone, Copy, Debug)]
-pub struct Search {
+pub struct PaxosSearch {
     pub cast: [u8; 4],
     pub tries: i32,
     pub crashes: bool,
@@ -31,8 +31,8 @@ pub struct Search {
     pub walks: u32,
 }
 
-pub const fn every_order(cast: [u8; 4], tries: i32) -> Search {
-    Search {
+pub const fn exhaustive_search(cast: [u8; 4], tries: i32) -> PaxosSearch {
+    PaxosSearch {
         cast,
         tries,
         crashes: true,
@@ -42,8 +42,8 @@ pub const fn every_order(cast: [u8; 4], tries: i32) -> Search {
     }
 }
 
-pub const fn random_orders(cast: [u8; 4], tries: i32) -> Search {
-    Search {
+pub const fn random_walk_search(cast: [u8; 4], tries: i32) -> PaxosSearch {
+    PaxosSearch {
         cast,
         tries,
         crashes: true,
@@ -53,10 +53,10 @@ pub const fn random_orders(cast: [u8; 4], tries: i32) -> Search {
     }
 }
 
-pub const BOUNDS: Bounds = Bounds {
-    states: 100_000_000,
-    bytes: 8 << 30,
-    endless: usize::MAX,
+pub const BOUNDS: ResourceLimits = ResourceLimits {
+    states_max: 100_000_000,
+    bytes_max: 8 << 30,
+    infinite_states_max: usize::MAX,
     threads: 2,
 };
 
@@ -70,38 +70,43 @@ pub const LOSSES: Faults = Faults {
 };
 
 /// Searches all states of this cast, with the protocol's default limits.
-pub fn explore(program: &Program, cast: &[u8], faults: Faults, reduced: bool) -> Finding {
+pub fn search_exhaustively(
+    program: &Program,
+    cast: &[u8],
+    faults: Faults,
+    reduced: bool,
+) -> Finding {
     let limits = program.limits.iter().map(|(_, number)| *number).collect();
     let cluster = Cluster::new(cast, limits);
     let rules = Rules {
         program,
         cluster: &cluster,
     };
-    let start = World::first(rules).expect("it has first values");
+    let start = World::initial(rules).expect("it has first values");
     let (drive, possibles) = (Drive::Step, false);
-    let spec = Question {
+    let spec = SearchSpec {
         rules,
         start,
         drive,
         faults,
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles,
         reduced,
     };
     breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
-impl Search {
+impl PaxosSearch {
     /// Runs the search. The flag is false if it found a counterexample that does not replay.
-    pub fn report(&self, program: &Program) -> (Finding, bool) {
+    pub fn run(&self, program: &Program) -> (Finding, bool) {
         let cluster = Cluster::new(&self.cast, vec![self.tries]);
         let rules = Rules {
             program,
             cluster: &cluster,
         };
-        let spec = Question {
+        let spec = SearchSpec {
             rules,
-            start: World::first(rules).expect("it has first values"),
+            start: World::initial(rules).expect("it has first values"),
             drive: Drive::Step,
             faults: Faults {
                 crashes: self.crashes,
@@ -110,7 +115,7 @@ impl Search {
                 losses: true,
                 isolates: false,
             },
-            within: Within::default(),
+            within: SearchBounds::default(),
             possibles: false,
             reduced: self.reduced,
         };
@@ -120,31 +125,31 @@ impl Search {
                 ControlFlow::Continue(())
             }),
         };
-        let replays = report.broken.as_ref().is_none_or(|it| {
+        let replays = report.counterexample.as_ref().is_none_or(|it| {
             matches!(it.violation, Violation::Error(_))
-                || counterexample::goes_wrong(&spec, &it.violation, &it.moves)
+                || counterexample::reproduces_violation(&spec, &it.violation, &it.moves)
         });
         (report, replays)
     }
 }
 
-pub fn read(text: &str) -> Program {
+pub fn parse_protocol(text: &str) -> Program {
     let mut diagnostics = Diagnostics::new();
-    let source = Source::read("paxos.protocol", text.as_bytes(), &mut diagnostics);
-    let program = synod::protocol::read(&source);
+    let source = Source::from_bytes("paxos.protocol", text.as_bytes(), &mut diagnostics);
+    let program = synod::protocol::compile(&source);
     program.unwrap_or_else(|diagnostics| panic!("{}", report::render(&diagnostics)))
 }
 
-fn shipped(name: &str) -> Program {
+fn shipped_protocol(name: &str) -> Program {
     let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
-    read(&std::fs::read_to_string(path).expect("the protocol is there"))
+    parse_protocol(&std::fs::read_to_string(path).expect("the protocol is there"))
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
 fn one_serial_each_is_safe_in_every_order_with_crashes() {
-    let (report, _) = every_order([2, 2, 3, 1], 1).report(&shipped("paxos"));
-    assert_eq!(report.broken, None);
+    let (report, _) = exhaustive_search([2, 2, 3, 1], 1).run(&shipped_protocol("paxos"));
+    assert_eq!(report.counterexample, None);
     assert!(report.complete);
     assert_eq!(
         report.goals.len(),
@@ -161,14 +166,14 @@ fn one_serial_each_is_safe_in_every_order_with_crashes() {
 /// Reductions leave out states, but never violations or reachable goals.
 #[test]
 fn reductions_change_no_verdict() {
-    let program = shipped("paxos");
+    let program = shipped_protocol("paxos");
     for (cast, tries) in [([1, 1, 3, 1], 2), ([1, 2, 2, 1], 1), ([2, 1, 3, 2], 1)] {
-        let reduced = every_order(cast, tries);
-        let plain = Search {
+        let reduced = exhaustive_search(cast, tries);
+        let plain = PaxosSearch {
             reduced: false,
             ..reduced
         };
-        let (reduced, plain) = (reduced.report(&program).0, plain.report(&program).0);
+        let (reduced, plain) = (reduced.run(&program).0, plain.run(&program).0);
         assert!(reduced.complete && plain.complete);
         assert!(
             reduced.states < plain.states,
@@ -188,19 +193,24 @@ fn reductions_change_no_verdict() {
 }
 
 /// Returns the outcomes of random walks that start with `n_dead` of `n_acceptors` acceptors down.
-fn outcomes(program: &Program, acceptors: u8, n_dead: usize, tries: i32) -> Vec<String> {
+fn outcomes_with_dead_acceptors(
+    program: &Program,
+    acceptors: u8,
+    n_dead: usize,
+    tries: i32,
+) -> Vec<String> {
     let cluster = Cluster::new(&[2, 3, acceptors, 1], vec![tries]);
     let rules = Rules {
         program,
         cluster: &cluster,
     };
-    let mut start = World::first(rules).expect("it has first values");
-    for acceptor in cluster.of(RoleId(2)).take(n_dead) {
+    let mut start = World::initial(rules).expect("it has first values");
+    for acceptor in cluster.actors_of_role(RoleId(2)).take(n_dead) {
         start
-            .apply(rules, Step::Actor(Fault::Kill, acceptor))
+            .apply(rules, Step::ActorFault(Fault::Kill, acceptor))
             .expect("a crash asks for nothing");
     }
-    let spec = Question {
+    let spec = SearchSpec {
         rules,
         start,
         drive: Drive::Step,
@@ -208,7 +218,7 @@ fn outcomes(program: &Program, acceptors: u8, n_dead: usize, tries: i32) -> Vec<
             crashes: true,
             ..Faults::default()
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: false,
     };
@@ -216,7 +226,7 @@ fn outcomes(program: &Program, acceptors: u8, n_dead: usize, tries: i32) -> Vec<
         ControlFlow::Continue(())
     });
     assert_eq!(
-        report.broken, None,
+        report.counterexample, None,
         "{acceptors} acceptors, {n_dead} of them dead"
     );
     report.outcomes.into_keys().collect()
@@ -224,15 +234,15 @@ fn outcomes(program: &Program, acceptors: u8, n_dead: usize, tries: i32) -> Vec<
 
 #[test]
 fn a_majority_is_of_the_configured_acceptors_be_they_odd_or_even() {
-    let program = shipped("paxos");
+    let program = shipped_protocol("paxos");
     for (acceptors, minority) in [(2, 0), (3, 1), (4, 1), (5, 2), (7, 3)] {
-        let enough = outcomes(&program, acceptors, minority, 3);
+        let enough = outcomes_with_dead_acceptors(&program, acceptors, minority, 3);
         assert!(
             enough.contains(&"add 10".to_string()),
             "{acceptors}: {enough:?}"
         );
         assert_eq!(
-            outcomes(&program, acceptors, minority + 1, 3),
+            outcomes_with_dead_acceptors(&program, acceptors, minority + 1, 3),
             ["none"],
             "{acceptors}"
         );
@@ -242,13 +252,13 @@ fn a_majority_is_of_the_configured_acceptors_be_they_odd_or_even() {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn serials_beyond_ten_compare_as_numbers() {
-    let program = shipped("paxos");
-    let search = Search {
+    let program = shipped_protocol("paxos");
+    let search = PaxosSearch {
         walks: 3_000,
-        ..random_orders([2, 3, 3, 1], 8)
+        ..random_walk_search([2, 3, 3, 1], 8)
     };
-    let (report, _) = search.report(&program);
-    assert_eq!(report.broken, None);
+    let (report, _) = search.run(&program);
+    assert_eq!(report.counterexample, None);
     let serial = |moves: &[Move]| {
         let carried = moves.iter().filter_map(|one| match one {
             Move::Receive { message, .. } => message.carries.first().cloned(),
@@ -266,13 +276,13 @@ fn serials_beyond_ten_compare_as_numbers() {
     let late = format!(
         "{text}\ngoal late\n    some l in learners: l.request != none and some p in proposers: p.phase = elected and p.serial > 10\n"
     );
-    let program = read(&late);
-    let (report, _) = Search {
+    let program = parse_protocol(&late);
+    let (report, _) = PaxosSearch {
         walks: 20_000,
         ..search
     }
-    .report(&program);
-    let run = &report.goals[&program.claim("late").expect("it is claimed")];
+    .run(&program);
+    let run = &report.goals[&program.find_claim("late").expect("it is claimed")];
     assert!(
         serial(run) > Some(Value::Number(10)),
         "{:?} in {rules:?}",
@@ -282,13 +292,13 @@ fn serials_beyond_ten_compare_as_numbers() {
 
 /// Claims compiled to integer operations give the same results as the original claims.
 #[test]
-fn quick_claims_are_the_claims() {
+fn compiled_claims_agree_with_the_interpreter() {
     for (name, cast, limits) in [
         ("paxos", vec![2, 2, 3, 2], vec![3]),
         ("broadcast", vec![2, 3], vec![]),
         ("primary", vec![2, 1, 2], vec![]),
     ] {
-        let program = shipped(name);
+        let program = shipped_protocol(name);
         let cluster = Cluster::new(&cast, limits);
         let rules = Rules {
             program: &program,
@@ -296,16 +306,16 @@ fn quick_claims_are_the_claims() {
         };
         let mut n_compared = 0;
         for seed in 0..40 {
-            let mut rng = Stream::new([seed, 0, 0, 5]);
-            let mut world = World::first(rules).expect("it has first values");
+            let mut rng = SeededRng::new([seed, 0, 0, 5]);
+            let mut world = World::initial(rules).expect("it has first values");
             for _ in 0..120 {
-                let actor = ActorId(rng.below(u32::from(cluster.size())) as u8);
+                let actor = ActorId(rng.next_below(u32::from(cluster.actor_count())) as u8);
                 let flying = u32::try_from(world.flying.len()).expect("few");
-                let step = match rng.below(10) {
-                    0 => Step::Actor(Fault::Kill, actor),
-                    1 | 2 => Step::Actor(Fault::Restart, actor),
+                let step = match rng.next_below(10) {
+                    0 => Step::ActorFault(Fault::Kill, actor),
+                    1 | 2 => Step::ActorFault(Fault::Restart, actor),
                     3..=6 if flying > 0 => {
-                        Step::Deliver(world.flying[rng.below(flying) as usize].id)
+                        Step::Deliver(world.flying[rng.next_below(flying) as usize].id)
                     }
                     _ => Step::Act(actor),
                 };
@@ -315,7 +325,7 @@ fn quick_claims_are_the_claims() {
                 let words: Vec<Vec<i64>> = world
                     .actors
                     .iter()
-                    .map(|actor| actor.registers.iter().map(word).collect())
+                    .map(|actor| actor.registers.iter().map(encode_word).collect())
                     .collect();
                 let everyone: Vec<&[i64]> = words.iter().map(Vec::as_slice).collect();
                 let living = world
@@ -324,21 +334,21 @@ fn quick_claims_are_the_claims() {
                     .enumerate()
                     .filter(|(_, actor)| actor.alive);
                 let alive = living.fold(0, |alive, (index, _)| alive | 1 << index);
-                let view = View {
+                let view = WordState {
                     cluster: &cluster,
-                    everyone: &everyone,
+                    registers: &everyone,
                     alive,
                 };
-                let is_truth = |it: &&Claim| it.never().is_none();
+                let is_truth = |it: &&Claim| it.forbidden_change().is_none();
                 for claim in program.claims.iter().filter(is_truth) {
-                    let compiled = Compiled::of(&claim.condition.body, &cluster);
+                    let compiled = CompiledExpr::compile(&claim.condition.body, &cluster);
                     let Some(compiled) =
-                        compiled.and_then(|compiled| view.value(&compiled, &mut [0; 8]))
+                        compiled.and_then(|compiled| view.eval(&compiled, &mut [0; 8]))
                     else {
                         continue;
                     };
-                    let holds =
-                        claims::holds_in(rules, &claim.condition, &world).expect("no faults");
+                    let holds = claims::condition_holds_in_world(rules, &claim.condition, &world)
+                        .expect("no faults");
                     assert_eq!(compiled == 1, holds, "{name}: {}", claim.name);
                     n_compared += 1;
                 }
@@ -374,11 +384,11 @@ fn the_deck_has_been_searched_as_it_is() {
     inputs.checks = std::fs::read_to_string(root.join(".checks")).expect("it is committed");
     let mut found = Diagnostics::new();
     let mut hear = |done: Progress<'_>| {
-        let searches = matches!(done, Progress::Searches(News::Search { .. }));
+        let searches = matches!(done, Progress::Searches(SearchEvent::Search { .. }));
         assert!(!searches, "run `synod verify`: {done:?} is not kept");
         ControlFlow::Continue(())
     };
-    let content = site::read_content(&inputs, &mut hear, &mut found);
+    let content = site::load_content(&inputs, &mut hear, &mut found);
     assert!(found.is_empty(), "{}", report::render(&found));
     assert!(content.verdicts.len() > 20 && content.verdicts.iter().all(|verdict| verdict.kept));
 }

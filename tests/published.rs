@@ -2,20 +2,20 @@
 //! `tests/protocols/`. Our verdicts must match the publications: each protocol passes its searches,
 //! and violates a claim without any of the rules that its authors require.
 
-use crate::deck::inputs;
-use crate::lessons::content;
-use crate::page::walk;
-use crate::protocols::read;
+use crate::deck::make_inputs;
+use crate::lessons::read_clean_content;
+use crate::page::read_files_recursively;
+use crate::protocols::parse_protocol;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::path::Path;
 use std::sync::Arc;
 use synod::diagnostic::{Diagnostics, report};
-use synod::protocol::ablation::without;
+use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::program::Program;
 use synod::site::Inputs;
 use synod::verify::cache::ResultCache;
-use synod::verify::{Searches, verify};
+use synod::verify::{SearchMode, verify};
 
 /// The name of each deck, and the maximum number of lines of its protocol.
 const DECKS: [(&str, usize); 22] = [
@@ -44,7 +44,7 @@ const DECKS: [(&str, usize); 22] = [
 ];
 
 /// The name, the source and the maximum number of lines of each protocol without a deck.
-const TEXTS: [(&str, &str, usize); 11] = [
+const PROTOCOLS: [(&str, &str, usize); 11] = [
     ("bakery", include_str!("protocols/bakery.protocol"), 50),
     ("bully", include_str!("protocols/bully.protocol"), 45),
     ("dijkstra", include_str!("protocols/dijkstra.protocol"), 20),
@@ -76,7 +76,7 @@ const TEXTS: [(&str, &str, usize); 11] = [
 
 /// Each labelled line as (protocol, label, search, claim): without the line, the search finds a
 /// violation of the claim.
-const NEEDED: [(&str, &str, &str, &str); 19] = [
+const ABLATIONS: [(&str, &str, &str, &str); 19] = [
     (
         "bakery",
         "choosing",
@@ -169,28 +169,28 @@ const NEEDED: [(&str, &str, &str, &str); 19] = [
 ];
 
 /// Counts the lines that are neither blank nor comments.
-fn lines(text: &str) -> usize {
+fn count_code_lines(text: &str) -> usize {
     text.lines()
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .count()
 }
 
-fn text(name: &str) -> &'static str {
-    TEXTS
+fn protocol_source(name: &str) -> &'static str {
+    PROTOCOLS
         .iter()
         .find(|(other, ..)| *other == name)
         .expect("it is one of them")
         .1
 }
 
-fn deck_of(name: &str) -> Inputs {
+fn read_published_deck(name: &str) -> Inputs {
     let folder = Path::new(env!("SYNOD_ROOT"))
         .join("tests/published")
         .join(name);
-    let mut deck = inputs(b"", "");
+    let mut deck = make_inputs(b"", "");
     deck.content.files.clear();
-    walk(&folder, "", &mut deck.content.files);
+    read_files_recursively(&folder, "", &mut deck.content.files);
     deck
 }
 
@@ -199,17 +199,21 @@ fn deck_of(name: &str) -> Inputs {
 #[test]
 fn published_decks_are_short_and_show_why_each_rule_is_needed() {
     for (name, lines_max) in DECKS {
-        let deck = deck_of(name);
+        let deck = read_published_deck(name);
         let (mut labels, mut shown) = (BTreeSet::new(), BTreeSet::new());
         for (file, text) in &deck.content.files {
             if file.ends_with(".protocol") {
                 let text = std::str::from_utf8(text).expect("it is text");
                 assert!(text.starts_with("# "), "{name} names its publication");
-                assert!(lines(text) <= lines_max, "{name} has {} lines", lines(text));
-                labels.extend(read(text).labels);
+                assert!(
+                    count_code_lines(text) <= lines_max,
+                    "{name} has {} lines",
+                    count_code_lines(text)
+                );
+                labels.extend(parse_protocol(text).labels);
             }
         }
-        for scene in content(name, &deck).scenes {
+        for scene in read_clean_content(name, &deck).scenes {
             let play = scene.play.expect("every scene is played");
             if !play.without.is_empty() {
                 let verdict = play.story.verdict.as_ref();
@@ -227,14 +231,14 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
 }
 
 /// Runs the searches of a protocol, and returns the diagnostics as plain text.
-fn messages(program: Program) -> String {
+fn verify_and_report(program: Program) -> String {
     let protocols = BTreeMap::from([("it".to_string(), Some(Arc::new(program)))]);
     let mut diagnostics = Diagnostics::new();
     verify(
         &protocols,
         &[],
         &mut ResultCache::default(),
-        Searches::Now,
+        SearchMode::Run,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,
     );
@@ -242,38 +246,42 @@ fn messages(program: Program) -> String {
 }
 
 /// Parses a protocol without its goals, and with `search` in place of its own searches.
-fn with_search(text: &str, search: &str) -> Program {
+fn parse_with_search(text: &str, search: &str) -> Program {
     let claims = text
         .split("\n\n")
         .filter(|part| !part.starts_with("search "));
     let claims = claims.collect::<Vec<_>>().join("\n\n");
     let (before, _) = claims.split_once("\ngoal ").expect("its goals come last");
-    read(&format!("{before}\nsearch {search}\n"))
+    parse_protocol(&format!("{before}\nsearch {search}\n"))
 }
 
 #[test]
 fn published_protocols_are_short_and_hold() {
-    for (name, text, lines_max) in TEXTS {
-        assert!(lines(text) <= lines_max, "{name} has {} lines", lines(text));
-        assert_eq!(messages(read(text)), "", "{name}");
+    for (name, text, lines_max) in PROTOCOLS {
+        assert!(
+            count_code_lines(text) <= lines_max,
+            "{name} has {} lines",
+            count_code_lines(text)
+        );
+        assert_eq!(verify_and_report(parse_protocol(text)), "", "{name}");
     }
 }
 
 #[test]
 fn every_labelled_line_of_a_published_protocol_is_needed() {
-    let labels = TEXTS.iter().flat_map(|(name, text, _)| {
-        read(text)
+    let labels = PROTOCOLS.iter().flat_map(|(name, text, _)| {
+        parse_protocol(text)
             .labels
             .into_iter()
             .map(|label| ((*name).to_string(), label))
     });
     let mut labels: BTreeSet<(String, String)> = labels.collect();
-    for (name, label, search, claim) in NEEDED {
-        let program = with_search(text(name), search);
+    for (name, label, search, claim) in ABLATIONS {
+        let program = parse_with_search(protocol_source(name), search);
         let label_id = program
-            .label(label)
+            .find_label(label)
             .unwrap_or_else(|| panic!("{name} has no @{label}"));
-        let found = messages(without(&program, &[label_id]));
+        let found = verify_and_report(without_labelled_lines(&program, &[label_id]));
         let expected = format!("error: `{claim}` ");
         assert!(
             found.contains(&expected),
@@ -300,18 +308,19 @@ fn nobody_gets_a_turn_if_actors_need_not_act_or_messages_need_not_arrive() {
         ("safra", "every order of 2 nodes, messages 1", "detected"),
         ("token", "every order of 2 nodes", "a_turn"),
     ] {
-        let by_hand = text(name)
-            .lines()
-            .map(|line| match line.starts_with("    action ") {
-                true => format!("{} by hand\n", line.trim_end_matches(" by hand")),
-                false => format!("{line}\n"),
-            });
+        let by_hand =
+            protocol_source(name)
+                .lines()
+                .map(|line| match line.starts_with("    action ") {
+                    true => format!("{} by hand\n", line.trim_end_matches(" by hand")),
+                    false => format!("{line}\n"),
+                });
         let lossy = format!("{search}, losses");
         for (text, search) in [
             (by_hand.collect(), search),
-            (text(name).to_string(), &lossy),
+            (protocol_source(name).to_string(), &lossy),
         ] {
-            let found = messages(with_search(&text, search));
+            let found = verify_and_report(parse_with_search(&text, search));
             assert!(
                 found.contains(&format!("error: `{claim}` may never happen")),
                 "{found}"
@@ -323,7 +332,10 @@ fn nobody_gets_a_turn_if_actors_need_not_act_or_messages_need_not_arrive() {
 /// See section 2 of Lamport, Shostak and Pease, "The Byzantine Generals Problem".
 #[test]
 fn three_generals_cannot_agree_if_one_is_a_traitor() {
-    let found = messages(with_search(text("generals"), "every order of 3 generals"));
+    let found = verify_and_report(parse_with_search(
+        protocol_source("generals"),
+        "every order of 3 generals",
+    ));
     assert!(found.contains("`ic` does not hold"), "{found}");
 }
 
@@ -332,7 +344,10 @@ fn three_generals_cannot_agree_if_one_is_a_traitor() {
 #[test]
 fn the_bully_election_breaks_if_crashed_processes_come_back() {
     let rule = "    on restart\n        coordinator = none\n\ninvariant e1";
-    let text = text("bully").replacen("\ninvariant e1", rule, 1);
-    let found = messages(with_search(&text, "every order of 2 processes, crashes"));
+    let text = protocol_source("bully").replacen("\ninvariant e1", rule, 1);
+    let found = verify_and_report(parse_with_search(
+        &text,
+        "every order of 2 processes, crashes",
+    ));
     assert!(found.contains("`e1` does not hold"), "{found}");
 }

@@ -2,24 +2,24 @@
 //! then finds the same run.
 
 use crate::foretold;
-use crate::lessons::{content, lessons};
-use crate::page::deck_in;
-use crate::suite::sized;
+use crate::lessons::{lesson_folders, read_clean_content};
+use crate::page::read_deck;
+use crate::suite::quick_or_full;
 use synod::diagnostic::reader::Reader;
 use synod::protocol::value::Value;
 use synod::scene::Scene;
-use synod::scene::lines::{Sentence, read, write, write_labels};
+use synod::scene::lines::{Sentence, edit_to_set_labels, edit_to_set_story, read_sentences};
 use synod::scene::play::Play;
-use synod::simulation::timeline::{self, Act, Click, Event, Until};
+use synod::simulation::timeline::{self, Click, ClickAction, Event, Until};
 use synod::simulation::world::Step;
-use synod::story::WrittenBeat;
-use synod::story::record::{Part, Wording, record};
-use synod::story::solve::solve;
-use synod::table::keyed::Placed;
+use synod::story::RawBeat;
+use synod::story::record::{BeatScript, RecordedBeat, write_beat_scripts};
+use synod::story::solve::solve_story;
+use synod::table::keyed::Spanned;
 
 /// Parses a file whose only scene is called `a`.
 fn parse_scene(text: &str) -> Scene {
-    let mut scenes = foretold::read("en", &[], text.as_bytes());
+    let mut scenes = foretold::parse_scenes("en", &[], text.as_bytes());
     scenes.remove("a").expect("it is there")
 }
 
@@ -27,7 +27,7 @@ fn sentence(say: &str, does: &[&str], until: &[&str]) -> Sentence {
     let texts = |all: &[&str]| all.iter().map(ToString::to_string).collect();
     Sentence {
         say: say.to_string(),
-        wording: Wording {
+        wording: BeatScript {
             does: texts(does),
             until: texts(until),
         },
@@ -36,7 +36,7 @@ fn sentence(say: &str, does: &[&str], until: &[&str]) -> Sentence {
 
 /// Returns the file after its story has been replaced.
 fn replace_story(text: &str, story: &[Sentence]) -> String {
-    let (place, new) = write(&parse_scene(text), story).expect("there is room");
+    let (place, new) = edit_to_set_story(&parse_scene(text), story).expect("there is room");
     let [before, after] = [&text[..place.range.start], &text[place.range.end..]];
     format!("{before}{new}{after}")
 }
@@ -63,7 +63,7 @@ fn a_new_story_comes_after_the_keys_of_its_scene() {
     }
 
     let inline = parse_scene("scene.a = { cast = { client = 1 } }\n");
-    assert!(write(&inline, &story).is_err());
+    assert!(edit_to_set_story(&inline, &story).is_err());
 }
 
 /// A scene with a story, whose lines have comments.
@@ -79,15 +79,16 @@ protocol = "lamport"
 
 #[test]
 fn sentences_that_stay_keep_their_lines() {
-    let protocol = foretold::file("lessons/clocks/protocols/lamport.protocol");
-    let mut scenes = foretold::read("en", &[("lamport", protocol)], COMMENTED_STORY.as_bytes());
+    let protocol = foretold::read_repository_file("lessons/clocks/protocols/lamport.protocol");
+    let mut scenes =
+        foretold::parse_scenes("en", &[("lamport", protocol)], COMMENTED_STORY.as_bytes());
     let scene = scenes.remove("a").expect("it is there");
     let rewrite = |story: &[Sentence]| {
-        let (place, new) = write(&scene, story).expect("there is room");
+        let (place, new) = edit_to_set_story(&scene, story).expect("there is room");
         COMMENTED_STORY.replacen(&COMMENTED_STORY[place.range], &new, 1)
     };
 
-    let mut story = read(&scene);
+    let mut story = read_sentences(&scene);
     assert_eq!(rewrite(&story), COMMENTED_STORY);
 
     story[1].wording.until.push("rest".to_string());
@@ -110,40 +111,45 @@ fn sentences_that_stay_keep_their_lines() {
 fn labels_replace_a_list_or_become_a_new_one() {
     let labels = ["adopt".to_string()];
     let text = "[scene.a]\ncast = { client = 1 }\n";
-    let edit = write_labels(&parse_scene(text), "without", &labels).expect("there is room");
+    let edit = edit_to_set_labels(&parse_scene(text), "without", &labels).expect("there is room");
     let (place, new) = edit.expect("it changes something");
     assert_eq!(
         (place.range, new.as_str()),
         (31..31, "\nwithout = [\"adopt\"]")
     );
-    assert_eq!(write_labels(&parse_scene(text), "without", &[]), Ok(None));
+    assert_eq!(
+        edit_to_set_labels(&parse_scene(text), "without", &[]),
+        Ok(None)
+    );
 }
 
 /// The stories of the lessons, or some of them in the quick suite.
 fn list_lesson_stories() -> Vec<(String, Scene)> {
     let mut all = Vec::new();
-    for (name, folder) in lessons() {
-        let scenes = content(&name, &deck_in(&folder)).scenes.into_iter();
+    for (name, folder) in lesson_folders() {
+        let scenes = read_clean_content(&name, &read_deck(&folder))
+            .scenes
+            .into_iter();
         let told = scenes.filter(|scene| {
             let play = scene.play.as_ref();
-            play.is_some_and(|play| play.story.is_said())
+            play.is_some_and(|play| play.story.has_authored_sentences())
         });
         all.extend(told.map(|scene| (format!("{name}, {}", scene.name), scene)));
     }
-    all.into_iter().step_by(sized(8, 1)).collect()
+    all.into_iter().step_by(quick_or_full(8, 1)).collect()
 }
 
 /// Splits a run into beats that end at these times.
-fn split_into_beats(events: &[Event], ends: &[u32]) -> Vec<Part> {
+fn split_into_beats(events: &[Event], ends: &[u32]) -> Vec<RecordedBeat> {
     let mut from = 0;
     let part = |end: &u32| {
-        let to = events.partition_point(|event| event.at <= *end);
+        let to = events.partition_point(|event| event.time_ms <= *end);
         let events = events[from..to].to_vec();
         from = to;
-        Part {
+        RecordedBeat {
             events,
             end: *end,
-            earlier: None,
+            existing: None,
         }
     };
     ends.iter().map(part).collect()
@@ -181,10 +187,10 @@ fn thread_cpu_ms() -> u64 {
 
 /// Records a run as a story and solves that story. Returns the number of beats after which both
 /// runs are in the same state.
-fn count_reproduced_beats(name: &str, play: &Play, parts: &[Part]) -> usize {
+fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> usize {
     let goes_on = play.find.is_some();
     let start = thread_cpu_ms();
-    let recorded = record(play.stage(0), goes_on, parts);
+    let recorded = write_beat_scripts(play.run_config(0), goes_on, parts);
     let took = thread_cpu_ms() - start;
     assert!(took <= RECORDING_MS_MAX, "{name} took {took} ms");
 
@@ -192,23 +198,24 @@ fn count_reproduced_beats(name: &str, play: &Play, parts: &[Part]) -> usize {
         Ok(wordings) => wordings,
         Err(unwritten) => {
             println!("{name}: {unwritten}");
-            return unwritten.nth;
+            return unwritten.beat_index;
         }
     };
 
-    let placed = |text: &String| Placed {
+    let placed = |text: &String| Spanned {
         value: text.clone(),
-        place: play.place.clone(),
+        span: play.span.clone(),
     };
-    let beats = wordings.iter().map(|wording| WrittenBeat {
+    let beats = wordings.iter().map(|wording| RawBeat {
         say: placed(&"So.".to_string()),
         does: wording.does.iter().map(placed).collect(),
         until: wording.until.iter().map(placed).collect(),
         look: Vec::new(),
     });
-    let beats: Vec<WrittenBeat> = beats.collect();
-    let reader = Reader::new(&play.place.source);
-    let (solved, _) = solve(&beats, play.stage(0), goes_on, &reader).expect("it has been solved");
+    let beats: Vec<RawBeat> = beats.collect();
+    let reader = Reader::new(&play.span.source);
+    let (solved, _) =
+        solve_story(&beats, play.run_config(0), goes_on, &reader).expect("it has been solved");
 
     let recorded = parts
         .iter()
@@ -227,7 +234,7 @@ fn the_stories_of_lessons_are_reproduced_from_their_runs() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
         let play = scene.play.as_ref().expect("it plays");
-        let parts = split_into_beats(play.story.events(), &play.story.times.ends);
+        let parts = split_into_beats(play.story.events(), &play.story.times.beat_ends_ms);
         all += parts.len();
         same += count_reproduced_beats(&name, play, &parts);
     }
@@ -236,13 +243,15 @@ fn the_stories_of_lessons_are_reproduced_from_their_runs() {
 }
 
 /// Whether a reader has to click for this. Otherwise, actors do it by themselves.
-fn is_click(play: &Play, act: &Act) -> bool {
+fn is_click(play: &Play, act: &ClickAction) -> bool {
     match act {
-        Act::Do(actor, choice) => {
+        ClickAction::Do(actor, choice) => {
             let rule = &play.rules().role(*actor).rules[choice.rule];
-            !play.drive.is_automatic() || rule.is_by_hand() || rule.begins().is_some()
+            !play.drive.is_automatic()
+                || rule.is_click_action()
+                || rule.initialized_register().is_some()
         }
-        Act::Act(_) => !play.drive.is_automatic(),
+        ClickAction::Act(_) => !play.drive.is_automatic(),
         _ => true,
     }
 }
@@ -258,12 +267,12 @@ fn runs_that_readers_have_played_become_stories() {
         let clicks = times
             .clicks
             .iter()
-            .filter(|click| is_click(play, &click.act));
+            .filter(|click| is_click(play, &click.action));
         let clicks: Vec<Click> = clicks.cloned().collect();
-        let end = times.ends.last().expect("it has sentences");
-        let run = timeline::play(play.stage(0), &clicks, Until::Time(*end));
+        let end = times.beat_ends_ms.last().expect("it has sentences");
+        let run = timeline::play_run(play.run_config(0), &clicks, Until::Time(*end));
 
-        let parts = split_into_beats(&run.expect("it can be played").events, &times.ends);
+        let parts = split_into_beats(&run.expect("it can be played").events, &times.beat_ends_ms);
         all += parts.len();
         same += count_reproduced_beats(&name, play, &parts);
     }
@@ -287,7 +296,7 @@ fn a_sentence_lets_a_run_go_on_that_never_rests() {
     let scene = "[scene.a]\nprotocol = \"gossip\"\ncast = { node = 3 }\ndrive = \"auto\"
 story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
   { say = \"And on.\", until = \"2 s\" }]";
-    let read = || foretold::read("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
+    let read = || foretold::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
     let (first, second) = (read(), read());
     let play = first["a"].play.as_ref().expect("it plays");
     assert_eq!(
@@ -295,7 +304,8 @@ story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
         second["a"].play.as_ref().expect("it plays").story.times
     );
 
-    let live = timeline::play(play.stage(0), &[], Until::Time(5_000)).expect("it can be played");
+    let live =
+        timeline::play_run(play.run_config(0), &[], Until::Time(5_000)).expect("it can be played");
     let steps = |events: &[Event]| events.iter().map(|event| event.step).collect::<Vec<Step>>();
     assert!(live.events.len() > 30);
     assert_eq!(steps(play.story.events()), steps(&live.events));
@@ -305,9 +315,9 @@ story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
 fn a_demo_lets_time_pass_in_a_run_that_never_rests() {
     let scene = "[scene.a]\nprotocol = \"gossip\"\ncast = { node = 3 }\ndrive = \"auto\"
 demo = [\"2 s\", \"kill node 1\", \"1 s\"]";
-    let scenes = foretold::read("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
+    let scenes = foretold::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
     let story = &scenes["a"].play.as_ref().expect("it plays").story;
-    let crash = |event: &Event| matches!(event.step, Step::Actor(..));
+    let crash = |event: &Event| matches!(event.step, Step::ActorFault(..));
     let at = story.events().iter().position(crash).expect("it happens");
     assert!(at > 5 && at + 3 < story.events().len());
 }
@@ -332,15 +342,15 @@ role server
     let scene = "[scene.a]\nprotocol = \"ask\"\ncast = { client = 1, server = 1 }
 story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
   { say = \"The second comes first.\", do = \"server 1 gets request 2\" }]";
-    let scenes = foretold::read("en", &[("ask", protocol.into())], scene.as_bytes());
+    let scenes = foretold::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
     let play = scenes["a"].play.as_ref().expect("it plays");
-    let got = |event: &Event| event.happened.said.clone();
-    let said: Vec<String> = play.story.events_of(1).iter().map(got).collect();
+    let got = |event: &Event| event.outcome.sentence.clone();
+    let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
     assert_eq!(said, ["server 1: got 2.", "server 1: got 1."]);
 
-    let mut parts = split_into_beats(play.story.events(), &play.story.times.ends);
+    let mut parts = split_into_beats(play.story.events(), &play.story.times.beat_ends_ms);
     parts[1].events.truncate(1);
-    let story = record(play.stage(0), false, &parts).expect("it can be told");
+    let story = write_beat_scripts(play.run_config(0), false, &parts).expect("it can be told");
     assert_eq!(story[0].does, ["client 1", "client 1"]);
     assert_eq!(story[1].does, ["server 1 gets request 2 from client 1"]);
     assert_eq!(story[1].until, ["0 s"]);
@@ -372,14 +382,14 @@ role server
             "[scene.a]\nprotocol = \"ask\"\ncast = {{ client = 1, server = 2 }}\n\
              drive = \"{drive}\"\n{story}"
         );
-        let scenes = foretold::read("en", &[("ask", protocol.into())], scene.as_bytes());
+        let scenes = foretold::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
         let play = scenes["a"].play.as_ref().expect("it plays");
-        let said = |event: &Event| event.happened.said.clone();
-        let said: Vec<String> = play.story.events_of(1).iter().map(said).collect();
+        let said = |event: &Event| event.outcome.sentence.clone();
+        let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();
         assert_eq!(said, ["server 2: got 1."]);
 
-        let parts = split_into_beats(play.story.events(), &play.story.times.ends);
-        let again = record(play.stage(0), false, &parts).expect("it can be told");
+        let parts = split_into_beats(play.story.events(), &play.story.times.beat_ends_ms);
+        let again = write_beat_scripts(play.run_config(0), false, &parts).expect("it can be told");
         assert_eq!(again[0].does, ["client 1", "hold client 1 > server 2"]);
         assert_eq!(again[1].until, ["server(2).got = 1"]);
     }

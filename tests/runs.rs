@@ -2,17 +2,17 @@
 //! messages never appear or disappear without an event, and the deck's scenes open and end as its
 //! slides say.
 
-use crate::foretold::{large, scenes};
-use crate::protocols::{BOUNDS, read};
+use crate::foretold::{large_scenes, shipped_scenes};
+use crate::protocols::{BOUNDS, parse_protocol};
 use std::collections::BTreeMap;
 use synod::simulation::fault::Fault;
 
 use std::ops::ControlFlow;
 use synod::checker::breadth;
 use synod::checker::finding::{Counterexample, Finding, Violation};
-use synod::checker::question::{Faults, Question, Within};
+use synod::checker::question::{Faults, SearchBounds, SearchSpec};
 use synod::protocol::cluster::Cluster;
-use synod::protocol::evaluate::Choice;
+use synod::protocol::evaluate::ActionChoice;
 use synod::protocol::program::{ClaimId, Program, RoleId};
 use synod::protocol::show;
 use synod::protocol::value::{ActorId, Value};
@@ -21,27 +21,27 @@ use synod::scene::play::Play;
 use synod::simulation::claims;
 use synod::simulation::moves;
 use synod::simulation::settle::Drive;
-use synod::simulation::timeline::{Act, Click, Stage, Timeline, Until, play};
+use synod::simulation::timeline::{Click, ClickAction, RunConfig, Timeline, Until, play_run};
 use synod::simulation::timing::Timing;
-use synod::simulation::told::{self, Untold};
+use synod::simulation::told::{self, UnscheduledBeat};
 use synod::simulation::world::{Rules, Step, World};
 
 const PAXOS: &str = include_str!("../content/protocols/paxos.protocol");
 
-fn playing<'a>(scenes: &'a BTreeMap<String, Scene>, name: &str) -> &'a Play {
+fn find_play<'a>(scenes: &'a BTreeMap<String, Scene>, name: &str) -> &'a Play {
     scenes[name].play.as_ref().expect("it plays")
 }
 
-fn actor(rules: Rules<'_>, role: &str, number: i32) -> ActorId {
-    let role = rules.program.role(role).expect("there is such a role");
+fn find_actor(rules: Rules<'_>, role: &str, number: i32) -> ActorId {
+    let role = rules.program.find_role(role).expect("there is such a role");
     rules
         .cluster
-        .actor(role, number)
+        .find_actor(role, number)
         .expect("there is such an actor")
 }
 
-fn register<'w>(rules: Rules<'_>, world: &'w World, actor: ActorId, name: &str) -> &'w Value {
-    let role = &rules.program.roles[rules.cluster.role(actor)];
+fn register_value<'w>(rules: Rules<'_>, world: &'w World, actor: ActorId, name: &str) -> &'w Value {
+    let role = &rules.program.roles[rules.cluster.role_of(actor)];
     let index = role
         .registers
         .iter()
@@ -50,33 +50,34 @@ fn register<'w>(rules: Rules<'_>, world: &'w World, actor: ActorId, name: &str) 
 }
 
 /// Plays the moves that a search found as a scripted story, as a slide does.
-fn told(spec: &Question<'_>, moves: &[moves::Move]) -> Timeline {
-    let Question {
+fn play_as_story(spec: &SearchSpec<'_>, moves: &[moves::Move]) -> Timeline {
+    let SearchSpec {
         rules,
         start,
         drive,
         ..
     } = spec;
-    let steps = moves::replay(*rules, &mut start.clone(), moves, *drive).expect("it happened");
-    let beat = Untold {
+    let steps =
+        moves::replay_moves(*rules, &mut start.clone(), moves, *drive).expect("it happened");
+    let beat = UnscheduledBeat {
         steps: &steps,
         reading_ms: 0,
-        pace: None,
+        real_timing: None,
     };
-    let told = told::tell(*rules, start, [beat]).expect("it can be told");
-    let timing = Timing::drawn(7);
-    let stage = Stage {
+    let told = told::schedule_story(*rules, start, [beat]).expect("it can be told");
+    let timing = Timing::from_seed(7);
+    let stage = RunConfig {
         rules: *rules,
         drive: *drive,
         opening: start,
         timing: &timing,
-        has_waits: true,
-        told: Some(&told),
-        is_varied: false,
+        has_timers: true,
+        story: Some(&told),
+        randomizes_initial_values: false,
     };
-    let timeline = play(stage, &[], Until::Rest).expect("it can be played");
+    let timeline = play_run(stage, &[], Until::Rest).expect("it can be played");
     assert_eq!(
-        timeline.idle,
+        timeline.ignored_clicks,
         Vec::<usize>::new(),
         "every click of it does something"
     );
@@ -88,18 +89,18 @@ fn told(spec: &Question<'_>, moves: &[moves::Move]) -> Timeline {
 
 /// Returns whether a claim holds after the moves have been serialised, parsed and played as a
 /// story.
-fn shown(spec: &Question<'_>, moves: &[moves::Move], claim: ClaimId) -> bool {
-    let Question {
+fn holds_after_replay(spec: &SearchSpec<'_>, moves: &[moves::Move], claim: ClaimId) -> bool {
+    let SearchSpec {
         rules,
         start,
         drive,
         ..
     } = spec;
-    let serialized = moves::written(*rules, start, *drive, moves).expect("it can be written");
-    let parsed = moves::read(*rules, start, *drive, &serialized).expect("it can be read");
+    let serialized = moves::encode_moves(*rules, start, *drive, moves).expect("it can be written");
+    let parsed = moves::decode_moves(*rules, start, *drive, &serialized).expect("it can be read");
     let rules = *rules;
-    let timeline = told(spec, &parsed);
-    claims::holds_in(
+    let timeline = play_as_story(spec, &parsed);
+    claims::condition_holds_in_world(
         rules,
         &rules.program.claims[claim].condition,
         &timeline.world,
@@ -107,8 +108,8 @@ fn shown(spec: &Question<'_>, moves: &[moves::Move], claim: ClaimId) -> bool {
     .expect("no fault")
 }
 
-fn question<'a>(rules: Rules<'a>, drive: Drive, crashes: bool) -> Question<'a> {
-    let start = World::first(rules).expect("it has first values");
+fn search_spec<'a>(rules: Rules<'a>, drive: Drive, crashes: bool) -> SearchSpec<'a> {
+    let start = World::initial(rules).expect("it has first values");
     let faults = Faults {
         crashes,
         restarts: crashes,
@@ -116,12 +117,12 @@ fn question<'a>(rules: Rules<'a>, drive: Drive, crashes: bool) -> Question<'a> {
         losses: true,
         isolates: false,
     };
-    Question {
+    SearchSpec {
         rules,
         start,
         drive,
         faults,
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     }
@@ -130,14 +131,14 @@ fn question<'a>(rules: Rules<'a>, drive: Drive, crashes: bool) -> Question<'a> {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn what_a_search_reaches_can_be_shown_as_clicks() {
-    let program = read(PAXOS);
+    let program = parse_protocol(PAXOS);
     let cluster = Cluster::new(&[2, 2, 3, 1], vec![1]);
     let rules = Rules {
         program: &program,
         cluster: &cluster,
     };
     for drive in [Drive::Step, Drive::Auto] {
-        let question = question(rules, drive, true);
+        let question = search_spec(rules, drive, true);
         let report = breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
         assert!(
             report.goals.len() >= 3,
@@ -146,7 +147,7 @@ fn what_a_search_reaches_can_be_shown_as_clicks() {
         );
         for (goal, moves) in &report.goals {
             assert!(
-                shown(&question, moves, *goal),
+                holds_after_replay(&question, moves, *goal),
                 "{drive:?} {}",
                 program.claims[*goal].name
             );
@@ -156,33 +157,33 @@ fn what_a_search_reaches_can_be_shown_as_clicks() {
 
 #[test]
 fn what_breaks_without_a_line_can_be_shown_as_clicks() {
-    let program = read(PAXOS);
+    let program = parse_protocol(PAXOS);
     for label in ["adopt", "quorum", "majority"] {
-        let labels = [program.label(label).expect("there is such a line")];
-        let broken = synod::protocol::ablation::without(&program, &labels);
+        let labels = [program.find_label(label).expect("there is such a line")];
+        let broken = synod::protocol::ablation::without_labelled_lines(&program, &labels);
         let cluster = Cluster::new(&[2, 2, 3, 1], vec![1]);
         let rules = Rules {
             program: &broken,
             cluster: &cluster,
         };
-        let question = question(rules, Drive::Step, false);
+        let question = search_spec(rules, Drive::Step, false);
         let report = breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
         let Some(Counterexample {
             violation: Violation::Claim(claim),
             moves,
             ..
-        }) = report.broken
+        }) = report.counterexample
         else {
-            panic!("{label}: {:?}", report.broken)
+            panic!("{label}: {:?}", report.counterexample)
         };
-        assert!(!shown(&question, &moves, claim), "{label}");
+        assert!(!holds_after_replay(&question, &moves, claim), "{label}");
     }
 }
 
 /// If a crash cancels an actor's timer, the timer starts again after the restart.
 #[test]
 fn a_wait_that_a_crash_ends_begins_anew() {
-    let program = read(
+    let program = parse_protocol(
         "role server\n    done = no or yes  durable\n\n    action tick after 1 to 2\n        \
          when done = no\n        done = yes\n\ngoal ticked\n    some a in servers: a.done = yes\n",
     );
@@ -191,7 +192,7 @@ fn a_wait_that_a_crash_ends_begins_anew() {
         program: &program,
         cluster: &cluster,
     };
-    let question = question(rules, Drive::Auto, true);
+    let question = search_spec(rules, Drive::Auto, true);
     let server = ActorId(0);
     let ticks = moves::Move::Act(server, vec![0], None);
     for moves in [
@@ -202,35 +203,35 @@ fn a_wait_that_a_crash_ends_begins_anew() {
             ticks,
         ],
     ] {
-        let timeline = told(&question, &moves);
+        let timeline = play_as_story(&question, &moves);
         let steps: Vec<Step> = timeline.events.iter().map(|event| event.step).collect();
         assert_eq!(
             steps,
             [
-                Step::Actor(Fault::Kill, server),
-                Step::Actor(Fault::Restart, server),
-                Step::Do(server, Choice::only(0))
+                Step::ActorFault(Fault::Kill, server),
+                Step::ActorFault(Fault::Restart, server),
+                Step::Do(server, ActionChoice::without_parameter(0))
             ]
         );
     }
 }
 
 /// Returns clicks on both clients at time 0.
-fn both_ask() -> Vec<Click> {
+fn both_client_clicks() -> Vec<Click> {
     [0, 1]
         .map(|client| Click {
-            at: 0,
-            act: Act::Act(ActorId(client)),
+            time_ms: 0,
+            action: ClickAction::Act(ActorId(client)),
         })
         .to_vec()
 }
 
 /// Returns the departure and arrival time of each message, keyed by sender, receiver and index on
 /// that channel.
-fn flights(timeline: &Timeline) -> BTreeMap<(ActorId, ActorId, u32), (u32, u32)> {
+fn flight_times(timeline: &Timeline) -> BTreeMap<(ActorId, ActorId, u32), (u32, u32)> {
     let mut all = BTreeMap::new();
     for event in &timeline.events {
-        let envelope = event.happened.envelope.iter();
+        let envelope = event.outcome.envelope.iter();
         for envelope in envelope.chain(&timeline.world.flying) {
             let times = timeline.flights[&envelope.id];
             all.insert((envelope.from, envelope.to, envelope.nth), times);
@@ -242,21 +243,21 @@ fn flights(timeline: &Timeline) -> BTreeMap<(ActorId, ActorId, u32), (u32, u32)>
 /// After one additional crash, messages that it does not affect keep their times.
 #[test]
 fn branches_are_comparable() {
-    let scenes = large();
-    let scene = playing(&scenes, "automatic");
+    let scenes = large_scenes();
+    let scene = find_play(&scenes, "automatic");
     let rules = scene.rules();
-    let base = both_ask();
+    let base = both_client_clicks();
     for timing in 0..scene.timings.len() {
-        let stage = scene.stage(timing);
-        let before = flights(&play(stage, &base, Until::Rest).expect("it plays"));
+        let stage = scene.run_config(timing);
+        let before = flight_times(&play_run(stage, &base, Until::Rest).expect("it plays"));
         for (role, number) in [("learner", 3), ("acceptor", 3), ("proposer", 3)] {
-            let killed = actor(rules, role, number);
+            let killed = find_actor(rules, role, number);
             let mut clicks = base.clone();
             clicks.push(Click {
-                at: 1_500,
-                act: Act::Actor(Fault::Kill, killed),
+                time_ms: 1_500,
+                action: ClickAction::ActorFault(Fault::Kill, killed),
             });
-            let after = flights(&play(stage, &clicks, Until::Rest).expect("it plays"));
+            let after = flight_times(&play_run(stage, &clicks, Until::Rest).expect("it plays"));
             let mut same = 0;
             for (message, times) in &before {
                 let Some(others) = after.get(message) else {
@@ -285,20 +286,23 @@ fn branches_are_comparable() {
 
 #[test]
 fn a_message_is_sent_and_then_arrives_or_gets_lost_or_is_under_way() {
-    let scenes = large();
-    let scene = playing(&scenes, "automatic");
-    let learner = actor(scene.rules(), "learner", 1);
+    let scenes = large_scenes();
+    let scene = find_play(&scenes, "automatic");
+    let learner = find_actor(scene.rules(), "learner", 1);
     let clicks: Vec<Click> = [
-        (0, Act::Act(ActorId(0))),
-        (300, Act::Act(ActorId(1))),
-        (900, Act::Actor(Fault::Kill, ActorId(5))),
-        (1_000, Act::Actor(Fault::Kill, learner)),
-        (2_500, Act::Actor(Fault::Restart, ActorId(5))),
+        (0, ClickAction::Act(ActorId(0))),
+        (300, ClickAction::Act(ActorId(1))),
+        (900, ClickAction::ActorFault(Fault::Kill, ActorId(5))),
+        (1_000, ClickAction::ActorFault(Fault::Kill, learner)),
+        (2_500, ClickAction::ActorFault(Fault::Restart, ActorId(5))),
     ]
-    .map(|(at, act)| Click { at, act })
+    .map(|(at, act)| Click {
+        time_ms: at,
+        action: act,
+    })
     .to_vec();
     for time in (0..20_000).step_by(50) {
-        let timeline = play(scene.stage(1), &clicks, Until::Time(time)).expect("it plays");
+        let timeline = play_run(scene.run_config(1), &clicks, Until::Time(time)).expect("it plays");
         let counts = timeline.world.counts;
         let flying = u32::try_from(timeline.world.flying.len()).expect("few");
         assert_eq!(
@@ -312,26 +316,29 @@ fn a_message_is_sent_and_then_arrives_or_gets_lost_or_is_under_way() {
 /// The browser tests expect the same for the link `#run=1/0a0.400a1.2000k4.2600r4/5000` on slide
 /// 23.
 #[test]
-fn a_link_is_a_moment() {
-    let scenes = large();
-    let scene = playing(&scenes, "automatic");
-    let act = |at, act| Click { at, act };
+fn a_link_determines_the_state_of_all_actors() {
+    let scenes = large_scenes();
+    let scene = find_play(&scenes, "automatic");
+    let act = |at, act| Click {
+        time_ms: at,
+        action: act,
+    };
     let clicks = [
-        act(0, Act::Act(ActorId(0))),
-        act(400, Act::Act(ActorId(1))),
-        act(2_000, Act::Actor(Fault::Kill, ActorId(4))),
-        act(2_600, Act::Actor(Fault::Restart, ActorId(4))),
+        act(0, ClickAction::Act(ActorId(0))),
+        act(400, ClickAction::Act(ActorId(1))),
+        act(2_000, ClickAction::ActorFault(Fault::Kill, ActorId(4))),
+        act(2_600, ClickAction::ActorFault(Fault::Restart, ActorId(4))),
     ];
-    let run = play(scene.stage(1), &clicks, Until::Time(5_000)).expect("it plays");
+    let run = play_run(scene.run_config(1), &clicks, Until::Time(5_000)).expect("it plays");
     let actors = scene.cluster.actors().map(|actor| {
-        let role = &scene.program.roles[scene.cluster.role(actor)];
+        let role = &scene.program.roles[scene.cluster.role_of(actor)];
         let state = &run.world.actors[usize::from(actor.0)];
         let mut words = vec![
-            show::actor(&scene.program, &scene.cluster, actor),
+            show::actor_display_name(&scene.program, &scene.cluster, actor),
             state.alive.to_string(),
         ];
         for (register, value) in role.registers.iter().zip(&state.registers) {
-            let raw = show::raw(&scene.program, &scene.cluster, value);
+            let raw = show::format_machine_readable(&scene.program, &scene.cluster, value);
             words.extend(register.shown.is_some().then_some(raw));
         }
         words.join(" ")
@@ -343,17 +350,23 @@ fn a_link_is_a_moment() {
 
 #[test]
 fn a_run_played_further_begins_the_same() {
-    let scenes = large();
-    let scene = playing(&scenes, "automatic");
-    let whole = play(scene.stage(0), &both_ask(), Until::Rest).expect("it plays");
+    let scenes = large_scenes();
+    let scene = find_play(&scenes, "automatic");
+    let whole =
+        play_run(scene.run_config(0), &both_client_clicks(), Until::Rest).expect("it plays");
     for time in (0..whole.now).step_by(333) {
-        let part = play(scene.stage(0), &both_ask(), Until::Time(time)).expect("it plays");
+        let part = play_run(
+            scene.run_config(0),
+            &both_client_clicks(),
+            Until::Time(time),
+        )
+        .expect("it plays");
         assert_eq!(part.events[..], whole.events[..part.events.len()]);
         assert!(
             whole
                 .events
                 .get(part.events.len())
-                .is_none_or(|event| event.at > time)
+                .is_none_or(|event| event.time_ms > time)
         );
     }
 }
@@ -361,7 +374,7 @@ fn a_run_played_further_begins_the_same() {
 /// Slides 15 to 21 each tell what happens with or without a rule.
 #[test]
 fn without_a_rule_the_balances_differ() {
-    let scenes = scenes();
+    let scenes = shipped_scenes();
     let ends = [
         ("prepare", false),
         ("promise", false),
@@ -372,32 +385,40 @@ fn without_a_rule_the_balances_differ() {
         ("small", true),
     ];
     for (name, agree) in ends {
-        let scene = playing(&scenes, name);
+        let scene = find_play(&scenes, name);
         let rules = scene.rules();
-        let claim = rules.program.claim("agreement").expect("it is claimed");
+        let claim = rules
+            .program
+            .find_claim("agreement")
+            .expect("it is claimed");
         let agreement = &rules.program.claims[claim].condition;
         let end = &scene.story.run.world;
-        let holds = claims::holds_in(rules, agreement, end).expect("no fault");
+        let holds = claims::condition_holds_in_world(rules, agreement, end).expect("no fault");
         assert_eq!(holds, agree, "{name}");
-        let learnt = actor(rules, "learner", 2);
-        assert_ne!(*register(rules, end, learnt, "request"), Value::None);
+        let learnt = find_actor(rules, "learner", 2);
+        assert_ne!(*register_value(rules, end, learnt, "request"), Value::None);
     }
 }
 
 #[test]
 fn slide_5_has_a_seed_that_desynchronises_and_one_that_does_not() {
-    let scenes = scenes();
-    let scene = playing(&scenes, "broadcast");
+    let scenes = shipped_scenes();
+    let scene = find_play(&scenes, "broadcast");
     let rules = scene.rules();
-    let out_of_sync = rules.program.claim("out_of_sync").expect("it is claimed");
+    let out_of_sync = rules
+        .program
+        .find_claim("out_of_sync")
+        .expect("it is claimed");
     let out_of_sync = &rules.program.claims[out_of_sync].condition;
     let ends: Vec<bool> = (0..scene.timings.len())
         .map(|timing| {
-            play(scene.stage(timing), &both_ask(), Until::Rest)
+            play_run(scene.run_config(timing), &both_client_clicks(), Until::Rest)
                 .expect("it plays")
                 .world
         })
-        .map(|world| claims::holds_in(rules, out_of_sync, &world).expect("no fault"))
+        .map(|world| {
+            claims::condition_holds_in_world(rules, out_of_sync, &world).expect("no fault")
+        })
         .collect();
     assert!(ends[0], "the first run shows the point: {ends:?}");
     assert!(
@@ -408,74 +429,76 @@ fn slide_5_has_a_seed_that_desynchronises_and_one_that_does_not() {
 
 #[test]
 fn slide_6_is_in_sync_in_every_world() {
-    let scenes = scenes();
-    let scene = playing(&scenes, "primary");
+    let scenes = shipped_scenes();
+    let scene = find_play(&scenes, "primary");
     let program = &scene.program;
     assert!(
         program.claims.iter().any(|claim| claim.name == "in_sync"),
         "it is an invariant"
     );
-    let question = question(scene.rules(), scene.drive, false);
+    let question = search_spec(scene.rules(), scene.drive, false);
     let report = breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
-    assert_eq!((report.broken, report.complete), (None, true));
+    assert_eq!((report.counterexample, report.complete), (None, true));
 }
 
 /// Searches from a world in which two of three acceptors have crashed. With `votes_first`, one of
 /// them has voted before its crash.
-fn without_acceptors(program: &Program, votes_first: bool) -> Finding {
+fn search_after_acceptor_crashes(program: &Program, votes_first: bool) -> Finding {
     let cluster = Cluster::new(&[1, 2, 3, 1], vec![1]);
     let rules = Rules {
         program,
         cluster: &cluster,
     };
-    let timing = Timing::drawn(1);
-    let opening = World::first(rules).expect("it has first values");
-    let stage = Stage {
+    let timing = Timing::from_seed(1);
+    let opening = World::initial(rules).expect("it has first values");
+    let stage = RunConfig {
         rules,
         drive: Drive::Auto,
         opening: &opening,
         timing: &timing,
-        has_waits: true,
-        told: None,
-        is_varied: false,
+        has_timers: true,
+        story: None,
+        randomizes_initial_values: false,
     };
-    let mut timeline = Timeline::open(stage).expect("it opens");
+    let mut timeline = Timeline::start(stage).expect("it opens");
     if votes_first {
         timeline
-            .click(stage, Act::Act(ActorId(0)))
+            .apply_click(stage, ClickAction::Act(ActorId(0)))
             .expect("it plays");
         // As soon as one acceptor has voted, it and another one crash.
         let mut time = 0;
         let voted = |timeline: &Timeline| {
-            let acceptors = cluster.of(RoleId(2));
+            let acceptors = cluster.actors_of_role(RoleId(2));
             let mut voters = acceptors.filter(|acceptor| {
-                *register(rules, &timeline.world, *acceptor, "request") != Value::None
+                *register_value(rules, &timeline.world, *acceptor, "request") != Value::None
             });
             voters.next()
         };
         while voted(&timeline).is_none() {
             time += 10;
-            timeline.run(stage, Until::Time(time)).expect("it plays");
+            timeline
+                .advance(stage, Until::Time(time))
+                .expect("it plays");
         }
         let voter = voted(&timeline).expect("the loop ended");
         let other = cluster
-            .of(RoleId(2))
+            .actors_of_role(RoleId(2))
             .find(|acceptor| *acceptor != voter)
             .expect("there are three");
         for acceptor in [voter, other] {
             timeline
-                .click(stage, Act::Actor(Fault::Kill, acceptor))
+                .apply_click(stage, ClickAction::ActorFault(Fault::Kill, acceptor))
                 .expect("it plays");
         }
     } else {
-        for acceptor in cluster.of(RoleId(2)).take(2) {
+        for acceptor in cluster.actors_of_role(RoleId(2)).take(2) {
             timeline
-                .click(stage, Act::Actor(Fault::Kill, acceptor))
+                .apply_click(stage, ClickAction::ActorFault(Fault::Kill, acceptor))
                 .expect("it plays");
         }
     }
     let start = timeline.world;
-    let spec = Question {
+    let spec = SearchSpec {
         rules,
         start,
         drive: Drive::Auto,
@@ -483,7 +506,7 @@ fn without_acceptors(program: &Program, votes_first: bool) -> Finding {
             crashes: true,
             ..Faults::default()
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
@@ -492,8 +515,8 @@ fn without_acceptors(program: &Program, votes_first: bool) -> Finding {
 
 #[test]
 fn nothing_is_elected_once_two_acceptors_are_dead_that_have_not_voted() {
-    let program = read(PAXOS);
-    let report = without_acceptors(&program, false);
+    let program = parse_protocol(PAXOS);
+    let report = search_after_acceptor_crashes(&program, false);
     assert!(report.complete);
     assert_eq!(report.outcomes.keys().collect::<Vec<_>>(), ["none"]);
 }
@@ -502,7 +525,7 @@ fn nothing_is_elected_once_two_acceptors_are_dead_that_have_not_voted() {
 /// makes a majority.
 #[test]
 fn a_vote_cast_before_a_crash_still_counts() {
-    let report = without_acceptors(&read(PAXOS), true);
+    let report = search_after_acceptor_crashes(&parse_protocol(PAXOS), true);
     assert!(report.complete);
     assert!(
         report.outcomes.contains_key("add 10"),

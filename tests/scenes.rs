@@ -1,7 +1,9 @@
 //! Scenes that leave out a line or ask for a run: what the build finds for them, and its messages
 //! if it finds nothing.
 
-use crate::deck::{HEADER, build, built, inputs, page, paxos};
+use crate::deck::{
+    HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
+};
 use crate::foretold;
 use synod::protocol::value::Value;
 use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
@@ -12,10 +14,11 @@ use synod::verify::cache::ResultCache;
 fn paxos_deck(scene: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = format!("[scene.a]\nslides = [0]\nprotocol = \"paxos\"\n{scene}");
-    let mut deck = inputs(table.as_bytes(), &scenes);
-    deck.content
-        .files
-        .insert("protocols/paxos.protocol".to_string(), paxos().into_bytes());
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
+    deck.content.files.insert(
+        "protocols/paxos.protocol".to_string(),
+        paxos_without_searches().into_bytes(),
+    );
     deck
 }
 
@@ -26,7 +29,7 @@ fn a_scene_without_a_line_may_break_and_shows_how() {
     let deck = paxos_deck(&format!(
         "{SMALL}without = [\"adopt\"]\nfind = \"elections_agree\"\n"
     ));
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     assert!(
         site.checks.contains("\"broken\":\"elections_agree\""),
@@ -38,8 +41,11 @@ fn a_scene_without_a_line_may_break_and_shows_how() {
         checks: site.checks.clone(),
         ..deck
     };
-    let kept = build(&again).0.expect("it builds");
-    assert_eq!(page(&site, "index.html"), page(&kept, "index.html"));
+    let kept = try_build(&again).0.expect("it builds");
+    assert_eq!(
+        page_html(&site, "index.html"),
+        page_html(&kept, "index.html")
+    );
     assert_eq!(site.checks, kept.checks);
 }
 
@@ -68,9 +74,12 @@ fn a_run_that_breaks_a_claim_or_reaches_a_goal_stops_there_and_says_whose_values
             '✕',
         ),
     ] {
-        let (site, messages) = build(&paxos_deck(&format!("{SMALL}{scene}")));
+        let (site, messages) = try_build(&paxos_deck(&format!("{SMALL}{scene}")));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
-        let (slide, paper) = (page(&site, "index.html"), page(&site, "print.html"));
+        let (slide, paper) = (
+            page_html(&site, "index.html"),
+            page_html(&site, "print.html"),
+        );
         for text in [&slide, &paper] {
             assert!(
                 text.contains(&format!("data-end=\"{sign}\"")),
@@ -98,7 +107,10 @@ fn a_claim_about_steps_is_broken_in_its_own_words() {
     let protocol = "role shop\n    price = 1\n    action sell by hand\n        when price = 1\n        \
                     price = 0\nnever decreases shop.price\n    say \"It sells at an old price.\"\n";
     let scene = "cast = { shop = 1 }\nfind = \"shop.price\"\n";
-    let page = page(&built(&deck_with_protocol(protocol, scene)), "index.html");
+    let page = page_html(
+        &build_or_panic(&deck_with_protocol(protocol, scene)),
+        "index.html",
+    );
     let said = "✕ It sells at an old price: shop 1 had price 1 and now has price 0.";
     assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
@@ -108,7 +120,10 @@ fn a_claim_about_steps_without_words_says_who_has_changed_and_how() {
     let protocol = "role shop\n    price = 1\n    action sell by hand\n        when price = 1\n        \
                     price = 0\nnever decreases shop.price\n";
     let scene = "cast = { shop = 1 }\nfind = \"shop.price\"\n";
-    let page = page(&built(&deck_with_protocol(protocol, scene)), "index.html");
+    let page = page_html(
+        &build_or_panic(&deck_with_protocol(protocol, scene)),
+        "index.html",
+    );
     let said = "✕ Shop 1 had price 1 and now has price 0.";
     assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
@@ -130,7 +145,10 @@ fn roles_have_english_plurals_and_protocols_may_use_the_former_ones() {
              price = 0\ninvariant cheap\n    all {claim}\n"
         );
         let scene = "cast = { process = 3 }\n";
-        let page = page(&built(&deck_with_protocol(&protocol, scene)), "index.html");
+        let page = page_html(
+            &build_or_panic(&deck_with_protocol(&protocol, scene)),
+            "index.html",
+        );
         assert!(page.contains("3 processes"), "{:?}", step_sentences(&page));
     }
 }
@@ -138,9 +156,9 @@ fn roles_have_english_plurals_and_protocols_may_use_the_former_ones() {
 #[test]
 fn a_scene_may_play_without_showing_what_actors_hold() {
     for (registers, shows) in [("", true), ("registers = {}\n", false)] {
-        let (site, messages) = build(&paxos_deck(&format!("{SMALL}{registers}")));
+        let (site, messages) = try_build(&paxos_deck(&format!("{SMALL}{registers}")));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
-        let slide = page(&site, "index.html");
+        let slide = page_html(&site, "index.html");
         assert_eq!(slide.contains("class=\"value"), shows, "{registers}");
     }
 }
@@ -150,16 +168,16 @@ fn a_scene_may_play_without_showing_what_actors_hold() {
 fn a_scene_may_have_a_line_for_each_actor() {
     let story = "picture = \"lines\"\nstory = [\n  { say = \"A\", do = \"client 1\" },\n  \
                  { say = \"B\", until = \"proposer 1 gets request\" },\n]\n";
-    let (site, messages) = build(&paxos_deck(&format!("{SMALL}{story}")));
+    let (site, messages) = try_build(&paxos_deck(&format!("{SMALL}{story}")));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let events = |html: &str| html.matches("<circle cx").count();
-    let slide = page(&site, "index.html");
+    let slide = page_html(&site, "index.html");
     let (_, lines) = slide
         .split_once("class=\"history wide\"")
         .expect("the picture has lines");
     let all = events(lines.split("class=\"beside\"").next().expect("it ends"));
     assert!(!slide.contains("class=\"value"), "values stand at events");
-    let paper = page(&site, "print.html");
+    let paper = page_html(&site, "print.html");
     let frames: Vec<usize> = paper
         .split("class=\"history\"")
         .skip(2)
@@ -186,7 +204,7 @@ fn readers_see_what_a_protocol_says_to_them_and_no_other_comments() {
     let with = |comments: &str| format!("{comments}\n{own}\n").into_bytes();
     *protocol =
         with("# Private.\n#: As in **“Paxos”**:\n#:\n#: - one\n#:   line\n# Hidden.\n#: - two");
-    let slide = page(&build(&deck).0.expect("it builds"), "index.html");
+    let slide = page_html(&try_build(&deck).0.expect("it builds"), "index.html");
     assert!(slide.contains("About this protocol"), "{slide}");
     assert!(
         slide.contains("<p>As in <strong>“Paxos”</strong>:</p>"),
@@ -199,12 +217,12 @@ fn readers_see_what_a_protocol_says_to_them_and_no_other_comments() {
         "protocols/paxos.protocol".to_string(),
         with("# Private.\n#: A [link](9.html)."),
     );
-    let (_, messages) = build(&deck);
+    let (_, messages) = try_build(&deck);
     assert!(messages.contains("paxos.protocol:2:"), "{messages}");
     deck.content
         .files
         .insert("protocols/paxos.protocol".to_string(), with("# Private."));
-    let slide = page(&build(&deck).0.expect("it builds"), "index.html");
+    let slide = page_html(&try_build(&deck).0.expect("it builds"), "index.html");
     assert!(!slide.contains("About this protocol"));
 }
 
@@ -212,7 +230,7 @@ fn readers_see_what_a_protocol_says_to_them_and_no_other_comments() {
 fn a_scene_finds_the_run_that_reaches_a_goal() {
     for drive in ["step", "auto"] {
         let scene = format!("{SMALL}drive = \"{drive}\"\nfind = \"duel\"\n");
-        let (site, messages) = build(&paxos_deck(&scene));
+        let (site, messages) = try_build(&paxos_deck(&scene));
         assert!(site.is_some(), "{drive}: {messages}");
     }
 }
@@ -227,7 +245,7 @@ fn a_scene_finds_as_short_a_run_where_no_message_is_dead() {
     let run = |label: &str, keeps: &dyn Fn(&&str) -> bool| {
         let scene = format!("{cast}without = [\"{label}\"]\nfind = \"elections_agree\"\n");
         let mut deck = paxos_deck(&scene);
-        let lines: Vec<String> = paxos()
+        let lines: Vec<String> = paxos_without_searches()
             .lines()
             .filter(keeps)
             .map(|it| format!("{it}\n"))
@@ -236,7 +254,7 @@ fn a_scene_finds_as_short_a_run_where_no_message_is_dead() {
         deck.content
             .files
             .insert("protocols/paxos.protocol".to_string(), text);
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         let Some(site) = site else {
             assert!(
                 messages.contains("no run of this scene leads to"),
@@ -277,9 +295,9 @@ fn a_scene_finds_as_short_a_run_where_no_message_is_dead() {
 fn a_search_begins_where_the_story_ends() {
     let told = |story: &str| {
         let scene = format!("{SMALL}without = [\"adopt\"]\n{story}find = \"elections_agree\"\n");
-        let (site, messages) = build(&paxos_deck(&scene));
+        let (site, messages) = try_build(&paxos_deck(&scene));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
-        let page = page(&site, "index.html");
+        let page = page_html(&site, "index.html");
         let (_, told) = page.split_once("id=\"told\"><li>").expect("it has a story");
         let (told, _) = told.split_once("</ol>").expect("it ends");
         told.split("<li>").map(str::to_string).collect::<Vec<_>>()
@@ -301,7 +319,7 @@ fn a_search_begins_where_the_story_ends() {
 #[test]
 fn a_goal_that_no_run_reaches_is_a_mistake_of_the_scene() {
     let scene = "cast = { client = 1, proposer = 1, acceptor = 1, learner = 1 }\nfind = \"duel\"\n";
-    let (site, messages) = build(&paxos_deck(scene));
+    let (site, messages) = try_build(&paxos_deck(scene));
     assert!(site.is_none());
     assert!(
         messages.contains("no run of this scene leads to `duel`"),
@@ -317,9 +335,9 @@ fn a_scene_has_limits_of_its_own() {
         let cast = "cast = { client = 1, proposer = 2, acceptor = 1, learner = 1 }";
         paxos_deck(&format!("{cast}\n{limits}\nfind = \"duel\"\n"))
     };
-    let (site, messages) = build(&scene("limits = { tries = 2 }"));
+    let (site, messages) = try_build(&scene("limits = { tries = 2 }"));
     assert!(site.is_some(), "{messages}");
-    let (site, messages) = build(&scene("limits = { tries = 0 }"));
+    let (site, messages) = try_build(&scene("limits = { tries = 0 }"));
     assert!(site.is_none());
     assert!(
         messages.contains("no run of this scene leads to `duel`"),
@@ -330,7 +348,7 @@ fn a_scene_has_limits_of_its_own() {
 #[test]
 fn a_scene_is_searched_as_far_as_its_budget_says() {
     let counted = |budget: &str| {
-        let (site, messages) = build(&paxos_deck(&format!("{SMALL}{budget}")));
+        let (site, messages) = try_build(&paxos_deck(&format!("{SMALL}{budget}")));
         let checks = site.unwrap_or_else(|| panic!("{messages}")).checks.clone();
         ResultCache::read(&checks)
             .facts
@@ -347,11 +365,12 @@ fn a_scene_is_searched_as_far_as_its_budget_says() {
 #[test]
 fn a_protocol_that_breaks_fails_the_build_with_the_run_that_breaks_it() {
     let mut deck = paxos_deck(SMALL);
-    let broken = paxos().replace(">= majority(acceptors)      @quorum", ">= 1      @quorum");
+    let broken = paxos_without_searches()
+        .replace(">= majority(acceptors)      @quorum", ">= 1      @quorum");
     deck.content
         .files
         .insert("protocols/paxos.protocol".to_string(), broken.into_bytes());
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_none());
     assert!(
         messages.contains("the shortest run that breaks it has"),
@@ -369,12 +388,12 @@ fn a_protocol_that_breaks_fails_the_build_with_the_run_that_breaks_it() {
 fn the_dead_are_not_exchanged_with_the_living() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = "[scene.a]\nslides = [0]\nprotocol = \"p\"\ncast = { client = 1, server = 3 }\ndead = [\"server 2\"]\nfind = \"all_but_one\"\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     let text = "role client outside\n    sent = no or yes\n    action ask by hand\n        when sent = no\n        sent = yes\n        send ask() to servers\nrole server\n    asked = no or yes\n    on ask() from c\n        asked = yes\ngoal all_but_one\n    count(s in servers: s.asked = yes) = 2\ninvariant some_lack\n    count(s in servers: s.asked = yes) < 3\n";
     deck.content
         .files
         .insert("protocols/p.protocol".to_string(), text.as_bytes().to_vec());
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     // The start, the client has asked, one of the two servers has received the request, or both
     // have: four states, not three.
@@ -404,18 +423,18 @@ fn replace_cached_runs(checks: &str, run: &str) -> String {
 #[test]
 fn a_run_that_was_kept_is_played_before_it_is_believed() {
     let deck = paxos_deck(FINDS);
-    let site = build(&deck).0.expect("it builds");
+    let site = try_build(&deck).0.expect("it builds");
     for run in ["", "4000000000", "0.0.0.0", "1"] {
         let again = Inputs {
             checks: replace_cached_runs(&site.checks, run),
             ..deck.clone()
         };
         assert_ne!(again.checks, site.checks);
-        let (other, messages) = build(&again);
+        let (other, messages) = try_build(&again);
         let other = other.unwrap_or_else(|| panic!("{run:?}: {messages}"));
         assert_eq!(
-            page(&site, "index.html"),
-            page(&other, "index.html"),
+            page_html(&site, "index.html"),
+            page_html(&other, "index.html"),
             "{run:?}"
         );
         assert_eq!(site.checks, other.checks, "{run:?}");
@@ -426,12 +445,12 @@ fn a_run_that_was_kept_is_played_before_it_is_believed() {
 #[test]
 fn what_was_kept_and_is_damaged_is_searched_again() {
     let deck = paxos_deck(FINDS);
-    let site = build(&deck).0.expect("it builds");
+    let site = try_build(&deck).0.expect("it builds");
     for at in (0..site.checks.len()).step_by(7) {
         let mut damaged = site.checks.clone().into_bytes();
         damaged[at] = if damaged[at] == b'1' { b'2' } else { b'1' };
         let checks = String::from_utf8_lossy(&damaged).into_owned();
-        let (other, messages) = build(&Inputs {
+        let (other, messages) = try_build(&Inputs {
             checks,
             ..deck.clone()
         });
@@ -444,7 +463,7 @@ fn what_was_kept_and_is_damaged_is_searched_again() {
 fn deck_with_protocol(protocol: &str, scene: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = format!("[scene.a]\nslides = [0]\nprotocol = \"p\"\n{scene}");
-    let mut deck = inputs(table.as_bytes(), &scenes);
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
     deck.content.files.insert(
         "protocols/p.protocol".to_string(),
         protocol.as_bytes().to_vec(),
@@ -499,16 +518,16 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     let scene = |demo: &[&str]| {
         format!("cast = {{ client = 1, server = 1 }}\ndrive = \"auto\"\ndemo = {demo:?}\n")
     };
-    let (site, messages) = build(&deck_with_protocol(ASKING, &scene(&demo)));
+    let (site, messages) = try_build(&deck_with_protocol(ASKING, &scene(&demo)));
     assert!(
         site.is_none() && messages.contains("this click does nothing"),
         "it never crashed"
     );
     let mut demo = demo.to_vec();
     demo.pop();
-    let (site, messages) = build(&deck_with_protocol(ASKING, &scene(&demo)));
+    let (site, messages) = try_build(&deck_with_protocol(ASKING, &scene(&demo)));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let slide = page(&site, "index.html");
+    let slide = page_html(&site, "index.html");
     assert_eq!(
         step_sentences(&slide),
         [
@@ -533,12 +552,12 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
         slide.contains("class=\"cut\" d=\"M315 "),
         "the lane of who is isolated is marked"
     );
-    let paper = page(&site, "print.html");
+    let paper = page_html(&site, "print.html");
     assert!(paper.contains("class=\"server isolated\""), "{paper}");
     let start = "start = [\"isolate server 1\"]\nfaults = [\"heal\"]\n";
-    let (site, messages) = build(&deck_with_protocol(ASKING, &(scene(&["client 1"]) + start)));
+    let (site, messages) = try_build(&deck_with_protocol(ASKING, &(scene(&["client 1"]) + start)));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let slide = page(&site, "index.html");
+    let slide = page_html(&site, "index.html");
     assert!(slide.contains("class=\"server isolated\""), "{slide}");
     assert!(
         slide.contains("Server 1 is isolated.</p>"),
@@ -570,7 +589,7 @@ fn a_split_network_has_two_sides_and_clients_reach_both() {
              drive = \"auto\"\nstart = [\"split server 1, server 2\"]\nfaults = [\"split\"]\n\
              demo = [{demo}]\n"
         );
-        let mut scenes = foretold::read("en", &[("p", TALKING.into())], scene.as_bytes());
+        let mut scenes = foretold::parse_scenes("en", &[("p", TALKING.into())], scene.as_bytes());
         let play = scenes
             .remove("a")
             .and_then(|scene| scene.play)
@@ -594,9 +613,9 @@ fn a_split_network_has_two_sides_and_clients_reach_both() {
 fn a_message_that_is_duplicated_arrives_twice() {
     let scene = "cast = { client = 1, server = 1 }\ndrive = \"auto\"\n\
         demo = [\"client 1\", \"duplicate client 1 > server 1 @ 0ms\"]\n";
-    let (site, messages) = build(&deck_with_protocol(ASKING, scene));
+    let (site, messages) = try_build(&deck_with_protocol(ASKING, scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let slide = page(&site, "index.html");
+    let slide = page_html(&site, "index.html");
     let told = step_sentences(&slide);
     assert_eq!(
         told[1],
@@ -618,9 +637,12 @@ fn a_message_shows_what_its_protocol_says() {
     let shown = format!("{send} as \"first ask\" if answers = 0 else \"ask after {{answers}}\"");
     let scene = "cast = { client = 1, server = 1 }\ndrive = \"auto\"\n\
         demo = [\"client 1\", \"client 1 @ 9s\"]\n";
-    let (site, messages) = build(&deck_with_protocol(&ASKING.replace(send, &shown), scene));
+    let (site, messages) = try_build(&deck_with_protocol(&ASKING.replace(send, &shown), scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let (slide, paper) = (page(&site, "index.html"), page(&site, "print.html"));
+    let (slide, paper) = (
+        page_html(&site, "index.html"),
+        page_html(&site, "print.html"),
+    );
     for words in [">first ask</text>", ">ask after 1</text>"] {
         assert!(slide.contains(words), "the diagram lacks {words}");
         assert!(paper.contains(words), "paper lacks {words}");
@@ -631,9 +653,9 @@ fn a_message_shows_what_its_protocol_says() {
 fn a_message_to_who_has_crashed_is_lost() {
     let scene = "cast = { client = 1, server = 1 }\ndrive = \"auto\"\n\
         demo = [\"client 1\", \"kill server 1 @ 0ms\"]\n";
-    let (site, messages) = build(&deck_with_protocol(ASKING, scene));
+    let (site, messages) = try_build(&deck_with_protocol(ASKING, scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let slide = page(&site, "index.html");
+    let slide = page_html(&site, "index.html");
     assert_eq!(
         step_sentences(&slide),
         [
@@ -673,9 +695,9 @@ fn a_scene_finds_what_breaks_where_readers_may_duplicate_messages() {
             )
         };
         let deck = deck_with_protocol(PAYING, &scene("\"duplicate\""));
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         let site = site.unwrap_or_else(|| panic!("{messages}"));
-        let slide = page(&site, "index.html");
+        let slide = page_html(&site, "index.html");
         assert_eq!(
             step_sentences(&slide),
             [
@@ -691,9 +713,10 @@ fn a_scene_finds_what_breaks_where_readers_may_duplicate_messages() {
         };
         assert_eq!(
             slide,
-            page(&build(&again).0.expect("it builds"), "index.html")
+            page_html(&try_build(&again).0.expect("it builds"), "index.html")
         );
-        let (site, messages) = build(&deck_with_protocol(PAYING, &scene("\"drop\", \"isolate\"")));
+        let (site, messages) =
+            try_build(&deck_with_protocol(PAYING, &scene("\"drop\", \"isolate\"")));
         assert!(
             site.is_none() && messages.contains("no run of this scene leads to"),
             "{messages}"
@@ -729,7 +752,7 @@ search every order of 1 client, 1 server
             .files
             .insert("protocols/paxos.protocol".into(), text.into());
         deck.checks = checks.to_string();
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         site.unwrap_or_else(|| panic!("{messages}"))
     };
     let kept = of(text, "").checks;
@@ -742,8 +765,8 @@ search every order of 1 client, 1 server
         let changed = text.replace(from, to);
         let (with, without) = (of(&changed, &kept), of(&changed, ""));
         assert_eq!(
-            page(&with, "index.html"),
-            page(&without, "index.html"),
+            page_html(&with, "index.html"),
+            page_html(&without, "index.html"),
             "{from}: {to}"
         );
         assert_eq!(with.checks, without.checks, "{from}: {to}");
@@ -797,7 +820,7 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
         "cast = { node = 2 }\n",
         "cast = { node = 3 }\nlimits = { most = 3 }\n",
     ] {
-        let (site, messages) = build(&deck_with_protocol(LEAVING, scene));
+        let (site, messages) = try_build(&deck_with_protocol(LEAVING, scene));
         assert!(
             site.is_none() && messages.contains("`somebody` does not hold"),
             "{messages}"
@@ -807,9 +830,9 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
             "{messages}"
         );
         let deck = deck_with_protocol(LEAVING, &format!("{scene}find = \"somebody\"\n"));
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         let site = site.unwrap_or_else(|| panic!("{messages}"));
-        let slide = page(&site, "index.html");
+        let slide = page_html(&site, "index.html");
         assert!(
             step_sentences(&slide)
                 .last()
@@ -821,7 +844,7 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
         };
         assert_eq!(
             slide,
-            page(&build(&again).0.expect("it builds"), "index.html")
+            page_html(&try_build(&again).0.expect("it builds"), "index.html")
         );
     }
 }
@@ -831,7 +854,7 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
 fn a_scene_shows_what_breaks_if_channels_do_not_keep_order() {
     let cast = "cast = { writer = 1, reader = 1 }\n";
     let finds = format!("{cast}find = \"in_order\"\n");
-    let (site, messages) = build(&deck_with_protocol(READING, &finds));
+    let (site, messages) = try_build(&deck_with_protocol(READING, &finds));
     assert!(
         site.is_none() && messages.contains("no run of this scene leads to"),
         "{messages}"
@@ -846,8 +869,8 @@ fn a_scene_shows_what_breaks_if_channels_do_not_keep_order() {
             "“in order” does not hold",
         ),
     ] {
-        let (site, messages) = build(&deck_with_protocol(READING, &scene));
-        let slide = page(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
+        let (site, messages) = try_build(&deck_with_protocol(READING, &scene));
+        let slide = page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
         assert!(slide.contains(shows), "{scene}: {slide}");
     }
 }
@@ -865,7 +888,7 @@ fn a_claim_that_breaks_before_anybody_clicks_is_broken_when_the_slide_opens() {
     ] {
         let scene = format!("cast = {{ node = 2 }}\ndrive = \"auto\"\nfind = \"{find}\"\n");
         let text = format!("{role}{claim}search every order of 1 node\n");
-        let (site, messages) = build(&deck_with_protocol(&text, &scene));
+        let (site, messages) = try_build(&deck_with_protocol(&text, &scene));
         let told = format!("`{find}` is already {is_so} when the slide opens");
         assert!(site.is_none() && messages.contains(&told), "{messages}");
     }
@@ -875,7 +898,7 @@ fn a_claim_that_breaks_before_anybody_clicks_is_broken_when_the_slide_opens() {
 #[test]
 fn a_search_for_a_run_goes_on_when_the_budget_is_used_up() {
     let scene = format!("{SMALL}find = \"duel\"\nbudget = {{ states = 9, orders = 1 }}\n");
-    let (site, messages) = build(&paxos_deck(&scene));
+    let (site, messages) = try_build(&paxos_deck(&scene));
     assert!(site.is_some(), "{messages}");
 }
 
@@ -898,11 +921,11 @@ fn keys_that_have_no_effect_are_warnings() {
         ),
     ] {
         let scenes = format!("[scene.a]\ncast = {{ client = 2 }}\n{protocol}{keys}\n");
-        let mut deck = inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes);
+        let mut deck = make_inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes);
         let text = "role client\n    n = 0\n    action ask by hand\n        n = 1\n";
         let files = &mut deck.content.files;
         files.insert("protocols/p.protocol".to_string(), text.into());
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         assert!(site.is_some(), "{messages}");
         assert!(messages.contains(expected), "{keys}: {messages}");
         assert_eq!(messages.is_empty(), expected.is_empty(), "{messages}");
@@ -935,7 +958,8 @@ fn every_key_is_reported_where_the_schema_does_not_allow_it() {
         };
         let line = sample_line(*key);
         let scenes = format!("[scene.a]\ncast = {{ client = 1 }}\n{protocol}{line}");
-        let (site, messages) = build(&inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes));
+        let (site, messages) =
+            try_build(&make_inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes));
         assert!(messages.contains(expected), "{line}{messages}");
         assert_eq!(site.is_some(), builds, "{line}{messages}");
     }
@@ -943,7 +967,7 @@ fn every_key_is_reported_where_the_schema_does_not_allow_it() {
 
 #[test]
 fn an_unknown_key_is_answered_with_all_keys_in_the_order_of_the_schema() {
-    let (_, messages) = build(&paxos_deck(&format!("{SMALL}zzzzzzzz = 1\n")));
+    let (_, messages) = try_build(&paxos_deck(&format!("{SMALL}zzzzzzzz = 1\n")));
     let (_, list) = messages.split_once("available:").expect("it lists keys");
     let listed: Vec<&str> = list.split('`').skip(1).step_by(2).collect();
     assert_eq!(listed, SceneKey::names_where(|_| true));
@@ -957,7 +981,7 @@ fn an_inherited_cast_that_lacks_a_receiver_is_an_error() {
                   [scene.b]\nslides = [0]\nafter = \"a\"\nprotocol = \"p\"\n";
     let files = &mut deck.content.files;
     files.insert("scenes.toml".to_string(), scenes.into());
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_none());
     assert!(messages.contains("but the cast has none"), "{messages}");
 }

@@ -2,12 +2,12 @@
 //! runs, and warnings about claims that no search checks.
 
 use crate::binary::synod_binary;
-use crate::deck::{HEADER, build, inputs};
+use crate::deck::{HEADER, make_inputs, try_build};
 use crate::foretold::FORKS;
-use crate::protocols::read;
-use crate::watched::Watched;
+use crate::protocols::parse_protocol;
+use crate::watched::WatchProcess;
 use std::ops::ControlFlow;
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, timed};
 use synod::protocol::cluster::Cluster;
 use synod::simulation::claims;
@@ -16,13 +16,13 @@ use synod::simulation::settle::Drive;
 use synod::simulation::timeline::Event;
 use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress, Site};
-use synod::verify::session::News;
+use synod::verify::session::SearchEvent;
 
 /// Returns a deck with one slide, whose scene plays `protocol` and has the keys in `scene`.
-fn deck(protocol: &str, scene: &str) -> Inputs {
+fn deck_with_scene(protocol: &str, scene: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = format!("[scene.a]\nslides = [0]\nprotocol = \"p\"\n{scene}");
-    let mut deck = inputs(table.as_bytes(), &scenes);
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
     deck.content.files.insert(
         "protocols/p.protocol".to_string(),
         protocol.as_bytes().to_vec(),
@@ -31,29 +31,29 @@ fn deck(protocol: &str, scene: &str) -> Inputs {
 }
 
 /// Asserts that the deck builds, and returns the diagnostics.
-fn builds(protocol: &str, scene: &str) -> String {
-    let (site, messages) = build(&deck(protocol, scene));
+fn assert_builds(protocol: &str, scene: &str) -> String {
+    let (site, messages) = try_build(&deck_with_scene(protocol, scene));
     assert!(site.is_some(), "{messages}");
     messages
 }
 
 /// Asserts that the build fails, and returns the diagnostics.
-fn fails(protocol: &str, scene: &str) -> String {
-    let (site, messages) = build(&deck(protocol, scene));
+fn assert_fails(protocol: &str, scene: &str) -> String {
+    let (site, messages) = try_build(&deck_with_scene(protocol, scene));
     assert!(site.is_none(), "it builds");
     messages
 }
 
 /// Asserts that the deck builds, and returns all warnings, including the optional ones.
-fn advice(protocol: &str, scene: &str) -> String {
-    let mut deck = deck(protocol, scene);
+fn collect_warnings(protocol: &str, scene: &str) -> String {
+    let mut deck = deck_with_scene(protocol, scene);
     deck.extras.advice = true;
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_some(), "{messages}");
     messages
 }
 
-const ASKS: &str = "role client outside
+const ASKING_CLIENT: &str = "role client outside
     sent = no or yes
     action ask by hand
         when sent = no
@@ -61,7 +61,7 @@ const ASKS: &str = "role client outside
         send ask(number(self)) to servers
 ";
 
-const MANY_WAIT: &str = "role starter outside
+const MANY_QUEUED_MESSAGES: &str = "role starter outside
     sent = no or yes
     action go by hand
         when sent = no
@@ -85,10 +85,10 @@ fn a_scene_may_open_with_any_number_of_messages_that_wait() {
         "cast = {{ starter = 9, node = 9 }}\nstart = [{}]\n",
         clicks.join(", ")
     );
-    builds(MANY_WAIT, &scene);
+    assert_builds(MANY_QUEUED_MESSAGES, &scene);
 }
 
-const BACK: &str = "role server
+const RESTARTING_SERVER: &str = "role server
     got = none durable
     loops = no or yes
     on ask(v) from c
@@ -104,34 +104,37 @@ invariant known
 ";
 
 #[test]
-fn who_is_dead_when_a_scene_opens_is_restarted_where_readers_can_do_it() {
+fn a_search_restarts_initially_dead_actors_if_readers_can() {
     let cast = "cast = { client = 1, server = 2 }\ndead = [\"server 2\"]\n";
-    let protocol = format!("{ASKS}{BACK}");
-    let messages = fails(&protocol, &format!("{cast}faults = [\"restart\"]\n"));
+    let protocol = format!("{ASKING_CLIENT}{RESTARTING_SERVER}");
+    let messages = assert_fails(&protocol, &format!("{cast}faults = [\"restart\"]\n"));
     assert!(messages.contains("`known` does not hold"), "{messages}");
     assert!(messages.contains("1. server 2 comes back."), "{messages}");
     // An actor that cannot be restarted stays down.
-    builds(&protocol, cast);
-    builds(&protocol, &format!("{cast}faults = [\"kill\"]\n"));
+    assert_builds(&protocol, cast);
+    assert_builds(&protocol, &format!("{cast}faults = [\"kill\"]\n"));
 }
 
 #[test]
-fn who_comes_back_and_never_rests_is_a_mistake_before_a_reader_restarts_it() {
-    let protocol = format!("{ASKS}{}", BACK.replace("s.got < 9", "s.got < 99"));
+fn an_actor_that_loops_forever_after_a_restart_is_a_build_error() {
+    let protocol = format!(
+        "{ASKING_CLIENT}{}",
+        RESTARTING_SERVER.replace("s.got < 9", "s.got < 99")
+    );
     let scene = "cast = { client = 1, server = 2 }\ndrive = \"auto\"\ndead = [\"server 2\"]\n";
-    let messages = fails(&protocol, &format!("{scene}faults = [\"restart\"]\n"));
+    let messages = assert_fails(&protocol, &format!("{scene}faults = [\"restart\"]\n"));
     assert!(
         messages.contains("a server never stops acting"),
         "{messages}"
     );
-    builds(&protocol, scene);
+    assert_builds(&protocol, scene);
 }
 
 /// If actors can restart, whether they are up is part of the state.
 #[test]
 fn claims_see_the_dead_come_back() {
     let protocol = format!(
-        "{ASKS}role server
+        "{ASKING_CLIENT}role server
     got = none
     on ask(v) from c
         got = v
@@ -140,8 +143,8 @@ goal all_up
 "
     );
     let scene = "cast = { client = 1, server = 2 }\ndead = [\"server 2\"]\nfind = \"all_up\"\n";
-    builds(&protocol, &format!("{scene}faults = [\"restart\"]\n"));
-    let messages = fails(&protocol, scene);
+    assert_builds(&protocol, &format!("{scene}faults = [\"restart\"]\n"));
+    let messages = assert_fails(&protocol, scene);
     assert!(
         messages.contains("no run of this scene leads to `all_up`"),
         "{messages}"
@@ -168,7 +171,7 @@ invariant stays_down
     all s in spares: s.back = no
 ";
     let scene = "cast = { node = 8, spare = 1 }\ndead = [\"spare 1\"]\nfaults = [\"restart\"]\n";
-    let messages = fails(protocol, scene);
+    let messages = assert_fails(protocol, scene);
     assert!(
         messages.contains("`stays_down` does not hold"),
         "{messages}"
@@ -179,7 +182,7 @@ invariant stays_down
 #[test]
 fn step_invariants_hold_however_many_there_are() {
     let mut protocol = format!(
-        "{ASKS}role server
+        "{ASKING_CLIENT}role server
     got = 5
     on ask(v) from c
         got = v
@@ -191,9 +194,9 @@ search every order of 1 client, 1 server
     protocol = protocol
         .replace("sent = no\n", "sent = none\n")
         .replace("sent = yes", "sent = 1");
-    builds(&protocol, "cast = { client = 1, server = 1 }\n");
+    assert_builds(&protocol, "cast = { client = 1, server = 1 }\n");
     protocol.push_str("never decreases server.got\n");
-    let messages = fails(&protocol, "cast = { client = 1, server = 1 }\n");
+    let messages = assert_fails(&protocol, "cast = { client = 1, server = 1 }\n");
     assert!(
         messages.contains("`got` of a server decreases"),
         "{messages}"
@@ -204,13 +207,13 @@ search every order of 1 client, 1 server
 fn a_search_of_no_states_is_a_mistake() {
     let protocol = |states: &str| {
         format!(
-            "{ASKS}role server\n    got = 5\n    on ask(v) from c\n        got = v\nsearch every order of 1 client, 1 server, states {states}\n"
+            "{ASKING_CLIENT}role server\n    got = 5\n    on ask(v) from c\n        got = v\nsearch every order of 1 client, 1 server, states {states}\n"
         )
     };
     let scene = "cast = { client = 1, server = 1 }\n";
-    builds(&protocol("10"), scene);
+    assert_builds(&protocol("10"), scene);
     for states in ["-1", "0"] {
-        let messages = fails(&protocol(states), scene);
+        let messages = assert_fails(&protocol(states), scene);
         assert!(
             messages.contains(&format!("a search cannot have {states} states")),
             "{messages}"
@@ -220,7 +223,7 @@ fn a_search_of_no_states_is_a_mistake() {
 }
 
 #[test]
-fn more_words_or_labels_than_have_a_number_are_a_mistake() {
+fn more_than_256_words_or_labels_are_an_error() {
     let words = |count: usize| {
         let words: Vec<String> = (0..count).map(|nth| format!("w{nth}")).collect();
         let registers: Vec<String> = (0..)
@@ -232,36 +235,36 @@ fn more_words_or_labels_than_have_a_number_are_a_mistake() {
             .map(|word| format!("        r0 = {word}\n"))
             .collect();
         format!(
-            "{ASKS}role server\n{}    on ask(v) from c\n{}",
+            "{ASKING_CLIENT}role server\n{}    on ask(v) from c\n{}",
             registers.concat(),
             sets.concat()
         )
     };
     // `no` and `yes` are two additional words.
-    builds(&words(254), "cast = { client = 1, server = 1 }\n");
-    let messages = fails(&words(255), "cast = { client = 1, server = 1 }\n");
+    assert_builds(&words(254), "cast = { client = 1, server = 1 }\n");
+    let messages = assert_fails(&words(255), "cast = { client = 1, server = 1 }\n");
     assert!(messages.contains("more than 256 words"), "{messages}");
     let labels = |count: usize| {
         let sets: Vec<String> = (0..count)
             .map(|nth| format!("        got = v @l{nth}\n"))
             .collect();
         format!(
-            "{ASKS}role server\n    got = 0\n    on ask(v) from c\n{}",
+            "{ASKING_CLIENT}role server\n    got = 0\n    on ask(v) from c\n{}",
             sets.concat()
         )
     };
-    builds(&labels(256), "cast = { client = 1, server = 1 }\n");
-    let messages = fails(&labels(257), "cast = { client = 1, server = 1 }\n");
+    assert_builds(&labels(256), "cast = { client = 1, server = 1 }\n");
+    let messages = assert_fails(&labels(257), "cast = { client = 1, server = 1 }\n");
     assert!(messages.contains("more than 256 labels"), "{messages}");
 }
 
 #[test]
-fn a_rule_that_sends_without_measure_is_a_mistake() {
+fn a_rule_that_sends_more_than_1000_messages_is_an_error() {
     let sends = "        send ask(1) to servers\n".repeat(200);
     let protocol =
-        format!("{ASKS}role server\n    got = 0\n    on ask(v) from c\n        got = v\n")
+        format!("{ASKING_CLIENT}role server\n    got = 0\n    on ask(v) from c\n        got = v\n")
             .replace("        send ask(number(self)) to servers\n", &sends);
-    let messages = fails(&protocol, "cast = { client = 1, server = 9 }\n");
+    let messages = assert_fails(&protocol, "cast = { client = 1, server = 9 }\n");
     assert!(
         messages.contains("more than 1000 messages at once"),
         "{messages}"
@@ -278,10 +281,10 @@ fn a_scene_in_which_nobody_can_crash_lists_its_endings_all_the_same() {
 outcome client.got
 ";
     let scene = "cast = { client = 2 }\ndrive = \"auto\"\nfaults = [\"kill\"]\nendings = \"got\"\n";
-    builds(protocol, scene);
+    assert_builds(protocol, scene);
 }
 
-const WIDE: &str = "role client outside
+const WIDE_INVARIANT_PREFIX: &str = "role client outside
     sent = no or yes
     on hi(v) from c
         sent = no
@@ -293,39 +296,42 @@ invariant wide
 ";
 
 #[test]
-fn a_claim_that_looks_at_too_much_is_a_mistake() {
+fn a_claim_that_is_too_expensive_to_evaluate_is_an_error() {
     let wide = |names: &str| {
         format!(
-            "{WIDE}    all {names} in clients: a.sent = b.sent or b.sent != c.sent or c.sent != d.sent or a.sent = e.sent or e.sent = f.sent or f.sent = a.sent\n"
+            "{WIDE_INVARIANT_PREFIX}    all {names} in clients: a.sent = b.sent or b.sent != c.sent or c.sent != d.sent or a.sent = e.sent or e.sent = f.sent or f.sent = a.sent\n"
         )
     };
     let scene = "cast = { client = 9 }\n";
     let long =
         wide("a, b, c, d, e, f").replace("f.sent = a.sent", &["f.sent = a.sent"; 10].join(" or "));
-    let messages = fails(&long, scene);
+    let messages = assert_fails(&long, scene);
     assert!(messages.contains("`wide` looks at "), "{messages}");
-    builds(&long, "cast = { client = 2 }\n");
+    assert_builds(&long, "cast = { client = 2 }\n");
 }
 
 /// A claim about six of nine actors takes milliseconds to check, but the search still reports its
 /// progress.
 #[test]
 #[ignore = "slow: tests/run full"]
-fn a_search_is_heard_of_while_it_judges() {
+fn a_search_reports_progress_while_it_checks_expensive_claims() {
     let protocol = format!(
-        "{WIDE}    all a, b, c, d, e, f in clients: a.sent = b.sent or b.sent != c.sent or c.sent != d.sent or a.sent = e.sent or e.sent = f.sent or f.sent = a.sent\n"
+        "{WIDE_INVARIANT_PREFIX}    all a, b, c, d, e, f in clients: a.sent = b.sent or b.sent != c.sent or c.sent != d.sent or a.sent = e.sent or e.sent = f.sent or f.sent = a.sent\n"
     );
     for search in [
         "search every order of 9 clients\n",
         "search 8000 orders of 9 clients\n",
     ] {
-        let mut deck = deck(&format!("{protocol}{search}"), "cast = { client = 1 }\n");
+        let mut deck = deck_with_scene(&format!("{protocol}{search}"), "cast = { client = 1 }\n");
         deck.content
             .files
             .insert("scenes.toml".to_string(), Vec::new());
         let mut n_reports = 0;
         let mut on_progress = |done: Progress<'_>| {
-            n_reports += u32::from(matches!(done, Progress::Searches(News::Search { .. })));
+            n_reports += u32::from(matches!(
+                done,
+                Progress::Searches(SearchEvent::Search { .. })
+            ));
             if n_reports == 4 {
                 ControlFlow::Break(())
             } else {
@@ -333,15 +339,15 @@ fn a_search_is_heard_of_while_it_judges() {
             }
         };
         let mut found = synod::diagnostic::Diagnostics::new();
-        let content = site::read_content(&deck, &mut on_progress, &mut found);
-        assert_eq!((n_reports, content.unsearched), (4, 1), "{search}");
+        let content = site::load_content(&deck, &mut on_progress, &mut found);
+        assert_eq!((n_reports, content.n_postponed), (4, 1), "{search}");
     }
 }
 
 #[test]
-fn claims_that_nothing_searches_are_told_of() {
+fn claims_that_no_search_checks_get_a_warning() {
     let protocol = format!(
-        "{ASKS}role server
+        "{ASKING_CLIENT}role server
     got = none
     on ask(v) from c
         got = v
@@ -352,13 +358,13 @@ goal served
 never changes server.got
 "
     );
-    let mut unplayed = deck(&protocol, "");
+    let mut unplayed = deck_with_scene(&protocol, "");
     unplayed
         .content
         .files
         .insert("scenes.toml".to_string(), Vec::new());
     unplayed.extras.advice = true;
-    let messages = build(&unplayed).1;
+    let messages = try_build(&unplayed).1;
     for claimed in [
         "`small` holds",
         "`served` can be reached",
@@ -372,36 +378,36 @@ never changes server.got
         "{messages}"
     );
     let cast = "cast = { client = 1, server = 1 }\n";
-    let played = advice(&protocol, cast);
+    let played = collect_warnings(&protocol, cast);
     assert!(played.contains("`served` can be reached"), "{played}");
     assert!(
         !played.contains("`small`") && !played.contains("`got` of"),
         "{played}"
     );
-    let found = advice(&protocol, &format!("{cast}find = \"served\"\n"));
+    let found = collect_warnings(&protocol, &format!("{cast}find = \"served\"\n"));
     assert!(!found.contains("no search checks"), "{found}");
     let searched = format!("{protocol}search every order of 1 client, 1 server\n");
-    assert!(!advice(&searched, cast).contains("no search checks"));
+    assert!(!collect_warnings(&searched, cast).contains("no search checks"));
     // A scene that leaves out a line may violate claims.
     let labelled = protocol.replace("        got = v\n", "        got = v @keep\n");
-    let lacking = advice(&labelled, &format!("{cast}without = [\"keep\"]\n"));
+    let lacking = collect_warnings(&labelled, &format!("{cast}without = [\"keep\"]\n"));
     assert!(lacking.contains("`small` holds"), "{lacking}");
 }
 
 /// All clicks without effect are reported, not just the first.
 #[test]
-fn all_bad_clicks_of_a_demo_are_told() {
+fn all_invalid_clicks_of_a_demo_are_reported() {
     let protocol =
-        format!("{ASKS}role server\n    got = 0\n    on ask(v) from c\n        got = v\n");
+        format!("{ASKING_CLIENT}role server\n    got = 0\n    on ask(v) from c\n        got = v\n");
     let cast = "cast = { client = 1, server = 1 }\n";
     let demo = "demo = [\"cleint 1\", \"client 1\", \"sever 1\"]\n";
-    let messages = fails(&protocol, &format!("{cast}{demo}"));
+    let messages = assert_fails(&protocol, &format!("{cast}{demo}"));
     assert!(
         messages.contains("cleint 1") && messages.contains("sever 1"),
         "{messages}"
     );
     let demo = "demo = [\"client 1\", \"client 1\", \"server 1\"]\n";
-    let messages = fails(&protocol, &format!("{cast}{demo}"));
+    let messages = assert_fails(&protocol, &format!("{cast}{demo}"));
     assert_eq!(
         messages.matches("this click does nothing").count(),
         2,
@@ -410,7 +416,7 @@ fn all_bad_clicks_of_a_demo_are_told() {
 }
 
 /// Actors that keep sending messages with new values.
-const EVER_NEW: &str = "role node outside
+const UNBOUNDED_VALUES: &str = "role node outside
     a = 0
     b = 0
     c = 0
@@ -432,10 +438,10 @@ const EVER_NEW: &str = "role node outside
 #[cfg(target_os = "linux")]
 #[test]
 #[ignore = "slow: tests/run full"]
-fn random_orders_remember_no_more_than_fits() {
-    let protocol = format!("{EVER_NEW}search 150 orders of 9 nodes\n");
+fn random_walks_stay_within_the_memory_limit() {
+    let protocol = format!("{UNBOUNDED_VALUES}search 150 orders of 9 nodes\n");
     // The limit is 2 GB in total, including threads. The numbers alone may use half a gigabyte.
-    let output = verified_in(2_000_000, &protocol, "");
+    let output = verify_with_memory_limit(2_000_000, &protocol, "");
     let said = String::from_utf8_lossy(&output.stdout);
     assert!(
         said.contains("150 random walks"),
@@ -446,20 +452,20 @@ fn random_orders_remember_no_more_than_fits() {
 
 /// The scene is that of `a_scene_may_open_with_any_number_of_messages_that_wait`.
 #[test]
-fn a_watch_tells_what_came_of_a_search_however_many_messages_wait() {
+fn watch_reports_the_verdict_on_a_scene_with_many_queued_messages() {
     let clicks: Vec<String> = (1..=9).map(|nth| format!("\"starter {nth}\"")).collect();
     let scenes = format!(
         "[scene.a]\nslides = [0]\nprotocol = \"p\"\ncast = {{ starter = 9, node = 9 }}\nstart = [{}]\n",
         clicks.join(", ")
     );
-    let watched = Watched::of(&[
+    let watched = WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n")),
         ("scenes.toml", &scenes),
-        ("protocols/p.protocol", MANY_WAIT),
+        ("protocols/p.protocol", MANY_QUEUED_MESSAGES),
     ]);
-    watched.until("a verdict", |watched| {
-        watched.count("all searches are done: nothing is broken") == 1
+    watched.wait_until("a verdict", |watched| {
+        watched.count_output_lines("all searches are done: nothing is broken") == 1
     });
 }
 
@@ -468,14 +474,14 @@ fn a_watch_tells_what_came_of_a_search_however_many_messages_wait() {
 #[ignore = "slow: tests/run full"]
 fn a_search_that_stops_at_its_limit_says_so() {
     let search = |line: &str| {
-        let mut deck = deck(
-            &format!("{EVER_NEW}search every order of 9 nodes{line}\n"),
+        let mut deck = deck_with_scene(
+            &format!("{UNBOUNDED_VALUES}search every order of 9 nodes{line}\n"),
             "",
         );
         deck.content
             .files
             .insert("scenes.toml".to_string(), Vec::new());
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         assert!(site.is_some(), "{messages}");
         messages
     };
@@ -510,14 +516,14 @@ search every order of 1 client, 1 server
 ";
 
 #[test]
-fn what_must_stay_possible_is_possible_whatever_gets_lost() {
+fn a_possible_claim_must_survive_the_loss_of_all_messages() {
     let scene = "cast = { client = 1, server = 1 }";
     let protocol = |condition: &str| ASKS_TWICE.replace("CONDITION", condition);
     assert_eq!(
-        advice(&protocol("some c in clients: c.tried < 2"), scene),
+        collect_warnings(&protocol("some c in clients: c.tried < 2"), scene),
         ""
     );
-    let messages = fails(&protocol("1 = 1"), scene);
+    let messages = assert_fails(&protocol("1 = 1"), scene);
     for told in [
         "`an_answer` is no longer possible",
         "the shortest run that breaks it has 2 steps:",
@@ -529,7 +535,7 @@ fn what_must_stay_possible_is_possible_whatever_gets_lost() {
         assert!(messages.contains(told), "{told}: {messages}");
     }
     let random = protocol("1 = 1").replace("every order", "10 orders");
-    let messages = advice(&random, scene);
+    let messages = collect_warnings(&random, scene);
     assert!(
         messages.contains("no search checks whether `an_answer` stays possible"),
         "{messages}"
@@ -560,20 +566,20 @@ search every order of 3 nodes
 fn a_token_comes_round_only_where_channels_lose_nothing() {
     let scene = "cast = { node = 3 }";
     let protocol = TOKEN.replace("RESTS", "number(self) = 4");
-    assert_eq!(advice(&protocol, scene), "");
-    let messages = fails(&protocol.replace("channels lose nothing\n", ""), scene);
+    assert_eq!(collect_warnings(&protocol, scene), "");
+    let messages = assert_fails(&protocol.replace("channels lose nothing\n", ""), scene);
     assert!(
         messages.contains("If all messages in transit are lost, nothing leads"),
         "{messages}"
     );
-    let messages = fails(&TOKEN.replace("RESTS", "number(self) = 3"), scene);
+    let messages = assert_fails(&TOKEN.replace("RESTS", "number(self) = 3"), scene);
     assert!(messages.contains("Nothing leads there from"), "{messages}");
-    let messages = fails(&protocol.replace("3 nodes\n", "3 nodes, crashes\n"), scene);
+    let messages = assert_fails(&protocol.replace("3 nodes\n", "3 nodes, crashes\n"), scene);
     assert!(messages.contains("node 2 crashes."), "{messages}");
 }
 
 /// A server that needs a moment before it can answer.
-const LATE: &str = "role client outside
+const SLOW_SERVER: &str = "role client outside
     asked = no or yes
     action ask
         when asked = no
@@ -592,13 +598,13 @@ eventually an_answer for s in servers
 ";
 
 #[test]
-fn what_must_happen_happens_in_every_fair_run() {
+fn an_eventually_claim_must_hold_in_every_fair_run() {
     let scene = "cast = { client = 1, server = 1 }";
     let search = "search every order of 1 client, 1 server";
-    let waits = LATE.replace("from c when ready = yes", "from c when ready = yes, queued");
-    assert_eq!(advice(&format!("{waits}{search}\n"), scene), "");
+    let waits = SLOW_SERVER.replace("from c when ready = yes", "from c when ready = yes, queued");
+    assert_eq!(collect_warnings(&format!("{waits}{search}\n"), scene), "");
     // A message that arrives too early has no effect.
-    let messages = fails(&format!("{LATE}{search}\n"), scene);
+    let messages = assert_fails(&format!("{SLOW_SERVER}{search}\n"), scene);
     for told in [
         "`an_answer` may never happen for server 1",
         "nothing more has to happen after this run:",
@@ -607,16 +613,19 @@ fn what_must_happen_happens_in_every_fair_run() {
     ] {
         assert!(messages.contains(told), "{told}: {messages}");
     }
-    let messages = fails(&format!("{waits}{search}, crashes\n"), scene);
+    let messages = assert_fails(&format!("{waits}{search}, crashes\n"), scene);
     assert!(messages.contains("server 1 crashes."), "{messages}");
-    let messages = fails(&format!("{waits}{search}, losses\n"), scene);
+    let messages = assert_fails(&format!("{waits}{search}, losses\n"), scene);
     assert!(
         messages.contains("The messages in transit get lost"),
         "{messages}"
     );
     let alive = waits.replace("    s.served = 1\n", "    s.served = 1 or not alive(s)\n");
-    assert_eq!(advice(&format!("{alive}{search}, crashes\n"), scene), "");
-    let messages = advice(&format!("{waits}{search}, duplicates\n"), scene);
+    assert_eq!(
+        collect_warnings(&format!("{alive}{search}, crashes\n"), scene),
+        ""
+    );
+    let messages = collect_warnings(&format!("{waits}{search}, duplicates\n"), scene);
     assert!(
         messages.contains("no search checks whether `an_answer` happens"),
         "{messages}"
@@ -637,9 +646,9 @@ search every order of 2 voters
 ";
 
 #[test]
-fn what_must_happen_happens_from_every_beginning() {
+fn an_eventually_claim_must_hold_from_every_initial_state() {
     let scene = "cast = { voter = 2 }";
-    let messages = fails(VOTER, scene);
+    let messages = assert_fails(VOTER, scene);
     for told in [
         "`a_decision` may never happen for voter",
         ": vote no.",
@@ -648,7 +657,7 @@ fn what_must_happen_happens_from_every_beginning() {
         assert!(messages.contains(told), "{told}: {messages}");
     }
     assert_eq!(
-        advice(
+        collect_warnings(
             &VOTER.replace("v.done = yes", "v.done = yes or v.vote = no"),
             scene
         ),
@@ -659,14 +668,16 @@ fn what_must_happen_happens_from_every_beginning() {
 #[test]
 fn a_message_that_a_claim_asks_about_arrives_or_gets_lost() {
     let scene = "cast = { client = 1, server = 1 }";
-    let (rules, _) = LATE.split_once("eventually").expect("it has a claim");
+    let (rules, _) = SLOW_SERVER
+        .split_once("eventually")
+        .expect("it has a claim");
     let rules = rules.replace("from c when ready = yes", "from c when ready = yes, queued");
     let claim = "eventually quiet\n    when count(ask under way) > 0\n    \
                  count(ask under way) = 0\n";
     for faults in ["", ", losses", ", crashes", ", crashes, losses"] {
         let search = format!("search every order of 1 client, 1 server{faults}\n");
         assert_eq!(
-            advice(&format!("{rules}{claim}{search}"), scene),
+            collect_warnings(&format!("{rules}{claim}{search}"), scene),
             "",
             "{faults}"
         );
@@ -677,12 +688,15 @@ fn a_message_that_a_claim_asks_about_arrives_or_gets_lost() {
 fn a_scene_shows_a_run_in_which_something_never_happens() {
     let text = include_str!("protocols/philosophers.protocol");
     let scene = "cast = { philosopher = 3 }\nfind = \"nobody_starves\"\n";
-    let messages = fails(text, scene);
+    let messages = assert_fails(text, scene);
     assert!(
         messages.contains("`nobody_starves` always happens in this scene"),
         "{messages}"
     );
-    let (site, messages) = build(&deck(text, &format!("{scene}without = [\"clean\"]\n")));
+    let (site, messages) = try_build(&deck_with_scene(
+        text,
+        &format!("{scene}without = [\"clean\"]\n"),
+    ));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let pages = site
         .files
@@ -701,7 +715,7 @@ fn a_scene_shows_a_run_in_which_something_never_happens() {
 }
 
 /// A lock that prefers processes with low numbers.
-const UNFAIR: &str = "role process, processes outside
+const UNFAIR_LOCK: &str = "role process, processes outside
     state = idle or waiting or inside
     action ask after 100
         when state = idle
@@ -741,7 +755,10 @@ fn a_story_may_end_in_a_loop() {
 ]\n"
         )
     };
-    let (site, messages) = build(&deck(UNFAIR, &scene("\"process(3).state = waiting\"")));
+    let (site, messages) = try_build(&deck_with_scene(
+        UNFAIR_LOCK,
+        &scene("\"process(3).state = waiting\""),
+    ));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let pages: Vec<_> = site.files.values().map(|it| it.text()).collect();
     for told in [
@@ -751,14 +768,14 @@ fn a_story_may_end_in_a_loop() {
     ] {
         assert!(pages.iter().any(|page| page.contains(told)), "{told}");
     }
-    let messages = fails(UNFAIR, &scene("\"a_turn\""));
+    let messages = assert_fails(UNFAIR_LOCK, &scene("\"a_turn\""));
     assert!(
         messages.contains("`a_turn` can only end a story"),
         "{messages}"
     );
-    let fair = UNFAIR.replace("if process(2) in asked", "if not process(3) in asked");
+    let fair = UNFAIR_LOCK.replace("if process(2) in asked", "if not process(3) in asked");
     let fair = fair.replace("if process(1) in asked", "if asked = {process(1)}");
-    let messages = fails(&fair, &scene("\"process(3).state = waiting\""));
+    let messages = assert_fails(&fair, &scene("\"process(3).state = waiting\""));
     assert!(
         messages.contains("no run goes on forever without `a_turn`"),
         "{messages}"
@@ -783,7 +800,7 @@ eventually always agreed
   { say = \"Voter 1 says yes.\", do = \"voter 1: vote yes\" },
   { say = \"That never lasts.\", until = \"agreed\" },
 ]\n";
-    let messages = fails(text, scene);
+    let messages = assert_fails(text, scene);
     assert!(
         messages.contains("no run goes on forever without `agreed`"),
         "{messages}"
@@ -799,7 +816,7 @@ fn an_action_by_hand_needs_no_guard_if_clicks_are_bounded() {
     on hello()
         heard = 1
 ";
-    builds(
+    assert_builds(
         &format!("{text}search every order of 2 nodes, clicks 2\n"),
         "cast = { node = 2 }\n",
     );
@@ -807,9 +824,11 @@ fn an_action_by_hand_needs_no_guard_if_clicks_are_bounded() {
 
 #[test]
 fn a_claim_called_rest_is_not_what_a_sentence_waits_for() {
-    let text = format!("{ASKS}{BACK}goal rest\n    some s in servers: s.got != none\n");
+    let text = format!(
+        "{ASKING_CLIENT}{RESTARTING_SERVER}goal rest\n    some s in servers: s.got != none\n"
+    );
     let story = "story = [{ say = \"The client asks.\", do = \"client 1\", until = \"rest\" }]\n";
-    let messages = builds(
+    let messages = assert_builds(
         &text,
         &format!("cast = {{ client = 1, server = 1 }}\n{story}"),
     );
@@ -818,12 +837,12 @@ fn a_claim_called_rest_is_not_what_a_sentence_waits_for() {
 
 #[test]
 fn a_guard_may_be_one_of_two_conditions() {
-    let back = BACK.replace(
+    let back = RESTARTING_SERVER.replace(
         "when loops = yes",
         "when loops = yes if got = 9 else got = 8",
     );
-    builds(
-        &format!("{ASKS}{back}"),
+    assert_builds(
+        &format!("{ASKING_CLIENT}{back}"),
         "cast = { client = 1, server = 1 }\n",
     );
 }
@@ -836,30 +855,33 @@ fn a_sentence_waits_for_several_things_in_a_list() {
              story = [{{ say = \"Both are asked.\", do = \"client 1\", until = {until} }}]\n"
         )
     };
-    let text = format!("{ASKS}{BACK}");
-    let messages = fails(&text, &scene("\"server 1 gets ask and server 2 gets ask\""));
+    let text = format!("{ASKING_CLIENT}{RESTARTING_SERVER}");
+    let messages = assert_fails(&text, &scene("\"server 1 gets ask and server 2 gets ask\""));
     let list = "[\"server 1 gets ask\", \"server 2 gets ask\"]";
     assert!(messages.contains(list), "{messages}");
-    builds(&text, &scene(list));
+    assert_builds(&text, &scene(list));
 }
 
 #[test]
 fn a_guard_may_follow_the_word_queued() {
-    let back = BACK.replace(
+    let back = RESTARTING_SERVER.replace(
         "on ask(v) from c",
         "on ask(v) from c, queued when got = none",
     );
-    builds(
-        &format!("{ASKS}{back}"),
+    assert_builds(
+        &format!("{ASKING_CLIENT}{back}"),
         "cast = { client = 1, server = 1 }\n",
     );
 }
 
 #[test]
 fn a_register_may_be_called_like_a_word_of_another_role() {
-    let asks = ASKS.replace("no or yes", "no or got");
-    let text = format!("{}{BACK}", asks.replace("sent = yes", "sent = got"));
-    builds(&text, "cast = { client = 1, server = 1 }\n");
+    let asks = ASKING_CLIENT.replace("no or yes", "no or got");
+    let text = format!(
+        "{}{RESTARTING_SERVER}",
+        asks.replace("sent = yes", "sent = got")
+    );
+    assert_builds(&text, "cast = { client = 1, server = 1 }\n");
 }
 
 /// Two processes that read each other's state. `enter` is enabled only intermittently, so it needs
@@ -885,19 +907,19 @@ eventually a_turn for p in processes
 fn an_action_may_ask_for_a_fair_turn() {
     let text = format!("{TURNS}search every order of 2 processes\n");
     let scene = "cast = { process = 2 }\n";
-    builds(&text, scene);
-    let messages = fails(&text.replace(" fairly", ""), scene);
+    assert_builds(&text, scene);
+    let messages = assert_fails(&text.replace(" fairly", ""), scene);
     assert!(
         messages.contains("`a_turn` may never happen for process"),
         "{messages}"
     );
     assert!(messages.contains("waits for ever."), "{messages}");
-    let messages = fails(&text.replace("after 100 fairly", "by hand fairly"), scene);
+    let messages = assert_fails(&text.replace("after 100 fairly", "by hand fairly"), scene);
     assert!(messages.contains("remove `fairly`"), "{messages}");
 }
 
 #[test]
-fn what_must_last_may_be_there_and_go_again() {
+fn eventually_always_fails_if_the_condition_does_not_last() {
     let text = |claim: &str| {
         format!(
             "role lamp\n    light = 0\n    times = 0\n    action switch\n        when times < 3\n        \
@@ -906,23 +928,23 @@ fn what_must_last_may_be_there_and_go_again() {
         )
     };
     let scene = "cast = { lamp = 1 }\n";
-    builds(&text("bright"), scene);
-    builds(&text("always bright"), scene);
+    assert_builds(&text("bright"), scene);
+    assert_builds(&text("always bright"), scene);
     let blinks = text("always bright").replace("when times < 3", "when times < 4");
-    let messages = fails(&blinks, scene);
+    let messages = assert_fails(&blinks, scene);
     assert!(
         messages.contains("`bright` may never hold for good"),
         "{messages}"
     );
-    builds(&blinks.replace("always ", ""), scene);
+    assert_builds(&blinks.replace("always ", ""), scene);
     let for_ever = text("always bright").replace("times = times + 1", "times = 1 - times");
-    assert!(fails(&for_ever, scene).contains("these steps repeat forever"));
+    assert!(assert_fails(&for_ever, scene).contains("these steps repeat forever"));
 }
 
 #[test]
 fn a_scene_shows_a_run_after_which_something_is_impossible() {
     let scene = "cast = { fork = 2, eater = 2 }\ndrive = \"auto\"\nfind = \"a_meal\"\n";
-    let (site, messages) = build(&deck(FORKS, scene));
+    let (site, messages) = try_build(&deck_with_scene(FORKS, scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let shown = |site: &Site| {
         let pages = site.files.values().map(|it| it.text());
@@ -932,14 +954,14 @@ fn a_scene_shows_a_run_after_which_something_is_impossible() {
     };
     assert!(shown(&site) > 0);
     // The second build takes the run from the cache, and validates it before showing it.
-    let (again, _) = build(&Inputs {
+    let (again, _) = try_build(&Inputs {
         checks: site.checks.clone(),
-        ..deck(FORKS, scene)
+        ..deck_with_scene(FORKS, scene)
     });
     let again = again.expect("it builds again");
     assert_eq!((again.files, again.checks), (site.files, site.checks));
     let one = scene.replace("eater = 2", "eater = 1");
-    let messages = fails(FORKS, &one);
+    let messages = assert_fails(FORKS, &one);
     assert!(
         messages.contains("`a_meal` always stays possible in this scene"),
         "{messages}"
@@ -947,7 +969,7 @@ fn a_scene_shows_a_run_after_which_something_is_impossible() {
 }
 
 /// A server that keeps the largest number that it has heard or, wrongly, the last one.
-const WRONG: &str = "role client outside
+const WITH_DISABLED_LINES: &str = "role client outside
     sent = 0
     action go_on by hand
         when sent < 2
@@ -967,10 +989,10 @@ search every order of 1 client, 1 server
 ";
 
 #[test]
-fn a_wrong_line_exists_only_where_a_scene_puts_it_in() {
+fn a_disabled_line_exists_only_where_a_scene_enables_it() {
     let page = |scene: &str| {
         let scene = format!("cast = {{ client = 1, server = 1 }}\n{scene}");
-        let (site, messages) = build(&deck(WRONG, &scene));
+        let (site, messages) = try_build(&deck_with_scene(WITH_DISABLED_LINES, &scene));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         assert_eq!(messages, "", "{scene}");
         let pages = site
@@ -994,8 +1016,8 @@ fn a_wrong_line_exists_only_where_a_scene_puts_it_in() {
         "{switched}"
     );
     assert!(switched.contains("\"off\":[\"latest\"]") && switched.contains("never decreases"));
-    let advice = advice(
-        WRONG,
+    let advice = collect_warnings(
+        WITH_DISABLED_LINES,
         "cast = { client = 1, server = 1 }\nwith = [\"newest\"]\n",
     );
     assert!(
@@ -1007,12 +1029,12 @@ fn a_wrong_line_exists_only_where_a_scene_puts_it_in() {
 #[test]
 fn crashes_where_everybody_stands_outside_are_a_mistake() {
     let protocol = format!(
-        "{ASKS}role server outside\n    got = 5\n    on ask(v) from c\n        got = v\n    action rest by \
+        "{ASKING_CLIENT}role server outside\n    got = 5\n    on ask(v) from c\n        got = v\n    action rest by \
          hand\n        when got != 5\n        got = 5\nsearch every order of 1 client, 1 server"
     );
     let scene = "cast = { client = 1, server = 1 }";
-    assert_eq!(advice(&format!("{protocol}\n"), scene), "");
-    let messages = fails(&format!("{protocol}, crashes\n"), scene);
+    assert_eq!(collect_warnings(&format!("{protocol}\n"), scene), "");
+    let messages = assert_fails(&format!("{protocol}, crashes\n"), scene);
     assert!(
         messages.contains("nobody can crash, because every role is `outside`"),
         "{messages}"
@@ -1022,7 +1044,7 @@ fn crashes_where_everybody_stands_outside_are_a_mistake() {
 /// `by hand` only means that an action happens on a click. An actor that is not declared `outside`
 /// crashes like all others, and authors who may not know that get a warning.
 #[test]
-fn who_acts_by_hand_crashes_unless_it_stands_outside() {
+fn an_actor_with_manual_actions_can_crash_unless_its_role_is_outside() {
     let text = |role: &str, search: &str| {
         format!(
             "role {role}
@@ -1044,9 +1066,12 @@ search every order of 1 client, 1 server{search}
         )
     };
     let scene = "cast = { client = 1, server = 1 }\n";
-    assert_eq!(advice(&text("client outside", ", crashes"), scene), "");
-    assert_eq!(advice(&text("client", ""), scene), "");
-    let told = fails(&text("client", ", crashes"), scene);
+    assert_eq!(
+        collect_warnings(&text("client outside", ", crashes"), scene),
+        ""
+    );
+    assert_eq!(collect_warnings(&text("client", ""), scene), "");
+    let told = assert_fails(&text("client", ", crashes"), scene);
     for words in [
         "`asked_once` does not hold",
         "client 1 crashes",
@@ -1056,12 +1081,12 @@ search every order of 1 client, 1 server{search}
     }
     let held =
         text("client", ", crashes").replace("asked = no or yes", "asked = no or yes durable");
-    let told = advice(&held, scene);
+    let told = collect_warnings(&held, scene);
     assert!(
         told.contains("clients can crash too, because no role is `outside`"),
         "{told}"
     );
-    let told = advice(
+    let told = collect_warnings(
         &held.replace(", crashes", ""),
         &format!("{scene}faults = [\"kill\"]\n"),
     );
@@ -1073,7 +1098,7 @@ search every order of 1 client, 1 server{search}
 
 /// Returns a protocol with a lock that expires after 5,000 ms. `hold_ms` is the range of time for
 /// which clients hold it.
-fn lease(hold_ms: &str, search: &str) -> String {
+fn lease_protocol(hold_ms: &str, search: &str) -> String {
     format!(
         "role client outside
     phase = idle or waiting or holding or done
@@ -1110,12 +1135,15 @@ search {search} of 2 clients, 1 lock
 }
 
 #[test]
-fn a_lease_holds_on_a_clock_and_in_no_order() {
+fn a_lease_is_safe_in_timed_runs_but_not_in_every_order() {
     let scene = "cast = { client = 2, lock = 1 }\ndrive = \"auto\"\nseeds = [1, 2]";
     let soon = "2000 to 3000";
-    assert_eq!(advice(&lease(soon, "2000 runs"), scene), "");
+    assert_eq!(
+        collect_warnings(&lease_protocol(soon, "2000 runs"), scene),
+        ""
+    );
     // In some orders, the lock expires before its holder releases it.
-    let messages = fails(&lease(soon, "every order"), scene);
+    let messages = assert_fails(&lease_protocol(soon, "every order"), scene);
     assert!(
         messages.contains("`one_holder` does not hold"),
         "{messages}"
@@ -1124,7 +1152,7 @@ fn a_lease_holds_on_a_clock_and_in_no_order() {
         messages.contains("`search 10000 runs of …` respects these times"),
         "{messages}"
     );
-    let messages = fails(&lease("5500 to 6000", "2000 runs"), scene);
+    let messages = assert_fails(&lease_protocol("5500 to 6000", "2000 runs"), scene);
     for told in [
         "`one_holder` does not hold",
         "this run breaks it; there may be a shorter one:",
@@ -1149,15 +1177,19 @@ fn a_lease_holds_on_a_clock_and_in_no_order() {
 fn a_scene_is_searched_again_when_its_protocol_leaves_the_clock() {
     let scene = "cast = { client = 2, lock = 1 }\ndrive = \"auto\"\nseeds = [1, 2]";
     let goal = "goal both\n    all c in clients: c.phase = done\n";
-    let soon = |search: &str| lease("2000 to 3000", search).replace(goal, "");
-    let timed = deck(&soon("2000 runs"), scene);
-    let kept = build(&timed).0.expect("it holds on a clock").checks.clone();
+    let soon = |search: &str| lease_protocol("2000 to 3000", search).replace(goal, "");
+    let timed = deck_with_scene(&soon("2000 runs"), scene);
+    let kept = try_build(&timed)
+        .0
+        .expect("it holds on a clock")
+        .checks
+        .clone();
     let alone = soon("every order").replace("of 2 clients", "of 1 client");
     let again = Inputs {
         checks: kept,
-        ..deck(&alone, scene)
+        ..deck_with_scene(&alone, scene)
     };
-    let (site, messages) = build(&again);
+    let (site, messages) = try_build(&again);
     assert!(
         site.is_none(),
         "what was found on a clock is taken for every order"
@@ -1170,15 +1202,15 @@ fn a_scene_is_searched_again_when_its_protocol_leaves_the_clock() {
 
 #[test]
 fn runs_on_a_clock_are_the_same_on_any_number_of_threads() {
-    let program = read(&lease("5500 to 6000", "2000 runs"));
+    let program = parse_protocol(&lease_protocol("5500 to 6000", "2000 runs"));
     let cluster = Cluster::new(&[2, 1], Vec::new());
     let rules = Rules {
         program: &program,
         cluster: &cluster,
     };
-    let question = Question {
+    let question = SearchSpec {
         rules,
-        start: World::first(rules).expect("it has first values"),
+        start: World::initial(rules).expect("it has first values"),
         drive: Drive::Auto,
         faults: Faults {
             crashes: true,
@@ -1187,21 +1219,21 @@ fn runs_on_a_clock_are_the_same_on_any_number_of_threads() {
             losses: true,
             isolates: false,
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
     let found = [1, 2, 3].map(|threads| {
-        let bounds = Bounds {
-            states: 1_000,
-            bytes: 1 << 20,
-            endless: usize::MAX,
+        let bounds = ResourceLimits {
+            states_max: 1_000,
+            bytes_max: 1 << 20,
+            infinite_states_max: usize::MAX,
             threads,
         };
         let report = timed::search(&question, 1, 500, bounds, &mut |_, _| {
             ControlFlow::Continue(())
         });
-        let broken = report.broken.expect("it breaks");
+        let broken = report.counterexample.expect("it breaks");
         (
             report.complete,
             format!("{:?} {:?}", broken.violation, broken.events),
@@ -1212,7 +1244,7 @@ fn runs_on_a_clock_are_the_same_on_any_number_of_threads() {
 
 /// Heartbeats with an invariant that only eight consecutive losses can violate, which in practice
 /// takes a partition.
-const BEATING: &str = "role owner outside
+const HEARTBEATS: &str = "role owner outside
     asked = no or yes
     action ask by hand
         when asked = no
@@ -1241,52 +1273,52 @@ search 200 runs of 1 owner, 1 server, 1 watcher
 #[test]
 fn on_a_clock_partitions_cut_actors_off_for_a_while() {
     let scene = "cast = { owner = 1, server = 1, watcher = 1 }\ndrive = \"auto\"\n";
-    builds(BEATING, scene);
-    let messages = fails(
-        &BEATING.replace("1 watcher\n", "1 watcher, partitions\n"),
+    assert_builds(HEARTBEATS, scene);
+    let messages = assert_fails(
+        &HEARTBEATS.replace("1 watcher\n", "1 watcher, partitions\n"),
         scene,
     );
     assert!(messages.contains("`heard` does not hold"), "{messages}");
     // Readers may cause the same fault, so the search of their possible clicks includes it.
-    let messages = fails(BEATING, &format!("{scene}faults = [\"isolate\"]\n"));
+    let messages = assert_fails(HEARTBEATS, &format!("{scene}faults = [\"isolate\"]\n"));
     assert!(messages.contains("`heard` does not hold"), "{messages}");
 
-    let program = read(BEATING);
+    let program = parse_protocol(HEARTBEATS);
     let cluster = Cluster::new(&[1, 1, 1], Vec::new());
     let rules = Rules {
         program: &program,
         cluster: &cluster,
     };
-    let question = Question {
+    let question = SearchSpec {
         rules,
-        start: World::first(rules).expect("it has first values"),
+        start: World::initial(rules).expect("it has first values"),
         drive: Drive::Auto,
         faults: Faults {
             losses: true,
             isolates: true,
             ..Faults::default()
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
-    let bounds = Bounds {
-        states: 1_000,
-        bytes: 1 << 20,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: 1_000,
+        bytes_max: 1 << 20,
+        infinite_states_max: usize::MAX,
         threads: 2,
     };
     let go_on = &mut |_: u64, _: u64| ControlFlow::Continue(());
-    let broken = |seed| timed::search(&question, seed, 200, bounds, go_on).broken;
+    let broken = |seed| timed::search(&question, seed, 200, bounds, go_on).counterexample;
     let steps = (1..20).filter_map(broken).map(|run| run.events);
     let is_for_a_while = |events: Vec<Event>| {
         let steps: Vec<Step> = events.iter().map(|event| event.step).collect();
         let cut = steps
             .iter()
-            .position(|step| matches!(step, Step::Actor(Fault::Isolate | Fault::Split, _)));
+            .position(|step| matches!(step, Step::ActorFault(Fault::Isolate | Fault::Split, _)));
         let healed = steps
             .iter()
-            .position(|step| matches!(step, Step::Actor(Fault::Heal, _)));
+            .position(|step| matches!(step, Step::ActorFault(Fault::Heal, _)));
         cut.is_some() && cut < healed
     };
     assert!(
@@ -1323,7 +1355,7 @@ role server
 fn a_demo_that_never_ends_is_a_mistake_before_it_takes_the_memory() {
     let scene = "[scene.a]\nslides = [0]\nprotocol = \"p\"\ndrive = \"auto\"\n\
                  cast = { client = 1, server = 9 }\ndemo = [\"client 1\"]\n";
-    let output = verified_in(1_500_000, FLOOD, scene);
+    let output = verify_with_memory_limit(1_500_000, FLOOD, scene);
     let told = String::from_utf8_lossy(&output.stderr);
     assert!(
         told.contains("the run does not come to rest after this click"),
@@ -1333,7 +1365,7 @@ fn a_demo_that_never_ends_is_a_mistake_before_it_takes_the_memory() {
 
 /// Runs `synod verify` on a deck, with its virtual memory limited to `kilobytes`.
 #[cfg(target_os = "linux")]
-fn verified_in(kilobytes: u32, protocol: &str, scenes: &str) -> std::process::Output {
+fn verify_with_memory_limit(kilobytes: u32, protocol: &str, scenes: &str) -> std::process::Output {
     let folder = tempfile::TempDir::new().expect("a folder can be made");
     let path = |name: &str| folder.path().join("content").join(name);
     std::fs::create_dir_all(path("protocols")).expect("it can be made");
@@ -1357,8 +1389,8 @@ fn verified_in(kilobytes: u32, protocol: &str, scenes: &str) -> std::process::Ou
 /// When readers choose which message arrives next, all other messages arrive at once, and their
 /// receivers may act several times before the next move. The states in between must be checked too.
 #[test]
-fn what_is_broken_only_while_a_message_is_handled_is_found() {
-    let program = read(
+fn a_violation_between_two_moves_is_found() {
+    let program = parse_protocol(
         "role client outside
     asked = no or yes
     action ask by hand
@@ -1381,30 +1413,30 @@ invariant settled
         program: &program,
         cluster: &cluster,
     };
-    let question = Question {
+    let question = SearchSpec {
         rules,
-        start: World::first(rules).expect("it has first values"),
+        start: World::initial(rules).expect("it has first values"),
         drive: Drive::Network(0),
         faults: Faults::default(),
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
-    let bounds = Bounds {
-        states: 1_000,
-        bytes: 1 << 20,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: 1_000,
+        bytes_max: 1 << 20,
+        infinite_states_max: usize::MAX,
         threads: 1,
     };
     let found = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
-    assert!(found.broken.is_some(), "{found:?}");
+    assert!(found.counterexample.is_some(), "{found:?}");
 }
 
 /// The player skips claims that are too expensive. The cost estimate must use the declared limit,
 /// not the maximum list length of 32.
 #[test]
 fn a_claim_about_entries_up_to_a_limit_costs_as_much_as_the_limit_says() {
-    let program = read(
+    let program = parse_protocol(
         "limit entries = 2
 role node
     n = 0
@@ -1415,8 +1447,8 @@ invariant counts
     all a, b, c in 1 to entries: a + b + c > 0
 ",
     );
-    let (_, claim) = program.numbered_claims().next().expect("it has one");
-    let cost = |entries| claims::cost_of(claim, &Cluster::new(&[1], vec![entries]));
+    let (_, claim) = program.claims_with_ids().next().expect("it has one");
+    let cost = |entries| claims::claim_cost(claim, &Cluster::new(&[1], vec![entries]));
     assert!(
         cost(2) < 200 && cost(20) > 8_000,
         "{} {}",

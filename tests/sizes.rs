@@ -1,9 +1,9 @@
 //! Builds decks from huge, oddly formatted or random input. No build may panic, hang or flood the
 //! terminal.
 
-use crate::deck::{HEADER, build, built, inputs, page};
+use crate::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use crate::slides;
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use synod::diagnostic::{Diagnostics, Source};
@@ -17,8 +17,8 @@ fn a_role_with_hundreds_of_rules_is_a_mistake() {
         "role a\n    x = 0\n{}",
         (0..300).map(rule).collect::<String>()
     );
-    let source = Source::read("p", text.as_bytes(), &mut Diagnostics::new());
-    let mistakes = protocol::read(&source).expect_err("there are too many");
+    let source = Source::from_bytes("p", text.as_bytes(), &mut Diagnostics::new());
+    let mistakes = protocol::compile(&source).expect_err("there are too many");
     assert!(
         mistakes
             .iter()
@@ -29,7 +29,7 @@ fn a_role_with_hundreds_of_rules_is_a_mistake() {
 #[test]
 fn a_cell_of_a_megabyte_is_one_short_message() {
     let table = format!("{HEADER}0\tA\t{}\t1\t0\t1\t0\n", "word ".repeat(210_000));
-    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(site.is_none());
     assert!(
         messages.contains(&format!("the maximum is {CELL_BYTES_MAX}")),
@@ -89,7 +89,7 @@ fn no_caption_takes_long() {
         // Just below the maximum size of a cell.
         let caption = piece.repeat(65_000 / piece.len()) + "a";
         let began = std::time::Instant::now();
-        build(&inputs(
+        try_build(&make_inputs(
             format!("{HEADER}0\tA\t{caption}\t1\t0\t1\t0\n").as_bytes(),
             "",
         ));
@@ -109,10 +109,10 @@ fn a_file_that_is_no_text_at_all_is_a_few_messages() {
         b"x\n".repeat(5_000_000),
     ] {
         let mut found = synod::diagnostic::Diagnostics::new();
-        slides::read(&bytes, &mut found);
+        slides::parse_slide_table(&bytes, &mut found);
         let mut table = HEADER.as_bytes().to_vec();
         table.extend(&bytes);
-        slides::read(&table, &mut found);
+        slides::parse_slide_table(&table, &mut found);
         assert!(found.len() < 11_000, "{}", found.len());
         assert!(
             found.iter().all(|one| one.message.len() < 1_000),
@@ -125,9 +125,9 @@ fn a_file_that_is_no_text_at_all_is_a_few_messages() {
 fn advice_is_given_about_titles_of_any_length() {
     let table = format!("{HEADER}0\t{}\tB\t1\t0\t1\t0\n", "word ".repeat(10_000));
     let scenes = "[scene.a]\nslides = [0]\ncast = { client = 3, proposer = 1, acceptor = 5 }\n";
-    let mut deck = inputs(table.as_bytes(), scenes);
+    let mut deck = make_inputs(table.as_bytes(), scenes);
     deck.extras.advice = true;
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(
         site.is_some() && messages.contains("this headline takes about"),
         "{messages}"
@@ -135,7 +135,7 @@ fn advice_is_given_about_titles_of_any_length() {
 }
 
 #[test]
-fn a_cast_that_fits_no_screen_has_a_picture_too() {
+fn a_cast_too_large_for_any_screen_is_still_drawn() {
     let names = ["a", "b", "c", "d", "e", "f", "g", "h"];
     let says = "word ".repeat(6);
     let of_each = |value: &str| names.map(|name| format!("{name} = {value}")).join(", ");
@@ -145,12 +145,14 @@ fn a_cast_that_fits_no_screen_has_a_picture_too() {
             of_each("9"),
             of_each(&format!("{says:?}"))
         );
-        let site = built(&inputs(
+        let site = build_or_panic(&make_inputs(
             format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(),
             &scenes,
         ));
         assert_eq!(
-            page(&site, "index.html").matches("data-role=\"h\"").count(),
+            page_html(&site, "index.html")
+                .matches("data-role=\"h\"")
+                .count(),
             9
         );
     }
@@ -162,7 +164,7 @@ fn a_million_rows_are_one_short_message() {
     for state in 0..1_000_000 {
         table.push_str(&format!("{state}\tA\tB\t1\t1\t1\t0\n"));
     }
-    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(site.is_none());
     assert!(
         messages.contains(&format!("slides.tsv:{}:1", ROWS_MAX + 2)),
@@ -172,12 +174,12 @@ fn a_million_rows_are_one_short_message() {
 }
 
 #[test]
-fn many_mistakes_are_counted_and_the_first_are_drawn() {
+fn all_errors_are_counted_but_only_the_first_100_are_printed() {
     let mut table = HEADER.to_string();
     for state in 0..5_000 {
         table.push_str(&format!("{state}\tA\tB\t1\t1\t1\tmaybe\n"));
     }
-    let (_, messages) = build(&inputs(table.as_bytes(), ""));
+    let (_, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(
         messages.contains("… and 4900 more\n5000 mistakes\n"),
         "{}",
@@ -188,7 +190,7 @@ fn many_mistakes_are_counted_and_the_first_are_drawn() {
 #[test]
 fn a_table_means_the_same_however_it_is_written() {
     let plain = format!("{HEADER}0\t\t\t0\t0\t1\t0\n1\tA\tB *c*\t1\t1\t1\t1\n");
-    let expected = built(&inputs(plain.as_bytes(), ""));
+    let expected = build_or_panic(&make_inputs(plain.as_bytes(), ""));
     let shuffled = "title:string\tstate:int\tresetenabled:int\tnextenabled:int\tprevenabled:int\topacity:float\tsubtitle:string\n\
                     A\t1\t1\t1\t1\t1\tB *c*\n\t0\t0\t1\t0\t0\t\n";
     for table in [
@@ -203,7 +205,7 @@ fn a_table_means_the_same_however_it_is_written() {
         shuffled.to_string(),
     ] {
         assert_eq!(
-            built(&inputs(table.as_bytes(), "")).files,
+            build_or_panic(&make_inputs(table.as_bytes(), "")).files,
             expected.files,
             "{table:?}"
         );
@@ -216,31 +218,31 @@ fn notes_never_reach_a_page() {
         "{}0\tA\tB\t1\t0\t1\t0\tremember the milk\n",
         HEADER.replace('\n', "\tnotes:string\n")
     );
-    for (name, page) in built(&inputs(table.as_bytes(), "")).files {
+    for (name, page) in build_or_panic(&make_inputs(table.as_bytes(), "")).files {
         assert!(!page.text().contains("milk"), "{name}");
     }
 }
 
 proptest! {
     // A fixed seed makes a bug fail in the commit that introduces it, not in a random later one.
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(sized(1, 2)), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(quick_or_full(1, 2)), ..ProptestConfig::default() })]
 
     #[test]
     fn no_table_makes_the_build_panic(cells in prop::collection::vec("[\\PC\t\n\r<>*`\\[\\]()&']{0,40}", 0..12)) {
         let table = format!("{HEADER}{}", cells.join("\t"));
-        build(&inputs(table.as_bytes(), ""));
+        try_build(&make_inputs(table.as_bytes(), ""));
     }
 
     #[test]
     fn no_bytes_make_the_build_panic(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
-        build(&inputs(&bytes, &String::from_utf8_lossy(&bytes)));
+        try_build(&make_inputs(&bytes, &String::from_utf8_lossy(&bytes)));
     }
 
     #[test]
     fn whatever_a_caption_says_no_script_comes_through(caption in "[<>/a-z='\"\\[\\]()!&#;: $|{}^_\\\\]{0,60}") {
         let table = format!("{HEADER}0\tA\t{caption}\t1\t0\t1\t0\n");
-        if let (Some(site), _) = build(&inputs(table.as_bytes(), "")) {
-            let page = page(&site, "index.html");
+        if let (Some(site), _) = try_build(&make_inputs(table.as_bytes(), "")) {
+            let page = page_html(&site, "index.html");
             let (_, caption) = page.split_once("<div class=\"caption\"").expect("it has one");
             let (_, caption) = caption.split_once('>').expect("it begins");
             let (caption, _) = caption.split_once("</div>").expect("it ends");
@@ -261,6 +263,6 @@ proptest! {
             "[scene.a]\nslides = [0]\ncast = {{ client = {clients}, voter = {proposers} }}\nsays = {{ client = {words:?} }}\n\
              cluster = {{ title = {words:?}, roles = [\"voter\"] }}\n"
         );
-        build(&inputs(format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(), &scenes));
+        try_build(&make_inputs(format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(), &scenes));
     }
 }

@@ -1,26 +1,26 @@
 //! How the rows of a table become slides: their order, their numbers, their scenes and their pages.
 
-use crate::deck::{HEADER, build, built, inputs, page};
+use crate::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use std::collections::BTreeMap;
-use synod::deck::caption::{CaptionRoles, Captions};
+use synod::deck::caption::{CaptionContext, CaptionRoles};
 use synod::deck::pictures::SceneNames;
 use synod::deck::sanitizer::Sanitizer;
 use synod::deck::slides::{self, Slide};
 use synod::diagnostic::{Diagnostics, Source};
 
 /// Reads the slides of a table in a deck without scenes.
-pub fn read(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
-    let source = Source::read("slides.tsv", table, found);
-    let captions = Captions {
-        page: &|_| None,
-        keeps_lines: true,
+pub fn parse_slide_table(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
+    let source = Source::from_bytes("slides.tsv", table, found);
+    let captions = CaptionContext {
+        resolve_page: &|_| None,
+        preserves_line_breaks: true,
         roles: &CaptionRoles::default(),
         language: "en",
         files: &BTreeMap::new(),
         sanitizer: &Sanitizer::new(),
         translation: None,
     };
-    slides::read(&source, &SceneNames::default(), &captions, false, found).shown
+    slides::parse_slides(&source, &SceneNames::default(), &captions, false, found).visible
 }
 
 /// Returns the title, number and page of each slide in a table whose rows are titled A, B, …
@@ -31,7 +31,7 @@ fn summarize_slides(states: &[&str]) -> Vec<String> {
         .map(|(state, title)| format!("{state}\t{title}\t\t1\t1\t1\t0\n"));
     let table = HEADER.to_string() + &rows.collect::<String>();
     let mut found = Diagnostics::new();
-    let slides = read(table.as_bytes(), &mut found);
+    let slides = parse_slide_table(table.as_bytes(), &mut found);
     assert_eq!(found, [], "{states:?}");
     slides
         .iter()
@@ -73,7 +73,7 @@ fn slides_are_sorted_by_number_if_every_row_has_one() {
 fn slides_with_pages_stay_in_the_order_of_their_rows() {
     let read = |table: &str| {
         let mut found = Diagnostics::new();
-        let slides = read(table.as_bytes(), &mut found);
+        let slides = parse_slide_table(table.as_bytes(), &mut found);
         let pages = slides
             .iter()
             .map(|slide| format!("{} {} {}", slide.title.text, slide.number, slide.page));
@@ -99,8 +99,8 @@ fn slides_with_pages_stay_in_the_order_of_their_rows() {
 #[test]
 fn pages_follow_the_order_of_the_slides() {
     let table = format!("{HEADER}1\tA\t\t1\t1\t1\t0\n\tB\t\t1\t1\t1\t0\n2\tC\t\t1\t1\t1\t0\n");
-    let site = built(&inputs(table.as_bytes(), ""));
-    let middle = page(&site, "3.html");
+    let site = build_or_panic(&make_inputs(table.as_bytes(), ""));
+    let middle = page_html(&site, "3.html");
     for part in [
         "rel=\"prev\" href=\"index.html\"",
         "rel=\"next\" href=\"2.html\"",
@@ -111,7 +111,7 @@ fn pages_follow_the_order_of_the_slides() {
         assert!(middle.contains(part), "{part}: {middle}");
     }
     for name in ["overview.html", "present.html"] {
-        let text = page(&site, name);
+        let text = page_html(&site, name);
         let places = ["index", "3", "2"].map(|page| text.find(&format!("\"{page}.html\"")));
         assert!(
             places.is_sorted() && places[0].is_some(),
@@ -123,7 +123,7 @@ fn pages_follow_the_order_of_the_slides() {
 /// Returns the pages that a table makes, each with its heading.
 fn page_headings(table: &str) -> Vec<String> {
     let scenes = "[scene.lock]\ncast = { client = 1 }\n[scene.vote]\ncast = { client = 2 }\n";
-    let site = built(&inputs(table.as_bytes(), scenes));
+    let site = build_or_panic(&make_inputs(table.as_bytes(), scenes));
     let pages = site.files.iter().filter_map(|(name, page)| {
         let page = page.text();
         let (_, heading) = page.split_once("<h1>")?;
@@ -159,14 +159,14 @@ fn a_page_keeps_the_name_of_its_scene_when_a_row_is_inserted() {
 fn a_link_to_the_number_of_a_slide_leads_on() {
     let table = b"title\tsubtitle\tscene\nA\tB\t\nLock\tD\tlock\n";
     let scene = "[scene.lock]\ncast = { client = 1 }\n";
-    let site = built(&inputs(table, scene));
-    let moved = page(&site, "2.html");
+    let site = build_or_panic(&make_inputs(table, scene));
+    let moved = page_html(&site, "2.html");
     assert!(
         moved.contains("location.replace(\"lock.html\" + "),
         "{moved}"
     );
     // Templates of that time look for it there.
-    let mut deck = inputs(table, scene);
+    let mut deck = make_inputs(table, scene);
     let own = include_str!("../templates/page.html").replace("deck.pages", "deck.none");
     let own = own.replace(
         "{% if deck.none %} data-pages=\"{{ deck.none }}\"{% endif %}",
@@ -175,7 +175,7 @@ fn a_link_to_the_number_of_a_slide_leads_on() {
     deck.templates
         .files
         .insert("page.html".to_string(), own.into_bytes());
-    assert!(page(&built(&deck), "2.html").contains("<h1>Lock</h1>"));
+    assert!(page_html(&build_or_panic(&deck), "2.html").contains("<h1>Lock</h1>"));
 }
 
 #[test]
@@ -186,9 +186,9 @@ fn a_page_does_not_list_what_is_regular_in_its_deck() {
     };
     let (first, last) = (rows(&[0, 1, 2, 4, 7]), rows(&[10, 20, 30, 40, 45]));
     let table = format!("page\ttitle\tsubtitle\tscene\n{first}\tLock\tB\tlock\n{last}");
-    let mut deck = inputs(table.as_bytes(), "[scene.lock]\ncast = { client = 1 }\n");
+    let mut deck = make_inputs(table.as_bytes(), "[scene.lock]\ncast = { client = 1 }\n");
     let short = "data-states=\"0-2,4,7,46,10-40/10,45\" data-pages=\"+5 lock +5\"";
-    assert!(page(&built(&deck), "20.html").contains(short));
+    assert!(page_html(&build_or_panic(&deck), "20.html").contains(short));
 
     // A script of the deck's own may only know the long form.
     let own = b"document.body.dataset.pages".to_vec();
@@ -196,22 +196,22 @@ fn a_page_does_not_list_what_is_regular_in_its_deck() {
     files.insert("bundles/reader.js".to_string(), own);
     let long = "data-states=\"0-2,4,7,46,10,20,30,40,45\" \
                 data-pages=\"index 1 2 4 7 lock 10 20 30 40 45\"";
-    assert!(page(&built(&deck), "20.html").contains(long));
+    assert!(page_html(&build_or_panic(&deck), "20.html").contains(long));
 }
 
 #[test]
 fn a_hidden_slide_keeps_its_row_and_its_number() {
     let table = "title\tsubtitle\thidden\nA\t[x](2) and [y](3)\t\nB\t\tTRUE\nC\t\t0\n";
-    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     assert!(
         messages.contains("`2` is hidden, so this is no link"),
         "{messages}"
     );
-    assert!(page(&site, "index.html").contains("<a>x</a> and <a href=\"3.html\">y</a>"));
-    assert!(page(&site, "3.html").contains(">2 / 2</p>"));
+    assert!(page_html(&site, "index.html").contains("<a>x</a> and <a href=\"3.html\">y</a>"));
+    assert!(page_html(&site, "3.html").contains(">2 / 2</p>"));
     assert!(!site.files.contains_key("2.html"));
-    let (site, messages) = build(&inputs(b"title\tsubtitle\thidden\nA\tB\tx\n", ""));
+    let (site, messages) = try_build(&make_inputs(b"title\tsubtitle\thidden\nA\tB\tx\n", ""));
     assert!(
         site.is_none() && messages.contains("every slide is hidden"),
         "{messages}"
@@ -221,12 +221,12 @@ fn a_hidden_slide_keeps_its_row_and_its_number() {
 #[test]
 fn points_appear_one_by_one_if_the_author_asks_for_it() {
     let table = "title\tsubtitle\tonebyone\nA\t- one<br>- two\t1\nB\t- one\t\nC\tNone.\tyes\n";
-    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let has_points = |name| page(&site, name).contains("<div class=\"caption\" data-points>");
+    let has_points = |name| page_html(&site, name).contains("<div class=\"caption\" data-points>");
     assert!(has_points("index.html") && !has_points("2.html") && !has_points("3.html"));
     // Going back leads to the last point.
-    assert!(page(&site, "2.html").contains("rel=\"prev\" href=\"index.html#beat=2\""));
+    assert!(page_html(&site, "2.html").contains("rel=\"prev\" href=\"index.html#beat=2\""));
     assert!(
         messages.contains("there are no points that could appear one by one"),
         "{messages}"
@@ -235,30 +235,30 @@ fn points_appear_one_by_one_if_the_author_asks_for_it() {
 
 #[test]
 fn a_table_may_be_called_csv() {
-    let mut deck = inputs(b"", "");
+    let mut deck = make_inputs(b"", "");
     deck.content.files.remove("slides.tsv");
     deck.content
         .files
         .insert("slides.csv".to_string(), b"title,subtitle\nA,B\n".to_vec());
-    assert!(page(&built(&deck), "index.html").contains("<h1>A</h1>"));
+    assert!(page_html(&build_or_panic(&deck), "index.html").contains("<h1>A</h1>"));
     // Excel reads such a line, and other programs write it for Excel.
     deck.content.files.insert(
         "slides.csv".to_string(),
         b"sep=;\ntitle;subtitle\nA;B\n".to_vec(),
     );
-    assert!(page(&built(&deck), "index.html").contains("<h1>A</h1>"));
+    assert!(page_html(&build_or_panic(&deck), "index.html").contains("<h1>A</h1>"));
     deck.content.files.insert(
         "slides.tsv".to_string(),
         b"title\tsubtitle\nC\tD\n".to_vec(),
     );
-    let (site, messages) = build(&deck);
-    assert!(page(&site.expect("it builds"), "index.html").contains("<h1>C</h1>"));
+    let (site, messages) = try_build(&deck);
+    assert!(page_html(&site.expect("it builds"), "index.html").contains("<h1>C</h1>"));
     assert!(messages.contains("this table is not read"), "{messages}");
 }
 
 #[test]
 fn a_logo_and_a_line_are_on_every_slide() {
-    let mut deck = inputs(b"title\tsubtitle\nA\tB\nC\tD\n", "");
+    let mut deck = make_inputs(b"title\tsubtitle\nA\tB\nC\tD\n", "");
     let settings = "title = \"T\"\nlogo = \"logo.svg\"\nfooter = \"*Course* 7\"\n\
                     address = \"https://example.org/t\"\n";
     deck.content
@@ -268,9 +268,9 @@ fn a_logo_and_a_line_are_on_every_slide() {
     deck.content
         .files
         .insert("logo.svg".to_string(), logo.into());
-    let site = built(&deck);
+    let site = build_or_panic(&deck);
     for name in ["index.html", "2.html"] {
-        let page = page(&site, name);
+        let page = page_html(&site, name);
         assert!(page.contains("<em>Course</em> 7</p>"), "{name}");
         assert!(
             page.contains("--ratio:40/20;background-image:url(data:image/svg+xml;"),
@@ -283,7 +283,7 @@ fn a_logo_and_a_line_are_on_every_slide() {
         assert!(page.contains(&preview), "{name}");
     }
     deck.content.files.remove("logo.svg");
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(
         site.is_none() && messages.contains("deck.toml:2:8"),
         "{messages}"
@@ -297,12 +297,15 @@ fn a_slide_names_its_scene_or_the_scene_lists_its_slides() {
         HEADER.replace('\n', "\tscene:string\n")
     );
     let scenes = "[scene.one]\ncast = { client = 1 }\n[scene.two]\ncast = { client = 2 }\n";
-    let named = built(&inputs(table.as_bytes(), scenes)).files;
+    let named = build_or_panic(&make_inputs(table.as_bytes(), scenes)).files;
     let table = table.replace("\tone\n", "\t\n").replace("\ttwo\n", "\t\n");
     let listed = scenes
         .replace("one]", "one]\nslides = [0, 2]")
         .replace("two]", "two]\nslides = [1]");
-    assert_eq!(built(&inputs(table.as_bytes(), &listed)).files, named);
+    assert_eq!(
+        build_or_panic(&make_inputs(table.as_bytes(), &listed)).files,
+        named
+    );
 }
 
 #[test]
@@ -326,10 +329,10 @@ fn a_link_leads_to_a_slide_by_its_page_its_number_or_its_scene() {
         let table = format!(
             "{HEADER}3\tA\t[x]({link})\t1\t1\t1\t0\n5\tB\t\t1\t1\t1\t0\n7\tC\t\t1\t1\t1\t0\n"
         );
-        let (site, messages) = build(&inputs(table.as_bytes(), scenes));
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), scenes));
         assert_eq!(site.is_some(), expected.is_some(), "{link}: {messages}");
         if let (Some(site), Some(expected)) = (site, expected) {
-            let page = page(&site, "index.html");
+            let page = page_html(&site, "index.html");
             assert!(
                 page.contains(&format!("<a href=\"{expected}\">x</a>")),
                 "{link}: {page}"

@@ -1,8 +1,8 @@
 //! Tests reading slide tables from spreadsheet files. `tests/spreadsheets` holds the same table as
 //! saved by several programs.
 
-use crate::command::{said, synod};
-use crate::deck::{HEADER, build, built, inputs, page};
+use crate::command::{run_synod, stdout_and_stderr};
+use crate::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use std::fs;
 use std::io::{Cursor, Write};
 use std::path::Path;
@@ -18,9 +18,9 @@ fn a_table_means_the_same_whichever_program_saved_it() {
            \tCafé 漢字\tAsk:<br>- one, or<br>- two\t1\t1\t1\t1\t\n\
            \tA \"long\" title\t\t1\t1\t0\t0\t\n";
     let build = |table: &[u8], ending: &str| {
-        let mut deck = saved_as(&format!("slides.{ending}"), table);
+        let mut deck = deck_with_table(&format!("slides.{ending}"), table);
         deck.extras.notes = true;
-        built(&deck).files
+        build_or_panic(&deck).files
     };
     let expected = build(table.as_bytes(), "tsv");
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/spreadsheets");
@@ -36,8 +36,8 @@ fn a_table_means_the_same_whichever_program_saved_it() {
 }
 
 /// Returns a deck whose only table is this file.
-pub fn saved_as(file_name: &str, table: &[u8]) -> Inputs {
-    let mut deck = inputs(b"", "");
+pub fn deck_with_table(file_name: &str, table: &[u8]) -> Inputs {
+    let mut deck = make_inputs(b"", "");
     deck.content.files.remove("slides.tsv");
     deck.content
         .files
@@ -47,13 +47,13 @@ pub fn saved_as(file_name: &str, table: &[u8]) -> Inputs {
 
 /// Builds a minimal XLSX file from the name and the XML rows of each sheet. A sheet whose name
 /// begins with `hidden` is hidden.
-pub fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
-    formatted(&[], sheets)
+pub fn build_xlsx(sheets: &[(&str, &str)]) -> Vec<u8> {
+    build_xlsx_with_formats(&[], sheets)
 }
 
 /// Like `build_xlsx`, with number formats. A cell refers to one by its position, counted from 1. A
 /// format such as `id 14` is a built-in one.
-fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
+fn build_xlsx_with_formats(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
     const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
     const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     const PACKAGE: &str = "http://schemas.openxmlformats.org/package/2006/relationships";
@@ -96,21 +96,21 @@ fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
     files.push(("_rels/.rels".to_string(), start));
     files.push(("xl/workbook.xml".to_string(), book));
     files.push(("xl/_rels/workbook.xml.rels".to_string(), links));
-    packed(files)
+    zip_files(files)
 }
 
 /// Builds an OpenDocument spreadsheet from the XML of its sheets.
-fn open_document(sheets: &str) -> Vec<u8> {
+fn build_ods(sheets: &str) -> Vec<u8> {
     const NAMES: &str = "urn:oasis:names:tc:opendocument:xmlns";
     let content = format!(
         "<office:document-content xmlns:office='{NAMES}:office:1.0' xmlns:table='{NAMES}:table:1.0' \
          xmlns:text='{NAMES}:text:1.0' xmlns:xlink='http://www.w3.org/1999/xlink'><office:body>\
          <office:spreadsheet>{sheets}</office:spreadsheet></office:body></office:document-content>"
     );
-    packed(vec![("content.xml".to_string(), content)])
+    zip_files(vec![("content.xml".to_string(), content)])
 }
 
-pub fn packed(files: Vec<(String, String)>) -> Vec<u8> {
+pub fn zip_files(files: Vec<(String, String)>) -> Vec<u8> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, text) in files {
         archive
@@ -124,7 +124,7 @@ pub fn packed(files: Vec<(String, String)>) -> Vec<u8> {
 }
 
 /// Returns the XML of an XLSX row. A cell that begins with `=` is raw XML, any other is a string.
-pub fn row(number: usize, cells: &[&str]) -> String {
+pub fn row_xml(number: usize, cells: &[&str]) -> String {
     let cell = |(column, text): (char, &&str)| match text.strip_prefix('=') {
         Some(value) => format!("<c r='{column}{number}'>{value}</c>"),
         None => format!("<c r='{column}{number}' t='inlineStr'><is><t>{text}</t></is></c>"),
@@ -135,10 +135,13 @@ pub fn row(number: usize, cells: &[&str]) -> String {
 
 #[test]
 fn mistakes_in_a_spreadsheet_name_its_cell() {
-    let rows = row(1, &["title", "subtitle", "opacity"])
-        + &row(5, &["One", "See [there](nowhere).", "=<v>2</v>"])
-        + &row(6, &["Two", "=<f>-x</f><v>3</v>", ""]);
-    let (site, messages) = build(&saved_as("slides.xlsx", &workbook(&[("Sheet1", &rows)])));
+    let rows = row_xml(1, &["title", "subtitle", "opacity"])
+        + &row_xml(5, &["One", "See [there](nowhere).", "=<v>2</v>"])
+        + &row_xml(6, &["Two", "=<f>-x</f><v>3</v>", ""]);
+    let (site, messages) = try_build(&deck_with_table(
+        "slides.xlsx",
+        &build_xlsx(&[("Sheet1", &rows)]),
+    ));
     assert!(site.is_none());
     for expected in [
         " --> content/slides.xlsx, C5\n  |\n5 | 2\n  | ^\n",
@@ -150,15 +153,15 @@ fn mistakes_in_a_spreadsheet_name_its_cell() {
 
 #[test]
 fn a_spreadsheet_says_which_sheet_is_read() {
-    let [slides, notes] =
-        ["One", "Two"].map(|title| row(1, &["title", "subtitle"]) + &row(2, &[title, "Text"]));
+    let [slides, notes] = ["One", "Two"]
+        .map(|title| row_xml(1, &["title", "subtitle"]) + &row_xml(2, &[title, "Text"]));
     for (names, title, message) in [
         (["A", "B"], "One", "only the first sheet, `A`, is read"),
         (["A", "Slides"], "Two", ""),
     ] {
-        let book = workbook(&[(names[0], &slides), (names[1], &notes), ("Empty", "")]);
-        let (site, messages) = build(&saved_as("slides.xlsx", &book));
-        assert!(page(&site.expect("it is a deck"), "index.html").contains(title));
+        let book = build_xlsx(&[(names[0], &slides), (names[1], &notes), ("Empty", "")]);
+        let (site, messages) = try_build(&deck_with_table("slides.xlsx", &book));
+        assert!(page_html(&site.expect("it is a deck"), "index.html").contains(title));
         assert!(messages.contains(message) && message.is_empty() == messages.is_empty());
     }
 }
@@ -181,14 +184,17 @@ fn a_slide_shows_what_its_cell_shows() {
         ("1.0049", "0.00", "1.00"),
         ("0.285", "0%", "29%"),
     ];
-    let mut rows = row(1, &["title", "subtitle"]);
+    let mut rows = row_xml(1, &["title", "subtitle"]);
     for (nth, (value, ..)) in (1..).zip(&cells) {
         let number = format!("<c r='B{}' s='{nth}'><v>{value}</v></c></row>", nth + 1);
-        rows += &row(nth + 1, &["A"]).replace("</row>", &number);
+        rows += &row_xml(nth + 1, &["A"]).replace("</row>", &number);
     }
     let formats = cells.map(|(_, format, _)| format);
-    let mut deck = saved_as("slides.xlsx", &formatted(&formats, &[("A", &rows)]));
-    let (site, messages) = build(&deck);
+    let mut deck = deck_with_table(
+        "slides.xlsx",
+        &build_xlsx_with_formats(&formats, &[("A", &rows)]),
+    );
+    let (site, messages) = try_build(&deck);
     assert_eq!(messages, "");
     let site = site.expect("it is a deck");
     for (nth, (.., expected)) in cells.iter().enumerate() {
@@ -197,7 +203,7 @@ fn a_slide_shows_what_its_cell_shows() {
         } else {
             format!("{}.html", nth + 1)
         };
-        let page = page(&site, &name);
+        let page = page_html(&site, &name);
         assert!(
             page.contains(&format!(">{expected}<")),
             "{expected}: {page}"
@@ -206,10 +212,10 @@ fn a_slide_shows_what_its_cell_shows() {
 
     let german = b"title = \"A\"\nlanguage = \"de\"\n".to_vec();
     deck.content.files.insert("deck.toml".to_string(), german);
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     let site = site.expect("it is a deck");
-    assert!(page(&site, "index.html").contains(">99,9%<"));
-    assert!(page(&site, "4.html").contains(">1.234.567<"));
+    assert!(page_html(&site, "index.html").contains(">99,9%<"));
+    assert!(page_html(&site, "4.html").contains(">1.234.567<"));
     assert!(
         messages.contains("taken this text for a date, `2026-03-01`"),
         "{messages}"
@@ -225,9 +231,10 @@ fn east_asian_dates_and_times_are_not_shown_as_numbers() {
         ("id 55", "0.75", "18:00:00"),
     ] {
         let cell = format!("<c r='B2' s='1'><v>{value}</v></c></row>");
-        let rows = row(1, &["title", "subtitle"]) + &row(2, &["A"]).replace("</row>", &cell);
-        let book = formatted(&[format], &[("A", &rows)]);
-        let (_, messages) = build(&saved_as("slides.xlsx", &book));
+        let rows =
+            row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["A"]).replace("</row>", &cell);
+        let book = build_xlsx_with_formats(&[format], &[("A", &rows)]);
+        let (_, messages) = try_build(&deck_with_table("slides.xlsx", &book));
         assert!(
             messages.contains(&format!("a date, `{expected}`")),
             "{messages}"
@@ -237,35 +244,38 @@ fn east_asian_dates_and_times_are_not_shown_as_numbers() {
 
 /// A numeric setting such as `opacity` may have any number format.
 #[test]
-fn a_setting_is_the_number_behind_its_cell() {
+fn a_setting_uses_the_value_of_its_cell_and_ignores_the_format() {
     let cell = |column, style, value| format!("<c r='{column}2' s='{style}'><v>{value}</v></c>");
     let numbers = cell('C', 1, "0.5") + &cell('D', 2, "1000") + "</row>";
-    let rows = row(1, &["title", "subtitle", "opacity", "state"])
-        + &row(2, &["A", "B"]).replace("</row>", &numbers);
-    let book = formatted(&["0%", "#,##0"], &[("A", &rows)]);
+    let rows = row_xml(1, &["title", "subtitle", "opacity", "state"])
+        + &row_xml(2, &["A", "B"]).replace("</row>", &numbers);
+    let book = build_xlsx_with_formats(&["0%", "#,##0"], &[("A", &rows)]);
     let plain = b"title\tsubtitle\topacity\tstate\nA\tB\t0.5\t1000\n";
-    assert!(built(&saved_as("slides.xlsx", &book)).files == built(&inputs(plain, "")).files);
+    assert!(
+        build_or_panic(&deck_with_table("slides.xlsx", &book)).files
+            == build_or_panic(&make_inputs(plain, "")).files
+    );
 }
 
 #[test]
 fn an_empty_cell_at_the_end_of_a_row_does_not_get_the_number_before_it() {
-    let header = row(1, &["title", "subtitle", "nextenabled", "hidden"]);
-    let slide = row(2, &["A", "a"]).replace("</row>", "<c r='C2'><v>1</v></c></row>");
-    let book = workbook(&[("slides", &(header + &slide))]);
-    let (site, messages) = build(&saved_as("slides.xlsx", &book));
+    let header = row_xml(1, &["title", "subtitle", "nextenabled", "hidden"]);
+    let slide = row_xml(2, &["A", "a"]).replace("</row>", "<c r='C2'><v>1</v></c></row>");
+    let book = build_xlsx(&[("slides", &(header + &slide))]);
+    let (site, messages) = try_build(&deck_with_table("slides.xlsx", &book));
     assert!(site.is_some(), "{messages}");
 }
 
 #[test]
 fn what_a_spreadsheet_hides_is_not_published() {
-    let header = row(1, &["title", "subtitle"]);
-    let exam = row(3, &["Exam", "The answer is B."]);
-    let shown = format!("{header}{}{exam}", row(2, &["One", "Text"]));
+    let header = row_xml(1, &["title", "subtitle"]);
+    let exam = row_xml(3, &["Exam", "The answer is B."]);
+    let shown = format!("{header}{}{exam}", row_xml(2, &["One", "Text"]));
     let shown = shown.replace("<row r='3'", "<row r='3' hidden='1'");
-    let book = workbook(&[("hidden", &(header + &exam)), ("Lecture", &shown)]);
-    let (site, messages) = build(&saved_as("slides.xlsx", &book));
+    let book = build_xlsx(&[("hidden", &(header + &exam)), ("Lecture", &shown)]);
+    let (site, messages) = try_build(&deck_with_table("slides.xlsx", &book));
     let site = site.expect("it is a deck");
-    assert!(page(&site, "index.html").contains("One"));
+    assert!(page_html(&site, "index.html").contains("One"));
     assert!(
         site.files
             .values()
@@ -280,34 +290,40 @@ fn what_a_spreadsheet_hides_is_not_published() {
 #[test]
 fn a_row_is_hidden_however_the_file_says_so() {
     for start in ["<row hidden='true'", "<row r='3' ht='0' customHeight='1'"] {
-        let exam = row(3, &["Exam", "The answer is B."]).replace("<row r='3'", start);
-        let rows = row(1, &["title", "subtitle"]) + &row(2, &["One", "Text"]) + &exam;
-        let site = built(&saved_as("slides.xlsx", &workbook(&[("A", &rows)])));
-        assert!(!page(&site, "overview.html").contains("Exam"), "{start}");
+        let exam = row_xml(3, &["Exam", "The answer is B."]).replace("<row r='3'", start);
+        let rows = row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["One", "Text"]) + &exam;
+        let site = build_or_panic(&deck_with_table(
+            "slides.xlsx",
+            &build_xlsx(&[("A", &rows)]),
+        ));
+        assert!(
+            !page_html(&site, "overview.html").contains("Exam"),
+            "{start}"
+        );
     }
 }
 
 /// The unreadable part might be the one that marks a row as hidden.
 #[test]
 fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
-    let rows = |cell: &str| row(1, &["title", "subtitle"]) + &row(2, &["One", cell]);
-    let whole = workbook(&[("A", &rows("Text"))]);
+    let rows = |cell: &str| row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["One", cell]);
+    let whole = build_xlsx(&[("A", &rows("Text"))]);
     let forbidden = "the forbidden character U+FFFE after `Some text`";
 
     for (name, file, expected) in [
         (
             "slides.xlsx",
-            workbook(&[("A", &rows("Some text\u{fffe}"))]),
+            build_xlsx(&[("A", &rows("Some text\u{fffe}"))]),
             forbidden,
         ),
         (
             "slides.xlsx",
-            workbook(&[("A", &rows("a&#11;<b>"))]),
+            build_xlsx(&[("A", &rows("a&#11;<b>"))]),
             "not valid XML",
         ),
         (
             "slides.xlsx",
-            workbook(&[
+            build_xlsx(&[
                 ("slides", &rows("=<v>7</v>").replace("'B2'", "'B2' t='s'")),
                 ("B", &rows("Old")),
             ]),
@@ -315,7 +331,7 @@ fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
         ),
         (
             "slides.xlsx",
-            formatted(&["<"], &[("A", &rows("Text"))]),
+            build_xlsx_with_formats(&["<"], &[("A", &rows("Text"))]),
             "`xl/styles.xml`",
         ),
         (
@@ -325,11 +341,11 @@ fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
         ),
         (
             "slides.ods",
-            open_document("<text:p>Some text\u{fffe}</text:p>"),
+            build_ods("<text:p>Some text\u{fffe}</text:p>"),
             forbidden,
         ),
     ] {
-        let (site, messages) = build(&saved_as(name, &file));
+        let (site, messages) = try_build(&deck_with_table(name, &file));
         assert!(site.is_none(), "{expected}");
         for expected in [expected, "cannot be read completely", "1 mistake"] {
             assert!(messages.contains(expected), "{expected}: {messages}");
@@ -365,7 +381,7 @@ fn a_quoted_cell_with_tabs_and_line_breaks_is_one_cell() {
             false,
         ),
     ] {
-        let (site, messages) = build(&inputs(table.as_bytes(), ""));
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         assert_eq!(site.files.contains_key("2.html"), n_slides == 2, "{table}");
         assert_eq!(
@@ -378,13 +394,13 @@ fn a_quoted_cell_with_tabs_and_line_breaks_is_one_cell() {
 
 #[test]
 fn a_code_fence_around_a_table_is_no_slide() {
-    let expected = built(&inputs(b"title\tsubtitle\nOne\tText\n", "")).files;
+    let expected = build_or_panic(&make_inputs(b"title\tsubtitle\nOne\tText\n", "")).files;
     for table in [
         "```\ntitle\tsubtitle\nOne\tText\n```\n",
         "```csv,\ntitle,subtitle\nOne,Text\n```,",
         "~~~markdown\n| title | subtitle |\n|---|---|\n| One | Text |\n~~~\n",
     ] {
-        let (site, messages) = build(&inputs(table.as_bytes(), ""));
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
         assert!(site.is_some_and(|site| site.files == expected), "{table}");
         assert!(
             messages.contains("code fence") && messages.contains("1 warning"),
@@ -396,13 +412,16 @@ fn a_code_fence_around_a_table_is_no_slide() {
 /// A spreadsheet shows the apostrophes of a text file, and saves them into a workbook.
 #[test]
 fn an_apostrophe_before_a_formula_sign_is_not_on_the_slide() {
-    let expected = built(&inputs(b"title\tsubtitle\n=2*3\t- one\n", "")).files;
-    let rows = row(1, &["title", "subtitle"]) + &row(2, &["'=2*3", "'- one"]);
+    let expected = build_or_panic(&make_inputs(b"title\tsubtitle\n=2*3\t- one\n", "")).files;
+    let rows = row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["'=2*3", "'- one"]);
     for (name, table) in [
         ("slides.csv", b"title,subtitle\n'=2*3,\"'- one\"\n".to_vec()),
-        ("slides.xlsx", workbook(&[("A", &rows)])),
+        ("slides.xlsx", build_xlsx(&[("A", &rows)])),
     ] {
-        assert!(built(&saved_as(name, &table)).files == expected, "{name}");
+        assert!(
+            build_or_panic(&deck_with_table(name, &table)).files == expected,
+            "{name}"
+        );
     }
 }
 
@@ -421,24 +440,28 @@ fn texts_in_a_hidden_column_are_not_published() {
         )
     };
     let hidden = "table:visibility='collapse'";
-    let (site, messages) = build(&saved_as(
+    let (site, messages) = try_build(&deck_with_table(
         "slides.ods",
-        &open_document(&column("more", "Secret", hidden)),
+        &build_ods(&column("more", "Secret", hidden)),
     ));
-    assert!(!page(&site.expect("it is a deck"), "index.html").contains("Secret"));
+    assert!(!page_html(&site.expect("it is a deck"), "index.html").contains("Secret"));
     assert!(messages.contains("slides.ods, C2"), "{messages}");
     let [shown, hidden] = ["", hidden].map(|hidden| column("state", "7", hidden));
-    let [shown, hidden] = [shown, hidden].map(|book| saved_as("slides.ods", &open_document(&book)));
-    assert!(built(&shown).files == built(&hidden).files);
+    let [shown, hidden] =
+        [shown, hidden].map(|book| deck_with_table("slides.ods", &build_ods(&book)));
+    assert!(build_or_panic(&shown).files == build_or_panic(&hidden).files);
 }
 
 #[test]
 fn what_a_spreadsheet_shows_and_a_slide_cannot_is_a_warning() {
-    let rows = row(1, &["title", "subtitle", "more"])
-        + &row(2, &["A", "=<f>1+1</f>", "=<f>A1</f><v></v>"])
+    let rows = row_xml(1, &["title", "subtitle", "more"])
+        + &row_xml(2, &["A", "=<f>1+1</f>", "=<f>A1</f><v></v>"])
         + "<row r='3'><c r='A3' t='inlineStr'><is><t>B</t></is></c>\
            <c r='B3' t='e'><v>#N/A</v></c></row>";
-    let (site, messages) = build(&saved_as("slides.xlsx", &workbook(&[("A", &rows)])));
+    let (site, messages) = try_build(&deck_with_table(
+        "slides.xlsx",
+        &build_xlsx(&[("A", &rows)]),
+    ));
     assert!(site.is_some());
     for expected in [
         "slides.xlsx, B2",
@@ -473,10 +496,10 @@ fn a_spreadsheet_of_libreoffice_is_read_as_it_is_shown() {
         + &row(&(plain("Link") + &cell(link)))
         + &hidden;
     let archive = header + &row(&(plain("Old") + &plain("Old")));
-    let book = open_document(&(sheet("Lecture", &lecture) + &sheet("Archive", &archive)));
-    let (site, messages) = build(&saved_as("slides.ods", &book));
+    let book = build_ods(&(sheet("Lecture", &lecture) + &sheet("Archive", &archive)));
+    let (site, messages) = try_build(&deck_with_table("slides.ods", &book));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    assert!(page(&site, "index.html").contains(">99.9%<"));
+    assert!(page_html(&site, "index.html").contains(">99.9%<"));
     assert!(!site.files.contains_key("3.html"));
     for expected in [
         "only the first sheet, `Lecture`, is read",
@@ -501,7 +524,7 @@ fn a_file_that_is_no_spreadsheet_says_what_it_is() {
         ),
     ] {
         for name in ["slides.xlsx", "slides.ods"] {
-            let (site, messages) = build(&saved_as(name, file));
+            let (site, messages) = try_build(&deck_with_table(name, file));
             assert!(site.is_none() && messages.contains(expected), "{messages}");
             assert!(messages.contains("1 mistake"), "{messages}");
         }
@@ -509,9 +532,9 @@ fn a_file_that_is_no_spreadsheet_says_what_it_is() {
 }
 
 #[test]
-fn what_a_spreadsheet_has_spoilt_is_a_warning() {
+fn formula_errors_and_mojibake_get_a_warning() {
     let table = format!("{HEADER}\tA\t#NAME?\t1\t1\t1\t0\n\tB\tPress **â†’**\t1\t1\t1\t0\n");
-    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(site.is_some(), "{messages}");
     for expected in [
         "made it `#NAME?`",
@@ -528,18 +551,22 @@ fn what_a_spreadsheet_has_spoilt_is_a_warning() {
 #[test]
 fn tables_that_synod_writes_can_be_opened_in_excel() {
     let folder = TempDir::new().expect("a folder can be made");
-    let (lessons, _) = said(&synod(folder.path(), &["new", "--list"]));
+    let (lessons, _) = stdout_and_stderr(&run_synod(folder.path(), &["new", "--list"]));
     let lessons = lessons.lines().take_while(|line| !line.is_empty());
     let lessons = lessons
         .filter_map(|line| line.split(' ').next())
         .map(|name| ["--lesson", name]);
     for (nth, lesson) in lessons.map(Vec::from).chain([Vec::new()]).enumerate() {
         let name = nth.to_string();
-        let output = synod(
+        let output = run_synod(
             folder.path(),
             &[&["new", name.as_str()], &lesson[..]].concat(),
         );
-        assert!(output.status.success(), "{lesson:?}: {}", said(&output).1);
+        assert!(
+            output.status.success(),
+            "{lesson:?}: {}",
+            stdout_and_stderr(&output).1
+        );
         let table = fs::read_to_string(folder.path().join(name).join("content/slides.tsv"));
         let table = table.expect("it is text");
         let cells = table
@@ -603,10 +630,14 @@ fn a_file_with_nearly_the_right_name_is_found() {
         ),
     ] {
         let folder = TempDir::new().expect("a folder can be made");
-        assert!(synod(folder.path(), &["new", "-q", "."]).status.success());
+        assert!(
+            run_synod(folder.path(), &["new", "-q", "."])
+                .status
+                .success()
+        );
         let content = folder.path().join("content");
         fs::rename(content.join(expected_name), content.join(actual_name)).expect("it is there");
-        let (_, messages) = said(&synod(folder.path(), &["-q"]));
+        let (_, messages) = stdout_and_stderr(&run_synod(folder.path(), &["-q"]));
         assert!(messages.contains(expected), "{actual_name}: {messages}");
     }
 }
@@ -614,7 +645,11 @@ fn a_file_with_nearly_the_right_name_is_found() {
 #[test]
 fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
     let folder = TempDir::new().expect("a folder can be made");
-    assert!(synod(folder.path(), &["new", "-q", "."]).status.success());
+    assert!(
+        run_synod(folder.path(), &["new", "-q", "."])
+            .status
+            .success()
+    );
     let content = folder.path().join("content");
     for name in [
         "slides.xlsx.csv",
@@ -627,7 +662,7 @@ fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
     ] {
         fs::write(content.join(name), "title,subtitle\nA,B\n").expect("it can be written");
     }
-    let (_, messages) = said(&synod(folder.path(), &[]));
+    let (_, messages) = stdout_and_stderr(&run_synod(folder.path(), &[]));
     for expected in [
         "content/slides.xlsx.csv",
         "content/slides (1).csv",
@@ -641,7 +676,7 @@ fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
 /// People write a title above a table, and word processors insert non-breaking spaces.
 #[test]
 fn what_people_add_to_a_table_makes_no_difference() {
-    let expected = built(&inputs(b"title\tsubtitle\nOne, two\tText\n", "")).files;
+    let expected = build_or_panic(&make_inputs(b"title\tsubtitle\nOne, two\tText\n", "")).files;
     for (name, table) in [
         (
             "slides.csv",
@@ -658,14 +693,18 @@ fn what_people_add_to_a_table_makes_no_difference() {
             b"| title | subtitle |\n|---|:--|\n| One, two | Text |\n",
         ),
     ] {
-        assert!(built(&saved_as(name, table)).files == expected, "{name}");
+        assert!(
+            build_or_panic(&deck_with_table(name, table)).files == expected,
+            "{name}"
+        );
     }
-    let rows =
-        row(1, &["Week 7"]) + &row(3, &["title", "subtitle"]) + &row(4, &["One, two", "Text"]);
-    let book = workbook(&[("Sheet1", &rows)]);
-    assert!(built(&saved_as("slides.xlsx", &book)).files == expected);
-    let mut deck = inputs(b"title\tsubtitle\nOne, two\tText\n", "");
+    let rows = row_xml(1, &["Week 7"])
+        + &row_xml(3, &["title", "subtitle"])
+        + &row_xml(4, &["One, two", "Text"]);
+    let book = build_xlsx(&[("Sheet1", &rows)]);
+    assert!(build_or_panic(&deck_with_table("slides.xlsx", &book)).files == expected);
+    let mut deck = make_inputs(b"title\tsubtitle\nOne, two\tText\n", "");
     let settings = "title\u{a0}=\u{a0}\"A deck\"\n".as_bytes().to_vec();
     deck.content.files.insert("deck.toml".to_string(), settings);
-    assert!(built(&deck).files == expected);
+    assert!(build_or_panic(&deck).files == expected);
 }

@@ -1,58 +1,68 @@
 //! Tests stories: every sentence of the deck with the events during it, stories of other protocols,
 //! and the effects of small changes and of struck-out lines on a story.
 
-use crate::foretold::{self, content, file, words};
+use crate::foretold::{self, built_in_words, read_content_file, read_repository_file};
 use expect_test::expect_file;
 use std::collections::BTreeMap;
 use synod::protocol::program::RoleId;
 use synod::protocol::show;
 use synod::scene::play::Play;
 use synod::scene::{Scene, proof};
-use synod::simulation::timeline::{Stage, Until, play};
+use synod::simulation::timeline::{RunConfig, Until, play_run};
 use synod::story;
 
 /// Returns the scenes whose stories have sentences written by the author.
-fn told(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&str, &Play)> {
+fn narrated_plays(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&str, &Play)> {
     let plays = scenes
         .iter()
         .filter_map(|(name, scene)| Some((&**name, scene.play.as_ref()?)));
-    plays.filter(|(_, play)| play.story.is_said())
+    plays.filter(|(_, play)| play.story.has_authored_sentences())
 }
 
-fn in_words(scenes: &BTreeMap<String, Scene>) -> String {
-    told(scenes)
-        .map(|(name, play)| format!("[scene.{name}]\n{}", proof::read(play)))
+fn render_transcripts(scenes: &BTreeMap<String, Scene>) -> String {
+    narrated_plays(scenes)
+        .map(|(name, play)| format!("[scene.{name}]\n{}", proof::format_transcript(play)))
         .collect()
 }
 
 #[test]
 fn the_deck_tells_what_happens() {
-    let scenes = foretold::scenes();
-    assert!(told(&scenes).count() > 15);
-    expect_file!["golden/stories.txt"].assert_eq(&in_words(&scenes));
+    let scenes = foretold::shipped_scenes();
+    assert!(narrated_plays(&scenes).count() > 15);
+    expect_file!["golden/stories.txt"].assert_eq(&render_transcripts(&scenes));
 }
 
 #[test]
 fn stories_of_other_protocols_can_be_told() {
     let texts = [
-        ("raft", file("lessons/raft/protocols/raft.protocol")),
+        (
+            "raft",
+            read_repository_file("lessons/raft/protocols/raft.protocol"),
+        ),
         (
             "commit",
-            file("lessons/two-phase-commit/protocols/commit.protocol"),
+            read_repository_file("lessons/two-phase-commit/protocols/commit.protocol"),
         ),
-        ("accounts", file("tests/player/accounts.protocol")),
+        (
+            "accounts",
+            read_repository_file("tests/player/accounts.protocol"),
+        ),
     ];
-    let scenes = foretold::read("en", &texts, &file("tests/player/stories.toml"));
-    expect_file!["golden/stories-of-others.txt"].assert_eq(&in_words(&scenes));
+    let scenes = foretold::parse_scenes(
+        "en",
+        &texts,
+        &read_repository_file("tests/player/stories.toml"),
+    );
+    expect_file!["golden/stories-of-others.txt"].assert_eq(&render_transcripts(&scenes));
 }
 
 /// Returns, for each beat, the sentences that the protocol says about its events.
-fn sentences(play: &Play) -> Vec<Vec<String>> {
+fn sentences_by_beat(play: &Play) -> Vec<Vec<String>> {
     let said = |nth| {
         play.story
-            .events_of(nth)
+            .events_of_beat(nth)
             .iter()
-            .map(|event| event.happened.said.clone())
+            .map(|event| event.outcome.sentence.clone())
             .collect()
     };
     (0..play.story.beats.len()).map(said).collect()
@@ -64,9 +74,10 @@ fn sentences(play: &Play) -> Vec<Vec<String>> {
 #[test]
 fn a_small_change_of_a_protocol_leaves_its_stories_true() {
     let text = |name: &str| {
-        String::from_utf8(content(&format!("protocols/{name}.protocol"))).expect("it is text")
+        String::from_utf8(read_content_file(&format!("protocols/{name}.protocol")))
+            .expect("it is text")
     };
-    let scenes = foretold::scenes();
+    let scenes = foretold::shipped_scenes();
     let promise = "        send promise(s, voted, request) to p";
     let takes_up = "        request = v\n        say \"{self} takes on";
     let idle = "role learner\n    request = none  durable  \"carried out\"\n";
@@ -105,17 +116,17 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
             .collect();
         texts.push(("paxos", paxos.into_bytes()));
         let names = ["large", "small"];
-        let tables = String::from_utf8(content("scenes.toml")).expect("it is text");
+        let tables = String::from_utf8(read_content_file("scenes.toml")).expect("it is text");
         let tables = tables.split("[scene.").filter(|table| {
             names
                 .iter()
                 .any(|name| table.starts_with(&format!("{name}]")))
         });
         let tables: String = tables.map(|table| format!("[scene.{table}")).collect();
-        let changed = foretold::read("en", &texts, tables.as_bytes());
+        let changed = foretold::parse_scenes("en", &texts, tables.as_bytes());
         for scene in names {
             let [before, after] = [&scenes, &changed]
-                .map(|scenes| sentences(scenes[scene].play.as_ref().expect("it plays")));
+                .map(|scenes| sentences_by_beat(scenes[scene].play.as_ref().expect("it plays")));
             for (nth, (before, after)) in before.iter().zip(after).enumerate() {
                 let missing = before
                     .iter()
@@ -130,37 +141,41 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
 /// request.
 #[test]
 fn without_adopt_the_story_of_slide_22_elects_the_other_request() {
-    let scenes = foretold::scenes();
+    let scenes = foretold::shipped_scenes();
     let whole = scenes["large"].play.as_ref().expect("it plays");
-    let [struck] = whole.switches.as_slice() else {
+    let [struck] = whole.switch_variants.as_slice() else {
         panic!("one line can be struck out")
     };
     for (play_of, expected) in [(whole, "double"), (struck, "add_10")] {
-        let stage = Stage {
-            told: Some(&whole.story.times),
-            ..play_of.stage(0)
+        let stage = RunConfig {
+            story: Some(&whole.story.times),
+            ..play_of.run_config(0)
         };
-        let run = play(stage, &[], Until::Rest).expect("it plays");
+        let run = play_run(stage, &[], Until::Rest).expect("it plays");
         let learner = whole
             .cluster
-            .of(RoleId(3))
+            .actors_of_role(RoleId(3))
             .next()
             .expect("there is a learner");
         let learnt = &run.world.actors[usize::from(learner.0)].registers[0];
-        assert_eq!(show::raw(&whole.program, &whole.cluster, learnt), expected);
+        assert_eq!(
+            show::format_machine_readable(&whole.program, &whole.cluster, learnt),
+            expected
+        );
     }
 }
 
 /// To translate a deck, it is enough to change its sentences.
 #[test]
 fn a_translated_story_is_the_same_run() {
-    let scenes = String::from_utf8(content("scenes.toml")).expect("it is text");
+    let scenes = String::from_utf8(read_content_file("scenes.toml")).expect("it is text");
     let said =
         "The vote with the **highest serial** counts. So proposer 1 gives up its own request.";
     assert!(scenes.contains(said));
     let german = "Die Stimme mit der **höchsten Nummer** zählt. Also verzichtet Antragsteller 1 auf seine eigene Anfrage.";
-    let german = foretold::deck_in("de", scenes.replace(said, german).as_bytes());
-    let english = foretold::scenes();
+    let german =
+        foretold::parse_deck_scenes_in_language("de", scenes.replace(said, german).as_bytes());
+    let english = foretold::shipped_scenes();
     let steps = |scenes: &BTreeMap<String, Scene>| {
         let play = scenes["large"].play.as_ref().expect("it plays");
         play.story
@@ -170,16 +185,19 @@ fn a_translated_story_is_the_same_run() {
             .collect::<Vec<_>>()
     };
     assert_eq!(steps(&german), steps(&english));
-    assert_ne!(words("de").of("beat_of"), words("en").of("beat_of"));
+    assert_ne!(
+        built_in_words("de").text("beat_of"),
+        built_in_words("en").text("beat_of")
+    );
 }
 
 /// Builds a Paxos scene with the given keys. Its two proposers have requests from the start.
-fn election(scene_toml: &str) -> Play {
-    let paxos = file("lessons/paxos-without/protocols/paxos.protocol");
+fn election_play(scene_toml: &str) -> Play {
+    let paxos = read_repository_file("lessons/paxos-without/protocols/paxos.protocol");
     let cast = "cast = { proposer = 2, acceptor = 3, learner = 1 }";
     let scene_toml =
         format!("[scene.it]\nslides = [0]\nprotocol = \"paxos\"\n{cast}\n{scene_toml}");
-    let mut scenes = foretold::read("en", &[("paxos", paxos)], scene_toml.as_bytes());
+    let mut scenes = foretold::parse_scenes("en", &[("paxos", paxos)], scene_toml.as_bytes());
     scenes
         .remove("it")
         .and_then(|scene_toml| scene_toml.play)
@@ -188,12 +206,12 @@ fn election(scene_toml: &str) -> Play {
 
 #[test]
 fn at_rest_nobody_has_a_message_left_to_handle() {
-    let play = election(
+    let play = election_play(
         "story = [{ say = \"It asks for votes.\", until = \"proposer 1: propose\" },
           { say = \"It crashes, and all vote.\", do = \"kill proposer 1\", until = \"rest\" },
           { say = \"Nobody counts.\" }]",
     );
-    let votes = sentences(&play)[1]
+    let votes = sentences_by_beat(&play)[1]
         .iter()
         .filter(|said| said.contains("votes for"))
         .count();
@@ -204,13 +222,13 @@ fn at_rest_nobody_has_a_message_left_to_handle() {
 /// names.
 #[test]
 fn a_story_comes_to_the_claim_that_it_names() {
-    let play = election(
+    let play = election_play(
         "without = [\"adopt\"]
         story = [{ say = \"Request 1 wins.\", until = \"learner 1 gets elected\" },
           { say = \"Who asks for request 2?\", until = \"proposer 2: propose\" },
           { say = \"Request 2 wins, too.\", until = \"elections_agree\" }]",
     );
-    assert!(play.story.comes_to(1).is_none() && play.story.comes_to(2).is_some());
+    assert!(play.story.verdict_in_beat(1).is_none() && play.story.verdict_in_beat(2).is_some());
 }
 
 /// If a liveness claim fails because the run simply stops, the sentence that says so has no events.
@@ -229,15 +247,15 @@ eventually news_spreads
     let scene = "[scene.it]\nprotocol = \"it\"\ncast = { server = 2 }\nwithout = [\"learn\"]
         story = [{ say = \"Server 2 gets news.\", do = \"server 1\", until = \"rest\" },
           { say = \"It does not listen.\", until = \"news_spreads\" }]";
-    let scenes = foretold::read("en", &[("it", protocol.into())], scene.as_bytes());
+    let scenes = foretold::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
     let story = &scenes["it"].play.as_ref().expect("it plays").story;
-    assert!(story.comes_to(0).is_none() && story.comes_to(1).is_some());
+    assert!(story.verdict_in_beat(0).is_none() && story.verdict_in_beat(1).is_some());
 }
 
 /// Returns the sentences that are generated for a scene without a story.
-fn found(protocol: &str, scene: &str) -> Vec<String> {
+fn generated_sentences(protocol: &str, scene: &str) -> Vec<String> {
     let scene = format!("[scene.it]\nprotocol = \"it\"\n{scene}");
-    let scenes = foretold::read("en", &[("it", protocol.into())], scene.as_bytes());
+    let scenes = foretold::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
     let play = scenes["it"].play.as_ref().expect("it plays");
     play.story
         .beats
@@ -260,13 +278,13 @@ fn no_sentence_stays_while_something_else_happens() {
         state = there
         say \"{self} has the baton of {r}.\"
 ";
-    let told = found(runners, "cast = { runner = 3 }\ndrive = \"auto\"\n");
+    let told = generated_sentences(runners, "cast = { runner = 3 }\ndrive = \"auto\"\n");
     let starts = "Runner 1 starts. Runner 2 starts. Runner 3 starts.";
     let ends = "Runner 2 has the baton of runner 1. Runner 3 has the baton of runner 2. \
                 Runner 1 has the baton of runner 3.";
     assert_eq!(told, [starts, ends]);
     // What follows from a click belongs to it, if that is short.
-    let told = found(runners, "cast = { runner = 1 }\ndrive = \"auto\"\n");
+    let told = generated_sentences(runners, "cast = { runner = 1 }\ndrive = \"auto\"\n");
     assert_eq!(
         told,
         ["Runner 1 starts. Runner 1 has the baton of runner 1."]
@@ -285,7 +303,7 @@ fn a_rule_without_a_sentence_is_told_by_what_it_changes() {
         when light = 2 and turns = 0
         turns = 1
 ";
-    let told = found(lamp, "cast = { lamp = 1 }\ndrive = \"auto\"\n");
+    let told = generated_sentences(lamp, "cast = { lamp = 1 }\ndrive = \"auto\"\n");
     assert_eq!(
         told,
         ["Lamp 1: light 1.", "Lamp 1: light 2.", "Lamp 1: rest."]
@@ -308,7 +326,7 @@ role server
 ";
     let cast = "cast = { client = 3, server = 1 }\n";
     let told = |clicks| {
-        found(
+        generated_sentences(
             box_,
             &format!("{cast}demo = [\"client 1\", \"client 2\", {clicks}]\n"),
         )
@@ -325,10 +343,13 @@ role server
 fn a_demo_ends_when_the_same_happens_again_and_again() {
     let scene = "[scene.one]\nprotocol = \"gossip\"\ncast = { node = 6 }\ndrive = \"auto\"\n\
                  demo = [\"node 1\"]\n";
-    let texts = [("gossip", file("tests/protocols/gossip.protocol"))];
-    let scenes = foretold::read("en", &texts, scene.as_bytes());
+    let texts = [(
+        "gossip",
+        read_repository_file("tests/protocols/gossip.protocol"),
+    )];
+    let scenes = foretold::parse_scenes("en", &texts, scene.as_bytes());
     let story = &scenes["one"].play.as_ref().expect("it plays").story;
-    let said = story.events().iter().map(|event| &event.happened.said);
+    let said = story.events().iter().map(|event| &event.outcome.sentence);
     let know = said.filter(|said| said.ends_with("knows it now.")).count();
     assert_eq!(know, 5, "everybody hears of it");
     assert!(story.beats.len() < 15, "{} sentences", story.beats.len());
@@ -337,7 +358,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
 /// A reader may strike out a line, and then this message may never be sent.
 #[test]
 fn a_sentence_is_true_only_if_its_messages_arrive() {
-    let scenes = foretold::scenes();
+    let scenes = foretold::shipped_scenes();
     let play = scenes["broadcast"].play.as_ref().expect("it plays");
     assert!(matches!(
         &play.story.beats[1].until[..],

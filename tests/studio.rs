@@ -9,7 +9,7 @@ use std::ops::ControlFlow;
 use std::path::Path;
 use synod::archive::{self, Files};
 use synod::diagnostic::Diagnostics;
-use synod::page::policy::Code;
+use synod::page::policy::PageResources;
 use synod::site::{self, Folder, Inputs};
 use synod::studio::Studio;
 
@@ -109,8 +109,9 @@ fn a_lesson_is_made_without_a_disk() {
         &mut Diagnostics::new(),
     );
     let site = site.expect("it has no mistakes");
-    let folder = archive::folder(&site.title);
-    let expected = archive::zip(&folder, &site.title, site.all_bytes()).expect("it is small");
+    let folder = archive::folder_name_for_title(&site.title);
+    let expected =
+        archive::pack_with_guide(&folder, &site.title, site.all_bytes()).expect("it is small");
     assert!(made == [(format!("{folder}.zip"), expected)].into());
 }
 
@@ -313,11 +314,11 @@ fn styles_words_and_drawings_are_used_but_add_no_markup() {
     let is_used = |page: &str| page.contains("Mine") && page.contains(".mine");
     assert!(pages.iter().filter(|(_, page)| is_used(page)).count() > 20);
     for (name, page) in pages {
-        let code = Code::of(&page);
+        let code = PageResources::from_html(&page);
         let place = page.find("</title><img").unwrap_or(0);
         let before = &page[page.floor_char_boundary(place.saturating_sub(200))..place];
         assert!(code.handlers.is_empty(), "{name}: {before}");
-        assert_eq!(code.addresses, [""; 0], "{name}");
+        assert_eq!(code.external_urls, [""; 0], "{name}");
         assert!(!page.contains("<script>stranger"), "{name}");
     }
 

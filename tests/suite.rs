@@ -1,7 +1,7 @@
 //! Selects the size of the tests: `tests/run` is quick, `tests/run full` sets `SYNOD_TESTS=full`.
 
 /// Returns the first value in the quick suite and the second in the full one.
-pub fn sized<T>(quick: T, full: T) -> T {
+pub fn quick_or_full<T>(quick: T, full: T) -> T {
     match std::env::var("SYNOD_TESTS").as_deref() {
         Err(_) => quick,
         Ok("full") => full,

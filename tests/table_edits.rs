@@ -1,9 +1,9 @@
 //! Tests edits that write to a slide table: texts never become formulas, and workbooks stay valid.
 
-use crate::command::{said, synod};
-use crate::deck::{build, built, page};
+use crate::command::{run_synod, stdout_and_stderr};
+use crate::deck::{build_or_panic, page_html, try_build};
 use crate::edit::{first_problem, respond};
-use crate::spreadsheets::{packed, row, saved_as, workbook};
+use crate::spreadsheets::{build_xlsx, deck_with_table, row_xml, zip_files};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{Cursor, Read};
@@ -17,7 +17,7 @@ const BOOK: &str = "xl/workbook.xml";
 const TABLE: &str = "xl/tables/1.xml";
 
 /// Sends a request from the editor, applies its changes to the deck, and returns the response.
-fn request(deck: &mut Inputs, request: &Value) -> Value {
+fn send_request(deck: &mut Inputs, request: &Value) -> Value {
     let mut workspace = Workspace::new(&[]);
     workspace.set_inputs(deck.clone());
     let response = respond(&mut workspace, request);
@@ -26,8 +26,8 @@ fn request(deck: &mut Inputs, request: &Value) -> Value {
 }
 
 /// Returns the editor's entry for the caption of a page.
-fn caption(deck: &mut Inputs, page: &str) -> Value {
-    let answer = request(deck, &json!({ "do": "texts", "page": page }));
+fn find_caption(deck: &mut Inputs, page: &str) -> Value {
+    let answer = send_request(deck, &json!({ "do": "texts", "page": page }));
     let texts = answer["texts"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
@@ -39,17 +39,17 @@ fn caption(deck: &mut Inputs, page: &str) -> Value {
 }
 
 fn write_caption(deck: &mut Inputs, page: &str, text: &str) -> Value {
-    let old = caption(deck, page);
+    let old = find_caption(deck, page);
     let change = json!({
         "do": "set_text", "page": page, "spot": old["spot"], "before": old["written"], "text": text,
     });
-    request(deck, &change)
+    send_request(deck, &change)
 }
 
 #[track_caller]
 fn change_slide(deck: &mut Inputs, row: usize, act: &Value) {
-    let name = request(deck, &json!({ "do": "slides" }))["slides"][row]["name"].clone();
-    let answer = request(
+    let name = send_request(deck, &json!({ "do": "slides" }))["slides"][row]["name"].clone();
+    let answer = send_request(
         deck,
         &json!({ "do": "change_slide", "row": row, "name": name, "action": act }),
     );
@@ -57,18 +57,18 @@ fn change_slide(deck: &mut Inputs, row: usize, act: &Value) {
 }
 
 /// Returns a deck in a workbook with these rows below the header. Its sheet is called `My slides`.
-fn in_workbook(rows: &str) -> Inputs {
-    with_columns(&[], rows)
+fn xlsx_deck(rows: &str) -> Inputs {
+    xlsx_deck_with_columns(&[], rows)
 }
 
 /// Like `xlsx_deck`, with columns after `title` and `subtitle`.
-fn with_columns(extra_columns: &[&str], rows: &str) -> Inputs {
-    let rows = row(1, &[&["title", "subtitle"], extra_columns].concat()) + rows;
-    saved_as("slides.xlsx", &workbook(&[("My slides", &rows)]))
+fn xlsx_deck_with_columns(extra_columns: &[&str], rows: &str) -> Inputs {
+    let rows = row_xml(1, &[&["title", "subtitle"], extra_columns].concat()) + rows;
+    deck_with_table("slides.xlsx", &build_xlsx(&[("My slides", &rows)]))
 }
 
 /// Returns the path and the XML of each file in the deck's workbook.
-fn parts(deck: &Inputs) -> Vec<(String, String)> {
+fn unzip_workbook(deck: &Inputs) -> Vec<(String, String)> {
     let bytes = Cursor::new(&deck.content.files["slides.xlsx"]);
     let mut archive = ZipArchive::new(bytes).expect("it is an archive");
     let n_parts = archive.len();
@@ -81,8 +81,8 @@ fn parts(deck: &Inputs) -> Vec<(String, String)> {
 }
 
 #[track_caller]
-fn assert_has(deck: &Inputs, path: &str, expected: &str) {
-    let (_, text) = parts(deck)
+fn assert_part_contains(deck: &Inputs, path: &str, expected: &str) {
+    let (_, text) = unzip_workbook(deck)
         .into_iter()
         .find(|it| it.0 == path)
         .expect("it is there");
@@ -90,37 +90,37 @@ fn assert_has(deck: &Inputs, path: &str, expected: &str) {
 }
 
 /// Inserts XML before the last closing tag of a file in the workbook, or creates that file.
-fn add(deck: &mut Inputs, path: &str, xml: &str) {
-    let mut parts = parts(deck);
+fn append_xml(deck: &mut Inputs, path: &str, xml: &str) {
+    let mut parts = unzip_workbook(deck);
     match parts.iter_mut().find(|part| part.0 == path) {
         Some((_, text)) => text.insert_str(text.rfind("</").expect("it has an end"), xml),
         None => parts.push((path.to_string(), xml.to_string())),
     }
     deck.content
         .files
-        .insert("slides.xlsx".to_string(), packed(parts));
+        .insert("slides.xlsx".to_string(), zip_files(parts));
 }
 
 /// Declares a range in the first two columns as an Excel table.
-fn add_table(deck: &mut Inputs, range: &str) {
+fn add_excel_table(deck: &mut Inputs, range: &str) {
     let link = "<Relationships><Relationship Id='t' Type='x/table' Target='../tables/1.xml'/>\
                 </Relationships>";
-    add(deck, "xl/worksheets/_rels/1.xml.rels", link);
+    append_xml(deck, "xl/worksheets/_rels/1.xml.rels", link);
     let table = format!(
         "<table displayName='Slides' ref='{range}'><autoFilter ref='{range}'/>\
          <tableColumns count='2'><tableColumn id='1' name='title'/>\
          <tableColumn id='2' name='subtitle'/></tableColumns></table>"
     );
-    add(deck, TABLE, &table);
+    append_xml(deck, TABLE, &table);
 }
 
 #[test]
 fn a_text_comes_back_as_it_was_typed() {
     for mut deck in [
-        saved_as("slides.csv", b"title,subtitle\nOne,Text\n"),
-        saved_as("slides.tsv", b"title\tsubtitle\nOne\tText\n"),
-        saved_as("slides.csv", b"|title|subtitle|\n|One|Text|\n"),
-        in_workbook(&row(2, &["One", "Text"])),
+        deck_with_table("slides.csv", b"title,subtitle\nOne,Text\n"),
+        deck_with_table("slides.tsv", b"title\tsubtitle\nOne\tText\n"),
+        deck_with_table("slides.csv", b"|title|subtitle|\n|One|Text|\n"),
+        xlsx_deck(&row_xml(2, &["One", "Text"])),
     ] {
         for text in [
             "=2*3",
@@ -134,7 +134,7 @@ fn a_text_comes_back_as_it_was_typed() {
         ] {
             let answer = write_caption(&mut deck, "index.html", text);
             assert_eq!(
-                caption(&mut deck, "index.html")["written"]
+                find_caption(&mut deck, "index.html")["written"]
                     .as_str()
                     .map(str::trim),
                 Some(text),
@@ -155,7 +155,7 @@ fn a_text_comes_back_as_it_was_typed() {
 
 #[test]
 fn a_text_without_a_row_can_be_translated() {
-    let mut deck = saved_as("slides.csv", b"title,subtitle\nOne,\"- a\n- b\tc\"\n");
+    let mut deck = deck_with_table("slides.csv", b"title,subtitle\nOne,\"- a\n- b\tc\"\n");
     let table = b"text\ttranslation\nOne\tEins\n".to_vec();
     deck.content
         .files
@@ -164,7 +164,7 @@ fn a_text_without_a_row_can_be_translated() {
     for text in ["Erster Versuch", "Zweiter Versuch"] {
         let answer = write_caption(&mut deck, "de/index.html", text);
         assert!(answer["saved"].is_string(), "{answer}");
-        assert!(page(&built(&deck).translations["de"], "index.html").contains(text));
+        assert!(page_html(&build_or_panic(&deck).translations["de"], "index.html").contains(text));
     }
     assert_eq!(
         String::from_utf8_lossy(&deck.content.files["translations/de.tsv"]),
@@ -174,7 +174,7 @@ fn a_text_without_a_row_can_be_translated() {
 
 #[test]
 fn a_text_that_excel_cannot_hold_is_refused() {
-    let mut deck = in_workbook(&row(2, &["One", "Text"]));
+    let mut deck = xlsx_deck(&row_xml(2, &["One", "Text"]));
     for (text, expected) in [
         ("a\u{fffe}".to_string(), "U+FFFE"),
         ("a\u{ffff}".to_string(), "U+FFFF"),
@@ -190,51 +190,53 @@ fn a_text_that_excel_cannot_hold_is_refused() {
 
 #[test]
 fn a_row_that_excel_hides_can_be_shown_and_its_copy_is_hidden() {
-    let exam = row(3, &["Exam", "Text"]).replace("<row ", "<row hidden='1' ");
-    let mut deck = in_workbook(&(row(2, &["One", "Text"]) + &exam));
+    let exam = row_xml(3, &["Exam", "Text"]).replace("<row ", "<row hidden='1' ");
+    let mut deck = xlsx_deck(&(row_xml(2, &["One", "Text"]) + &exam));
     change_slide(&mut deck, 1, &json!("copy"));
     change_slide(&mut deck, 1, &json!({ "hide": false }));
 
-    let slides = request(&mut deck, &json!({ "do": "slides" }));
+    let slides = send_request(&mut deck, &json!({ "do": "slides" }));
     let hidden = [0, 1, 2].map(|nth| slides["slides"][nth]["hidden"].clone());
     assert_eq!(hidden, [false, false, true]);
 }
 
 #[test]
 fn a_table_of_excel_grows_with_the_slides_and_keeps_a_row() {
-    let mut deck = in_workbook(&row(2, &["One", "Text"]));
-    add_table(&mut deck, "A1:B2");
+    let mut deck = xlsx_deck(&row_xml(2, &["One", "Text"]));
+    add_excel_table(&mut deck, "A1:B2");
     change_slide(&mut deck, 0, &json!("add"));
-    assert_has(&deck, TABLE, "ref='A1:B3'><autoFilter ref='A1:B3'");
+    assert_part_contains(&deck, TABLE, "ref='A1:B3'><autoFilter ref='A1:B3'");
 
     change_slide(&mut deck, 1, &json!({ "hide": true }));
-    assert_has(
+    assert_part_contains(
         &deck,
         TABLE,
         "ref='A1:C3'><autoFilter ref='A1:C3'/><tableColumns count='3'",
     );
-    assert_has(
+    assert_part_contains(
         &deck,
         TABLE,
         "<tableColumn id=\"3\" name=\"hidden\"/></tableColumns>",
     );
 
-    let mut deck = in_workbook(&(row(2, &["One", "Text"]) + &row(3, &["Outside", "Text"])));
-    add_table(&mut deck, "A1:B2");
+    let mut deck = xlsx_deck(&(row_xml(2, &["One", "Text"]) + &row_xml(3, &["Outside", "Text"])));
+    add_excel_table(&mut deck, "A1:B2");
     change_slide(&mut deck, 0, &json!("remove"));
-    assert_has(&deck, TABLE, "ref='A1:B2'><autoFilter ref='A1:B2'");
+    assert_part_contains(&deck, TABLE, "ref='A1:B2'><autoFilter ref='A1:B2'");
 }
 
 #[test]
 fn names_print_areas_and_rules_follow_their_rows() {
-    let rows: String = (2..6).map(|number| row(number, &["A", "Text"])).collect();
-    let mut before = in_workbook(&rows);
+    let rows: String = (2..6)
+        .map(|number| row_xml(number, &["A", "Text"]))
+        .collect();
+    let mut before = xlsx_deck(&rows);
     let names = "<definedNames><definedName name='_xlnm.Print_Area'>'My slides'!$A$1:$B$5</definedName>\
         <definedName name='Pair'>'My slides'!$A$4&amp;Other!$A$4</definedName></definedNames>";
-    add(&mut before, BOOK, names);
+    append_xml(&mut before, BOOK, names);
     let rule = "<conditionalFormatting sqref='A3:B5'><cfRule><formula>$A3&lt;&gt;$A$4&amp;\"A4\"\
                 </formula></cfRule></conditionalFormatting>";
-    add(&mut before, SHEET, rule);
+    append_xml(&mut before, SHEET, rule);
 
     for (row, act, area, name, cells, formula) in [
         (
@@ -272,10 +274,10 @@ fn names_print_areas_and_rules_follow_their_rows() {
     ] {
         let mut deck = before.clone();
         change_slide(&mut deck, row, &act);
-        assert_has(&deck, BOOK, area);
-        assert_has(&deck, BOOK, &format!("{name}amp;Other!$A$4<"));
-        assert_has(&deck, SHEET, &format!("sqref='{cells}'"));
-        assert_has(&deck, SHEET, formula);
+        assert_part_contains(&deck, BOOK, area);
+        assert_part_contains(&deck, BOOK, &format!("{name}amp;Other!$A$4<"));
+        assert_part_contains(&deck, SHEET, &format!("sqref='{cells}'"));
+        assert_part_contains(&deck, SHEET, formula);
     }
 }
 
@@ -291,39 +293,39 @@ fn no_slide_keeps_the_old_result_of_a_formula() {
         ("A2&amp;\"B2\"&amp;Other!B2", false),
         ("Slides[[#This Row],[title]]", false),
     ] {
-        let first = row(2, &["One", "Text", "", "=<f>LEN(B2)</f><v>4</v>"]);
-        let second = row(3, &["Two", &format!("=<f>{formula}</f><v>4</v>")]);
-        let mut deck = with_columns(&["notes", "length"], &(first + &second));
-        add_table(&mut deck, "A1:B3");
+        let first = row_xml(2, &["One", "Text", "", "=<f>LEN(B2)</f><v>4</v>"]);
+        let second = row_xml(3, &["Two", &format!("=<f>{formula}</f><v>4</v>")]);
+        let mut deck = xlsx_deck_with_columns(&["notes", "length"], &(first + &second));
+        add_excel_table(&mut deck, "A1:B3");
         let name =
             "<definedNames><definedName name='First'>'My slides'!$B$2</definedName></definedNames>";
-        add(&mut deck, BOOK, name);
+        append_xml(&mut deck, BOOK, name);
 
         let answer = write_caption(&mut deck, "index.html", "Another text");
-        let (site, messages) = build(&deck);
-        let has_result = page(&site.expect("it is a deck"), "2.html").contains(">4<");
+        let (site, messages) = try_build(&deck);
+        let has_result = page_html(&site.expect("it is a deck"), "2.html").contains(">4<");
         assert_eq!(has_result, !is_dependent, "{formula}: {answer}");
         assert_eq!(
             messages.contains("no result yet"),
             is_dependent,
             "{formula}"
         );
-        assert_has(&deck, SHEET, "<f>LEN(B2)</f></c>");
-        assert_has(&deck, BOOK, "</definedNames><calcPr fullCalcOnLoad=\"1\"/>");
+        assert_part_contains(&deck, SHEET, "<f>LEN(B2)</f></c>");
+        assert_part_contains(&deck, BOOK, "</definedNames><calcPr fullCalcOnLoad=\"1\"/>");
     }
 }
 
 #[test]
 fn a_formula_that_hides_a_slide_keeps_its_result() {
-    let exam = row(3, &["Exam", "Text", "=<f>IF(B2=\"Text\",1,0)</f><v>1</v>"]);
-    let mut deck = with_columns(&["hidden"], &(row(2, &["One", "Text"]) + &exam));
+    let exam = row_xml(3, &["Exam", "Text", "=<f>IF(B2=\"Text\",1,0)</f><v>1</v>"]);
+    let mut deck = xlsx_deck_with_columns(&["hidden"], &(row_xml(2, &["One", "Text"]) + &exam));
     let answer = write_caption(&mut deck, "index.html", "Another text");
     assert!(first_problem(&answer).contains("formula in C3"), "{answer}");
 }
 
 #[test]
 fn a_formula_that_is_filled_down_depends_on_its_own_row() {
-    let first = row(
+    let first = row_xml(
         2,
         &[
             "One",
@@ -331,17 +333,21 @@ fn a_formula_that_is_filled_down_depends_on_its_own_row() {
             "=<f t='shared' si='0' ref='C2:C3'>LEN(B2)</f><v>4</v>",
         ],
     );
-    let second = row(3, &["Two", "Text", "=<f t='shared' si='0'/><v>4</v>"]);
-    let mut deck = with_columns(&["length"], &(first + &second));
+    let second = row_xml(3, &["Two", "Text", "=<f t='shared' si='0'/><v>4</v>"]);
+    let mut deck = xlsx_deck_with_columns(&["length"], &(first + &second));
     write_caption(&mut deck, "2.html", "Another text");
-    assert_has(&deck, SHEET, "LEN(B2)</f><v>4</v>");
-    assert_has(&deck, SHEET, "<f t='shared' si='0'/></c>");
+    assert_part_contains(&deck, SHEET, "LEN(B2)</f><v>4</v>");
+    assert_part_contains(&deck, SHEET, "<f t='shared' si='0'/></c>");
 }
 
 #[test]
 fn a_read_only_table_is_not_replaced() {
     let folder = TempDir::new().expect("a folder can be made");
-    assert!(synod(folder.path(), &["new", "-q", "."]).status.success());
+    assert!(
+        run_synod(folder.path(), &["new", "-q", "."])
+            .status
+            .success()
+    );
     let table = folder.path().join("content/translations/de.tsv");
     fs::create_dir(table.parent().expect("it has one")).expect("it is new");
     let before = "text\ttranslation\nOne\tEins\n";
@@ -350,7 +356,7 @@ fn a_read_only_table_is_not_replaced() {
     permissions.set_readonly(true);
     fs::set_permissions(&table, permissions).expect("it is ours");
 
-    let (_, messages) = said(&synod(folder.path(), &["translate", "de"]));
+    let (_, messages) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "de"]));
     assert!(messages.contains("de.tsv` is read-only"), "{messages}");
     assert_eq!(fs::read_to_string(&table).expect("it is there"), before);
 }

@@ -1,16 +1,16 @@
 //! Output to the terminal contains our own colours, but no escape sequences from untrusted text.
 
-use crate::command::{command, deck, said, synod};
-use crate::deck::{HEADER, inputs};
+use crate::command::{create_temp_deck, run_synod, stdout_and_stderr, synod_command};
+use crate::deck::{HEADER, make_inputs};
 use std::fs;
 use synod::diagnostic::{Diagnostics, report};
 
 /// Clears the screen, renames the window, moves the cursor back, and reverses the direction of
 /// text.
-const EVIL: &str = "\u{1b}[2J\u{1b}]0;owned\u{7}\u{8}\u{9b}5n\u{202e}";
+const ESCAPE_SEQUENCES: &str = "\u{1b}[2J\u{1b}]0;owned\u{7}\u{8}\u{9b}5n\u{202e}";
 
 /// Checks that, apart from colours, the text contains nothing that a terminal would act on.
-fn assert_harmless(text: &str) {
+fn assert_no_control_sequences(text: &str) {
     let mut plain = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("\u{1b}[") {
@@ -26,31 +26,36 @@ fn assert_harmless(text: &str) {
 }
 
 #[test]
-fn no_diagnostic_carries_what_a_terminal_obeys() {
+fn diagnostics_escape_control_characters() {
     let toml = "\\u001b[2J\\u009b5n\\u202e";
-    let table = format!("{HEADER}0{EVIL}\t{EVIL}\t<b>{EVIL}\t{EVIL}\t{EVIL}\t1\t0\n");
+    let table = format!(
+        "{HEADER}0{ESCAPE_SEQUENCES}\t{ESCAPE_SEQUENCES}\t<b>{ESCAPE_SEQUENCES}\t{ESCAPE_SEQUENCES}\t{ESCAPE_SEQUENCES}\t1\t0\n"
+    );
     let scenes = format!(
         "[scene.\"{toml}\"]\nslides = [7]\nprotocol = \"{toml}\"\ncast = {{ \"{toml}\" = 1 }}\n\
          demo = [\"{toml} 1\"]\n\"{toml}\" = 1\n"
     );
-    let mut deck = inputs(table.as_bytes(), &scenes);
-    deck.content.name = format!("content{EVIL}");
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
+    deck.content.name = format!("content{ESCAPE_SEQUENCES}");
     let settings = format!("titel = \"{toml}\"\ntheme = \"{toml}\"\nlanguage = \"{toml}\"\n");
     for (path, text) in [
         ("deck.toml".to_string(), settings),
         (
-            format!("protocols/{EVIL}.protocol"),
-            format!("role {EVIL}\n    say \"{EVIL}\"\n"),
+            format!("protocols/{ESCAPE_SEQUENCES}.protocol"),
+            format!("role {ESCAPE_SEQUENCES}\n    say \"{ESCAPE_SEQUENCES}\"\n"),
         ),
     ] {
         deck.content.files.insert(path, text.into_bytes());
     }
     for (path, text) in [
-        (format!("{EVIL}.html"), String::new()),
-        ("page.html".to_string(), format!("{{{{ slide.{EVIL} }}}}")),
+        (format!("{ESCAPE_SEQUENCES}.html"), String::new()),
+        (
+            "page.html".to_string(),
+            format!("{{{{ slide.{ESCAPE_SEQUENCES} }}}}"),
+        ),
         (
             "bundles/reader.js".to_string(),
-            format!("let {EVIL} = '<!--';"),
+            format!("let {ESCAPE_SEQUENCES} = '<!--';"),
         ),
     ] {
         deck.templates.files.insert(path, text.into_bytes());
@@ -62,14 +67,14 @@ fn no_diagnostic_carries_what_a_terminal_obeys() {
         &mut found,
     );
     assert!(found.len() > 12, "{found:?}");
-    assert_harmless(&report::render(&found));
+    assert_no_control_sequences(&report::render(&found));
 }
 
 #[test]
-fn carets_stand_under_what_they_mean_among_characters_that_are_shown_longer() {
+fn carets_stay_aligned_after_escaped_characters() {
     let table =
         format!("{HEADER}0\tA\u{9b}\u{1b}\tone \u{202e}\u{9b} <big>two</big>\t1\t0\t1\t0\n");
-    let (_, messages) = crate::deck::build(&inputs(table.as_bytes(), ""));
+    let (_, messages) = crate::deck::try_build(&make_inputs(table.as_bytes(), ""));
     let lines: Vec<&str> = messages.lines().collect();
     let at = lines
         .iter()
@@ -83,9 +88,9 @@ fn carets_stand_under_what_they_mean_among_characters_that_are_shown_longer() {
 
 #[cfg(unix)]
 #[test]
-fn no_name_of_a_file_carries_what_a_terminal_obeys() {
-    let folder = deck();
-    let evil = format!("evil{EVIL}");
+fn printed_file_names_escape_control_characters() {
+    let folder = create_temp_deck();
+    let evil = format!("evil{ESCAPE_SEQUENCES}");
     for arguments in [
         &["build", "-v", "--out", &evil][..],
         &["build", "-v", "--out", &evil],
@@ -93,20 +98,27 @@ fn no_name_of_a_file_carries_what_a_terminal_obeys() {
         &["check", "--content", &evil],
         &["new", &evil],
     ] {
-        let mut told = command(folder.path(), arguments);
+        let mut told = synod_command(folder.path(), arguments);
         let output = told
             .env("CLICOLOR_FORCE", "1")
             .output()
             .expect("synod starts");
-        let (out, err) = said(&output);
+        let (out, err) = stdout_and_stderr(&output);
         assert!(
             out.contains("evil") || err.contains("evil"),
             "{arguments:?}: {out}{err}"
         );
-        assert_harmless(&out);
-        assert_harmless(&err);
+        assert_no_control_sequences(&out);
+        assert_no_control_sequences(&err);
     }
-    fs::write(folder.path().join(&evil).join(format!("foreign{EVIL}")), "").expect("written");
-    let output = synod(folder.path(), &["build", "--out", &evil]);
-    assert_harmless(&said(&output).0);
+    fs::write(
+        folder
+            .path()
+            .join(&evil)
+            .join(format!("foreign{ESCAPE_SEQUENCES}")),
+        "",
+    )
+    .expect("written");
+    let output = run_synod(folder.path(), &["build", "--out", &evil]);
+    assert_no_control_sequences(&stdout_and_stderr(&output).0);
 }

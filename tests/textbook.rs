@@ -1,15 +1,15 @@
 //! Protocols from papers and textbooks, written like the originals and about as long. Each passes
 //! the searches in its last lines, and violates a claim if any of its labelled lines is left out.
 
-use crate::deck::{HEADER, build, inputs};
-use crate::protocols::read;
+use crate::deck::{HEADER, make_inputs, try_build};
+use crate::protocols::parse_protocol;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use synod::checker::finding::{Finding, Violation};
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, random, timed};
 use synod::diagnostic::{Diagnostics, report};
-use synod::protocol::ablation::{with_claims, without};
+use synod::protocol::ablation::{retain_claims, without_labelled_lines};
 use synod::protocol::claim::ClaimKind;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Claim, Program};
@@ -21,7 +21,7 @@ use synod::simulation::world::{Rules, World};
 use synod::site::{self, content::Content};
 
 /// The name, the source and the maximum number of lines (without comments) of each protocol.
-const TEXTS: [(&str, &str, usize); 7] = [
+const PROTOCOLS: [(&str, &str, usize); 7] = [
     ("raft", include_str!("protocols/raft.protocol"), 110),
     ("log", include_str!("protocols/log.protocol"), 120),
     ("commit", include_str!("protocols/commit.protocol"), 60),
@@ -31,15 +31,15 @@ const TEXTS: [(&str, &str, usize); 7] = [
     ("ring", include_str!("protocols/ring.protocol"), 35),
 ];
 
-const BOUNDS: Bounds = Bounds {
-    states: 5_000_000,
-    bytes: 2 << 30,
-    endless: usize::MAX,
+const BOUNDS: ResourceLimits = ResourceLimits {
+    states_max: 5_000_000,
+    bytes_max: 2 << 30,
+    infinite_states_max: usize::MAX,
     threads: 2,
 };
 
-pub fn text(name: &str) -> &'static str {
-    TEXTS
+pub fn protocol_source(name: &str) -> &'static str {
+    PROTOCOLS
         .iter()
         .find(|(other, ..)| *other == name)
         .expect("it is one of them")
@@ -49,32 +49,32 @@ pub fn text(name: &str) -> &'static str {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn protocols_of_textbooks_are_short_and_hold() {
-    for (name, text, lines_max) in TEXTS {
+    for (name, text, lines_max) in PROTOCOLS {
         let is_code = |line: &&str| {
             let line = line.trim();
             !line.is_empty() && !line.starts_with('#') && !line.starts_with("search ")
         };
         let lines = text.lines().filter(is_code).count();
         assert!(lines <= lines_max, "{name} has {lines} lines");
-        let mut deck = inputs(format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(), "");
+        let mut deck = make_inputs(format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(), "");
         deck.content.files.insert(
             format!("protocols/{name}.protocol"),
             text.as_bytes().to_vec(),
         );
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         assert!(site.is_some(), "{name}: {messages}");
     }
 }
 
 /// A protocol, a search, and pairs of a label and the claim that is violated without its lines.
-type Needed = (
+type Ablation = (
     &'static str,
     &'static str,
     &'static [(&'static str, &'static str)],
 );
 
 /// Only `own-term` of Raft is missing here, because it needs the whole scenario of figure 8.
-const NEEDED: &[Needed] = &[
+const ABLATIONS: &[Ablation] = &[
     (
         "raft",
         "2000 orders of 1 client, 3 servers, terms 2, entries 1, crashes, duplicates",
@@ -164,31 +164,31 @@ const NEEDED: &[Needed] = &[
 
 /// Returns a claim's name as written in a protocol: `agreement`,
 /// `never decreases acceptor.highest`.
-fn called(claim: &Claim) -> String {
+fn claim_name(claim: &Claim) -> String {
     let Claim { name, .. } = claim;
-    claim.never().map_or(name.clone(), |never| {
-        format!("never {} {name}", never.word())
+    claim.forbidden_change().map_or(name.clone(), |never| {
+        format!("never {} {name}", never.keyword())
     })
 }
 
 /// Removes all claims except the goals and the named one.
-fn only(program: &Program, claim: &str) -> Program {
+fn keep_only_claim(program: &Program, claim: &str) -> Program {
     assert!(
-        program.claims.iter().any(|it| called(it) == claim),
+        program.claims.iter().any(|it| claim_name(it) == claim),
         "nothing is called `{claim}`"
     );
-    with_claims(program, |_, it| {
-        it.kind == ClaimKind::Goal || called(it) == claim
+    retain_claims(program, |_, it| {
+        it.kind == ClaimKind::Goal || claim_name(it) == claim
     })
 }
 
 /// Removes all invariants except the named one.
-fn no_invariant_but(program: &Program, claim: &str) -> Program {
-    with_claims(program, |_, it| !it.is_invariant() || it.name == claim)
+fn keep_only_invariant(program: &Program, claim: &str) -> Program {
+    retain_claims(program, |_, it| !it.is_invariant() || it.name == claim)
 }
 
 /// Runs the program's first search. Returns whether it violates a claim, and the report.
-fn breaks(program: &Program) -> (bool, Finding) {
+fn search_for_violation(program: &Program) -> (bool, Finding) {
     let search = &program.searches[0];
     let cluster = Cluster::new(&search.cast, search.limits.clone());
     let rules = Rules {
@@ -196,18 +196,18 @@ fn breaks(program: &Program) -> (bool, Finding) {
         cluster: &cluster,
     };
     let is_timed = matches!(search.runs, Runs::Timed(_));
-    let spec = Question {
+    let spec = SearchSpec {
         rules,
-        start: World::first(rules).expect("it has first values"),
+        start: World::initial(rules).expect("it has first values"),
         drive: if is_timed { Drive::Auto } else { Drive::Step },
         faults: Faults {
             crashes: search.crashes,
             restarts: search.crashes,
             duplicates: search.duplicates,
-            losses: search.losses || program.arrives_once().is_none(),
+            losses: search.losses || program.reason_against_duplicates().is_none(),
             isolates: false,
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
@@ -217,7 +217,7 @@ fn breaks(program: &Program) -> (bool, Finding) {
         Runs::Orders(number) => random::search(&spec, 1, number, BOUNDS, progress),
         Runs::Timed(runs) => timed::search(&spec, 1, runs, BOUNDS, progress),
     };
-    let violation = report.broken.as_ref().map(|it| &it.violation);
+    let violation = report.counterexample.as_ref().map(|it| &it.violation);
     (matches!(violation, Some(Violation::Claim(_))), report)
 }
 
@@ -225,23 +225,28 @@ fn breaks(program: &Program) -> (bool, Finding) {
 #[ignore = "slow: tests/run full"]
 fn every_labelled_line_of_a_textbook_is_needed() {
     let mut labels: BTreeSet<(&str, String)> = BTreeSet::new();
-    for (name, text, _) in TEXTS {
-        labels.extend(read(text).labels.into_iter().map(|label| (name, label)));
+    for (name, text, _) in PROTOCOLS {
+        labels.extend(
+            parse_protocol(text)
+                .labels
+                .into_iter()
+                .map(|label| (name, label)),
+        );
     }
-    for (name, search, lines) in NEEDED {
-        let own = text(name)
+    for (name, search, lines) in ABLATIONS {
+        let own = protocol_source(name)
             .lines()
             .filter(|line| !line.starts_with("search "));
-        let program = read(&format!(
+        let program = parse_protocol(&format!(
             "{}\nsearch {search}\n",
             own.collect::<Vec<_>>().join("\n")
         ));
         for (label, claim) in *lines {
             let nth = program
-                .label(label)
+                .find_label(label)
                 .unwrap_or_else(|| panic!("{name} has no @{label}"));
-            let broken = only(&without(&program, &[nth]), claim);
-            let (is_broken, report) = breaks(&broken);
+            let broken = keep_only_claim(&without_labelled_lines(&program, &[nth]), claim);
+            let (is_broken, report) = search_for_violation(&broken);
             assert!(
                 is_broken,
                 "{name} without @{label}: {claim} holds in {}",
@@ -271,13 +276,13 @@ const CRASH: &str = ", \"kill server 2\"";
 
 /// Reads a deck with the scene of figure 8, searched up to `states_max` states. Returns its content
 /// and the diagnostics.
-fn figure_8(extra_click: &str, extra_keys: &str, states_max: u32) -> (Content, String) {
+fn read_figure_8_deck(extra_click: &str, extra_keys: &str, states_max: u32) -> (Content, String) {
     let scene = FIGURE_8
         .replace("CRASH", extra_click)
         .replace("STATES", &states_max.to_string());
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
-    let mut deck = inputs(slides.as_bytes(), &format!("{scene}{extra_keys}"));
-    let raft = text("raft")
+    let mut deck = make_inputs(slides.as_bytes(), &format!("{scene}{extra_keys}"));
+    let raft = protocol_source("raft")
         .lines()
         .filter(|line| !line.starts_with("search "));
     let raft = raft
@@ -288,7 +293,7 @@ fn figure_8(extra_click: &str, extra_keys: &str, states_max: u32) -> (Content, S
         .files
         .insert("protocols/raft.protocol".to_string(), raft);
     let mut diagnostics = Diagnostics::new();
-    let content = site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+    let content = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
     (
         content,
         anstream::adapter::strip_str(&report::render(&diagnostics)).to_string(),
@@ -296,20 +301,20 @@ fn figure_8(extra_click: &str, extra_keys: &str, states_max: u32) -> (Content, S
 }
 
 /// Searches every order from the opening of the scene.
-fn searched(play: &Play, program: &Program) -> Finding {
-    let spec = Question {
+fn search_from_opening(play: &Play, program: &Program) -> Finding {
+    let spec = SearchSpec {
         rules: Rules {
             program,
             cluster: &play.cluster,
         },
-        start: play.searched(),
+        start: play.search_start_world(),
         drive: Drive::Step,
         faults: Faults {
             restarts: true,
             duplicates: true,
             ..Faults::default()
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced: true,
     };
@@ -317,27 +322,27 @@ fn searched(play: &Play, program: &Program) -> Finding {
 }
 
 /// Replays moves from the opening of the scene, and returns what the protocol says about them.
-fn told(play: &Play, moves: &[Move]) -> Vec<String> {
-    let mut world = play.searched();
-    let steps = moves::replay(play.rules(), &mut world.clone(), moves, Drive::Step);
+fn narrate_moves(play: &Play, moves: &[Move]) -> Vec<String> {
+    let mut world = play.search_start_world();
+    let steps = moves::replay_moves(play.rules(), &mut world.clone(), moves, Drive::Step);
     let steps = steps.expect("a run that was found can be played");
     let happened = steps
         .into_iter()
         .filter_map(|step| world.apply(play.rules(), step).ok()?);
     happened
-        .map(|it| it.said)
+        .map(|it| it.sentence)
         .filter(|it| !it.is_empty())
         .collect()
 }
 
-fn says(sentences: &[String], sentence: &str) -> bool {
+fn contains_sentence(sentences: &[String], sentence: &str) -> bool {
     sentences.iter().any(|it| it == sentence)
 }
 
 /// (c) and (d): server 1 restarts, leads in term 3, replicates its old entry to a majority, and
 /// commits it because it only counts replicas. Server 2 then leads in term 4 without that entry,
 /// whichever of the two others votes for it.
-const OVERTAKEN: [&str; 4] = [
+const FIGURE_8_SENTENCES: [&str; 4] = [
     "✓ server 1 leads in term 3.",
     "server 3 stores 1 entries of server 1.",
     "✓ server 1 commits entry 1 and carries out request 1.",
@@ -348,22 +353,24 @@ const OVERTAKEN: [&str; 4] = [
 #[ignore = "slow: tests/run full"]
 fn without_the_own_term_line_a_scene_finds_figure_8() {
     let more = "without = [\"own-term\"]\nfind = \"leader_completeness\"\n";
-    let (content, messages) = figure_8(CRASH, more, 1_000_000);
+    let (content, messages) = read_figure_8_deck(CRASH, more, 1_000_000);
     assert_eq!(messages, "");
     let play = content.scenes[0].play.as_ref().expect("it plays");
     let said = play
         .story
         .events()
         .iter()
-        .map(|it| it.happened.said.clone());
+        .map(|it| it.outcome.sentence.clone());
     let said: Vec<String> = said.filter(|it| !it.is_empty()).collect();
     assert!(
-        OVERTAKEN.iter().all(|words| says(&said, words)),
+        FIGURE_8_SENTENCES
+            .iter()
+            .all(|words| contains_sentence(&said, words)),
         "{said:#?}"
     );
     assert_eq!(
         said.last().map(String::as_str),
-        OVERTAKEN.last().copied(),
+        FIGURE_8_SENTENCES.last().copied(),
         "it ends there"
     );
     let verdict = play.story.verdict.as_ref().expect("something breaks");
@@ -381,29 +388,34 @@ fn without_the_own_term_line_a_scene_finds_figure_8() {
 #[ignore = "slow: tests/run full"]
 fn without_the_own_term_line_figure_8_is_the_shortest_run() {
     for (crash, steps) in [("", 18), (CRASH, 19)] {
-        let (content, messages) = figure_8(crash, "without = [\"own-term\"]\n", 1);
+        let (content, messages) = read_figure_8_deck(crash, "without = [\"own-term\"]\n", 1);
         assert_eq!(messages, "");
         let play = content.scenes[0].play.as_ref().expect("it plays");
-        let moves = searched(play, &play.program)
-            .broken
+        let moves = search_from_opening(play, &play.program)
+            .counterexample
             .expect("it breaks")
             .moves;
         assert_eq!(moves.len(), steps, "{moves:#?}");
-        let said = told(play, &moves);
+        let said = narrate_moves(play, &moves);
         assert!(
-            OVERTAKEN.iter().all(|words| says(&said, words)),
+            FIGURE_8_SENTENCES
+                .iter()
+                .all(|words| contains_sentence(&said, words)),
             "{said:#?}"
         );
         if crash.is_empty() {
             continue;
         }
         // Continuing from there, the entry of server 2 replaces the committed one and is committed.
-        let program = no_invariant_but(&play.program, "state_machine_safety");
-        let moves = searched(play, &program).broken.expect("it breaks").moves;
-        let said = told(play, &moves);
+        let program = keep_only_invariant(&play.program, "state_machine_safety");
+        let moves = search_from_opening(play, &program)
+            .counterexample
+            .expect("it breaks")
+            .moves;
+        let said = narrate_moves(play, &moves);
         let stores = [
-            OVERTAKEN[1],
-            OVERTAKEN[3],
+            FIGURE_8_SENTENCES[1],
+            FIGURE_8_SENTENCES[3],
             "server 3 stores 1 entries of server 2.",
         ];
         let mut rest = said.iter();
@@ -412,10 +424,13 @@ fn without_the_own_term_line_figure_8_is_the_shortest_run() {
             "{said:#?}"
         );
         let commits = [
-            OVERTAKEN[2],
+            FIGURE_8_SENTENCES[2],
             "✓ server 2 commits entry 1 and carries out request 2.",
         ];
-        assert!(commits.iter().all(|words| says(&said, words)), "{said:#?}");
+        assert!(
+            commits.iter().all(|words| contains_sentence(&said, words)),
+            "{said:#?}"
+        );
     }
 }
 
@@ -423,11 +438,14 @@ fn without_the_own_term_line_figure_8_is_the_shortest_run() {
 #[ignore = "slow: tests/run full"]
 fn with_the_own_term_line_nothing_breaks_behind_figure_8() {
     for crash in ["", CRASH] {
-        let (content, messages) = figure_8(crash, "", 1);
+        let (content, messages) = read_figure_8_deck(crash, "", 1);
         assert_eq!(messages, "");
         let play = content.scenes[0].play.as_ref().expect("it plays");
-        let report = searched(play, &play.program);
-        assert!(report.complete && report.broken.is_none(), "{report:?}");
+        let report = search_from_opening(play, &play.program);
+        assert!(
+            report.complete && report.counterexample.is_none(),
+            "{report:?}"
+        );
         println!("{} states, to depth {}", report.states, report.depth);
     }
 }

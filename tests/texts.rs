@@ -1,7 +1,7 @@
 //! Formulas, images, tables and code in the texts of a deck, on every page that shows them.
 
-use crate::command::{deck, said, synod};
-use crate::deck::{HEADER, build, built, inputs, page};
+use crate::command::{create_temp_deck, run_synod, stdout_and_stderr};
+use crate::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use std::fs;
 use synod::site::Inputs;
 
@@ -11,7 +11,7 @@ const LEDGER: &str = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 40 30
 fn deck_with_image(captions: &[&str], scenes: &str) -> Inputs {
     let row = |(nth, caption)| format!("{nth}\tA\t{caption}\t1\t1\t1\t0\n");
     let rows: String = captions.iter().enumerate().map(row).collect();
-    let mut deck = inputs(format!("{HEADER}{rows}").as_bytes(), scenes);
+    let mut deck = make_inputs(format!("{HEADER}{rows}").as_bytes(), scenes);
     deck.content
         .files
         .insert("ledger.svg".to_string(), LEDGER.into());
@@ -24,7 +24,7 @@ fn an_image_is_the_picture_of_a_slide_without_a_scene() {
     let scene = "[scene.a]\nslides = [1]\ncast = { client = 1 }\n";
     let mut deck = deck_with_image(&[image, image, "Only words."], scene);
     deck.extras.single = true;
-    let site = built(&deck);
+    let site = build_or_panic(&deck);
     let picture = "<div class=\"stage images\"";
     for (name, pictures) in [
         ("index.html", 1),
@@ -34,12 +34,12 @@ fn an_image_is_the_picture_of_a_slide_without_a_scene() {
         ("print.html", 1),
     ] {
         assert_eq!(
-            page(&site, name).matches(picture).count(),
+            page_html(&site, name).matches(picture).count(),
             pictures,
             "{name}"
         );
     }
-    let beside = page(&site, "1.html");
+    let beside = page_html(&site, "1.html");
     let (_, caption) = beside
         .split_once("role=\"status\"")
         .expect("there is a caption");
@@ -48,7 +48,7 @@ fn an_image_is_the_picture_of_a_slide_without_a_scene() {
         "{caption}"
     );
     // Only pages that need more than words have a style for it.
-    let has_style = |name: &str| page(&site, name).contains("menclose");
+    let has_style = |name: &str| page_html(&site, name).contains("menclose");
     assert!(has_style("index.html") && has_style("1.html") && !has_style("2.html"));
 }
 
@@ -56,8 +56,8 @@ fn an_image_is_the_picture_of_a_slide_without_a_scene() {
 fn a_deck_in_one_file_has_each_image_once_for_the_screen_and_once_for_paper() {
     let mut deck = deck_with_image(&["![a](ledger.svg)", "![a](ledger.svg)"], "");
     deck.extras.single = true;
-    let site = built(&deck);
-    let count = |name| page(&site, name).matches("base64,").count();
+    let site = build_or_panic(&deck);
+    let count = |name| page_html(&site, name).matches("base64,").count();
     assert_eq!(
         (
             count("print.html"),
@@ -81,8 +81,9 @@ fn a_sentence_of_a_story_can_have_a_formula() {
         deck.content
             .files
             .insert("protocols/p.protocol".to_string(), protocol.into());
-        let (site, messages) = build(&deck);
-        site.map(|site| page(&site, "index.html")).ok_or(messages)
+        let (site, messages) = try_build(&deck);
+        site.map(|site| page_html(&site, "index.html"))
+            .ok_or(messages)
     };
     for say in [
         "'It has $a \\to b$.'",
@@ -105,19 +106,19 @@ fn a_sentence_of_a_story_can_have_a_formula() {
 
 #[test]
 fn images_are_read_from_the_folder_of_the_deck_and_from_folders_inside_it() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let content = folder.path().join("content");
     fs::create_dir(content.join("pictures")).expect("it is new");
     fs::write(content.join("pictures/Two copies.SVG"), LEDGER).expect("it can be written");
     let table = format!("{HEADER}0\tA\t![a](<pictures/Two copies.SVG>)\t1\t0\t1\t0\n");
     fs::write(content.join("slides.tsv"), table).expect("it can be written");
-    let output = synod(folder.path(), &["build"]);
-    assert!(output.status.success(), "{:?}", said(&output));
+    let output = run_synod(folder.path(), &["build"]);
+    assert!(output.status.success(), "{:?}", stdout_and_stderr(&output));
 }
 
 #[test]
 fn images_are_found_in_nested_folders_whatever_else_is_there() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let content = folder.path().join("content");
     let check = |path: &str| {
         let file = content.join(path);
@@ -125,7 +126,7 @@ fn images_are_found_in_nested_folders_whatever_else_is_there() {
         fs::write(file, LEDGER).expect("it can be written");
         let table = format!("title\tsubtitle\nA\t![a]({path})\n");
         fs::write(content.join("slides.tsv"), table).expect("it can be written");
-        said(&synod(folder.path(), &["check"])).1
+        stdout_and_stderr(&run_synod(folder.path(), &["check"])).1
     };
     assert_eq!(check("figures/week/a.svg"), "");
 
@@ -140,15 +141,15 @@ fn images_are_found_in_nested_folders_whatever_else_is_there() {
 /// macOS writes the names of files with separate accents, and keyboards do not.
 #[test]
 fn names_of_files_from_a_mac_are_those_that_authors_type() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let content = folder.path().join("content");
     fs::write(content.join("gro\u{308}\u{df}e.svg"), LEDGER).expect("it can be written");
     for name in ["gr\u{f6}\u{df}e.svg", "gro\u{308}\u{df}e.svg"] {
         let table = format!("{HEADER}0\tA\t![a]({name})\t1\t0\t1\t0\n");
         fs::write(content.join("slides.tsv"), table).expect("it can be written");
-        let output = synod(folder.path(), &["check"]);
+        let output = run_synod(folder.path(), &["check"]);
         assert_eq!(
-            said(&output),
+            stdout_and_stderr(&output),
             ("no mistakes\n".to_string(), String::new()),
             "{name}"
         );
@@ -162,7 +163,7 @@ fn a_photo_that_a_drawing_lacks_is_a_warning() {
     deck.content
         .files
         .insert("ledger.svg".to_string(), drawing.into());
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(
         site.is_some() && messages.contains("`ledger.svg` shows `photo.jpg`"),
         "{messages}"
@@ -173,9 +174,9 @@ fn a_photo_that_a_drawing_lacks_is_a_warning() {
 fn build_first_page(title: &str, text: &str) -> (String, String) {
     let text = text.replace('"', "\"\"");
     let table = format!("title\tsubtitle\n{title}\t\"{text}\"\n");
-    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    (page(&site, "index.html"), messages)
+    (page_html(&site, "index.html"), messages)
 }
 
 #[test]
@@ -192,7 +193,7 @@ fn notes_in_a_block_are_in_no_output() {
             "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1 }}\n\
              story = [{{ say = \"{text}\", do = \"client 1\" }}]\n"
         );
-        let mut deck = inputs(table.as_bytes(), &scenes);
+        let mut deck = make_inputs(table.as_bytes(), &scenes);
         deck.extras.single = true;
         let protocol = "role client\n    n = 0\n    action ask by hand\n        n = 1\n";
         let settings = "title = \"A\"\naddress = \"https://example.org/\"\n";
@@ -203,7 +204,7 @@ fn notes_in_a_block_are_in_no_output() {
             ("translations/de.tsv".to_string(), german.into()),
         ]);
 
-        let (site, messages) = build(&deck);
+        let (site, messages) = try_build(&deck);
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         assert!(messages.contains("this block is left out"), "{messages}");
         let files = site.all_files();
@@ -264,7 +265,7 @@ fn ordinary_text_is_not_taken_for_notes() {
 #[test]
 fn notes_in_html_are_errors_that_name_the_column_for_notes() {
     for text in ["<aside class='notes'>a</aside>", "a <!-- b -->"] {
-        let (site, messages) = build(&deck_with_image(&[text], ""));
+        let (site, messages) = try_build(&deck_with_image(&[text], ""));
         assert!(site.is_none(), "{text}");
         assert!(messages.contains("the column `notes`"), "{messages}");
     }
@@ -298,23 +299,23 @@ fn points_on_one_line_stay_points_in_a_cell_with_several_lines() {
 
 #[test]
 fn what_a_slide_cannot_show_is_a_warning() {
-    let (site, messages) = build(&inputs(b"title\tsubtitle\tmore\n\t\tDetails\n", ""));
+    let (site, messages) = try_build(&make_inputs(b"title\tsubtitle\tmore\n\t\tDetails\n", ""));
     assert!(site.is_some(), "{messages}");
     assert!(messages.contains("ignores the column `more`"), "{messages}");
 
-    let (_, messages) = build(&deck_with_image(&["+ simple<br>- slow", ".center[Hi]"], ""));
+    let (_, messages) = try_build(&deck_with_image(&["+ simple<br>- slow", ".center[Hi]"], ""));
     assert!(messages.contains("look the same"), "{messages}");
-    let (_, product) = build(&deck_with_image(&["*Wait* 2*10*3 seconds"], ""));
+    let (_, product) = try_build(&deck_with_image(&["*Wait* 2*10*3 seconds"], ""));
     assert_eq!(product.matches("begins italics").count(), 1, "{product}");
     assert!(messages.contains("read this as a style"), "{messages}");
 
-    let (_, messages) = build(&deck_with_image(&["Read it.<br><br>[1]: Lamport1978"], ""));
+    let (_, messages) = try_build(&deck_with_image(&["Read it.<br><br>[1]: Lamport1978"], ""));
     assert!(messages.contains("defines a link"), "{messages}");
     let used = "Read [it].<br><br>[It]: https://example.org<br>[//]: # (for me)";
-    let (_, messages) = build(&deck_with_image(&[used], ""));
+    let (_, messages) = try_build(&deck_with_image(&[used], ""));
     assert!(!messages.contains("defines a link"), "{messages}");
 
-    let (_, messages) = build(&deck_with_image(&["- ![a](ledger.svg \"Below\")"], ""));
+    let (_, messages) = try_build(&deck_with_image(&["- ![a](ledger.svg \"Below\")"], ""));
     assert!(
         messages.contains("not shown below this image"),
         "{messages}"
@@ -327,7 +328,7 @@ fn a_drawing_with_crlf_gives_the_same_page() {
         let mut deck = deck_with_image(&["![a](ledger.svg)"], "");
         let files = &mut deck.content.files;
         files.insert("ledger.svg".into(), format!("{LEDGER}{ending}").into());
-        page(&built(&deck), "index.html")
+        page_html(&build_or_panic(&deck), "index.html")
     });
     assert!(unix == windows);
 }
@@ -335,6 +336,6 @@ fn a_drawing_with_crlf_gives_the_same_page() {
 #[test]
 fn no_number_of_warnings_drops_a_slide() {
     let pauses = "\\pause ".repeat(500);
-    let site = built(&deck_with_image(&[pauses.as_str(); 22], ""));
+    let site = build_or_panic(&deck_with_image(&[pauses.as_str(); 22], ""));
     assert!(site.files.contains_key("21.html"));
 }

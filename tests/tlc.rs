@@ -1,10 +1,10 @@
 //! Compares our search with TLC's on the module that `synod export` writes: the numbers of states
 //! and the verdicts must be the same.
 
-use crate::command::{said, synod};
+use crate::command::{run_synod, stdout_and_stderr};
 use crate::crashes::HIERARCHY;
-use crate::foretold::{BEGINNINGS, CHOICES, GENERALS, RANKS, TOKENS};
-use crate::protocols::read;
+use crate::foretold::{CHOICES, GENERALS, INITIAL_VALUES, RANKS, TOKENS};
+use crate::protocols::parse_protocol;
 use crate::searches::TURNS;
 use crate::textbook;
 use expect_test::expect_file;
@@ -14,14 +14,14 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 use synod::checker::finding::Violation;
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, eventually};
-use synod::protocol::ablation::without;
+use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Claim, Program, Search};
 use synod::protocol::tree::Runs;
-use synod::simulation::chance::Stream;
+use synod::simulation::chance::SeededRng;
 use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, World};
 use synod::tla;
@@ -34,11 +34,11 @@ struct Case {
     limits: &'static [i32],
     crashes: bool,
     duplicates: bool,
-    within: Within,
+    within: SearchBounds,
 }
 
-const fn case(cast: &'static [u8], limits: &'static [i32]) -> Case {
-    let within = Within {
+const fn without_faults(cast: &'static [u8], limits: &'static [i32]) -> Case {
+    let within = SearchBounds {
         clicks: None,
         per_channel: None,
     };
@@ -54,14 +54,14 @@ const fn case(cast: &'static [u8], limits: &'static [i32]) -> Case {
 const fn with_crashes(cast: &'static [u8], limits: &'static [i32]) -> Case {
     Case {
         crashes: true,
-        ..case(cast, limits)
+        ..without_faults(cast, limits)
     }
 }
 
 const fn with_duplicates(cast: &'static [u8], limits: &'static [i32]) -> Case {
     Case {
         duplicates: true,
-        ..case(cast, limits)
+        ..without_faults(cast, limits)
     }
 }
 
@@ -77,15 +77,15 @@ enum Verdict {
 }
 
 /// Returns the name of a claim in the TLA+ module.
-fn named(claim: &Claim) -> String {
+fn tla_claim_name(claim: &Claim) -> String {
     let name = claim.name.replace('.', "_");
-    claim.never().map_or(name.clone(), |never| {
-        format!("{name}_never_{}", never.word())
+    claim.forbidden_change().map_or(name.clone(), |never| {
+        format!("{name}_never_{}", never.keyword())
     })
 }
 
 impl Case {
-    fn search(self, program: &Program) -> Search {
+    fn to_search(self, program: &Program) -> Search {
         Search {
             runs: Runs::Every,
             cast: self.cast.to_vec(),
@@ -98,78 +98,84 @@ impl Case {
             states: None,
             clicks: self.within.clicks,
             per_channel: self.within.per_channel,
-            place: program.source.place(0..0),
+            span: program.source.span(0..0),
         }
     }
 
-    fn ours(self, program: &Program) -> Verdict {
+    fn our_verdict(self, program: &Program) -> Verdict {
         let cluster = Cluster::new(self.cast, self.limits.to_vec());
         let rules = Rules {
             program,
             cluster: &cluster,
         };
-        let spec = Question {
+        let spec = SearchSpec {
             rules,
-            start: World::first(rules).expect("it has first values"),
+            start: World::initial(rules).expect("it has first values"),
             drive: Drive::Step,
             faults: Faults {
                 crashes: self.crashes,
-                restarts: self.crashes && !program.stays_down(),
+                restarts: self.crashes && !program.is_crash_stop(),
                 duplicates: self.duplicates,
-                losses: program.arrives_once().is_none(),
+                losses: program.reason_against_duplicates().is_none(),
                 isolates: false,
             },
             within: self.within,
             possibles: false,
             reduced: false,
         };
-        let bounds = Bounds {
-            states: 1_000_000,
-            bytes: 1 << 30,
-            endless: usize::MAX,
+        let bounds = ResourceLimits {
+            states_max: 1_000_000,
+            bytes_max: 1 << 30,
+            infinite_states_max: usize::MAX,
             threads: 2,
         };
         let report = breadth::search(&spec, bounds, &mut |_, _| {
             std::ops::ControlFlow::Continue(())
         });
-        match report.broken.map(|broken| broken.violation) {
+        match report.counterexample.map(|broken| broken.violation) {
             None => {
                 assert!(report.complete, "{self:?}");
                 Verdict::Holds(report.states)
             }
-            Some(Violation::Claim(claim)) => Verdict::Breaks(named(&program.claims[claim])),
+            Some(Violation::Claim(claim)) => {
+                Verdict::Breaks(tla_claim_name(&program.claims[claim]))
+            }
             Some(Violation::Error(_)) => Verdict::Fails,
         }
     }
 
     /// Writes the module and one configuration, `it-1.cfg`, to a temporary folder.
-    fn written(self, program: &Program) -> TempDir {
+    fn export_to_temp_dir(self, program: &Program) -> TempDir {
         let mut program = program.clone();
-        program.searches = vec![self.search(&program)];
+        program.searches = vec![self.to_search(&program)];
         let folder = TempDir::new().expect("a folder for a test can be made");
-        for (name, text) in tla::export("it", &program) {
+        for (name, text) in tla::export_module("it", &program) {
             fs::write(folder.path().join(name), text).expect("it can be written");
         }
         folder
     }
 
-    fn theirs(self, program: &Program) -> Verdict {
-        let folder = self.written(program);
-        tlc(folder.path(), "it-1.cfg", "it.tla")
+    fn tlc_verdict(self, program: &Program) -> Verdict {
+        let folder = self.export_to_temp_dir(program);
+        run_tlc(folder.path(), "it-1.cfg", "it.tla")
     }
 
-    fn agrees(self, program: &Program) {
-        assert_eq!(self.theirs(program), self.ours(program), "{self:?}");
+    fn assert_same_verdict(self, program: &Program) {
+        assert_eq!(
+            self.tlc_verdict(program),
+            self.our_verdict(program),
+            "{self:?}"
+        );
     }
 }
 
-fn shipped(name: &str) -> Program {
+fn shipped_protocol(name: &str) -> Program {
     let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
-    read(&fs::read_to_string(path).expect("the protocol is there"))
+    parse_protocol(&fs::read_to_string(path).expect("the protocol is there"))
 }
 
 /// Returns a command that runs a Java class of TLC, using only the loopback interface.
-fn java(folder: &Path, port: u16, class: &str) -> Command {
+fn java_command(folder: &Path, port: u16, class: &str) -> Command {
     let jar = Path::new(env!("SYNOD_ROOT")).join("target/tools/tla2tools.jar");
     assert!(
         jar.is_file(),
@@ -189,16 +195,16 @@ fn java(folder: &Path, port: u16, class: &str) -> Command {
     command
 }
 
-fn tlc(folder: &Path, config: &str, module: &str) -> Verdict {
-    let mut command = java(folder, 0, "tlc2.TLC");
+fn run_tlc(folder: &Path, config: &str, module: &str) -> Verdict {
+    let mut command = java_command(folder, 0, "tlc2.TLC");
     // `-deadlock` turns the check for deadlocks off: a protocol may come to rest.
     command.args(["-workers", "2", "-deadlock", "-config", config, module]);
     let output = command.output().expect("Java is installed by tests/run");
-    verdict(&String::from_utf8_lossy(&output.stdout))
+    parse_tlc_verdict(&String::from_utf8_lossy(&output.stdout))
 }
 
 /// Parses the verdict in TLC's output.
-fn verdict(output: &str) -> Verdict {
+fn parse_tlc_verdict(output: &str) -> Verdict {
     for line in output.lines() {
         let broken = ["Error: Invariant ", "Error: Action property "]
             .iter()
@@ -229,23 +235,31 @@ fn verdict(output: &str) -> Verdict {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_of_paxos() {
-    let program = shipped("paxos");
+    let program = shipped_protocol("paxos");
     // These numbers were counted by an independent interpreter, with clients that forget their
     // answers.
     let text = include_str!("../content/protocols/paxos.protocol");
-    let forgetful = read(&text.replace("        answer = v\n", ""));
+    let forgetful = parse_protocol(&text.replace("        answer = v\n", ""));
     for (case, states) in [
         (with_crashes(&[1, 1, 3, 1], &[1]), 1_082),
         (with_duplicates(&[1, 1, 3, 1], &[1]), 2_527),
         (with_crashes(&[1, 2, 2, 1], &[1]), 5_917),
-        (case(&[2, 2, 2, 1], &[1]), 15_236),
+        (without_faults(&[2, 2, 2, 1], &[1]), 15_236),
     ] {
-        assert_eq!(case.ours(&forgetful), Verdict::Holds(states), "{case:?}");
-        assert_eq!(case.theirs(&forgetful), Verdict::Holds(states), "{case:?}");
+        assert_eq!(
+            case.our_verdict(&forgetful),
+            Verdict::Holds(states),
+            "{case:?}"
+        );
+        assert_eq!(
+            case.tlc_verdict(&forgetful),
+            Verdict::Holds(states),
+            "{case:?}"
+        );
     }
     for case in [
         with_crashes(&[1, 1, 3, 1], &[1]),
-        case(&[2, 2, 2, 1], &[1]),
+        without_faults(&[2, 2, 2, 1], &[1]),
         with_crashes(&[2, 1, 1, 2], &[2]),
         with_duplicates(&[1, 2, 1, 1], &[1]),
         Case {
@@ -253,7 +267,7 @@ fn tlc_finds_as_many_states_of_paxos() {
             ..with_crashes(&[1, 1, 1, 1], &[2])
         },
     ] {
-        case.agrees(&program);
+        case.assert_same_verdict(&program);
     }
 }
 
@@ -261,20 +275,26 @@ fn tlc_finds_as_many_states_of_paxos() {
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_of_the_other_protocols() {
     for (name, cases) in [
-        ("single", [case(&[2, 1], &[]), with_crashes(&[3, 1], &[])]),
+        (
+            "single",
+            [without_faults(&[2, 1], &[]), with_crashes(&[3, 1], &[])],
+        ),
         // After a restart, a primary receives a message about a request that it has forgotten.
         (
             "primary",
-            [case(&[2, 1, 3], &[]), with_crashes(&[1, 1, 1], &[])],
+            [
+                without_faults(&[2, 1, 3], &[]),
+                with_crashes(&[1, 1, 1], &[]),
+            ],
         ),
         (
             "broadcast",
-            [case(&[2, 3], &[]), with_crashes(&[2, 2], &[])],
+            [without_faults(&[2, 3], &[]), with_crashes(&[2, 2], &[])],
         ),
     ] {
-        let program = shipped(name);
+        let program = shipped_protocol(name);
         for case in cases {
-            case.agrees(&program);
+            case.assert_same_verdict(&program);
         }
     }
 }
@@ -294,15 +314,15 @@ fn tlc_finds_as_many_states_of_protocols_of_textbooks() {
             "raft",
             vec![
                 with_duplicates(&[1, 2], &[2, 1]),
-                both(case(&[1, 2], &[1, 1])),
+                both(without_faults(&[1, 2], &[1, 1])),
             ],
         ),
-        ("commit", vec![both(case(&[1, 2], &[]))]),
-        ("chain", vec![both(case(&[1, 2], &[1]))]),
+        ("commit", vec![both(without_faults(&[1, 2], &[]))]),
+        ("chain", vec![both(without_faults(&[1, 2], &[1]))]),
     ] {
-        let program = read(textbook::text(name));
+        let program = parse_protocol(textbook::protocol_source(name));
         for case in cases {
-            case.agrees(&program);
+            case.assert_same_verdict(&program);
         }
     }
 }
@@ -322,10 +342,10 @@ fn both_refute_a_textbook_without_one_of_its_lines() {
             },
         ),
     ] {
-        let program = read(textbook::text(name));
-        let label = program.label(label).expect("there is such a line");
-        let broken = without(&program, &[label]);
-        for verdict in [case.ours(&broken), case.theirs(&broken)] {
+        let program = parse_protocol(textbook::protocol_source(name));
+        let label = program.find_label(label).expect("there is such a line");
+        let broken = without_labelled_lines(&program, &[label]);
+        for verdict in [case.our_verdict(&broken), case.tlc_verdict(&broken)] {
             assert!(
                 matches!(verdict, Verdict::Breaks(_)),
                 "{name}, {case:?}: {verdict:?}"
@@ -336,7 +356,7 @@ fn both_refute_a_textbook_without_one_of_its_lines() {
 
 /// All features of the language that the deck does not use, with names that also occur in a TLA+
 /// module.
-const ODD: &str = "\
+const ALL_FEATURES: &str = "\
 # A leader (* hands out */ numbers ==== to whoever asks — \\* or not.
 limit n = 2
 limit network = -3
@@ -432,41 +452,44 @@ goal network
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_of_whatever_the_language_can_say() {
-    let program = read(ODD);
+    let program = parse_protocol(ALL_FEATURES);
     for case in [
         with_crashes(&[1, 1], &[2, -3]),
         with_crashes(&[1, 2], &[1, -3]),
         with_duplicates(&[1, 1], &[2, 2]),
         with_duplicates(&[1, 2], &[1, -2]),
-        case(&[2, 1], &[1, -2]),
+        without_faults(&[2, 1], &[1, -2]),
     ] {
-        case.agrees(&program);
+        case.assert_same_verdict(&program);
     }
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_where_something_is_chosen() {
-    let program = read(CHOICES);
-    case(&[2], &[3]).agrees(&program);
-    with_duplicates(&[2], &[2]).agrees(&program);
+    let program = parse_protocol(CHOICES);
+    without_faults(&[2], &[3]).assert_same_verdict(&program);
+    with_duplicates(&[2], &[2]).assert_same_verdict(&program);
     // An actor that forgets whom it has helped sends more and more messages.
-    let remembers = read(&CHOICES.replace("helped = {}    ", "helped = {} durable"));
-    with_crashes(&[2], &[2]).agrees(&remembers);
-    case(&[2], &[]).agrees(&read(RANKS));
+    let remembers = parse_protocol(&CHOICES.replace("helped = {}    ", "helped = {} durable"));
+    with_crashes(&[2], &[2]).assert_same_verdict(&remembers);
+    without_faults(&[2], &[]).assert_same_verdict(&parse_protocol(RANKS));
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_where_actors_look_at_each_other() {
-    for (name, case) in [("dijkstra", case(&[4], &[4])), ("bakery", case(&[2], &[2]))] {
-        let mut program = read(&text(name));
+    for (name, case) in [
+        ("dijkstra", without_faults(&[4], &[4])),
+        ("bakery", without_faults(&[2], &[2])),
+    ] {
+        let mut program = parse_protocol(&read_protocol_source(name));
         // With an `eventually` claim, the module distinguishes more states: it counts every
         // arrival.
         program
             .claims
             .retain(|claim| claim.kind != ClaimKind::Eventually);
-        case.agrees(&program);
+        case.assert_same_verdict(&program);
     }
 }
 
@@ -475,7 +498,7 @@ fn tlc_finds_as_many_states_where_actors_look_at_each_other() {
 fn a_module_lacks_lines_that_are_off() {
     let text = "role node\n    n = 0\n    action go\n        when n = 0\n        n = 1\n        \
         n = 2  @wrong off\n";
-    let module = &tla::export("it", &read(text))[0].1;
+    let module = &tla::export_module("it", &parse_protocol(text))[0].1;
     assert!(module.contains("![self].n = 1"), "{module}");
     assert!(!module.contains("wrong"), "{module}");
 }
@@ -484,7 +507,7 @@ fn a_module_lacks_lines_that_are_off() {
 fn a_register_may_limit_what_an_action_can_choose() {
     let text = "role node\n    most = 2\n    got = 0\n    action pick(v in 1 to most) by hand\n        \
         when got = 0\n        got = v\n";
-    let module = &tla::export("it", &read(text))[0].1;
+    let module = &tla::export_module("it", &parse_protocol(text))[0].1;
     assert!(
         module.contains("\\E v \\in 1 .. node[self].most"),
         "{module}"
@@ -494,17 +517,17 @@ fn a_register_may_limit_what_an_action_can_choose() {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_for_every_beginning() {
-    let program = read(BEGINNINGS);
-    case(&[1, 1], &[]).agrees(&program);
-    with_crashes(&[1, 2], &[]).agrees(&program);
+    let program = parse_protocol(INITIAL_VALUES);
+    without_faults(&[1, 1], &[]).assert_same_verdict(&program);
+    with_crashes(&[1, 2], &[]).assert_same_verdict(&program);
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_where_messages_are_counted() {
-    let program = read(TOKENS);
-    case(&[3], &[]).agrees(&program);
-    with_crashes(&[3], &[]).agrees(&program);
+    let program = parse_protocol(TOKENS);
+    without_faults(&[3], &[]).assert_same_verdict(&program);
+    with_crashes(&[3], &[]).assert_same_verdict(&program);
 }
 
 /// An owner can send letters forever, so only bounds make this protocol finite.
@@ -533,24 +556,27 @@ invariant few
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_within_bounds() {
-    let (free, nothing_lost) = (read(PIGEONS), format!("{PIGEONS}channels lose nothing\n"));
-    let within = Within {
+    let (free, nothing_lost) = (
+        parse_protocol(PIGEONS),
+        format!("{PIGEONS}channels lose nothing\n"),
+    );
+    let within = SearchBounds {
         clicks: Some(2),
         per_channel: Some(2),
     };
-    for program in [free, read(&nothing_lost)] {
+    for program in [free, parse_protocol(&nothing_lost)] {
         Case {
             within,
-            ..case(&[1, 1], &[])
+            ..without_faults(&[1, 1], &[])
         }
-        .agrees(&program);
+        .assert_same_verdict(&program);
         Case {
             within,
             ..with_crashes(&[1, 2], &[])
         }
-        .agrees(&program);
+        .assert_same_verdict(&program);
     }
-    let clicks = Within {
+    let clicks = SearchBounds {
         clicks: Some(3),
         per_channel: None,
     };
@@ -560,21 +586,21 @@ fn tlc_finds_as_many_states_within_bounds() {
     );
     Case {
         within: clicks,
-        ..case(&[2, 2], &[])
+        ..without_faults(&[2, 2], &[])
     }
-    .agrees(&read(&once));
+    .assert_same_verdict(&parse_protocol(&once));
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_with_a_traitor() {
-    let program = read(GENERALS);
+    let program = parse_protocol(GENERALS);
     for lieutenants in [&[1, 1], &[1, 2]] {
         let (ours, theirs) = (
-            case(lieutenants, &[]).ours(&program),
-            case(lieutenants, &[]),
+            without_faults(lieutenants, &[]).our_verdict(&program),
+            without_faults(lieutenants, &[]),
         );
-        let theirs = theirs.theirs(&program);
+        let theirs = theirs.tlc_verdict(&program);
         let is_broken = |verdict: &Verdict| matches!(verdict, Verdict::Breaks(_));
         assert!(
             ours == theirs || (is_broken(&ours) && is_broken(&theirs)),
@@ -591,9 +617,9 @@ fn tlc_finds_as_many_states_where_actors_are_told_of_crashes() {
         HIERARCHY,
         &HIERARCHY.replace("    on crash of p\n", restart),
     ] {
-        with_crashes(&[2], &[]).agrees(&read(text));
+        with_crashes(&[2], &[]).assert_same_verdict(&parse_protocol(text));
     }
-    case(&[3], &[]).agrees(&read(HIERARCHY));
+    without_faults(&[3], &[]).assert_same_verdict(&parse_protocol(HIERARCHY));
 }
 
 /// Whether messages may get lost while an `eventually` claim is checked.
@@ -605,22 +631,22 @@ enum Losses {
 }
 
 /// Returns whether all `eventually` claims hold according to our search, and according to TLC.
-fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
+fn liveness_verdicts(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
     let (losses, fair_losses) = (losses != Losses::None, losses == Losses::Fair);
     let cluster = Cluster::new(case.cast, case.limits.to_vec());
     let rules = Rules {
         program,
         cluster: &cluster,
     };
-    let restarts = case.crashes && !program.stays_down();
+    let restarts = case.crashes && !program.is_crash_stop();
     let faults = Faults {
         crashes: case.crashes,
         restarts,
         losses,
         ..Faults::default()
     };
-    let start = World::first(rules).expect("it has first values");
-    let spec = Question {
+    let start = World::initial(rules).expect("it has first values");
+    let spec = SearchSpec {
         rules,
         start,
         drive: Drive::Step,
@@ -629,10 +655,10 @@ fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
         possibles: false,
         reduced: true,
     };
-    let bounds = Bounds {
-        states: 1_000_000,
-        bytes: 1 << 30,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: 1_000_000,
+        bytes_max: 1 << 30,
+        infinite_states_max: usize::MAX,
         threads: 2,
     };
     let on_progress = &mut |_, _| std::ops::ControlFlow::Continue(());
@@ -641,13 +667,13 @@ fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
     program.searches = vec![Search {
         losses,
         fair_losses,
-        ..case.search(&program)
+        ..case.to_search(&program)
     }];
     let folder = TempDir::new().expect("a folder for a test can be made");
-    for (name, text) in tla::export("it", &program) {
+    for (name, text) in tla::export_module("it", &program) {
         fs::write(folder.path().join(name), text).expect("it can be written");
     }
-    let mut command = java(folder.path(), 0, "tlc2.TLC");
+    let mut command = java_command(folder.path(), 0, "tlc2.TLC");
     let output = command.args([
         "-workers",
         "2",
@@ -662,14 +688,14 @@ fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
     let holds = stdout.contains("Model checking completed. No error has been found.");
     assert!(is_broken != holds, "{stdout}");
     assert!(
-        ours.complete || ours.broken.is_some(),
+        ours.complete || ours.counterexample.is_some(),
         "there are few states"
     );
     (ours.complete, holds)
 }
 
 /// A server that may crash before or after it answers.
-const ANSWER: &str = "role client outside
+const SINGLE_REQUEST: &str = "role client outside
     asked = no or yes
     answers = 0
     action ask
@@ -688,7 +714,7 @@ eventually an_answer
 ";
 
 /// A client that asks until it gets an answer. With room for one message, that is a finite protocol.
-const AGAIN: &str = "role client outside
+const RETRIED_REQUEST: &str = "role client outside
     answered = no or yes
     action ask
         when answered = no
@@ -703,7 +729,7 @@ eventually an_answer
 ";
 
 /// Reads a protocol in `tests/protocols/`.
-fn text(name: &str) -> String {
+fn read_protocol_source(name: &str) -> String {
     let path = format!("{}/tests/protocols/{name}.protocol", env!("SYNOD_ROOT"));
     fs::read_to_string(path).expect("the protocol is there")
 }
@@ -712,99 +738,105 @@ fn text(name: &str) -> String {
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_where_channels_lose_nothing() {
     for (name, case) in [
-        ("token", case(&[3], &[])),
-        ("philosophers", case(&[3], &[])),
-        ("ring", case(&[3], &[])),
+        ("token", without_faults(&[3], &[])),
+        ("philosophers", without_faults(&[3], &[])),
+        ("ring", without_faults(&[3], &[])),
         ("", with_crashes(&[1, 2], &[])),
     ] {
         let text = if name.is_empty() {
-            ANSWER.to_string()
+            SINGLE_REQUEST.to_string()
         } else {
-            text(name)
+            read_protocol_source(name)
         };
-        let mut program = read(&text);
+        let mut program = parse_protocol(&text);
         program.loses_nothing = true;
         program.claims.clear();
-        case.agrees(&program);
+        case.assert_same_verdict(&program);
     }
 }
 
 #[test]
 #[ignore = "slow: tests/run full"]
-fn tlc_agrees_about_what_must_happen() {
+fn tlc_agrees_about_eventually_claims() {
     for (name, label, case, losses, expected) in [
-        ("token", "", case(&[3], &[]), false, true),
-        ("token", "", case(&[3], &[]), true, false),
-        ("token", "pass", case(&[3], &[]), false, false),
-        ("philosophers", "", case(&[3], &[]), false, true),
-        ("philosophers", "clean", case(&[3], &[]), false, false),
-        ("safra", "", case(&[2], &[1]), false, true),
-        ("safra", "again", case(&[2], &[1]), false, false),
-        ("ring", "", case(&[3], &[]), false, true),
-        ("ring", "yield", case(&[3], &[]), false, true),
-        ("dijkstra", "", case(&[4], &[3]), false, true),
-        ("dijkstra", "", case(&[4], &[2]), false, false),
-        ("bakery", "", case(&[2], &[2]), false, true),
+        ("token", "", without_faults(&[3], &[]), false, true),
+        ("token", "", without_faults(&[3], &[]), true, false),
+        ("token", "pass", without_faults(&[3], &[]), false, false),
+        ("philosophers", "", without_faults(&[3], &[]), false, true),
+        (
+            "philosophers",
+            "clean",
+            without_faults(&[3], &[]),
+            false,
+            false,
+        ),
+        ("safra", "", without_faults(&[2], &[1]), false, true),
+        ("safra", "again", without_faults(&[2], &[1]), false, false),
+        ("ring", "", without_faults(&[3], &[]), false, true),
+        ("ring", "yield", without_faults(&[3], &[]), false, true),
+        ("dijkstra", "", without_faults(&[4], &[3]), false, true),
+        ("dijkstra", "", without_faults(&[4], &[2]), false, false),
+        ("bakery", "", without_faults(&[2], &[2]), false, true),
     ] {
-        let program = read(&text(name));
-        let labels: Vec<u8> = program.label(label).into_iter().collect();
-        let mut program = without(&program, &labels);
+        let program = parse_protocol(&read_protocol_source(name));
+        let labels: Vec<u8> = program.find_label(label).into_iter().collect();
+        let mut program = without_labelled_lines(&program, &labels);
         // TLC stops at the first invariant that is broken.
         program
             .claims
             .retain(|claim| claim.kind == ClaimKind::Eventually);
         let losses = if losses { Losses::Any } else { Losses::None };
-        let both = happens(case, &program, losses);
+        let both = liveness_verdicts(case, &program, losses);
         assert_eq!(
             both,
             (expected, expected),
             "{name} without {label:?}, {case:?}"
         );
     }
-    let or_crashes = ANSWER.replace(
+    let or_crashes = SINGLE_REQUEST.replace(
         "answers = 1\n",
         "answers = 1 or some s in servers: not alive(s)\n",
     );
     let unfair = TURNS.replace(" fairly", "");
     for (text, case, expected) in [
-        (TURNS, case(&[2], &[]), true),
-        (&unfair, case(&[2], &[]), false),
-        (ANSWER, case(&[1, 1], &[]), true),
-        (ANSWER, with_crashes(&[1, 1], &[]), false),
+        (TURNS, without_faults(&[2], &[]), true),
+        (&unfair, without_faults(&[2], &[]), false),
+        (SINGLE_REQUEST, without_faults(&[1, 1], &[]), true),
+        (SINGLE_REQUEST, with_crashes(&[1, 1], &[]), false),
         (&or_crashes, with_crashes(&[1, 1], &[]), true),
     ] {
-        let both = happens(case, &read(text), Losses::None);
+        let both = liveness_verdicts(case, &parse_protocol(text), Losses::None);
         assert_eq!(both, (expected, expected), "{text}, {case:?}");
     }
-    let within = Within {
+    let within = SearchBounds {
         clicks: None,
         per_channel: Some(1),
     };
     let one_message = Case {
         within,
-        ..case(&[1, 1], &[])
+        ..without_faults(&[1, 1], &[])
     };
     for (text, losses, expected) in [
-        (AGAIN, Losses::None, true),
-        (AGAIN, Losses::Any, false),
-        (AGAIN, Losses::Fair, true),
-        (ANSWER, Losses::Fair, false),
+        (RETRIED_REQUEST, Losses::None, true),
+        (RETRIED_REQUEST, Losses::Any, false),
+        (RETRIED_REQUEST, Losses::Fair, true),
+        (SINGLE_REQUEST, Losses::Fair, false),
     ] {
-        let both = happens(one_message, &read(text), losses);
+        let both = liveness_verdicts(one_message, &parse_protocol(text), losses);
         assert_eq!(both, (expected, expected), "{text}, {losses:?}");
     }
 }
 
 #[test]
-fn what_has_no_meaning_there_is_not_exported() {
+fn a_protocol_that_tla_cannot_express_is_not_exported() {
     let deck = TempDir::new().expect("a folder for a test can be made");
     let protocols = deck.path().join("content/protocols");
     fs::create_dir_all(&protocols).expect("a folder can be made");
     let text = include_str!("player/tables.protocol");
     fs::write(protocols.join("tables.protocol"), text).expect("it can be written");
-    let output = synod(deck.path(), &["export", "tables", "--tla", "tla"]);
+    let output = run_synod(deck.path(), &["export", "tables", "--tla", "tla"]);
     assert_eq!(output.status.code(), Some(1));
-    let told = said(&output).1;
+    let told = stdout_and_stderr(&output).1;
     assert_eq!(
         told.matches("TLA+ has no lines that are done one after the other")
             .count(),
@@ -818,16 +850,16 @@ fn what_has_no_meaning_there_is_not_exported() {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn both_refute_a_protocol_without_one_of_its_lines() {
-    let program = shipped("paxos");
+    let program = shipped_protocol("paxos");
     for (label, case) in [
-        ("adopt", case(&[2, 2, 1, 1], &[1])),
-        ("fence", case(&[1, 2, 1, 1], &[1])),
+        ("adopt", without_faults(&[2, 2, 1, 1], &[1])),
+        ("fence", without_faults(&[1, 2, 1, 1], &[1])),
         ("keep-promise", with_crashes(&[1, 1, 1, 1], &[1])),
     ] {
-        let label = program.label(label).expect("there is such a line");
-        let broken = without(&program, &[label]);
+        let label = program.find_label(label).expect("there is such a line");
+        let broken = without_labelled_lines(&program, &[label]);
         // It is random which of several violated claims is found first.
-        for verdict in [case.ours(&broken), case.theirs(&broken)] {
+        for verdict in [case.our_verdict(&broken), case.tlc_verdict(&broken)] {
             assert!(
                 matches!(verdict, Verdict::Breaks(_)),
                 "{case:?}: {verdict:?}"
@@ -837,9 +869,9 @@ fn both_refute_a_protocol_without_one_of_its_lines() {
 }
 
 /// A child process that is killed when the test ends.
-struct Running(Child);
+struct ChildGuard(Child);
 
-impl Drop for Running {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         // The process may already have ended.
         let _ = self.0.kill();
@@ -847,9 +879,9 @@ impl Drop for Running {
     }
 }
 
-fn start(mut command: Command, log: &Path) -> Running {
+fn spawn_with_log(mut command: Command, log: &Path) -> ChildGuard {
     let log = fs::File::create(log).expect("it can be written");
-    Running(
+    ChildGuard(
         command
             .stdout(log)
             .spawn()
@@ -861,23 +893,23 @@ fn start(mut command: Command, log: &Path) -> Running {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn tlc_finds_as_many_states_when_two_workers_share_the_search() {
-    let program = shipped("paxos");
+    let program = shipped_protocol("paxos");
     let case = with_crashes(&[1, 2, 2, 1], &[1]);
-    let folder = case.written(&program);
+    let folder = case.export_to_temp_dir(&program);
     let folder = folder.path();
     let free = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let port = free.local_addr().expect("it is bound").port();
     drop(free);
-    let mut server = java(folder, port, "tlc2.tool.distributed.TLCServer");
+    let mut server = java_command(folder, port, "tlc2.tool.distributed.TLCServer");
     server.args(["-deadlock", "-config", "it-1.cfg", "it.tla"]);
     let log = folder.join("server.log");
-    let mut server = start(server, &log);
+    let mut server = spawn_with_log(server, &log);
     let workers = ["first", "second"].map(|name| {
         let own = folder.join(name);
         fs::create_dir(&own).expect("it is new");
-        let mut worker = java(&own, port, "tlc2.tool.distributed.TLCWorker");
+        let mut worker = java_command(&own, port, "tlc2.tool.distributed.TLCWorker");
         worker.arg("127.0.0.1");
-        (start(worker, &own.join("log")), own.join("log"))
+        (spawn_with_log(worker, &own.join("log")), own.join("log"))
     });
     let begun = Instant::now();
     while server.0.try_wait().expect("it was started").is_none() {
@@ -889,7 +921,7 @@ fn tlc_finds_as_many_states_when_two_workers_share_the_search() {
         std::thread::sleep(Duration::from_millis(100));
     }
     let said = read_log(&log);
-    assert_eq!(verdict(&said), case.ours(&program));
+    assert_eq!(parse_tlc_verdict(&said), case.our_verdict(&program));
     let registered = said.matches("Registration for worker").count();
     assert!(registered >= 2, "{said}");
     for (_, log) in &workers {
@@ -907,9 +939,9 @@ fn read_log(path: &Path) -> String {
 
 /// The module is meant to be read by people, so review its layout when this changes.
 #[test]
-fn the_module_of_paxos_reads_as_it_does() {
+fn the_module_of_paxos_matches_its_golden_file() {
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/golden/tla");
-    for (name, text) in &tla::export("paxos", &shipped("paxos"))[..2] {
+    for (name, text) in &tla::export_module("paxos", &shipped_protocol("paxos"))[..2] {
         expect_file![folder.join(name)].assert_eq(text);
     }
 }
@@ -919,7 +951,7 @@ fn export_writes_a_module_and_a_configuration_for_each_search_in_every_order() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let content = format!("{}/content", env!("SYNOD_ROOT"));
     let export = |name| {
-        said(&synod(
+        stdout_and_stderr(&run_synod(
             folder.path(),
             &["export", name, "--tla", "to/tla", "--content", &content],
         ))
@@ -942,24 +974,28 @@ fn export_writes_a_module_and_a_configuration_for_each_search_in_every_order() {
 
 /// Generates a protocol from a seed. Its rules have nested loops, whose lines overwrite what
 /// earlier lines have assigned.
-fn loops(seed: u32) -> String {
+fn generate_loop_protocol(seed: u32) -> String {
     let mut text = String::from(
         "role node\n    x = 0\n    t[node] = 0\n    u[node] = 0\n    s = {}\n\n    action go\n        \
          when x = 0 or some k in nodes: t[k] > x\n        x = 1\n",
     );
-    let mut rng = Stream::new([seed, 0, 0, 21]);
-    lines(&mut rng, &mut Vec::new(), &mut text);
+    let mut rng = SeededRng::new([seed, 0, 0, 21]);
+    append_random_statements(&mut rng, &mut Vec::new(), &mut text);
     text.push_str("\n    on told(v, w) from c\n        when v > x\n");
-    lines(&mut rng, &mut Vec::new(), &mut text);
+    append_random_statements(&mut rng, &mut Vec::new(), &mut text);
     text + "search every order of 2 nodes\n"
 }
 
 /// Appends random statements to `text`. `loop_variables` are those of the enclosing loops.
-fn lines(rng: &mut Stream, loop_variables: &mut Vec<&str>, text: &mut String) {
+fn append_random_statements(
+    rng: &mut SeededRng,
+    loop_variables: &mut Vec<&str>,
+    text: &mut String,
+) {
     let indent = " ".repeat(8 + 4 * loop_variables.len());
-    for _ in 0..1 + rng.below(4) {
+    for _ in 0..1 + rng.next_below(4) {
         let actor = loop_variables.last().copied().unwrap_or("self");
-        let line = match rng.below(9) {
+        let line = match rng.next_below(9) {
             0 => format!("t[{actor}] = t[{actor}] + 1"),
             1 => format!("u[{actor}] = u[{actor}] + count(k5 in nodes: k5 in s)"),
             2 => format!("add {actor} to s"),
@@ -975,11 +1011,11 @@ fn lines(rng: &mut Stream, loop_variables: &mut Vec<&str>, text: &mut String) {
             }
             _ if loop_variables.len() < 2 => {
                 let names = [["k", "j"], ["a", "b"]][loop_variables.len()];
-                let name = names[rng.below(2) as usize];
-                let all = ["nodes", "others", "s", "nodes - self"][rng.below(4) as usize];
+                let name = names[rng.next_below(2) as usize];
+                let all = ["nodes", "others", "s", "nodes - self"][rng.next_below(4) as usize];
                 text.push_str(&format!("{indent}for {name} in {all}\n"));
                 loop_variables.push(name);
-                lines(rng, loop_variables, text);
+                append_random_statements(rng, loop_variables, text);
                 loop_variables.pop();
                 continue;
             }
@@ -992,25 +1028,25 @@ fn lines(rng: &mut Stream, loop_variables: &mut Vec<&str>, text: &mut String) {
 
 /// Checks that the parser of TLA+ accepts the modules of all generated protocols that can be
 /// exported.
-fn are_read(seeds: std::ops::Range<u32>) {
+fn assert_generated_modules_parse(seeds: std::ops::Range<u32>) {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let mut modules = Vec::new();
     for seed in seeds.clone() {
-        let program = read(&loops(seed));
-        if tla::refused(&program).is_empty() {
-            let (name, text) = tla::export(&format!("p{seed}"), &program).swap_remove(0);
+        let program = parse_protocol(&generate_loop_protocol(seed));
+        if tla::check_exportable(&program).is_empty() {
+            let (name, text) = tla::export_module(&format!("p{seed}"), &program).swap_remove(0);
             assert!(
                 text.len() < 40_000,
                 "{} bytes of\n{}",
                 text.len(),
-                loops(seed)
+                generate_loop_protocol(seed)
             );
             fs::write(folder.path().join(&name), text).expect("it can be written");
             modules.push(name);
         }
     }
     assert!(modules.len() > seeds.len() / 4, "{} modules", modules.len());
-    let output = java(folder.path(), 0, "tla2sany.SANY")
+    let output = java_command(folder.path(), 0, "tla2sany.SANY")
         .args(&modules)
         .output();
     let output = output.expect("Java is installed by tests/run");
@@ -1027,7 +1063,7 @@ fn are_read(seeds: std::ops::Range<u32>) {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn modules_of_generated_protocols_can_be_read() {
-    are_read(0..1_500);
+    assert_generated_modules_parse(0..1_500);
 }
 
 /// Each additional line that depends on earlier ones must add the same amount of text.
@@ -1042,7 +1078,7 @@ fn a_module_grows_with_its_protocol_and_not_faster() {
                 "        for k{nth} in others\n            t[k{nth}] = t[k{nth}] + 1\n"
             ));
         }
-        tla::export("p", &read(&text))[0].1.len()
+        tla::export_module("p", &parse_protocol(&text))[0].1.len()
     };
     let [few, more, many] = [10, 20, 30].map(size);
     assert!(many - more < 2 * (more - few), "{few}, {more}, {many}");
@@ -1053,12 +1089,12 @@ fn a_module_grows_with_its_protocol_and_not_faster() {
 fn tlc_reads_what_export_writes() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let content = format!("{}/content", env!("SYNOD_ROOT"));
-    synod(
+    run_synod(
         folder.path(),
         &["export", "primary", "--tla", "tla", "--content", &content],
     );
     for (config, states) in [("primary-1.cfg", 226), ("primary-2.cfg", 510)] {
-        let verdict = tlc(&folder.path().join("tla"), config, "primary.tla");
+        let verdict = run_tlc(&folder.path().join("tla"), config, "primary.tla");
         assert_eq!(verdict, Verdict::Holds(states));
     }
 }

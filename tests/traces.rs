@@ -1,7 +1,7 @@
 //! Tests `synod trace`, which turns traces from TLC, Apalache and Quint into slides.
 
 use crate::binary::synod_binary;
-use crate::command::{said, synod};
+use crate::command::{run_synod, stdout_and_stderr};
 use expect_test::{Expect, expect};
 use std::fmt::Write;
 use std::fs;
@@ -9,7 +9,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use synod::diagnostic::Diagnostics;
-use synod::trace::settings::Settings;
+use synod::trace::settings::TraceSettings;
 use synod::trace::{self, read};
 use tempfile::TempDir;
 
@@ -42,27 +42,34 @@ State 4: <Sell line 12, col 3 to line 14, col 20 of module Seat>
 "#;
 
 /// Returns a temporary folder that contains a trace.
-fn with(file_name: &str, trace: &str) -> TempDir {
+fn temp_dir_with_trace(file_name: &str, trace: &str) -> TempDir {
     let folder = TempDir::new().expect("a folder can be made");
     fs::write(folder.path().join(file_name), trace).expect("it can be written");
     folder
 }
 
 /// Runs `synod trace` on a trace, and returns the texts of the resulting slides.
-fn told(file_name: &str, trace: &str) -> String {
-    let folder = with(file_name, trace);
-    let output = synod(folder.path(), &["trace", file_name, "trace"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
-    assert_eq!(said(&output).1, "");
-    slides(&folder.path().join("trace"))
+fn convert_with_cli(file_name: &str, trace: &str) -> String {
+    let folder = temp_dir_with_trace(file_name, trace);
+    let output = run_synod(folder.path(), &["trace", file_name, "trace"]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
+    assert_eq!(stdout_and_stderr(&output).1, "");
+    read_slide_texts(&folder.path().join("trace"))
 }
 
 /// Returns the label, the headline and the caption of each slide, one slide per line.
-fn slides(deck: &Path) -> String {
-    rows(&fs::read_to_string(deck.join("content/slides.tsv")).expect("it was written"))
+fn read_slide_texts(deck: &Path) -> String {
+    format_slide_texts(
+        &fs::read_to_string(deck.join("content/slides.tsv")).expect("it was written"),
+    )
 }
 
-fn rows(table: &str) -> String {
+fn format_slide_texts(table: &str) -> String {
     let row = |row: &str| {
         row.split('\t')
             .skip(1)
@@ -74,23 +81,28 @@ fn rows(table: &str) -> String {
 }
 
 /// Like `convert_with_cli`, but in memory. The diagnostics follow the slides.
-fn told_at_once(file_name: &str, trace: &str) -> String {
-    let source = read::source(file_name, trace.into());
-    let raw_trace = read::read(&source).unwrap_or_else(|error| panic!("{error:?}"));
+fn convert_in_memory(file_name: &str, trace: &str) -> String {
+    let source = read::decode_trace_file(file_name, trace.into());
+    let raw_trace = read::parse_trace(&source).unwrap_or_else(|error| panic!("{error:?}"));
     let mut diagnostics = Diagnostics::new();
-    let deck = trace::deck(&raw_trace, &Settings::default(), "trace", &mut diagnostics);
+    let deck = trace::generate_deck(
+        &raw_trace,
+        &TraceSettings::default(),
+        "trace",
+        &mut diagnostics,
+    );
     let table = &deck.expect("it has no mistakes").files["slides.tsv"];
     let messages = diagnostics.iter().map(|it| format!("{}\n", it.message));
-    rows(&String::from_utf8_lossy(table)) + &messages.collect::<String>()
+    format_slide_texts(&String::from_utf8_lossy(table)) + &messages.collect::<String>()
 }
 
-fn is_told(file_name: &str, trace: &str, expected: &Expect) {
-    expected.assert_eq(&told(file_name, trace));
+fn assert_slides(file_name: &str, trace: &str, expected: &Expect) {
+    expected.assert_eq(&convert_with_cli(file_name, trace));
 }
 
 #[test]
 fn a_trace_of_tlc_is_told_step_by_step() {
-    is_told(
+    assert_slides(
         "out.txt",
         SEAT,
         &expect![[r#"
@@ -127,7 +139,7 @@ fn loops_and_steps_without_names_are_told_as_what_they_are() {
 2: Back to state: <Next line 8, col 9 to line 9, col 20 of module Ring>
 @!@!@ENDMSG 2122 @!@!@
 ";
-    is_told(
+    assert_slides(
         "out.txt",
         trace,
         &expect![[r#"
@@ -168,7 +180,7 @@ An example execution:
 [violation] Found an issue (37ms at 27 traces/second).
 error: Invariant violated
 ";
-    is_told(
+    assert_slides(
         "out.txt",
         &trace
             .replace("[State", "\u{1b}[32m[State")
@@ -188,7 +200,7 @@ fn traces_in_json_are_told() {
         {"#meta": {"index": 0}, "log": {"#map": [["r1", []], ["r2", []]]}, "mbt::actionTaken": "init"},
         {"#meta": {"index": 1}, "log": {"#map": [["r1", [{"#bigint": "5"}]], ["r2", []]]}, "mbt::actionTaken": "write"}
     ], "loop": 0}"##;
-    is_told(
+    assert_slides(
         "run.itf.json",
         itf,
         &expect![[r#"
@@ -199,7 +211,7 @@ fn traces_in_json_are_told() {
     );
     let tlc = r#"{"action": [[[1, {"big": 0}], {"name": "Fill", "location": {}}, [2, {"big": 5}]]],
         "state": [[2, {"big": 5, "small": 0}], [1, {"big": 0, "small": 0}]]}"#;
-    is_told(
+    assert_slides(
         "trace.json",
         tlc,
         &expect![[r#"
@@ -217,8 +229,8 @@ fn traces_of_a_newer_tlc_are_told() {
         "state": [[1, {"n": 0}], [2, {"n": 5}]]}"#;
     let newer = format!(r#"{{"vars": ["n"], "counterexample": {older}}}"#);
     assert_eq!(
-        told_at_once("a.json", &newer),
-        told_at_once("a.json", older)
+        convert_in_memory("a.json", &newer),
+        convert_in_memory("a.json", older)
     );
 }
 
@@ -245,7 +257,7 @@ fn a_loop_of_apalache_is_told() {
         State 3 of 3 | n → 1 | 
         The end | From state 1 on, everything repeats | So Rests does not hold. [Back to state 1](state1)
     "#]]
-    .assert_eq(&told_at_once("violation.itf.json", &trace));
+    .assert_eq(&convert_in_memory("violation.itf.json", &trace));
 
     let trace =
         format!(r#"{{{about}, "params": ["N"], "states": [{{"N": 2, "n": 0}}, {{"n": 1}}]}}"#);
@@ -253,7 +265,7 @@ fn a_loop_of_apalache_is_told() {
         ("violation1.itf.json", "An invariant does not hold"),
         ("example1.itf.json", "A run of trace"),
     ] {
-        let told = told_at_once(name, &trace);
+        let told = convert_in_memory(name, &trace);
         assert!(told.contains(headline) && !told.contains('N'), "{told}");
     }
 }
@@ -265,7 +277,7 @@ fn a_trace_that_was_copied_from_the_toolbox_is_told() {
         State 2 of 2 | s1: sell | seat → ada
         The end | An invariant does not hold | This state must never be reached.
     "#]];
-    expected.assert_eq(&told_at_once(
+    expected.assert_eq(&convert_in_memory(
         "a.txt",
         "<<
 [
@@ -291,13 +303,13 @@ fn a_trace_that_was_copied_from_the_toolbox_is_told() {
     ));
 
     let module = "---- MODULE Seat_TTrace_1 ----\ntrace ==\n    <<\n    ([x |-> <<1, <<2>>>>]),\n    ([x |-> <<3>>])\n    >>\n----\n";
-    assert!(told_at_once("Seat_TTrace_1.tla", module).contains("State 2 of 2 | x → 3"));
+    assert!(convert_in_memory("Seat_TTrace_1.tla", module).contains("State 2 of 2 | x → 3"));
 }
 
 /// Logs, e-mails and web pages add something to each line, and people add something around it.
 #[test]
 fn a_trace_is_told_the_same_however_it_was_passed_on() {
-    let expected = told_at_once("a.txt", SEAT);
+    let expected = convert_in_memory("a.txt", SEAT);
     let each = |before: &dyn Fn(usize) -> String| -> String {
         let lines = SEAT.lines().enumerate();
         lines.map(|(nth, line)| before(nth) + line + "\n").collect()
@@ -317,7 +329,11 @@ fn a_trace_is_told_the_same_however_it_was_passed_on() {
             .replace("/\\ ", "/\\\u{a0}"),
         SEAT.replace('"', "“"),
     ] {
-        assert_eq!(told_at_once("a.txt", &passed_on), expected, "{passed_on}");
+        assert_eq!(
+            convert_in_memory("a.txt", &passed_on),
+            expected,
+            "{passed_on}"
+        );
     }
 }
 
@@ -328,10 +344,10 @@ fn no_state_disappears_without_a_message() {
     let without_third = SEAT.replace(&SEAT[third.clone()], "");
     let without_values = SEAT.replace(&SEAT[third.start + 70..third.end], "\n\n");
     for trace in [without_third, without_values] {
-        let told = told_at_once("a.txt", &trace);
+        let told = convert_in_memory("a.txt", &trace);
         assert!(told.ends_with("state 3 is missing\n"), "{told}");
     }
-    let told = told_at_once("a.txt", &SEAT[third.start..]);
+    let told = convert_in_memory("a.txt", &SEAT[third.start..]);
     assert!(told.ends_with("states 1 and 2 are missing\n"), "{told}");
 
     // The text may end within a value, between two of them, or before the first one.
@@ -341,12 +357,12 @@ fn no_state_disappears_without_a_message() {
         at("/\\ msgs") + 20,
         at("State 4") + 20,
     ] {
-        let told = told_at_once("a.txt", &SEAT[..end]);
+        let told = convert_in_memory("a.txt", &SEAT[..end]);
         let ends = "State 3 of 3 | s1: crash | s1 is down\nthis trace ends in the middle of a state, which is not told\n";
         assert!(told.ends_with(ends), "{told}");
     }
     let json = r#"{"states": [{"n": 0}, {"n": 1}, {"n": "#;
-    let told = told_at_once("a.itf.json", json);
+    let told = convert_in_memory("a.itf.json", json);
     assert!(
         told.contains("State 1 of 1") && told.contains("in the middle of a state"),
         "{told}"
@@ -356,7 +372,7 @@ fn no_state_disappears_without_a_message() {
 #[test]
 fn the_invariant_that_quint_names_is_the_headline() {
     let trace = "[State 0] { n: 1 }\n\n[State 1] { n: -1 }\n\n[violation] Found an issue (2ms at 5 traces/second).\n  ❌ no_debts\nerror: Invariant violated\n";
-    assert!(told_at_once("a.txt", trace).starts_with("State 0 of 1 | no_debts does not hold"));
+    assert!(convert_in_memory("a.txt", trace).starts_with("State 0 of 1 | no_debts does not hold"));
 }
 
 #[test]
@@ -364,18 +380,23 @@ fn readers_see_whole_names_and_no_markup() {
     let trace = SEAT
         .replace("\"sold\"", "\"RequestVoteRequest\"")
         .replace("\"bob\"", "\"<g><rect x='1'/><text>bob!</text></g>\"");
-    let told = told_at_once("a.txt", &trace);
+    let told = convert_in_memory("a.txt", &trace);
     assert!(told.contains("s1 sends RequestVoteRequest to s2"), "{told}");
     assert!(told.contains("seat → bob!"), "{told}");
 }
 
 #[test]
-fn an_author_says_it_better() {
-    let folder = with("seat.txt", SEAT);
+fn a_settings_file_overrides_the_generated_texts() {
+    let folder = temp_dir_with_trace("seat.txt", SEAT);
     let settings = folder.path().join("better.toml");
     fs::write(&settings, "trace = \"seat.txt\"\nrole = \"shop\"\ntitle = \"Sold twice\"\nend = \"Both have it.\"\nshow = { seat = \"sold to\" }\nsay = { Sell = \"{who} sells the seat.\" }\n").expect("it can be written");
-    let output = synod(folder.path(), &["trace", "better.toml"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let output = run_synod(folder.path(), &["trace", "better.toml"]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
     expect![[r#"
         State 1 of 4 | Sold twice | How does it come to that? It begins like this.
         State 2 of 4 | s1 sells the seat. | s1 sends sold to s2; s1: sold to → ada
@@ -383,13 +404,13 @@ fn an_author_says_it_better() {
         State 4 of 4 | s2 sells the seat. | s2: sold to → bob
         The end | Sold twice | Both have it.
     "#]]
-    .assert_eq(&slides(&folder.path().join("better")));
+    .assert_eq(&read_slide_texts(&folder.path().join("better")));
     fs::write(
         &settings,
         "trace = \"seat.txt\"\nshow = { seats = \"sold to\" }\nactors = [\"s3\"]\n",
     )
     .expect("it can be written");
-    let output = synod(folder.path(), &["trace", "better.toml"]);
+    let output = run_synod(folder.path(), &["trace", "better.toml"]);
     assert_eq!(output.status.code(), Some(1));
     expect![[r#"
         error: the states of this trace have no `seats`
@@ -410,14 +431,14 @@ fn an_author_says_it_better() {
 
         2 mistakes
     "#]]
-    .assert_eq(&said(&output).1);
+    .assert_eq(&stdout_and_stderr(&output).1);
 }
 
 #[test]
 fn a_mistake_in_a_trace_has_a_place_and_a_remedy() {
     let broken = SEAT.replace("s2 :> \"bob\" )", "s2 => \"bob\" )");
-    let folder = with("seat.txt", &broken);
-    let output = synod(folder.path(), &["trace", "seat.txt"]);
+    let folder = temp_dir_with_trace("seat.txt", &broken);
+    let output = run_synod(folder.path(), &["trace", "seat.txt"]);
     assert_eq!(output.status.code(), Some(1));
     expect![[r#"
         error: this trace cannot be read: expected `:>`
@@ -430,7 +451,7 @@ fn a_mistake_in_a_trace_has_a_place_and_a_remedy() {
 
         1 mistake
     "#]]
-    .assert_eq(&said(&output).1);
+    .assert_eq(&stdout_and_stderr(&output).1);
     assert!(!folder.path().join("seat").exists());
     for (text, expected) in [
         ("", "save what TLC or `quint run` prints"),
@@ -440,8 +461,8 @@ fn a_mistake_in_a_trace_has_a_place_and_a_remedy() {
         ),
         ("{\"states\": [{\"a\": [1, 2}", "expected"),
     ] {
-        let folder = with("out.txt", text);
-        let (_, err) = said(&synod(folder.path(), &["trace", "out.txt"]));
+        let folder = temp_dir_with_trace("out.txt", text);
+        let (_, err) = stdout_and_stderr(&run_synod(folder.path(), &["trace", "out.txt"]));
         assert!(
             err.contains(expected) && err.contains("out.txt:1:"),
             "{err}"
@@ -451,8 +472,8 @@ fn a_mistake_in_a_trace_has_a_place_and_a_remedy() {
 
 #[test]
 fn what_people_have_edited_is_never_replaced() {
-    let folder = with("seat.txt", SEAT);
-    let tell = || synod(folder.path(), &["trace", "seat.txt"]);
+    let folder = temp_dir_with_trace("seat.txt", SEAT);
+    let tell = || run_synod(folder.path(), &["trace", "seat.txt"]);
     assert_eq!(tell().status.code(), Some(0));
     fs::write(folder.path().join("seat.txt"), SEAT.replace("bob", "eve"))
         .expect("it can be written");
@@ -465,9 +486,11 @@ fn what_people_have_edited_is_never_replaced() {
     let output = tell();
     assert_eq!(output.status.code(), Some(3));
     assert!(
-        said(&output).1.contains("has been changed since"),
+        stdout_and_stderr(&output)
+            .1
+            .contains("has been changed since"),
         "{}",
-        said(&output).1
+        stdout_and_stderr(&output).1
     );
     assert!(
         fs::read_to_string(&table)
@@ -477,7 +500,7 @@ fn what_people_have_edited_is_never_replaced() {
 }
 
 #[test]
-fn of_a_long_trace_the_end_is_told() {
+fn a_long_trace_is_shortened_but_keeps_its_first_and_last_state() {
     let mut trace = "Error: Invariant Small is violated.\n".to_string();
     for n in 1..=10_000 {
         let values = "0, ".repeat(100);
@@ -487,7 +510,7 @@ fn of_a_long_trace_the_end_is_told() {
         );
     }
     let began = Instant::now();
-    let slides = told("long.txt", &trace);
+    let slides = convert_with_cli("long.txt", &trace);
     assert!(
         began.elapsed() < Duration::from_secs(20),
         "{:?}",
@@ -501,9 +524,9 @@ fn of_a_long_trace_the_end_is_told() {
 }
 
 /// A child process that is killed when the test ends.
-struct Running(std::process::Child);
+struct ChildGuard(std::process::Child);
 
-impl Drop for Running {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -512,13 +535,13 @@ impl Drop for Running {
 
 #[test]
 fn the_pages_follow_a_tool_that_writes_its_trace_again() {
-    let folder = with("seat.txt", &SEAT[..200]);
+    let folder = temp_dir_with_trace("seat.txt", &SEAT[..200]);
     let mut command = Command::new(synod_binary());
     command
         .args(["trace", "seat.txt", "--watch"])
         .current_dir(folder.path());
     let silent = command.stdout(Stdio::null()).stderr(Stdio::null());
-    let _running = Running(silent.spawn().expect("synod starts"));
+    let _running = ChildGuard(silent.spawn().expect("synod starts"));
     for name in ["bob", "eve"] {
         fs::write(folder.path().join("seat.txt"), SEAT.replace("bob", name))
             .expect("it can be written");
@@ -526,7 +549,7 @@ fn the_pages_follow_a_tool_that_writes_its_trace_again() {
         let page = folder.path().join("seat/dist/state4.html");
         while !fs::read_to_string(&page).is_ok_and(|page| page.contains(name)) {
             assert!(
-                began.elapsed() < crate::watched::PATIENCE,
+                began.elapsed() < crate::watched::TIMEOUT,
                 "{name} does not come"
             );
             std::thread::sleep(Duration::from_millis(20));
@@ -557,8 +580,13 @@ messages = [\"node 1 > node: vote 3\"]
 registers = { \"node 2\" = { \"last vote\" = \"a long value\" } }
 ",
     );
-    let output = synod(folder.path(), &[]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let output = run_synod(folder.path(), &[]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
     let page = |name: &str| {
         fs::read_to_string(folder.path().join("dist").join(name)).expect("it was written")
     };
@@ -586,7 +614,7 @@ registers = { \"node 2\" = { \"last vote\" = \"a long value\" } }
         "scenes.toml",
         "[scene.b]\nafter = \"a\"\nmessages = [\"node 1: vote\"]\n[scene.a]\ncast = { node = 2 }\n",
     );
-    let output = synod(folder.path(), &[]);
+    let output = run_synod(folder.path(), &[]);
     expect![[r#"
         error: scene `b` has no cast
          --> content/scenes.toml:1:8
@@ -607,17 +635,22 @@ registers = { \"node 2\" = { \"last vote\" = \"a long value\" } }
         2 mistakes
         nothing was written
     "#]]
-    .assert_eq(&said(&output).1);
+    .assert_eq(&stdout_and_stderr(&output).1);
 }
 
 #[test]
 fn no_cell_of_the_table_begins_like_a_formula() {
-    let folder = with("seat.txt", SEAT);
+    let folder = temp_dir_with_trace("seat.txt", SEAT);
     let settings = "trace = \"seat.txt\"\ntitle = \"=> sold twice\"\n";
     fs::write(folder.path().join("seat.toml"), settings).expect("it can be written");
-    let output = synod(folder.path(), &["trace", "seat.toml", "trace"]);
-    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+    let output = run_synod(folder.path(), &["trace", "seat.toml", "trace"]);
+    assert_eq!(
+        output.status.code(),
+        Some(0),
+        "{}",
+        stdout_and_stderr(&output).1
+    );
 
-    let slides = slides(&folder.path().join("trace"));
+    let slides = read_slide_texts(&folder.path().join("trace"));
     assert!(slides.contains("| '=> sold twice |"), "{slides}");
 }

@@ -1,7 +1,7 @@
 //! Tests translated decks: `synod translate`, and builds with a table in `translations/`.
 
-use crate::command::{said, synod};
-use crate::deck::{build, inputs};
+use crate::command::{run_synod, stdout_and_stderr};
+use crate::deck::{make_inputs, try_build};
 use std::fs;
 use std::path::Path;
 use tempfile::TempDir;
@@ -18,7 +18,7 @@ const SLIDES: &str = "title\tquestion\theadline\tsubtitle\tscene\nPaying\tHow of
     See [here](pay).\t\nPaying\tHow often?\tOnce only\tLook.\tpay\n";
 
 /// Writes a small deck to a temporary folder.
-fn deck() -> TempDir {
+fn create_deck_folder() -> TempDir {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let content = folder.path().join("content");
     fs::create_dir_all(content.join("protocols")).expect("it can be made");
@@ -33,20 +33,20 @@ fn deck() -> TempDir {
     folder
 }
 
-fn read(path: &Path) -> String {
+fn read_text(path: &Path) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 #[test]
 fn a_deck_is_in_two_languages_once_its_texts_are_translated() {
-    let folder = deck();
+    let folder = create_deck_folder();
     let path = |name: &str| folder.path().join(name);
-    let (out, _) = said(&synod(folder.path(), &["translate", "de"]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "de"]));
     assert!(
         out.contains("content/translations/de.tsv has 19 texts to translate"),
         "{out}"
     );
-    let table = read(&path("content/translations/de.tsv"));
+    let table = read_text(&path("content/translations/de.tsv"));
     // Each text appears once, and says on which slide it is.
     let texts: Vec<&str> = table.lines().skip(1).map(|line| line.trim_end()).collect();
     let expected = [
@@ -62,10 +62,10 @@ fn a_deck_is_in_two_languages_once_its_texts_are_translated() {
     ];
     assert_eq!((texts.len(), &texts[..9]), (19, &expected[..]), "{table}");
     // The same command adds nothing twice.
-    let (out, _) = said(&synod(folder.path(), &["translate", "de"]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "de"]));
     assert!(out.contains("has 19 texts to translate"), "{out}");
-    assert_eq!(read(&path("content/translations/de.tsv")), table);
-    let (_, advice) = said(&synod(folder.path(), &["check"]));
+    assert_eq!(read_text(&path("content/translations/de.tsv")), table);
+    let (_, advice) = stdout_and_stderr(&run_synod(folder.path(), &["check"]));
     assert!(
         advice.contains("`Paying` has no translation, and 18 more texts"),
         "{advice}"
@@ -98,9 +98,9 @@ fn a_deck_is_in_two_languages_once_its_texts_are_translated() {
         );
     }
     fs::write(path("content/translations/de.tsv"), whole).expect("it can be written");
-    let output = synod(folder.path(), &["-q"]);
-    assert!(output.status.success(), "{}", said(&output).1);
-    let [own, other] = ["dist/pay.html", "dist/de/pay.html"].map(|name| read(&path(name)));
+    let output = run_synod(folder.path(), &["-q"]);
+    assert!(output.status.success(), "{}", stdout_and_stderr(&output).1);
+    let [own, other] = ["dist/pay.html", "dist/de/pay.html"].map(|name| read_text(&path(name)));
     assert!(own.contains("<html lang=\"en\"") && other.contains("<html lang=\"de\""));
     for (text, translation) in translated
         .iter()
@@ -120,15 +120,17 @@ fn a_deck_is_in_two_languages_once_its_texts_are_translated() {
     assert!(own.contains(">no</text>") && other.contains(">noch nicht</text>"));
     assert!(own.contains("href=\"de/pay.html\">Deutsch</a>"));
     assert!(other.contains("href=\"../pay.html\">English</a>"));
-    assert!(read(&path("dist/de/index.html")).contains("Siehe <a href=\"pay.html\">hier</a>."));
+    assert!(
+        read_text(&path("dist/de/index.html")).contains("Siehe <a href=\"pay.html\">hier</a>.")
+    );
     fs::remove_dir_all(path("content/translations")).expect("it is there");
-    assert!(synod(folder.path(), &["-q"]).status.success());
+    assert!(run_synod(folder.path(), &["-q"]).status.success());
     assert!(path("dist/pay.html").exists() && !path("dist/de").exists());
 }
 
 #[test]
 fn a_text_that_has_changed_is_translated_again() {
-    let folder = deck();
+    let folder = create_deck_folder();
     let table = folder.path().join("content/translations/fr.csv");
     fs::create_dir(table.parent().expect("it has one")).expect("it is new");
     fs::write(
@@ -136,7 +138,7 @@ fn a_text_that_has_changed_is_translated_again() {
         "text,translation\nPayin,Payer\nLook.,Voir <big>là</big>\n",
     )
     .expect("written");
-    let (_, advice) = said(&synod(folder.path(), &["check"]));
+    let (_, advice) = stdout_and_stderr(&run_synod(folder.path(), &["check"]));
     for expected in [
         "translations/fr.csv:2:1",
         "it is now `Paying`",
@@ -145,8 +147,8 @@ fn a_text_that_has_changed_is_translated_again() {
         assert!(advice.contains(expected), "{expected}: {advice}");
     }
     fs::write(&table, "text,translation\nPayin,Payer\nLook.,Voir\n").expect("written");
-    let before = read(&table);
-    let (out, _) = said(&synod(folder.path(), &["translate", "fr"]));
+    let before = read_text(&table);
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "fr"]));
     assert!(
         out.starts_with("copy these rows to the end of content/translations/fr.csv"),
         "{out}"
@@ -155,12 +157,12 @@ fn a_text_that_has_changed_is_translated_again() {
         out.contains("\nPaying\t\n") && !out.contains("Look."),
         "{out}"
     );
-    assert_eq!(read(&table), before);
+    assert_eq!(read_text(&table), before);
 }
 
 #[test]
 fn a_translation_has_its_own_mistakes() {
-    let mut deck = inputs(
+    let mut deck = make_inputs(
         SLIDES
             .replace("\tpay\n", "\t\n")
             .replace("(pay)", "(2.html)")
@@ -171,7 +173,7 @@ fn a_translation_has_its_own_mistakes() {
     deck.content
         .files
         .insert("translations/de.tsv".to_string(), table);
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(
         site.is_none() && messages.contains("1 mistake"),
         "{messages}"
@@ -184,9 +186,9 @@ fn a_translation_has_its_own_mistakes() {
 
 /// An author who writes German slides may not have set `language`, whose default is English.
 #[test]
-fn a_deck_is_translated_into_another_language() {
-    let folder = deck();
-    let (_, messages) = said(&synod(folder.path(), &["translate", "en"]));
+fn translating_a_deck_into_its_own_language_is_refused() {
+    let folder = create_deck_folder();
+    let (_, messages) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "en"]));
     assert!(
         messages.contains("the deck itself is in `en`"),
         "{messages}"
@@ -196,29 +198,33 @@ fn a_deck_is_translated_into_another_language() {
 
 #[test]
 fn texts_that_begin_like_formulas_stay_texts_in_a_translation() {
-    let folder = deck();
+    let folder = create_deck_folder();
     let path = |name: &str| folder.path().join("content").join(name);
     let slides = "title,subtitle\n=> wins,\"- a\n- b\"\n@all,''=' is equal\n";
     fs::write(path("slides.tsv"), slides).expect("it can be written");
     fs::remove_file(path("scenes.toml")).expect("it is there");
 
-    assert!(synod(folder.path(), &["translate", "de"]).status.success());
-    let table = read(&path("translations/de.tsv"));
+    assert!(
+        run_synod(folder.path(), &["translate", "de"])
+            .status
+            .success()
+    );
+    let table = read_text(&path("translations/de.tsv"));
     for cell in ["'=> wins", "\"'- a\n- b\"", "'@all", "''=' is equal"] {
         assert!(table.contains(&format!("\t{cell}\t\n")), "{cell}: {table}");
     }
 
     let table = table.replace("\t\n", "\t'+49\n");
     fs::write(path("translations/de.tsv"), table).expect("it can be written");
-    let (out, _) = said(&synod(folder.path(), &["translate", "de"]));
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "de"]));
     assert!(out.contains("every text has its translation"), "{out}");
-    assert!(synod(folder.path(), &["-q"]).status.success());
-    assert!(read(&folder.path().join("dist/de/2.html")).contains(">+49<"));
+    assert!(run_synod(folder.path(), &["-q"]).status.success());
+    assert!(read_text(&folder.path().join("dist/de/2.html")).contains(">+49<"));
 }
 
 #[test]
 fn new_rows_of_a_translation_are_written_like_the_others() {
-    let folder = deck();
+    let folder = create_deck_folder();
     let table = folder.path().join("content/translations/de.tsv");
     fs::create_dir(table.parent().expect("it has one")).expect("it is new");
     let utf16 =
@@ -226,22 +232,26 @@ fn new_rows_of_a_translation_are_written_like_the_others() {
     let before = "\u{feff}text;translation\r\nLook.;Sieh hin.";
     fs::write(&table, utf16(before)).expect("it can be written");
 
-    assert!(synod(folder.path(), &["translate", "de"]).status.success());
+    assert!(
+        run_synod(folder.path(), &["translate", "de"])
+            .status
+            .success()
+    );
     let after = fs::read(&table).expect("it can be read");
     assert!(after.starts_with(&utf16(&format!("{before}\r\nPaying;\r\n"))));
 }
 
 #[test]
 fn a_translation_that_excel_saved_as_text_is_reported() {
-    let folder = deck();
+    let folder = create_deck_folder();
     let translations = folder.path().join("content/translations");
     fs::create_dir(&translations).expect("it can be made");
     for name in ["de.txt", "readme.txt"] {
         fs::write(translations.join(name), "text\ttranslation\n").expect("it can be written");
     }
 
-    let output = synod(folder.path(), &["check"]);
-    let (_, messages) = said(&output);
+    let output = run_synod(folder.path(), &["check"]);
+    let (_, messages) = stdout_and_stderr(&output);
     assert!(output.status.success(), "{messages}");
     assert!(messages.contains("`translations/de.tsv`"), "{messages}");
     assert!(!messages.contains("readme"), "{messages}");
@@ -249,31 +259,31 @@ fn a_translation_that_excel_saved_as_text_is_reported() {
 
 #[test]
 fn a_story_on_a_cover_is_reported() {
-    let mut deck = inputs(b"title\tsubtitle\tscene\n\t\tpay\n", SCENES);
+    let mut deck = make_inputs(b"title\tsubtitle\tscene\n\t\tpay\n", SCENES);
     let files = &mut deck.content.files;
     files.insert("protocols/pay.protocol".into(), PROTOCOL.into());
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     assert!(site.is_some(), "{messages}");
     assert!(messages.contains("ignores the sentences"), "{messages}");
 }
 
 #[test]
 fn the_player_gets_the_translations_of_what_registers_hold() {
-    let page = with_translation("title\tsubtitle\tscene\nOne\t\tpay\n", "busy\tfleißig\n").0;
+    let page = build_with_translation("title\tsubtitle\tscene\nOne\t\tpay\n", "busy\tfleißig\n").0;
     assert!(page.contains("\"busy\":\"fleißig\""));
 }
 
 #[test]
 fn the_translation_of_a_hidden_slide_is_still_needed() {
     let slides = "title\tsubtitle\tscene\thidden\nOne\t\tpay\t\nTwo\tLater.\t\t1\n";
-    let messages = with_translation(slides, "Two\tZwei\nLater.\tSpäter.\nGone\tWeg\n").1;
+    let messages = build_with_translation(slides, "Two\tZwei\nLater.\tSpäter.\nGone\tWeg\n").1;
     assert_eq!(messages.matches("no longer has").count(), 1, "{messages}");
 }
 
 /// Builds a deck with these rows in its German translation. Returns the first German page and the
 /// warnings.
-fn with_translation(slides: &str, rows: &str) -> (String, String) {
-    let mut deck = inputs(slides.as_bytes(), SCENES);
+fn build_with_translation(slides: &str, rows: &str) -> (String, String) {
+    let mut deck = make_inputs(slides.as_bytes(), SCENES);
     deck.extras.advice = true;
     let files = &mut deck.content.files;
     let protocol = PROTOCOL.replace("= no", "= idle").replace("yes", "busy");
@@ -281,7 +291,7 @@ fn with_translation(slides: &str, rows: &str) -> (String, String) {
     let table = format!("text\ttranslation\n{rows}");
     files.insert("translations/de.tsv".into(), table.into());
 
-    let (site, messages) = build(&deck);
+    let (site, messages) = try_build(&deck);
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     (site.translations["de"].files["index.html"].text(), messages)
 }

@@ -1,15 +1,15 @@
 //! Regression tests for the checker: small protocols for which a search once gave a wrong verdict.
 
-use crate::deck::{HEADER, inputs, paxos};
-use crate::protocols::read;
+use crate::deck::{HEADER, make_inputs, paxos_without_searches};
+use crate::protocols::parse_protocol;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use synod::checker::finding::{Finding, Violation};
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::checker::{breadth, counterexample, random};
 use synod::diagnostic::{Diagnostics, report};
 use synod::protocol::cluster::Cluster;
-use synod::protocol::evaluate::Choice;
+use synod::protocol::evaluate::ActionChoice;
 use synod::protocol::program::{ClaimId, Program};
 use synod::protocol::value::{ActorId, Value};
 use synod::simulation::claims;
@@ -19,10 +19,10 @@ use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, content::Content};
 
-const BOUNDS: Bounds = Bounds {
-    states: 1_000_000,
-    bytes: 1 << 30,
-    endless: usize::MAX,
+const BOUNDS: ResourceLimits = ResourceLimits {
+    states_max: 1_000_000,
+    bytes_max: 1 << 30,
+    infinite_states_max: usize::MAX,
     threads: 2,
 };
 const NO_FAULTS: Faults = Faults {
@@ -43,38 +43,38 @@ const CRASHES: Faults = Faults {
 };
 
 /// A small protocol, and the settings of its search.
-struct Asked<'a> {
+struct SearchCase<'a> {
     text: &'a str,
     cast: &'a [u8],
     drive: Drive,
     faults: Faults,
     /// Steps that are applied before the search starts.
-    before: &'a [Step],
+    setup_steps: &'a [Step],
 }
 
-impl Asked<'_> {
+impl SearchCase<'_> {
     /// Calls `check` with the search spec, first with reductions and then without.
-    fn ask(&self, check: &mut dyn FnMut(&Question<'_>)) {
-        let program = read(self.text);
+    fn for_each_spec(&self, check: &mut dyn FnMut(&SearchSpec<'_>)) {
+        let program = parse_protocol(self.text);
         let limits = program.limits.iter().map(|(_, number)| *number).collect();
         let cluster = Cluster::new(self.cast, limits);
         let rules = Rules {
             program: &program,
             cluster: &cluster,
         };
-        let mut start = World::first(rules).expect("it has first values");
-        for step in self.before {
+        let mut start = World::initial(rules).expect("it has first values");
+        for step in self.setup_steps {
             let happened = start.apply(rules, *step).expect("nothing is asked in vain");
             assert!(happened.is_some(), "{step:?} does nothing");
         }
         let (drive, faults) = (self.drive, self.faults);
         for reduced in [true, false] {
-            check(&Question {
+            check(&SearchSpec {
                 rules,
                 start: start.clone(),
                 drive,
                 faults,
-                within: Within::default(),
+                within: SearchBounds::default(),
                 possibles: true,
                 reduced,
             });
@@ -82,9 +82,14 @@ impl Asked<'_> {
     }
 
     /// Searches exhaustively, and asserts that reductions do not change the result.
-    fn found(&self) -> Found {
+    fn search_summary(&self) -> SearchSummary {
         let mut all = Vec::new();
-        self.ask(&mut |spec| all.push(Found::of(spec, &search(spec))));
+        self.for_each_spec(&mut |spec| {
+            all.push(SearchSummary::from_report(
+                spec,
+                &search_breadth_first(spec),
+            ))
+        });
         assert_eq!(all[0], all[1], "reductions change it");
         all.swap_remove(0)
     }
@@ -92,26 +97,26 @@ impl Asked<'_> {
 
 /// The result of a search, as text.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Found {
+struct SearchSummary {
     /// The name of the violated claim or the message of the error. Empty if there is neither.
-    wrong: String,
+    violation: String,
     goals: BTreeSet<String>,
     outcomes: BTreeSet<String>,
 }
 
-impl Found {
+impl SearchSummary {
     /// Also asserts that the counterexample, if there is one, can be replayed.
-    fn of(spec: &Question<'_>, report: &Finding) -> Found {
+    fn from_report(spec: &SearchSpec<'_>, report: &Finding) -> SearchSummary {
         let program: &Program = spec.rules.program;
         let name = |claim: &ClaimId| program.claims[*claim].name.clone();
-        if let Some(it) = &report.broken {
+        if let Some(it) = &report.counterexample {
             assert!(
-                counterexample::goes_wrong(spec, &it.violation, &it.moves),
+                counterexample::reproduces_violation(spec, &it.violation, &it.moves),
                 "{it:?}"
             );
         }
-        Found {
-            wrong: match report.broken.as_ref().map(|it| &it.violation) {
+        SearchSummary {
+            violation: match report.counterexample.as_ref().map(|it| &it.violation) {
                 None => String::new(),
                 Some(Violation::Claim(claim)) => name(claim),
                 Some(Violation::Error(fault)) => fault.message.clone(),
@@ -121,41 +126,41 @@ impl Found {
         }
     }
 
-    fn ends(&self) -> Vec<&str> {
+    fn outcome_names(&self) -> Vec<&str> {
         self.outcomes.iter().map(String::as_str).collect()
     }
 }
 
-fn search(spec: &Question<'_>) -> Finding {
+fn search_breadth_first(spec: &SearchSpec<'_>) -> Finding {
     breadth::search(spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
-fn walks(spec: &Question<'_>, n_walks: u32) -> Finding {
+fn search_random_walks(spec: &SearchSpec<'_>, n_walks: u32) -> Finding {
     random::search(spec, 1, n_walks, BOUNDS, &mut |_, _| {
         ControlFlow::Continue(())
     })
 }
 
-fn asked<'a>(text: &'a str, cast: &'a [u8]) -> Asked<'a> {
-    Asked {
+fn search_case<'a>(text: &'a str, cast: &'a [u8]) -> SearchCase<'a> {
+    SearchCase {
         text,
         cast,
         drive: Drive::Step,
         faults: LOSSES,
-        before: &[],
+        setup_steps: &[],
     }
 }
 
 /// Returns a protocol with these claims, in which guests ring at a door that opens for the first
 /// one.
-fn door(claims: &str) -> String {
+fn door_protocol(claims: &str) -> String {
     format!(
         "role guest outside
     rang = no or yes
     action ring by hand
         when rang = no
         rang = yes
-        send ring() to door(1)
+        send ring() to door_protocol(1)
 role door
     first = none
     on ring() from g
@@ -166,7 +171,7 @@ role door
 }
 
 #[test]
-fn the_last_member_of_a_loop_is_somebody() {
+fn symmetry_respects_the_order_of_a_loop() {
     let text = "role voter
     voted = no or yes
     action vote
@@ -184,33 +189,42 @@ role counter
             last = v
 outcome counter.last
 ";
-    assert_eq!(asked(text, &[2, 1]).found().ends(), ["none", "voter 2"]);
+    assert_eq!(
+        search_case(text, &[2, 1]).search_summary().outcome_names(),
+        ["none", "voter 2"]
+    );
 }
 
 #[test]
-fn the_number_of_a_member_of_a_set_is_seen_whoever_the_set_asks_about() {
-    let text = door(
+fn symmetry_respects_the_number_of_a_member_of_a_filtered_set() {
+    let text = door_protocol(
         "role helper
     busy = no or yes
 invariant guest_1_is_first
     all d in doors: d.first = none or all g in {d.first} - {h in helpers: h.busy = no}: number(g) = 1
 ",
     );
-    assert_eq!(asked(&text, &[2, 1, 1]).found().wrong, "guest_1_is_first");
+    assert_eq!(
+        search_case(&text, &[2, 1, 1]).search_summary().violation,
+        "guest_1_is_first"
+    );
 }
 
 #[test]
-fn the_number_of_an_actor_that_a_register_holds_is_seen() {
-    let text = door(
+fn symmetry_respects_the_number_of_an_actor_in_a_register() {
+    let text = door_protocol(
         "invariant guest_1_is_first\n    all d in doors: d.first = none or number(d.first) = 1\n",
     );
-    assert_eq!(asked(&text, &[2, 1]).found().wrong, "guest_1_is_first");
-    let text = door(
+    assert_eq!(
+        search_case(&text, &[2, 1]).search_summary().violation,
+        "guest_1_is_first"
+    );
+    let text = door_protocol(
         "goal guest_2_is_first\n    some d in doors: d.first != none and number(d.first) = 2\n",
     );
     assert!(
-        asked(&text, &[2, 1])
-            .found()
+        search_case(&text, &[2, 1])
+            .search_summary()
             .goals
             .contains("guest_2_is_first")
     );
@@ -218,27 +232,30 @@ fn the_number_of_an_actor_that_a_register_holds_is_seen() {
 
 #[test]
 fn an_outcome_that_is_an_actor_may_be_any_of_them() {
-    let text = door("outcome door.first\n");
+    let text = door_protocol("outcome door.first\n");
     assert_eq!(
-        asked(&text, &[2, 1]).found().ends(),
+        search_case(&text, &[2, 1]).search_summary().outcome_names(),
         ["guest 1", "guest 2", "none"]
     );
 }
 
 /// Guest 2 is down from the start, and so can never be the first.
 #[test]
-fn an_outcome_that_is_an_actor_is_one_that_can_be() {
-    let text = door("outcome door.first\n");
-    let dead = [Step::Actor(Fault::Kill, ActorId(1))];
-    let asked = Asked {
-        before: &dead,
-        ..asked(&text, &[3, 1])
+fn symmetry_adds_no_unreachable_actor_to_the_outcomes() {
+    let text = door_protocol("outcome door.first\n");
+    let dead = [Step::ActorFault(Fault::Kill, ActorId(1))];
+    let asked = SearchCase {
+        setup_steps: &dead,
+        ..search_case(&text, &[3, 1])
     };
-    assert_eq!(asked.found().ends(), ["guest 1", "guest 3", "none"]);
+    assert_eq!(
+        asked.search_summary().outcome_names(),
+        ["guest 1", "guest 3", "none"]
+    );
 }
 
 #[test]
-fn a_sentence_that_cannot_be_said_is_found_where_a_rule_says_nothing_else() {
+fn an_error_in_a_sentence_is_found_in_a_rule_without_other_effects() {
     let text = "role clerk
     asked = no or yes
     action ask
@@ -251,7 +268,7 @@ role desk
         say \"Next is {first(queue)}.\"
 ";
     assert_eq!(
-        asked(text, &[1, 1]).found().wrong,
+        search_case(text, &[1, 1]).search_summary().violation,
         "an empty list has no first entry"
     );
 }
@@ -278,23 +295,23 @@ role desk
 "
         );
         let wrong = |before: &[Step]| {
-            Asked {
-                before,
-                ..asked(&text, &[1, 2])
+            SearchCase {
+                setup_steps: before,
+                ..search_case(&text, &[1, 2])
             }
-            .found()
-            .wrong
+            .search_summary()
+            .violation
         };
         assert_eq!(wrong(&[]), "division by zero", "desk {number}");
         let one = ActorId(number);
         let other = ActorId(3 - number);
         assert_eq!(
-            wrong(&[Step::Actor(Fault::Kill, other)]),
+            wrong(&[Step::ActorFault(Fault::Kill, other)]),
             "division by zero",
             "desk {number}"
         );
         assert_eq!(
-            wrong(&[Step::Actor(Fault::Kill, one)]),
+            wrong(&[Step::ActorFault(Fault::Kill, one)]),
             "",
             "desk {number} is down"
         );
@@ -303,7 +320,7 @@ role desk
 
 /// `v > seen` can never hold again, but `2 / left` is evaluated before it.
 #[test]
-fn a_guard_that_is_asked_in_vain_is_found_before_one_that_never_holds_again() {
+fn an_error_in_a_guard_is_found_although_a_later_guard_stays_false() {
     let text = "role clock outside
     ticks = 0
     action tick by hand
@@ -320,7 +337,10 @@ role bell
         left = 2 - v
 never decreases bell.seen
 ";
-    assert_eq!(asked(text, &[1, 1]).found().wrong, "division by zero");
+    assert_eq!(
+        search_case(text, &[1, 1]).search_summary().violation,
+        "division by zero"
+    );
 }
 
 #[test]
@@ -335,25 +355,28 @@ invariant nobody_crashes
 goal one_of_two
     count(l in lamps: alive(l)) = 1
 ";
-    let crashes = Asked {
+    let crashes = SearchCase {
         faults: CRASHES,
-        ..asked(text, &[2])
+        ..search_case(text, &[2])
     };
-    assert_eq!(crashes.found().wrong, "nobody_crashes");
+    assert_eq!(crashes.search_summary().violation, "nobody_crashes");
     let for_good = Faults {
         restarts: false,
         ..CRASHES
     };
     assert_eq!(
-        Asked {
+        SearchCase {
             faults: for_good,
-            ..asked(text, &[2])
+            ..search_case(text, &[2])
         }
-        .found()
-        .wrong,
+        .search_summary()
+        .violation,
         "nobody_crashes"
     );
-    assert_eq!(asked(text, &[2]).found(), Found::default());
+    assert_eq!(
+        search_case(text, &[2]).search_summary(),
+        SearchSummary::default()
+    );
 }
 
 #[test]
@@ -366,8 +389,11 @@ fn a_claim_that_names_no_register_is_judged() {
 invariant three_lamps
     count(lamps) = 3
 ";
-    assert_eq!(asked(text, &[2]).found().wrong, "three_lamps");
-    assert_eq!(asked(text, &[3]).found().wrong, "");
+    assert_eq!(
+        search_case(text, &[2]).search_summary().violation,
+        "three_lamps"
+    );
+    assert_eq!(search_case(text, &[3]).search_summary().violation, "");
 }
 
 /// A jar that contains nine for a moment.
@@ -387,16 +413,16 @@ role jar
 ";
 
 #[test]
-fn what_an_actor_comes_through_at_one_moment_is_judged() {
+fn invariants_are_checked_in_transient_states() {
     let text = format!("{JAR}invariant small\n    all j in jars: j.holds < 6\n");
     for drive in [Drive::Step, Drive::Auto] {
         assert_eq!(
-            Asked {
+            SearchCase {
                 drive,
-                ..asked(&text, &[1, 1])
+                ..search_case(&text, &[1, 1])
             }
-            .found()
-            .wrong,
+            .search_summary()
+            .violation,
             "small",
             "{drive:?}"
         );
@@ -406,16 +432,24 @@ fn what_an_actor_comes_through_at_one_moment_is_judged() {
 /// A goal must hold in a state where a run can come to rest, in random walks as well as in full
 /// searches.
 #[test]
-fn a_goal_is_not_what_an_actor_comes_through_at_one_moment() {
+fn a_transient_state_does_not_reach_a_goal() {
     let text = format!("{JAR}goal full\n    some j in jars: j.holds > 5\n");
     for (drive, goals) in [(Drive::Step, 1), (Drive::Auto, 0)] {
-        Asked {
+        SearchCase {
             drive,
-            ..asked(&text, &[1, 1])
+            ..search_case(&text, &[1, 1])
         }
-        .ask(&mut |question| {
-            assert_eq!(search(question).goals.len(), goals, "{drive:?}");
-            assert_eq!(walks(question, 50).goals.len(), goals, "{drive:?}");
+        .for_each_spec(&mut |question| {
+            assert_eq!(
+                search_breadth_first(question).goals.len(),
+                goals,
+                "{drive:?}"
+            );
+            assert_eq!(
+                search_random_walks(question, 50).goals.len(),
+                goals,
+                "{drive:?}"
+            );
         });
     }
 }
@@ -436,19 +470,20 @@ goal all_up
 goal one_down
     some s in scales: 2 / s.load < 0
 ";
-    let program = read(text);
+    let program = parse_protocol(text);
     let cluster = Cluster::new(&[2], Vec::new());
     let rules = Rules {
         program: &program,
         cluster: &cluster,
     };
     for loads in [[0, -1], [-1, 0]] {
-        let mut world = World::first(rules).expect("it has first values");
+        let mut world = World::initial(rules).expect("it has first values");
         for (actor, load) in world.actors.iter_mut().zip(loads) {
             actor.registers[0] = Value::Number(load);
         }
-        let holds =
-            |nth: usize| claims::holds_in(rules, &program.claims[nth].condition, &world).ok();
+        let holds = |nth: usize| {
+            claims::condition_holds_in_world(rules, &program.claims[nth].condition, &world).ok()
+        };
         assert_eq!((holds(0), holds(1)), (Some(false), Some(true)), "{loads:?}");
     }
 }
@@ -468,13 +503,15 @@ role receiver
         got = got - 1
         say \"{6 / got} each.\"
 ";
-    asked(text, &[1, 1]).ask(&mut |question| {
-        let broken = walks(question, 100)
-            .broken
+    search_case(text, &[1, 1]).for_each_spec(&mut |question| {
+        let broken = search_random_walks(question, 100)
+            .counterexample
             .expect("three parts are too many");
         let (wrong, moves) = (broken.violation, broken.moves);
         assert!(matches!(wrong, Violation::Error(_)), "{wrong:?}");
-        assert!(counterexample::goes_wrong(question, &wrong, &moves));
+        assert!(counterexample::reproduces_violation(
+            question, &wrong, &moves
+        ));
         assert_eq!(
             moves.len(),
             5,
@@ -484,7 +521,7 @@ role receiver
             let mut fewer = moves.clone();
             fewer.remove(nth);
             assert!(
-                !counterexample::goes_wrong(question, &wrong, &fewer),
+                !counterexample::reproduces_violation(question, &wrong, &fewer),
                 "{fewer:?}"
             );
         }
@@ -506,30 +543,38 @@ fn a_walk_that_goes_on_for_ever_has_no_outcome() {
         send ball() to p
 outcome player.hits
 ";
-    Asked {
+    SearchCase {
         faults: NO_FAULTS,
-        ..asked(text, &[1])
+        ..search_case(text, &[1])
     }
-    .ask(&mut |question| {
-        assert_eq!(search(question).outcomes.len(), 0);
-        assert_eq!(walks(question, 5).outcomes.len(), 0);
+    .for_each_spec(&mut |question| {
+        assert_eq!(search_breadth_first(question).outcomes.len(), 0);
+        assert_eq!(search_random_walks(question, 5).outcomes.len(), 0);
     });
 }
 
 #[test]
 fn walks_lose_messages_only_where_messages_get_lost() {
-    let text = door("outcome door.first\n");
+    let text = door_protocol("outcome door.first\n");
     for (faults, ends) in [
         (NO_FAULTS, vec!["guest 1"]),
         (LOSSES, vec!["guest 1", "none"]),
     ] {
-        Asked {
+        SearchCase {
             faults,
-            ..asked(&text, &[1, 1])
+            ..search_case(&text, &[1, 1])
         }
-        .ask(&mut |question| {
-            assert_eq!(Found::of(question, &search(question)).ends(), ends);
-            assert_eq!(Found::of(question, &walks(question, 500)).ends(), ends);
+        .for_each_spec(&mut |question| {
+            assert_eq!(
+                SearchSummary::from_report(question, &search_breadth_first(question))
+                    .outcome_names(),
+                ends
+            );
+            assert_eq!(
+                SearchSummary::from_report(question, &search_random_walks(question, 500))
+                    .outcome_names(),
+                ends
+            );
         });
     }
 }
@@ -554,11 +599,11 @@ role bin
         holds = 1
 outcome bin.holds
 ";
-    let asked = Asked {
+    let asked = SearchCase {
         faults: NO_FAULTS,
-        ..asked(text, &[1, 1])
+        ..search_case(text, &[1, 1])
     };
-    assert_eq!(asked.found().ends(), ["0", "1"]);
+    assert_eq!(asked.search_summary().outcome_names(), ["0", "1"]);
 }
 
 /// A message that arrives while its receiver is down is not delivered after the restart.
@@ -582,12 +627,12 @@ outcome bin.holds
         restarts: true,
         ..NO_FAULTS
     };
-    let asked = Asked {
+    let asked = SearchCase {
         faults,
-        before: &[Step::Actor(Fault::Kill, ActorId(1))],
-        ..asked(text, &[1, 1])
+        setup_steps: &[Step::ActorFault(Fault::Kill, ActorId(1))],
+        ..search_case(text, &[1, 1])
     };
-    assert_eq!(asked.found().ends(), ["0", "5", "6"]);
+    assert_eq!(asked.search_summary().outcome_names(), ["0", "5", "6"]);
 }
 
 /// Waiting messages are handled in the order of their arrival, and before any later ones.
@@ -607,38 +652,41 @@ outcome desk.heard
 goal first
     some d in desks: count(d.heard) = 1
 ";
-    let call = Step::Do(ActorId(0), Choice::only(0));
+    let call = Step::Do(ActorId(0), ActionChoice::without_parameter(0));
     let id = synod::simulation::world::EnvelopeId;
     let before = [call, call, Step::Deliver(id(1)), Step::Deliver(id(0))];
-    let waiting = Asked {
+    let waiting = SearchCase {
         faults: NO_FAULTS,
-        before: &before,
-        ..asked(text, &[1, 1])
+        setup_steps: &before,
+        ..search_case(text, &[1, 1])
     };
-    assert_eq!(waiting.found().ends(), ["2, 1, 3"]);
-    let none = Asked {
+    assert_eq!(waiting.search_summary().outcome_names(), ["2, 1, 3"]);
+    let none = SearchCase {
         faults: NO_FAULTS,
-        ..asked(text, &[1, 1])
+        ..search_case(text, &[1, 1])
     };
     assert_eq!(
-        none.found().ends().len(),
+        none.search_summary().outcome_names().len(),
         6,
         "any order, where nothing waits yet"
     );
-    waiting.ask(&mut |question| {
-        let Question {
+    waiting.for_each_spec(&mut |question| {
+        let SearchSpec {
             rules,
             start,
             drive,
             ..
         } = question;
-        let report = search(question);
+        let report = search_breadth_first(question);
         let (goal, run) = report.goals.first_key_value().expect("somebody is heard");
         assert_eq!(run, &[moves::Move::Handle(ActorId(1))]);
-        let written = moves::written(*rules, start, *drive, run).expect("it can be written");
-        let again = moves::read(*rules, start, *drive, &written).expect("it can be read");
+        let written = moves::encode_moves(*rules, start, *drive, run).expect("it can be written");
+        let again = moves::decode_moves(*rules, start, *drive, &written).expect("it can be read");
         assert_eq!(
-            (&again, counterexample::holds_after(question, *goal, run)),
+            (
+                &again,
+                counterexample::claim_holds_after(question, *goal, run)
+            ),
             (run, Some(true))
         );
     });
@@ -664,12 +712,12 @@ fn messages_that_are_alike_are_counted_whoever_sent_them() {
 outcome twin.heard
 ";
     let mut sizes = Vec::new();
-    Asked {
+    SearchCase {
         faults: NO_FAULTS,
-        ..asked(text, &[2])
+        ..search_case(text, &[2])
     }
-    .ask(&mut |question| {
-        let report = search(question);
+    .for_each_spec(&mut |question| {
+        let report = search_breadth_first(question);
         sizes.push((report.states, report.depth));
     });
     let [(reduced, depth), (plain, same)] = sizes[..] else {
@@ -684,25 +732,25 @@ outcome twin.heard
 }
 
 /// Reads and searches a deck with one protocol. Returns its content and the diagnostics.
-fn content(protocol: &str, scenes: &str) -> (Content, String) {
+fn read_and_search(protocol: &str, scenes: &str) -> (Content, String) {
     let slides: String = (0..8)
         .map(|nth| format!("{nth}\tA\tB\t1\t1\t1\t1\n"))
         .collect();
-    let mut inputs = inputs(format!("{HEADER}{slides}").as_bytes(), scenes);
+    let mut inputs = make_inputs(format!("{HEADER}{slides}").as_bytes(), scenes);
     let text = protocol.as_bytes().to_vec();
     inputs
         .content
         .files
         .insert("protocols/small.protocol".to_string(), text);
     let mut found = Diagnostics::new();
-    let content = site::read_content(&inputs, &mut |_| ControlFlow::Continue(()), &mut found);
+    let content = site::load_content(&inputs, &mut |_| ControlFlow::Continue(()), &mut found);
     (
         content,
         anstream::adapter::strip_str(&report::render(&found)).to_string(),
     )
 }
 
-fn scene_ends(content: &Content) -> Vec<&str> {
+fn first_scene_outcomes(content: &Content) -> Vec<&str> {
     let play = content.scenes[0].play.as_ref().expect("it plays");
     play.findings.outcomes.keys().map(String::as_str).collect()
 }
@@ -728,9 +776,9 @@ search every order of 1 child, 2 jars
     let scene = "[scene.a]\nslides = [0]\nprotocol = \"small\"\ncast = { child = 1, jar = 2 }\n";
     let asked =
         "dead = [\"jar 2\"]\nfaults = [\"restart\"]\ndrive = \"auto\"\ndemo = [\"child 1\"]\n";
-    let (_, messages) = content(text, &format!("{scene}{asked}"));
+    let (_, messages) = read_and_search(text, &format!("{scene}{asked}"));
     assert!(messages.contains("`small` does not hold"), "{messages}");
-    let (_, messages) = content(text, &format!("{scene}demo = [\"child 1\"]\n"));
+    let (_, messages) = read_and_search(text, &format!("{scene}demo = [\"child 1\"]\n"));
     assert_eq!(messages, "");
 }
 
@@ -757,9 +805,9 @@ outcome jar.holds
         ("[\"kill\"]", vec!["1", "2", "none"]),
         ("[\"kill\", \"restart\"]", vec!["1", "2", "none"]),
     ] {
-        let (content, messages) = content(text, &format!("{scene}faults = {faults}\n"));
+        let (content, messages) = read_and_search(text, &format!("{scene}faults = {faults}\n"));
         assert_eq!(
-            (messages.as_str(), scene_ends(&content)),
+            (messages.as_str(), first_scene_outcomes(&content)),
             ("", ends),
             "{faults}"
         );
@@ -793,7 +841,7 @@ goal some_got
          start = [{}]\ndemo = [\"node 9\"]\n",
         all.join(", ")
     );
-    let (content, messages) = content(text, &scene);
+    let (content, messages) = read_and_search(text, &scene);
     assert_eq!(messages, "");
     let waiting = content.scenes[0]
         .play
@@ -807,9 +855,9 @@ goal some_got
 }
 
 /// Reads and searches a scene of Paxos that leaves out a labelled line.
-fn paxos_without(label: &str, extra_keys: &str) -> (Content, String) {
-    content(
-        &paxos(),
+fn search_paxos_without(label: &str, extra_keys: &str) -> (Content, String) {
+    read_and_search(
+        &paxos_without_searches(),
         &format!(
             "[scene.a]\nslides = [0]\nprotocol = \"small\"\nwithout = [\"{label}\"]\n\
              cast = {{ client = 2, proposer = 2, acceptor = 3, learner = 1 }}\n{extra_keys}"
@@ -819,7 +867,7 @@ fn paxos_without(label: &str, extra_keys: &str) -> (Content, String) {
 
 #[test]
 fn a_scene_that_lacks_a_line_reaches_goals() {
-    let (content, messages) = paxos_without("adopt", "find = \"election\"\n");
+    let (content, messages) = search_paxos_without("adopt", "find = \"election\"\n");
     assert_eq!(messages, "");
     assert!(
         !content.scenes[0]
@@ -835,9 +883,9 @@ fn a_scene_that_lacks_a_line_reaches_goals() {
 #[test]
 fn a_scene_that_lacks_a_line_lists_how_runs_end() {
     let scene = "drive = \"auto\"\nendings = \"elected\"\ndemo = [\"client 1\", \"client 2\"]\n";
-    let (content, messages) = paxos_without("adopt", scene);
+    let (content, messages) = search_paxos_without("adopt", scene);
     assert_eq!(messages, "");
-    let ends = scene_ends(&content);
+    let ends = first_scene_outcomes(&content);
     assert!(
         ["add 10", "double"].iter().all(|end| ends.contains(end)),
         "{ends:?}"
@@ -858,24 +906,24 @@ fn a_scene_finds_what_goes_wrong_without_a_line() {
         "keep-vote",
         "raise",
     ] {
-        let (content, messages) = paxos_without(line, faults);
+        let (content, messages) = search_paxos_without(line, faults);
         assert_eq!(messages, "", "{line}");
         let play = content.scenes[0].play.as_ref().expect("it plays");
         assert!(!play.story.beats.is_empty(), "{line}");
         let broken = play
             .program
-            .claim("elections_agree")
+            .find_claim("elections_agree")
             .expect("it is claimed");
         let broken = &play.program.claims[broken].condition;
-        let holds = claims::holds_in(play.rules(), broken, &play.story.run.world);
+        let holds = claims::condition_holds_in_world(play.rules(), broken, &play.story.run.world);
         assert_eq!(holds, Ok(false), "{line}");
     }
 }
 
 /// Cached results for a scene with several seeds are not used if it now has fewer.
 #[test]
-fn runs_that_are_kept_lead_to_seeds_that_there_are() {
-    let text = door("outcome door.first\n");
+fn cached_runs_never_refer_to_a_removed_seed() {
+    let text = door_protocol("outcome door.first\n");
     let scene = |seeds: &str| {
         format!(
             "[scene.a]\nslides = [0]\nprotocol = \"small\"\ncast = {{ guest = 2, door = 1 }}\n\
@@ -883,17 +931,17 @@ fn runs_that_are_kept_lead_to_seeds_that_there_are() {
         )
     };
     let slides = format!("{HEADER}0\tA\tB\t1\t1\t1\t1\n");
-    let mut deck = inputs(slides.as_bytes(), &scene("[1, 2, 3, 4]"));
+    let mut deck = make_inputs(slides.as_bytes(), &scene("[1, 2, 3, 4]"));
     deck.content
         .files
         .insert("protocols/small.protocol".to_string(), text.into_bytes());
     let mut found = Diagnostics::new();
-    let searched = site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
-    deck.checks = searched.kept.write();
+    let searched = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    deck.checks = searched.search_cache.write();
     deck.content
         .files
         .insert("scenes.toml".to_string(), scene("[1]").into_bytes());
-    let again = site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    let again = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
     assert!(found.is_empty(), "{}", report::render(&found));
     let play = again.scenes[0].play.as_ref().expect("it plays");
     assert_eq!(play.findings.endings.len(), 2);
@@ -902,7 +950,7 @@ fn runs_that_are_kept_lead_to_seeds_that_there_are() {
     }
 }
 
-const NOT_FIRST: &str = "role node
+const NOT_BEFORE_AND: &str = "role node
     x = 0
     action go when not x = 3 and not x > 3 and x >= 0
         x = x + 1
@@ -913,20 +961,23 @@ goal four
 ";
 
 #[test]
-fn not_says_something_of_what_stands_before_and() {
-    let asked = Asked {
-        text: NOT_FIRST,
+fn not_binds_tighter_than_and() {
+    let asked = SearchCase {
+        text: NOT_BEFORE_AND,
         cast: &[1],
         drive: Drive::Step,
         faults: NO_FAULTS,
-        before: &[],
+        setup_steps: &[],
     };
-    assert_eq!(asked.found().goals, BTreeSet::from(["three".to_string()]));
+    assert_eq!(
+        asked.search_summary().goals,
+        BTreeSet::from(["three".to_string()])
+    );
 }
 
 /// An actor that is down receives nothing, and an actor that waits for its answer keeps asking.
 #[test]
-fn what_stays_possible_is_decided_where_somebody_asks_again_and_again() {
+fn a_possible_claim_is_decided_despite_endless_retries() {
     let text = "role client
     got = no or yes
     action ask
@@ -948,13 +999,16 @@ possible an_answer
         duplicates: true,
         ..CRASHES
     };
-    Asked {
+    SearchCase {
         faults,
-        ..asked(text, &[1, 1])
+        ..search_case(text, &[1, 1])
     }
-    .ask(&mut |question| {
-        let report = search(question);
-        assert!(report.complete && report.broken.is_none(), "{report:?}");
+    .for_each_spec(&mut |question| {
+        let report = search_breadth_first(question);
+        assert!(
+            report.complete && report.counterexample.is_none(),
+            "{report:?}"
+        );
     });
 }
 
@@ -982,9 +1036,15 @@ possible full
         .replace("role child", "role child, children")
     };
     for (coins, is_possible) in [(2, true), (3, false)] {
-        asked(&text(coins), &[1, 1]).ask(&mut |question| {
-            let broken = search(question).broken.map(|it| it.violation);
-            let claim = question.rules.program.claim("full").map(Violation::Claim);
+        search_case(&text(coins), &[1, 1]).for_each_spec(&mut |question| {
+            let broken = search_breadth_first(question)
+                .counterexample
+                .map(|it| it.violation);
+            let claim = question
+                .rules
+                .program
+                .find_claim("full")
+                .map(Violation::Claim);
             assert_eq!(broken, claim.filter(|_| !is_possible), "{coins}");
         });
     }
@@ -1024,12 +1084,12 @@ fn a_run_may_end_without_the_faults_that_it_may_have() {
             &["0", "1", "2"],
         ),
     ] {
-        let found = Asked {
+        let found = SearchCase {
             faults,
-            ..asked(ANSWERS, &[1, 1])
+            ..search_case(ANSWERS, &[1, 1])
         }
-        .found();
-        assert_eq!(found.ends(), ends, "{faults:?}");
+        .search_summary();
+        assert_eq!(found.outcome_names(), ends, "{faults:?}");
     }
 }
 
@@ -1053,16 +1113,19 @@ possible all_able
 ";
 
 #[test]
-fn what_stays_possible_is_asked_of_as_much_as_is_searched() {
-    asked(STUCK, &[2]).ask(&mut |question| {
+fn an_incomplete_search_still_refutes_a_possible_claim() {
+    search_case(STUCK, &[2]).for_each_spec(&mut |question| {
         for states in [100, 1_000_000] {
-            let bounds = Bounds { states, ..BOUNDS };
+            let bounds = ResourceLimits {
+                states_max: states,
+                ..BOUNDS
+            };
             let report = breadth::search(question, bounds, &mut |_, _| ControlFlow::Continue(()));
-            let broken = report.broken.expect("it is stuck");
+            let broken = report.counterexample.expect("it is stuck");
             let claim = question
                 .rules
                 .program
-                .claim("all_able")
+                .find_claim("all_able")
                 .map(Violation::Claim);
             assert_eq!(
                 (Some(broken.violation), broken.moves.len()),
@@ -1094,12 +1157,15 @@ role server
 role sink
     x = 0
 ";
-    asked(text, &[1, 9]).ask(&mut |question| {
+    search_case(text, &[1, 9]).for_each_spec(&mut |question| {
         let bytes = 10 << 20;
-        let bounds = Bounds { bytes, ..BOUNDS };
+        let bounds = ResourceLimits {
+            bytes_max: bytes,
+            ..BOUNDS
+        };
         let report = breadth::search(question, bounds, &mut |_, _| ControlFlow::Continue(()));
         assert!(
-            !report.complete && report.broken.is_none(),
+            !report.complete && report.counterexample.is_none(),
             "{} states",
             report.states
         );

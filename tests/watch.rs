@@ -1,10 +1,10 @@
 //! `synod watch` builds exactly once for each real change, however the editor saves, and serves the
 //! result to this machine only.
 
-use crate::command::deck;
-use crate::deck::{HEADER, build, inputs};
-use crate::suite::sized;
-use crate::watched::{PATIENCE, Watched};
+use crate::command::create_temp_deck;
+use crate::deck::{HEADER, make_inputs, try_build};
+use crate::suite::quick_or_full;
+use crate::watched::{TIMEOUT, WatchProcess};
 use std::borrow::Cow;
 use std::fs;
 use std::io::{Read, Write};
@@ -12,7 +12,7 @@ use std::net::TcpStream;
 use std::path::Path;
 use std::process::Child;
 use std::time::{Duration, Instant};
-use synod::site::{Extras, Inputs, Site};
+use synod::site::{BuildOptions, Inputs, Site};
 
 /// After this time without a build, we assume that there will be none.
 const QUIET_PERIOD: Duration = Duration::from_millis(700);
@@ -21,9 +21,9 @@ const QUIET_PERIOD: Duration = Duration::from_millis(700);
 /// and the test tries again.
 const SAVE_MAX: Duration = Duration::from_millis(200);
 
-impl Watched {
+impl WatchProcess {
     fn count_builds(&self) -> usize {
-        self.count(" written, ")
+        self.count_output_lines(" written, ")
     }
 
     /// Sends a request for `path` with these headers, and returns the response.
@@ -89,7 +89,7 @@ const SAVE_METHODS: [(&str, Save); 6] = [
 ];
 
 fn assert_one_build_per_save(arguments: &[&str]) {
-    let watched = Watched::start(deck(), arguments);
+    let watched = WatchProcess::start(create_temp_deck(), arguments);
     let mut ways = SAVE_METHODS.iter().peekable();
     for nth in 0.. {
         let Some((way, save)) = ways.peek().copied() else {
@@ -98,11 +98,14 @@ fn assert_one_build_per_save(arguments: &[&str]) {
         let before = watched.count_builds();
         let caption = format!("Saved {nth} times.");
         let began = Instant::now();
-        save(&watched.path("slides.tsv"), &slides_with_caption(&caption));
+        save(
+            &watched.content_path("slides.tsv"),
+            &slides_with_caption(&caption),
+        );
         let is_one_save = began.elapsed() < SAVE_MAX;
         let builds = usize::from(*way != "touch");
         if builds == 1 {
-            watched.until(way, |watched| {
+            watched.wait_until(way, |watched| {
                 watched.fetch_page("/1.html").contains(&caption)
             });
         }
@@ -140,13 +143,13 @@ fn every_way_of_saving_is_one_build_where_nothing_is_told() {
 
 #[test]
 fn many_saves_are_as_many_builds_and_no_memory() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     let first = watched.count_builds();
-    let saves = sized(150, 1_000);
+    let saves = quick_or_full(150, 1_000);
     let mut after_hundred = 0;
     for nth in 1..=saves {
-        watched.save("slides.tsv", &slides_with_caption(&format!("Save {nth}.")));
-        watched.until("a build", |watched| watched.count_builds() - first >= nth);
+        watched.save_file("slides.tsv", &slides_with_caption(&format!("Save {nth}.")));
+        watched.wait_until("a build", |watched| watched.count_builds() - first >= nth);
         if nth == 100 {
             after_hundred = resident_bytes(&watched.child);
         }
@@ -178,27 +181,27 @@ fn resident_bytes(child: &Child) -> u64 {
 
 #[test]
 fn folders_come_and_go() {
-    let watched = Watched::start(deck(), &[]);
-    let (content, away) = (watched.path(""), watched.folder.path().join("away"));
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
+    let (content, away) = (watched.content_path(""), watched.folder.path().join("away"));
     fs::rename(&content, &away).expect("it can be renamed");
-    watched.until("a message", |watched| {
-        watched.count("there is no folder") == 1
+    watched.wait_until("a message", |watched| {
+        watched.count_output_lines("there is no folder") == 1
     });
     fs::rename(&away, &content).expect("it can be renamed");
-    watched.save("slides.tsv", &slides_with_caption("It is back."));
-    watched.until("a build", |watched| {
+    watched.save_file("slides.tsv", &slides_with_caption("It is back."));
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("It is back.")
     });
     // Replace the folder with another one, like a checkout may do.
     fs::rename(&content, &away).expect("it can be renamed");
     fs::create_dir(&content).expect("it is new");
-    watched.save("deck.toml", "title = \"Another\"\n");
-    watched.save("slides.tsv", &slides_with_caption("Another."));
-    watched.until("a build", |watched| {
+    watched.save_file("deck.toml", "title = \"Another\"\n");
+    watched.save_file("slides.tsv", &slides_with_caption("Another."));
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("Another.")
     });
-    watched.save("slides.tsv", &slides_with_caption("Again."));
-    watched.until("a build", |watched| {
+    watched.save_file("slides.tsv", &slides_with_caption("Again."));
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("Again.")
     });
 }
@@ -213,24 +216,28 @@ fn make_named_pipe(path: &Path) {
 #[cfg(unix)]
 #[test]
 fn a_pipe_among_the_inputs_is_told_and_goes_away() {
-    let folder = deck();
+    let folder = create_temp_deck();
     make_named_pipe(&folder.path().join("content/scenes.toml"));
-    let watched = Watched::start(folder, &[]);
-    watched.until("a message", |watched| {
-        watched.count("scenes.toml` is a pipe") == 1
+    let watched = WatchProcess::start(folder, &[]);
+    watched.wait_until("a message", |watched| {
+        watched.count_output_lines("scenes.toml` is a pipe") == 1
     });
-    fs::remove_file(watched.path("scenes.toml")).expect("it is there");
-    watched.until("a build", |watched| watched.count_builds() == 1);
+    fs::remove_file(watched.content_path("scenes.toml")).expect("it is there");
+    watched.wait_until("a build", |watched| watched.count_builds() == 1);
     for name in ["deck.toml", "slides.tsv"] {
-        fs::rename(watched.path(name), watched.path("away")).expect("it can be renamed");
-        make_named_pipe(&watched.path(name));
+        fs::rename(watched.content_path(name), watched.content_path("away"))
+            .expect("it can be renamed");
+        make_named_pipe(&watched.content_path(name));
         let told = format!("{name}` is a pipe");
-        watched.until("a message", |watched| watched.count(&told) == 1);
-        watched.until("an event", |watched| {
+        watched.wait_until("a message", |watched| {
+            watched.count_output_lines(&told) == 1
+        });
+        watched.wait_until("an event", |watched| {
             read_first_event(watched).contains("is a pipe")
         });
-        fs::rename(watched.path("away"), watched.path(name)).expect("it can be renamed");
-        watched.until("what is open again", |watched| {
+        fs::rename(watched.content_path("away"), watched.content_path(name))
+            .expect("it can be renamed");
+        watched.wait_until("what is open again", |watched| {
             read_first_event(watched).contains("\"mistakes\":\"\"")
         });
     }
@@ -239,20 +246,20 @@ fn a_pipe_among_the_inputs_is_told_and_goes_away() {
 #[cfg(unix)]
 #[test]
 fn a_pipe_in_the_output_folder_is_told_once_and_goes_away() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     let page = watched.folder.path().join("dist/1.html");
     fs::remove_file(&page).expect("it is there");
     make_named_pipe(&page);
-    watched.save("slides.tsv", &slides_with_caption("Saved."));
-    watched.until("a message", |watched| {
-        watched.count("dist/1.html` is a pipe") == 1
+    watched.save_file("slides.tsv", &slides_with_caption("Saved."));
+    watched.wait_until("a message", |watched| {
+        watched.count_output_lines("dist/1.html` is a pipe") == 1
     });
     // Writing is retried, but the error is not repeated.
     std::thread::sleep(Duration::from_millis(4_500));
-    assert_eq!(watched.count("dist/1.html` is a pipe"), 1);
+    assert_eq!(watched.count_output_lines("dist/1.html` is a pipe"), 1);
     assert!(read_first_event(&watched).contains("dist/1.html` is a pipe"));
     fs::remove_file(&page).expect("it is there");
-    watched.until("a build", |watched| {
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("Saved.")
     });
     assert!(fs::read_to_string(&page).is_ok_and(|page| page.contains("Saved.")));
@@ -260,9 +267,11 @@ fn a_pipe_in_the_output_folder_is_told_once_and_goes_away() {
 
 #[test]
 fn mistakes_leave_the_last_good_deck_and_go_away() {
-    let watched = Watched::start(deck(), &[]);
-    watched.save("slides.tsv", &slides_with_caption("A <b> bad one"));
-    watched.until("a mistake", |watched| watched.count("1 mistake") == 1);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
+    watched.save_file("slides.tsv", &slides_with_caption("A <b> bad one"));
+    watched.wait_until("a mistake", |watched| {
+        watched.count_output_lines("1 mistake") == 1
+    });
     let event = read_first_event(&watched);
     assert!(event.contains("slides.tsv:3:"), "{event}");
     assert!(event.contains("^^"), "{event}");
@@ -270,8 +279,8 @@ fn mistakes_leave_the_last_good_deck_and_go_away() {
         watched.fetch_page("/1.html").contains("<p>D</p>"),
         "the last good deck is served"
     );
-    watched.save("slides.tsv", &slides_with_caption("A good one"));
-    watched.until("a build", |watched| {
+    watched.save_file("slides.tsv", &slides_with_caption("A good one"));
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("A good one")
     });
     assert!(read_first_event(&watched).contains("\"mistakes\":\"\""));
@@ -280,22 +289,22 @@ fn mistakes_leave_the_last_good_deck_and_go_away() {
 #[cfg(unix)]
 #[test]
 fn an_open_slide_does_not_wait_for_the_whole_build() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     assert!(watched.fetch_page("/1.html").contains("<p>D</p>"));
 
     // While this lock is held, no build can end.
     let dist = watched.folder.path().join("dist");
     let lock = fs::File::open(&dist).expect("it is there");
     lock.lock().expect("it is free");
-    watched.save("slides.tsv", &slides_with_caption("Saved."));
-    watched.until("the slide", |it| {
+    watched.save_file("slides.tsv", &slides_with_caption("Saved."));
+    watched.wait_until("the slide", |it| {
         it.fetch_page("/1.html").contains("Saved.")
     });
     assert!(!watched.fetch_page("/overview.html").contains("Saved."));
 
     let early = watched.fetch_page("/1.html");
     drop(lock);
-    watched.until("the rest", |it| {
+    watched.wait_until("the rest", |it| {
         it.fetch_page("/overview.html").contains("Saved.")
     });
     assert!(
@@ -307,14 +316,14 @@ fn an_open_slide_does_not_wait_for_the_whole_build() {
 
 #[test]
 fn a_mistake_that_only_the_whole_build_finds_leaves_the_last_good_deck() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     assert!(watched.fetch_page("/1.html").contains("<p>D</p>"));
 
     let dist = watched.folder.path().join("dist");
     fs::write(dist.join("2.html"), "Somebody else's").expect("it can be written");
     let more = slides_with_caption("Saved.") + "2\tE\tF\t1\t1\t1\t0\n";
-    watched.save("slides.tsv", &more);
-    watched.until("a message", |it| {
+    watched.save_file("slides.tsv", &more);
+    watched.wait_until("a message", |it| {
         read_first_event(it).contains("was not written by Synod")
     });
     assert!(watched.fetch_page("/1.html").contains("<p>D</p>"));
@@ -326,15 +335,15 @@ fn a_warning_is_shown_when_it_is_new_and_not_with_every_save() {
         format!("{HEADER}0\tA\t{caption}\t1\t0\t{on}\t0\n1\tC\tD\t1\t1\t1\t0\n")
     };
     let first = table("One", 0);
-    let watched = Watched::of(&[
+    let watched = WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &first),
     ]);
     for (builds, caption, on, warnings) in [(2, "Two", 0, 1), (3, "Two", 1, 1), (4, "Two", 0, 2)] {
-        watched.save("slides.tsv", &table(caption, on));
-        watched.until("a build", |watched| watched.count_builds() == builds);
+        watched.save_file("slides.tsv", &table(caption, on));
+        watched.wait_until("a build", |watched| watched.count_builds() == builds);
         assert_eq!(
-            watched.count("this slide has no button to go on"),
+            watched.count_output_lines("this slide has no button to go on"),
             warnings,
             "{builds}"
         );
@@ -343,53 +352,57 @@ fn a_warning_is_shown_when_it_is_new_and_not_with_every_save() {
 
 #[test]
 fn an_error_at_the_start_is_waited_out() {
-    let folder = deck();
+    let folder = create_temp_deck();
     fs::write(folder.path().join("content/slides.tsv"), "nothing\n").expect("it can be written");
-    let watched = Watched::start(folder, &[]);
+    let watched = WatchProcess::start(folder, &[]);
     // Errors and the port arrive through two pipes, in any order.
-    watched.until("a mistake", |watched| watched.count("mistake") > 0);
+    watched.wait_until("a mistake", |watched| {
+        watched.count_output_lines("mistake") > 0
+    });
     assert!(
         watched.fetch_page("/").contains("synod-live"),
         "a page waits for the first deck"
     );
-    watched.save("slides.tsv", &slides_with_caption("Now."));
-    watched.until("a build", |watched| {
+    watched.save_file("slides.tsv", &slides_with_caption("Now."));
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("Now.")
     });
 }
 
 #[test]
 fn verdicts_come_after_the_pages() {
-    let folder = deck();
+    let folder = create_temp_deck();
     let content = folder.path().join("content");
     fs::create_dir(content.join("protocols")).expect("it is new");
     fs::write(
         content.join("protocols/paxos.protocol"),
-        crate::deck::paxos() + SEARCH,
+        crate::deck::paxos_without_searches() + SEARCH,
     )
     .expect("it can be written");
-    let watched = Watched::start(folder, &[]);
-    watched.until("a verdict", |watched| {
-        watched.count("nothing is broken") == 1
+    let watched = WatchProcess::start(folder, &[]);
+    watched.wait_until("a verdict", |watched| {
+        watched.count_output_lines("nothing is broken") == 1
     });
-    assert!(fs::read_to_string(watched.path(".checks")).is_ok_and(|kept| !kept.is_empty()));
-    let broken = (crate::deck::paxos() + SEARCH)
+    assert!(fs::read_to_string(watched.content_path(".checks")).is_ok_and(|kept| !kept.is_empty()));
+    let broken = (crate::deck::paxos_without_searches() + SEARCH)
         .replace("@obey", "")
         .replace("when s >= highest ", "when s >= voted ");
-    watched.save("protocols/paxos.protocol", &broken);
-    watched.until("a verdict", |watched| watched.count("decreases") > 0);
+    watched.save_file("protocols/paxos.protocol", &broken);
+    watched.wait_until("a verdict", |watched| {
+        watched.count_output_lines("decreases") > 0
+    });
     // The terminal shows it a moment before the pages do.
-    watched.until("the verdict on pages", |watched| {
+    watched.wait_until("the verdict on pages", |watched| {
         read_first_event(watched).contains("decreases")
     });
     // The verdict remains until the protocol or the scenes change.
-    watched.save("slides.tsv", &slides_with_caption("Other words."));
-    watched.until("the verdict again", |watched| {
-        watched.count("decreases") > 1
+    watched.save_file("slides.tsv", &slides_with_caption("Other words."));
+    watched.wait_until("the verdict again", |watched| {
+        watched.count_output_lines("decreases") > 1
     });
-    let mended = crate::deck::paxos() + SEARCH;
-    watched.save("protocols/paxos.protocol", &mended);
-    watched.until("a build", |watched| {
+    let mended = crate::deck::paxos_without_searches() + SEARCH;
+    watched.save_file("protocols/paxos.protocol", &mended);
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("Other words.")
     });
     assert!(read_first_event(&watched).contains("\"mistakes\":\"\""));
@@ -399,10 +412,10 @@ fn verdicts_come_after_the_pages() {
 const SEARCH: &str =
     "\nsearch every order of 2 clients, 2 proposers, 3 acceptors, 1 learner, tries 1\n";
 
-fn read_first_event(watched: &Watched) -> String {
+fn read_first_event(watched: &WatchProcess) -> String {
     let mut stream = open_event_stream(watched);
     stream
-        .set_read_timeout(Some(PATIENCE))
+        .set_read_timeout(Some(TIMEOUT))
         .expect("a socket has a timeout");
     let mut text = String::new();
     let mut bytes = [0; 4_096];
@@ -413,7 +426,7 @@ fn read_first_event(watched: &Watched) -> String {
     text
 }
 
-fn open_event_stream(watched: &Watched) -> TcpStream {
+fn open_event_stream(watched: &WatchProcess) -> TcpStream {
     let mut stream = TcpStream::connect(("127.0.0.1", watched.port)).expect("it listens");
     let request = format!(
         "GET /.live HTTP/1.1\r\nHost: localhost:{}\r\n\r\n",
@@ -425,7 +438,7 @@ fn open_event_stream(watched: &Watched) -> TcpStream {
 
 #[test]
 fn the_server_answers_to_its_own_name_and_from_its_own_pages_only() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     let port = watched.port;
     for (headers, is_answered) in [
         (format!("Host: 127.0.0.1:{port}\r\n"), true),
@@ -461,10 +474,10 @@ fn the_server_answers_to_its_own_name_and_from_its_own_pages_only() {
 
 #[test]
 fn two_hundred_open_tabs_stall_nothing() {
-    let watched = Watched::start(deck(), &[]);
+    let watched = WatchProcess::start(create_temp_deck(), &[]);
     let tabs: Vec<TcpStream> = (0..200).map(|_| open_event_stream(&watched)).collect();
-    watched.save("slides.tsv", &slides_with_caption("For all."));
-    watched.until("a build", |watched| {
+    watched.save_file("slides.tsv", &slides_with_caption("For all."));
+    watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("For all.")
     });
     let hash = watched.fetch_page("/1.html");
@@ -474,7 +487,7 @@ fn two_hundred_open_tabs_stall_nothing() {
         .and_then(|rest| rest.split('"').next());
     let hash = hash.expect("a page knows its bytes").to_string();
     for mut tab in tabs {
-        tab.set_read_timeout(Some(PATIENCE))
+        tab.set_read_timeout(Some(TIMEOUT))
             .expect("a socket has a timeout");
         let mut heard = String::new();
         let mut bytes = [0; 4_096];
@@ -488,7 +501,7 @@ fn two_hundred_open_tabs_stall_nothing() {
 #[cfg(unix)]
 #[test]
 fn an_interrupt_ends_it_cleanly() {
-    let mut watched = Watched::start(deck(), &[]);
+    let mut watched = WatchProcess::start(create_temp_deck(), &[]);
     // `kill` is built into every shell, but may be missing as a separate program.
     let interrupt = format!("kill -INT {}", watched.child.id());
     let killed = std::process::Command::new("sh")
@@ -500,7 +513,7 @@ fn an_interrupt_ends_it_cleanly() {
         if let Some(status) = watched.child.try_wait().expect("it is our child") {
             break status;
         }
-        assert!(began.elapsed() < PATIENCE, "it goes on");
+        assert!(began.elapsed() < TIMEOUT, "it goes on");
         std::thread::sleep(Duration::from_millis(5));
     };
     assert_eq!(status.code(), Some(0));
@@ -553,10 +566,10 @@ fn a_watch_says_what_a_fresh_build_says() {
         ("slides.csv", vec![String::new(), "title\nA\n".to_string()]),
     ];
 
-    let mut now: Inputs = inputs(b"", "");
-    now.extras = Extras {
+    let mut now: Inputs = make_inputs(b"", "");
+    now.extras = BuildOptions {
         advice: true,
-        ..Extras::default()
+        ..BuildOptions::default()
     };
     for (name, texts) in &versions {
         now.content
@@ -572,7 +585,7 @@ fn a_watch_says_what_a_fresh_build_says() {
             )
         })
         .collect();
-    let watched = Watched::of(&texts);
+    let watched = WatchProcess::from_files(&texts);
 
     let mut chance = 7_u64;
     let mut choose = |count: usize| {
@@ -581,21 +594,21 @@ fn a_watch_says_what_a_fresh_build_says() {
             .wrapping_add(1_442_695_040_888_963_407);
         (chance >> 33) as usize % count
     };
-    for _ in 0..sized(20, 300) {
+    for _ in 0..quick_or_full(20, 300) {
         let (name, texts) = &versions[choose(versions.len())];
         let text = &texts[choose(texts.len())];
         now.content
             .files
             .insert(name.to_string(), text.clone().into_bytes());
-        watched.save(name, text);
+        watched.save_file(name, text);
 
-        let (site, messages) = build(&now);
+        let (site, messages) = try_build(&now);
         let mut expected = [messages, String::new()];
         if site.is_some() {
             expected.reverse();
         }
         let what = format!("{name}: {expected:?}");
-        watched.until(&what, |it| {
+        watched.wait_until(&what, |it| {
             matches_fresh_build(it, site.as_ref(), &expected)
         });
     }
@@ -604,7 +617,7 @@ fn a_watch_says_what_a_fresh_build_says() {
 /// Returns whether the output equals `site`, if there is one, and open pages show these errors and
 /// warnings.
 fn matches_fresh_build(
-    watched: &Watched,
+    watched: &WatchProcess,
     site: Option<&Site>,
     [mistakes, warnings]: &[String; 2],
 ) -> bool {

@@ -10,26 +10,26 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 /// The timeout for waiting on a build. It is generous, so that only a hang exceeds it.
-pub const PATIENCE: Duration = Duration::from_secs(240);
+pub const TIMEOUT: Duration = Duration::from_secs(240);
 
 /// A running `synod watch`, with its output.
-pub struct Watched {
+pub struct WatchProcess {
     pub child: Child,
     pub port: u16,
     pub folder: TempDir,
-    said: Arc<Mutex<Vec<String>>>,
+    output_lines: Arc<Mutex<Vec<String>>>,
 }
 
-impl Drop for Watched {
+impl Drop for WatchProcess {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
-impl Watched {
+impl WatchProcess {
     /// Watches the deck in `folder`.
-    pub fn start(folder: TempDir, arguments: &[&str]) -> Watched {
+    pub fn start(folder: TempDir, arguments: &[&str]) -> WatchProcess {
         let mut child = Command::new(synod_binary())
             .args(["watch", "--port", "0"])
             .args(arguments)
@@ -52,14 +52,20 @@ impl Watched {
                 }
             });
         }
-        let mut watched = Watched {
+        let mut watched = WatchProcess {
             child,
-            said,
+            output_lines: said,
             port: 0,
             folder,
         };
-        watched.until("a port", |watched| watched.count("watching ") == 1);
-        let said = watched.said.lock().expect("nobody panics here").join("\n");
+        watched.wait_until("a port", |watched| {
+            watched.count_output_lines("watching ") == 1
+        });
+        let said = watched
+            .output_lines
+            .lock()
+            .expect("nobody panics here")
+            .join("\n");
         let port = said
             .split("127.0.0.1:")
             .nth(1)
@@ -71,44 +77,49 @@ impl Watched {
     }
 
     /// Watches a deck with these files.
-    pub fn of(files: &[(&str, &str)]) -> Watched {
+    pub fn from_files(files: &[(&str, &str)]) -> WatchProcess {
         let folder = TempDir::new().expect("a folder can be made");
         for (name, text) in files {
             let path = folder.path().join("content").join(name);
             fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
             fs::write(path, text).expect("it can be written");
         }
-        Watched::start(folder, &[])
+        WatchProcess::start(folder, &[])
     }
 
     /// Returns the path of a file of the deck.
-    pub fn path(&self, name: &str) -> PathBuf {
+    pub fn content_path(&self, name: &str) -> PathBuf {
         self.folder.path().join("content").join(name)
     }
 
     /// Saves a file of the deck.
-    pub fn save(&self, name: &str, text: &str) {
-        fs::write(self.path(name), text).expect("it can be written");
+    pub fn save_file(&self, name: &str, text: &str) {
+        fs::write(self.content_path(name), text).expect("it can be written");
     }
 
     /// Returns the URL of a page.
-    pub fn address(&self, page: &str) -> String {
+    pub fn page_url(&self, page: &str) -> String {
         format!("http://127.0.0.1:{}/{page}", self.port)
     }
 
     /// Counts the lines of output that contain `text`.
-    pub fn count(&self, text: &str) -> usize {
-        let said = self.said.lock().expect("nobody panics here");
+    pub fn count_output_lines(&self, text: &str) -> usize {
+        let said = self.output_lines.lock().expect("nobody panics here");
         said.iter().filter(|line| line.contains(text)).count()
     }
 
     /// Polls until a condition holds. Panics with `description` and the output after `TIMEOUT`.
-    pub fn until(&self, description: &str, mut condition: impl FnMut(&Watched) -> bool) {
+    pub fn wait_until(&self, description: &str, mut condition: impl FnMut(&WatchProcess) -> bool) {
         let began = Instant::now();
         while !condition(self) {
-            let said = || self.said.lock().expect("nobody panics here").join("\n");
+            let said = || {
+                self.output_lines
+                    .lock()
+                    .expect("nobody panics here")
+                    .join("\n")
+            };
             assert!(
-                began.elapsed() < PATIENCE,
+                began.elapsed() < TIMEOUT,
                 "{description} does not come: {}",
                 said()
             );

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 /// Sends an HTTP request to the local server, and returns the body of the response.
-fn ask(port: &str, request: &str, headers: &str, body: &str) -> String {
+fn send_http_request(port: &str, request: &str, headers: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(format!("127.0.0.1:{port}")).expect("it listens");
     let length = body.len();
     let request = format!(
@@ -31,19 +31,19 @@ fn ask(port: &str, request: &str, headers: &str, body: &str) -> String {
 }
 
 /// A running copy of the program, in a folder that has the lesson `mine`.
-struct Started {
+struct WelcomeProcess {
     folder: TempDir,
     /// The working directory. It has a fake `xdg-open`, which appends each URL to the file
     /// `opened`.
-    elsewhere: TempDir,
+    working_dir: TempDir,
     terminal: Child,
     /// Keeps the pipe open, because `script` would exit if it were closed.
     _output: Lines<BufReader<ChildStdout>>,
     port: String,
 }
 
-impl Started {
-    fn new() -> Started {
+impl WelcomeProcess {
+    fn new() -> WelcomeProcess {
         let folder = TempDir::new().expect("a folder can be made");
         let program = folder.path().join("synod");
         // Copied with `cp`: if this process wrote the file, a child forked by another test could
@@ -80,9 +80,9 @@ impl Started {
             let (_, rest) = line.split_once("127.0.0.1:")?;
             rest.split('/').next().map(str::to_string)
         });
-        Started {
+        WelcomeProcess {
             folder,
-            elsewhere,
+            working_dir: elsewhere,
             terminal,
             _output: output,
             port: port.expect("it says where"),
@@ -90,19 +90,20 @@ impl Started {
     }
 
     /// Posts a choice as the page does. Returns the error message, which is empty on success.
-    fn choose(&self, choice: &str) -> String {
-        let page = ask(&self.port, "GET /", "", "");
+    fn post_choice(&self, choice: &str) -> String {
+        let page = send_http_request(&self.port, "GET /", "", "");
         let (_, rest) = page.split_once("data-token=\"").expect("it has a token");
         let token = rest.split('"').next().unwrap_or_default();
         let header = format!("X-Synod-Token: {token}\r\n");
-        ask(&self.port, "POST /choose", &header, choice)
+        send_http_request(&self.port, "POST /choose", &header, choice)
     }
 
     /// Waits until the browser has opened this many pages, and returns their URLs.
-    fn opened(&self, count: usize) -> Vec<String> {
+    fn wait_for_opened_urls(&self, count: usize) -> Vec<String> {
         let start = Instant::now();
         loop {
-            let text = fs::read_to_string(self.elsewhere.path().join("opened")).unwrap_or_default();
+            let text =
+                fs::read_to_string(self.working_dir.path().join("opened")).unwrap_or_default();
             if text.lines().count() >= count {
                 return text.lines().map(str::to_string).collect();
             }
@@ -112,7 +113,7 @@ impl Started {
     }
 }
 
-impl Drop for Started {
+impl Drop for WelcomeProcess {
     /// Sends Ctrl+C. Closing the terminal is not enough where SIGHUP is ignored.
     fn drop(&mut self) {
         let mut keys = self.terminal.stdin.take().expect("it is piped");
@@ -123,38 +124,39 @@ impl Drop for Started {
 
 #[test]
 fn a_double_click_opens_a_page_with_the_lessons_around_the_program() {
-    let started = Started::new();
+    let started = WelcomeProcess::new();
     let (port, folder) = (&started.port, started.folder.path());
-    let lists: Value = serde_json::from_str(&ask(port, "GET /lessons", "", "")).expect("JSON");
+    let lists: Value =
+        serde_json::from_str(&send_http_request(port, "GET /lessons", "", "")).expect("JSON");
     assert_eq!(lists["own"][0]["name"], "mine");
 
     // Another website does not know the token.
-    ask(port, "POST /choose", "", "{\"new\":null}");
+    send_http_request(port, "POST /choose", "", "{\"new\":null}");
     assert!(!folder.join("lesson").exists());
 
-    assert_eq!(started.choose("{\"new\":null}"), "");
+    assert_eq!(started.post_choice("{\"new\":null}"), "");
     assert!(folder.join("lesson/dist/index.html").exists());
 }
 
 #[test]
 fn a_lesson_that_is_opened_twice_is_watched_once() {
-    let started = Started::new();
-    started.opened(1);
+    let started = WelcomeProcess::new();
+    started.wait_for_opened_urls(1);
     for _ in 0..2 {
-        assert_eq!(started.choose("{\"open\":\"mine\"}"), "");
+        assert_eq!(started.post_choice("{\"open\":\"mine\"}"), "");
     }
-    let addresses = started.opened(3);
+    let addresses = started.wait_for_opened_urls(3);
     assert_ne!(addresses[0], addresses[1]);
     assert_eq!(addresses[1], addresses[2]);
 }
 
 #[test]
 fn the_page_hears_why_a_lesson_cannot_be_written_or_watched() {
-    let started = Started::new();
+    let started = WelcomeProcess::new();
     let folder = started.folder.path();
     // Permissions would not stop root.
     symlink("missing/place", folder.join("lesson")).expect("a link can be made");
-    let reason = started.choose("{\"new\":null}");
+    let reason = started.post_choice("{\"new\":null}");
     assert!(
         reason.starts_with("cannot") && reason.contains("lesson"),
         "{reason}"
@@ -163,9 +165,9 @@ fn the_page_hears_why_a_lesson_cannot_be_written_or_watched() {
     let output = folder.join("mine/dist");
     fs::remove_dir_all(&output).expect("it is ours");
     symlink("content", &output).expect("a link can be made");
-    let reason = started.choose("{\"open\":\"mine\"}");
+    let reason = started.post_choice("{\"open\":\"mine\"}");
     assert!(reason.contains("contains the other"), "{reason}");
 
     fs::remove_file(&output).expect("it is ours");
-    assert_eq!(started.choose("{\"open\":\"mine\"}"), "");
+    assert_eq!(started.post_choice("{\"open\":\"mine\"}"), "");
 }

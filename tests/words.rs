@@ -1,6 +1,6 @@
 //! Tests the built-in texts of pages, in Synod's own languages and in others.
 
-use crate::deck::{HEADER, build, inputs};
+use crate::deck::{HEADER, make_inputs, try_build};
 use synod::diagnostic::{Diagnostics, Source};
 use synod::page::built_in;
 use synod::site::Inputs;
@@ -10,9 +10,9 @@ const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\
     cast = { client = 1, server = 1 }\nfaults = [\"kill\"]\ndemo = [\"client 1\"]\n";
 
 /// Returns a deck in a language, optionally with its own file of built-in texts.
-fn deck(language: &str, custom_words: Option<&str>) -> Inputs {
+fn deck_in_language(language: &str, custom_words: Option<&str>) -> Inputs {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
-    let mut deck = inputs(slides.as_bytes(), SCENES);
+    let mut deck = make_inputs(slides.as_bytes(), SCENES);
     let protocol = include_bytes!("../content/protocols/single.protocol").to_vec();
     deck.content
         .files
@@ -22,7 +22,7 @@ fn deck(language: &str, custom_words: Option<&str>) -> Inputs {
         .files
         .insert("deck.toml".to_string(), settings.into_bytes());
     if let Some(custom_words) = custom_words {
-        let file = words::file(language.split('-').next().expect("there is a part"));
+        let file = words::language_file_path(language.split('-').next().expect("there is a part"));
         deck.templates
             .files
             .insert(file, custom_words.as_bytes().to_vec());
@@ -30,12 +30,14 @@ fn deck(language: &str, custom_words: Option<&str>) -> Inputs {
     deck
 }
 
-fn english() -> String {
-    built_in::sources()[&words::file("en")].text.clone()
+fn english_words_toml() -> String {
+    built_in::template_files()[&words::language_file_path("en")]
+        .text
+        .clone()
 }
 
-fn page(deck: &Inputs) -> (String, String) {
-    let (site, messages) = build(deck);
+fn build_page_and_messages(deck: &Inputs) -> (String, String) {
+    let (site, messages) = try_build(deck);
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     (site.files["1.html"].text(), messages)
 }
@@ -64,7 +66,7 @@ fn a_deck_speaks_its_language() {
             "Este enlace está dañado.",
         ),
     ] {
-        let (page, messages) = page(&deck(language, None));
+        let (page, messages) = build_page_and_messages(&deck_in_language(language, None));
         assert!(
             !messages.contains("the controls are in English"),
             "{messages}"
@@ -77,8 +79,8 @@ fn a_deck_speaks_its_language() {
 }
 
 #[test]
-fn a_language_without_words_speaks_english_and_is_told() {
-    let (page, messages) = page(&deck("it", None));
+fn an_untranslated_language_falls_back_to_english_with_a_warning() {
+    let (page, messages) = build_page_and_messages(&deck_in_language("it", None));
     assert!(page.contains(">Overview<"));
     assert!(messages.contains("deck.toml:2:12"), "{messages}");
     assert!(
@@ -92,7 +94,7 @@ fn a_language_without_words_speaks_english_and_is_told() {
 /// so that they read correctly.
 #[test]
 fn a_deck_is_written_in_the_direction_of_its_language() {
-    let own = english();
+    let own = english_words_toml();
     for (language, own, next) in [
         (
             "he",
@@ -106,7 +108,7 @@ fn a_deck_is_written_in_the_direction_of_its_language() {
         ),
         ("it", None, "Next <span aria-hidden=\"true\">→</span>"),
     ] {
-        let (page, _) = page(&deck(language, own));
+        let (page, _) = build_page_and_messages(&deck_in_language(language, own));
         let direction = if language == "he" { "rtl" } else { "ltr" };
         assert!(page.contains(&format!("<html lang=\"{language}\" dir=\"{direction}\">")));
         let spoken = if own.is_some() { language } else { "en" };
@@ -119,9 +121,9 @@ fn a_deck_is_written_in_the_direction_of_its_language() {
 }
 
 #[test]
-fn a_deck_brings_a_language() {
-    let own = english().replace("\"Overview\"", "\"Panor'amica <b>\"");
-    let (page, messages) = page(&deck("it-CH", Some(&own)));
+fn a_deck_can_supply_the_texts_of_its_language() {
+    let own = english_words_toml().replace("\"Overview\"", "\"Panor'amica <b>\"");
+    let (page, messages) = build_page_and_messages(&deck_in_language("it-CH", Some(&own)));
     assert!(
         !messages.contains("the controls are in English"),
         "{messages}"
@@ -134,8 +136,9 @@ fn a_deck_brings_a_language() {
 #[test]
 fn words_in_a_script_cannot_end_it() {
     let text = "\"'`${</script><!--\\";
-    let own = english().replace("\"Explore: steps, diagram, code\"", &format!("{text:?}"));
-    let (page, _) = page(&deck("it", Some(&own)));
+    let own =
+        english_words_toml().replace("\"Explore: steps, diagram, code\"", &format!("{text:?}"));
+    let (page, _) = build_page_and_messages(&deck_in_language("it", Some(&own)));
     let (_, told) = page
         .split_once("\"key_explore\":")
         .expect("the player says it");
@@ -146,8 +149,8 @@ fn words_in_a_script_cannot_end_it() {
 }
 
 /// Returns the file of English texts without this line.
-fn without(line: &str) -> String {
-    let text = english();
+fn english_words_without(line: &str) -> String {
+    let text = english_words_toml();
     assert!(text.contains(line), "{line}");
     text.replace(line, "")
 }
@@ -155,8 +158,8 @@ fn without(line: &str) -> String {
 /// An author's translation still works after a text has been added.
 #[test]
 fn a_text_without_a_translation_is_in_english() {
-    let own = without("undo = \"Undo\"\n").replace("\"Overview\"", "\"Panoramica\"");
-    let (page, messages) = page(&deck("it", Some(&own)));
+    let own = english_words_without("undo = \"Undo\"\n").replace("\"Overview\"", "\"Panoramica\"");
+    let (page, messages) = build_page_and_messages(&deck_in_language("it", Some(&own)));
     assert!(page.contains(">Panoramica<") && page.contains(">Undo<"));
     assert!(messages.contains("not translated: `undo`"), "{messages}");
     assert!(
@@ -169,10 +172,10 @@ fn a_text_without_a_translation_is_in_english() {
 #[test]
 #[ignore = "needed for a release: tests/run full"]
 fn all_texts_are_translated_into_our_languages() {
-    let files = built_in::sources();
-    for language in words::languages(files.keys()) {
+    let files = built_in::template_files();
+    for language in words::available_languages(files.keys()) {
         let mut found = Diagnostics::new();
-        built_in::words(language, &files, &mut found);
+        built_in::load_words(language, &files, &mut found);
         assert!(found.is_empty(), "{found:?}");
     }
 }
@@ -181,15 +184,15 @@ fn all_texts_are_translated_into_our_languages() {
 fn every_mistake_in_words_has_a_place_and_a_remedy() {
     for (own, expected) in [
         (
-            without("other = \"{n} minutes\"\n"),
+            english_words_without("other = \"{n} minutes\"\n"),
             "`minutes_to_read` has no form `other`",
         ),
         (
-            english().replace("one = \"{n} minute\"", "uno = \"{n} minute\""),
+            english_words_toml().replace("one = \"{n} minute\"", "uno = \"{n} minute\""),
             "no language has a form",
         ),
     ] {
-        let (site, messages) = build(&deck("it", Some(&own)));
+        let (site, messages) = try_build(&deck_in_language("it", Some(&own)));
         assert!(site.is_none(), "{expected}: it is built");
         assert!(
             messages.contains(expected),
@@ -208,35 +211,35 @@ fn a_text_that_pages_cannot_use_is_a_warning() {
     let (minute, minutes) = ("\"{n} minute\"", "\"{n} minutes\"");
     for (own, expected, shown) in [
         (
-            english().replace("\nundo = ", "\nundone = "),
+            english_words_toml().replace("\nundo = ", "\nundone = "),
             "no page uses `undone`",
             "\"Undo\"",
         ),
         (
-            english().replace("{who} crashes", "{whom} esplode"),
+            english_words_toml().replace("{who} crashes", "{whom} esplode"),
             "`crashes` is filled with {who}",
             "\"{who} crashes",
         ),
         // One plural form may leave out the number, but not all of them.
         (
-            english()
+            english_words_toml()
                 .replace(minute, "\"un minuto\"")
                 .replace(minutes, "\"minuti\""),
             "`minutes_to_read` is filled with {n}",
             "",
         ),
         (
-            english().replace("{who} crashes", "si rompe"),
+            english_words_toml().replace("{who} crashes", "si rompe"),
             "`crashes` is filled with {who}",
             "\"si rompe",
         ),
         (
-            without("undo = \"Undo\"\n") + "[counted.undo]\nother = \"a\"\n",
+            english_words_without("undo = \"Undo\"\n") + "[counted.undo]\nother = \"a\"\n",
             "is in the wrong table",
             ">Undo<",
         ),
     ] {
-        let (page, messages) = page(&deck("it", Some(&own)));
+        let (page, messages) = build_page_and_messages(&deck_in_language("it", Some(&own)));
         assert!(
             messages.contains(expected),
             "not {expected}, but {messages:.3000}"
@@ -251,15 +254,20 @@ fn a_text_that_pages_cannot_use_is_a_warning() {
 }
 
 #[test]
-fn a_number_asks_for_the_form_that_the_language_has() {
+fn a_number_selects_the_plural_form_of_the_language() {
     let forms =
         "one = \"{n} minuta\"\nfew = \"{n} minuty\"\nmany = \"{n} minut\"\nother = \"{n} minuty\"";
-    let own = english().replace("one = \"{n} minute\"\nother = \"{n} minutes\"", forms);
+    let own = english_words_toml().replace("one = \"{n} minute\"\nother = \"{n} minutes\"", forms);
     let source = |text: &str| Source::new("a", text);
     let mut found = Diagnostics::new();
-    let polish = Words::read("pl", &source(&own), &source(&english()), &mut found);
+    let polish = Words::parse(
+        "pl",
+        &source(&own),
+        &source(&english_words_toml()),
+        &mut found,
+    );
     assert!(found.is_empty());
-    let french = built_in::words("fr", &built_in::sources(), &mut found);
+    let french = built_in::load_words("fr", &built_in::template_files(), &mut found);
     for (words, n, expected) in [
         (&polish, 1, "1 minuta"),
         (&polish, 3, "3 minuty"),
@@ -268,7 +276,7 @@ fn a_number_asks_for_the_form_that_the_language_has() {
         (&french, 2, "2 minutes"),
     ] {
         assert_eq!(
-            words.counted("minutes_to_read", n, &n.to_string()),
+            words.format_plural("minutes_to_read", n, &n.to_string()),
             expected
         );
     }

@@ -4,7 +4,7 @@
 //! Only the test's own thread is counted, so other tests do not interfere. `instructions.rs` covers
 //! the other threads too.
 
-use crate::deck::{HEADER, built, inputs};
+use crate::deck::{HEADER, build_or_panic, make_inputs};
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
@@ -20,12 +20,15 @@ type Counts = Vec<(&'static str, u64)>;
 
 #[test]
 fn builds_do_no_more_than_before() {
-    no_more_than_before("work.txt", &[texts(), lesson()].concat());
+    check_or_update_baseline(
+        "work.txt",
+        &[measure_text_slides(), measure_lesson()].concat(),
+    );
 }
 
 #[test]
 fn counts_without_a_baseline_fail() {
-    let check = || no_more_than("missing.txt", &[("steps", 1)]);
+    let check = || assert_within_baseline("missing.txt", &[("steps", 1)]);
     assert!(std::panic::catch_unwind(check).is_err());
 }
 
@@ -33,22 +36,22 @@ fn counts_without_a_baseline_fail() {
 ///
 /// If one has to grow further, run the test with `UPDATE_EXPECT=1`, and say in the commit why it is
 /// worth that.
-pub fn no_more_than_before(file: &str, counts: &[(&str, u64)]) {
+pub fn check_or_update_baseline(file: &str, counts: &[(&str, u64)]) {
     if std::env::var_os("UPDATE_EXPECT").is_some() {
         let lines = counts
             .iter()
             .map(|(name, count)| format!("{count:>9} {name}\n"));
-        fs::write(baseline(file), lines.collect::<String>()).expect("it can be written");
+        fs::write(baseline_path(file), lines.collect::<String>()).expect("it can be written");
     }
-    no_more_than(file, counts);
+    assert_within_baseline(file, counts);
 }
 
-fn baseline(file: &str) -> PathBuf {
-    root().join("tests/golden").join(file)
+fn baseline_path(file: &str) -> PathBuf {
+    repository_root().join("tests/golden").join(file)
 }
 
-fn no_more_than(file: &str, current: &[(&str, u64)]) {
-    let text = fs::read_to_string(baseline(file)).unwrap_or_else(|error| {
+fn assert_within_baseline(file: &str, current: &[(&str, u64)]) {
+    let text = fs::read_to_string(baseline_path(file)).unwrap_or_else(|error| {
         panic!("there is nothing to compare with: {file}: {error}; UPDATE_EXPECT=1 writes it")
     });
     let before = text
@@ -70,10 +73,10 @@ fn no_more_than(file: &str, current: &[(&str, u64)]) {
 
 /// Measures the cost of each additional text slide. Subtracting two decks cancels what is done once
 /// per build, and a warm-up deck absorbs what is done once per process.
-fn texts() -> Counts {
-    let [_, few, many] = [1, SLIDES_FEW, SLIDES_MANY].map(text_deck);
+fn measure_text_slides() -> Counts {
+    let [_, few, many] = [1, SLIDES_FEW, SLIDES_MANY].map(measure_text_deck);
     let per_slide =
-        |count: fn(&Work) -> u64| (count(&many) - count(&few)) / (SLIDES_MANY - SLIDES_FEW);
+        |count: fn(&BuildCost) -> u64| (count(&many) - count(&few)) / (SLIDES_MANY - SLIDES_FEW);
     vec![
         (
             "allocations per text slide",
@@ -85,7 +88,7 @@ fn texts() -> Counts {
         ),
         (
             "bytes in memory per text slide",
-            per_slide(|work| work.bytes_held),
+            per_slide(|work| work.bytes_peak),
         ),
         (
             "bytes written per text slide",
@@ -95,35 +98,35 @@ fn texts() -> Counts {
 }
 
 /// The cost of one build.
-struct Work {
+struct BuildCost {
     allocations: u64,
     bytes_allocated: u64,
-    bytes_held: u64,
+    bytes_peak: u64,
     bytes_written: u64,
 }
 
 /// Measures the build of a deck with this many text slides.
-fn text_deck(n_slides: u64) -> Work {
+fn measure_text_deck(n_slides: u64) -> BuildCost {
     let row = |nth| {
         format!("{nth}\tSlide {nth}\tAn *acceptor* answers with its last vote.\t1\t1\t1\t0\n")
     };
     let table = HEADER.to_string() + &(0..n_slides).map(row).collect::<String>();
-    let deck = inputs(table.as_bytes(), "");
+    let deck = make_inputs(table.as_bytes(), "");
 
     let mut site = Site::default();
-    let memory = allocation_counter::measure(|| site = built(&deck));
-    Work {
+    let memory = allocation_counter::measure(|| site = build_or_panic(&deck));
+    BuildCost {
         allocations: memory.count_total,
         bytes_allocated: memory.bytes_total,
-        bytes_held: memory.bytes_max,
+        bytes_peak: memory.bytes_max,
         bytes_written: site.all_bytes().map(|(_, it)| it.len() as u64).sum(),
     }
 }
 
 /// Measures the cost of reading and searching a lesson.
-fn lesson() -> Counts {
-    let mut deck = inputs(b"", "");
-    let folder = root().join("lessons/byzantine");
+fn measure_lesson() -> Counts {
+    let mut deck = make_inputs(b"", "");
+    let folder = repository_root().join("lessons/byzantine");
     for inner in ["", "protocols/"] {
         let files = fs::read_dir(folder.join(inner)).expect("it is there");
         let files = files.map(|file| file.expect("it can be read").path());
@@ -137,12 +140,12 @@ fn lesson() -> Counts {
     let checks = String::from_utf8(checks.expect("it is there")).expect("it is text");
 
     // Without earlier results, everything is searched.
-    let searched = read(&deck);
+    let searched = search_and_serialize_cache(&deck);
     let states = searched.split("\"states\":").skip(1);
     let states = states.filter_map(|rest| rest.split(',').next()?.parse::<u64>().ok());
 
     deck.checks = checks;
-    let memory = allocation_counter::measure(|| drop(read(&deck)));
+    let memory = allocation_counter::measure(|| drop(search_and_serialize_cache(&deck)));
     vec![
         ("allocations to read a lesson", memory.count_total),
         ("states searched for it", states.sum()),
@@ -150,12 +153,12 @@ fn lesson() -> Counts {
 }
 
 /// Reads and searches a deck, and returns the serialised search cache.
-fn read(deck: &Inputs) -> String {
+fn search_and_serialize_cache(deck: &Inputs) -> String {
     let on_progress = &mut |_: site::Progress<'_>| ControlFlow::Continue(());
-    let content = site::read_content(deck, on_progress, &mut Diagnostics::new());
-    content.kept.write()
+    let content = site::load_content(deck, on_progress, &mut Diagnostics::new());
+    content.search_cache.write()
 }
 
-fn root() -> PathBuf {
+fn repository_root() -> PathBuf {
     Path::new(env!("SYNOD_ROOT")).to_path_buf()
 }

@@ -7,10 +7,10 @@ use std::path::PathBuf;
 use yaml_rust2::{Yaml, YamlLoader};
 
 /// The path by which other workflows call the test workflow.
-const TESTS: &str = "./.github/workflows/tests.yml";
+const TEST_WORKFLOW: &str = "./.github/workflows/tests.yml";
 
 /// The first version of each action that runs on Node 24. Runners have no older Node any more.
-const ACTIONS: [(&str, u32); 6] = [
+const MIN_ACTION_VERSIONS: [(&str, u32); 6] = [
     ("actions/cache", 5),
     ("actions/checkout", 5),
     ("actions/deploy-pages", 5),
@@ -21,8 +21,8 @@ const ACTIONS: [(&str, u32); 6] = [
 
 #[test]
 fn runners_have_what_every_action_needs_and_every_called_workflow_exists() {
-    for (name, workflow) in all_workflows() {
-        for (job, content) in jobs(&workflow) {
+    for (name, workflow) in workflows_with_docs_example() {
+        for (job, content) in jobs_by_name(&workflow) {
             let steps = content["steps"].as_vec().into_iter().flatten();
             for used in steps
                 .chain([content])
@@ -30,11 +30,16 @@ fn runners_have_what_every_action_needs_and_every_called_workflow_exists() {
             {
                 let place = format!("{name}, {job}: {used}");
                 if used.starts_with("./") {
-                    assert!(root().join(used).is_file(), "{place} is not there");
+                    assert!(
+                        repository_root().join(used).is_file(),
+                        "{place} is not there"
+                    );
                     continue;
                 }
                 let (action, version) = used.split_once('@').unwrap_or((used, ""));
-                let known = ACTIONS.iter().find(|(known, _)| *known == action);
+                let known = MIN_ACTION_VERSIONS
+                    .iter()
+                    .find(|(known, _)| *known == action);
                 let (_, first) = known.unwrap_or_else(|| panic!("{place}: add it to the list"));
                 let version = version
                     .strip_prefix('v')
@@ -51,8 +56,8 @@ fn runners_have_what_every_action_needs_and_every_called_workflow_exists() {
 /// GitHub retires runners with a version in their name after a few years.
 #[test]
 fn jobs_run_on_the_latest_runners() {
-    for (name, workflow) in all_workflows() {
-        for (job, content) in jobs(&workflow) {
+    for (name, workflow) in workflows_with_docs_example() {
+        for (job, content) in jobs_by_name(&workflow) {
             let Some(runner) = content["runs-on"].as_str() else {
                 continue;
             };
@@ -75,9 +80,9 @@ fn jobs_run_on_the_latest_runners() {
 
 #[test]
 fn jobs_run_something_and_wait_for_jobs_that_exist() {
-    for (name, workflow) in all_workflows() {
+    for (name, workflow) in workflows_with_docs_example() {
         assert!(!workflow["on"].is_badvalue(), "{name} never runs");
-        for (job, content) in jobs(&workflow) {
+        for (job, content) in jobs_by_name(&workflow) {
             let does = content["steps"]
                 .as_vec()
                 .is_some_and(|steps| !steps.is_empty());
@@ -89,9 +94,9 @@ fn jobs_run_something_and_wait_for_jobs_that_exist() {
                 does == content["runs-on"].as_str().is_some(),
                 "{name}: where does {job} run?"
             );
-            for needed in needs(content) {
+            for needed in needed_jobs(content) {
                 assert!(
-                    jobs(&workflow).contains_key(needed),
+                    jobs_by_name(&workflow).contains_key(needed),
                     "{name}: {job} needs {needed}"
                 );
             }
@@ -103,7 +108,7 @@ fn jobs_run_something_and_wait_for_jobs_that_exist() {
 #[test]
 fn nothing_is_published_before_the_tests_have_passed() {
     let mut publishing = 0;
-    for (name, workflow) in workflows() {
+    for (name, workflow) in repository_workflows() {
         let grants = |of: &Yaml| {
             let all = of["permissions"].as_str() == Some("write-all");
             let scopes = of["permissions"].as_hash().into_iter().flatten();
@@ -112,9 +117,10 @@ fn nothing_is_published_before_the_tests_have_passed() {
                 .any(|(_, may)| may.as_str() == Some("write"))
         };
         assert!(!grants(&workflow), "{name} lets every job write");
-        let jobs = jobs(&workflow);
+        let jobs = jobs_by_name(&workflow);
         for (job, content) in jobs.iter().filter(|(_, content)| grants(content)) {
-            let tested = needs(content).any(|needed| jobs[needed]["uses"].as_str() == Some(TESTS));
+            let tested = needed_jobs(content)
+                .any(|needed| jobs[needed]["uses"].as_str() == Some(TEST_WORKFLOW));
             assert!(tested, "{name}: {job} does not wait for the tests");
             assert!(
                 content["if"].is_badvalue(),
@@ -128,10 +134,10 @@ fn nothing_is_published_before_the_tests_have_passed() {
 
 #[test]
 fn the_tests_run_for_every_push_and_every_pull_request() {
-    let workflows = workflows();
+    let workflows = repository_workflows();
     let (tests, pages) = (&workflows["tests.yml"], &workflows["pages.yml"]);
     let runs = |step: &Yaml| step["run"].as_str() == Some("tests/run");
-    assert!(jobs(tests).values().any(|job| {
+    assert!(jobs_by_name(tests).values().any(|job| {
         job["steps"]
             .as_vec()
             .is_some_and(|all| all.iter().any(runs))
@@ -147,16 +153,16 @@ fn the_tests_run_for_every_push_and_every_pull_request() {
         pages["on"]["push"]["branches"]
     );
     assert!(
-        jobs(pages)
+        jobs_by_name(pages)
             .values()
-            .any(|job| job["uses"].as_str() == Some(TESTS))
+            .any(|job| job["uses"].as_str() == Some(TEST_WORKFLOW))
     );
 }
 
 #[test]
 fn every_lesson_is_published_beginning_with_the_easiest() {
-    let pages = &workflows()["pages.yml"];
-    let jobs = jobs(pages);
+    let pages = &repository_workflows()["pages.yml"];
+    let jobs = jobs_by_name(pages);
     let steps = jobs["publish"]["steps"].as_vec().into_iter().flatten();
     let mut commands = steps.filter_map(|step| step["run"].as_str());
     let command = commands
@@ -167,7 +173,7 @@ fn every_lesson_is_published_beginning_with_the_easiest() {
         .filter_map(|word| word.strip_prefix("lessons/"))
         .collect();
     assert_eq!(published[0], "one-seat");
-    let folders = fs::read_dir(root().join("lessons")).expect("they are there");
+    let folders = fs::read_dir(repository_root().join("lessons")).expect("they are there");
     let names = folders.map(|folder| folder.expect("it can be listed").file_name());
     let mut all: Vec<String> = names
         .map(|name| name.to_string_lossy().into_owned())
@@ -178,7 +184,10 @@ fn every_lesson_is_published_beginning_with_the_easiest() {
     assert_eq!(sorted, all);
 
     for (nth, name) in published.iter().enumerate() {
-        let settings = root().join("lessons").join(name).join("deck.toml");
+        let settings = repository_root()
+            .join("lessons")
+            .join(name)
+            .join("deck.toml");
         let settings = fs::read_to_string(settings).expect("each lesson has one");
         let needs = settings
             .lines()
@@ -193,8 +202,8 @@ fn every_lesson_is_published_beginning_with_the_easiest() {
 
 #[test]
 fn scripts_that_workflows_run_exist() {
-    for (name, workflow) in workflows() {
-        for (job, content) in jobs(&workflow) {
+    for (name, workflow) in repository_workflows() {
+        for (job, content) in jobs_by_name(&workflow) {
             let steps = content["steps"].as_vec().into_iter().flatten();
             for line in steps
                 .filter_map(|step| step["run"].as_str())
@@ -202,7 +211,7 @@ fn scripts_that_workflows_run_exist() {
             {
                 let program = line.split_whitespace().next().unwrap_or_default();
                 // A program without a slash is installed on the machine.
-                let exists = !program.contains('/') || root().join(program).is_file();
+                let exists = !program.contains('/') || repository_root().join(program).is_file();
                 assert!(exists, "{name}, {job}: {program} is not there");
             }
         }
@@ -210,33 +219,34 @@ fn scripts_that_workflows_run_exist() {
 }
 
 /// Returns the workflows of this repository and the example in the documentation.
-fn all_workflows() -> BTreeMap<String, Yaml> {
+fn workflows_with_docs_example() -> BTreeMap<String, Yaml> {
     let name = "docs/publishing.md";
-    let page = fs::read_to_string(root().join(name)).expect("it is text");
+    let page = fs::read_to_string(repository_root().join(name)).expect("it is text");
     let (_, rest) = page
         .split_once("```yaml\n")
         .expect("the page has a workflow");
     let (workflow, _) = rest.split_once("```").expect("the workflow ends");
-    let mut all = workflows();
-    all.insert(name.to_string(), read(name, workflow));
+    let mut all = repository_workflows();
+    all.insert(name.to_string(), parse_workflow(name, workflow));
     all
 }
 
-fn read(name: &str, text: &str) -> Yaml {
+fn parse_workflow(name: &str, text: &str) -> Yaml {
     let documents = YamlLoader::load_from_str(text);
     let mut documents = documents.unwrap_or_else(|error| panic!("{name}: {error}"));
     assert_eq!(documents.len(), 1, "{name}");
     documents.remove(0)
 }
 
-fn workflows() -> BTreeMap<String, Yaml> {
-    let entries = fs::read_dir(root().join(".github/workflows")).expect("the folder is there");
+fn repository_workflows() -> BTreeMap<String, Yaml> {
+    let entries =
+        fs::read_dir(repository_root().join(".github/workflows")).expect("the folder is there");
     let workflows: BTreeMap<String, Yaml> = entries
         .map(|entry| {
             let entry = entry.expect("it can be listed");
             let name = entry.file_name().to_string_lossy().into_owned();
             let text = fs::read_to_string(entry.path()).expect("it is text");
-            let workflow = read(&name, &text);
+            let workflow = parse_workflow(&name, &text);
             (name, workflow)
         })
         .collect();
@@ -244,7 +254,7 @@ fn workflows() -> BTreeMap<String, Yaml> {
     workflows
 }
 
-fn jobs(workflow: &Yaml) -> BTreeMap<&str, &Yaml> {
+fn jobs_by_name(workflow: &Yaml) -> BTreeMap<&str, &Yaml> {
     let jobs = workflow["jobs"].as_hash().expect("a workflow has jobs");
     jobs.iter()
         .map(|(name, job)| (name.as_str().expect("a name is text"), job))
@@ -252,11 +262,11 @@ fn jobs(workflow: &Yaml) -> BTreeMap<&str, &Yaml> {
 }
 
 /// Returns the jobs that a job waits for. `needs` may be a single name or a list.
-fn needs(job: &Yaml) -> impl Iterator<Item = &str> {
+fn needed_jobs(job: &Yaml) -> impl Iterator<Item = &str> {
     let all = job["needs"].as_vec().into_iter().flatten();
     all.chain([&job["needs"]]).filter_map(Yaml::as_str)
 }
 
-fn root() -> PathBuf {
+fn repository_root() -> PathBuf {
     PathBuf::from(env!("SYNOD_ROOT"))
 }

@@ -5,24 +5,24 @@
 //! tries a few, always the same ones. A deck that fails is written to a folder that the test
 //! prints.
 
-use crate::deck::{HEADER, inputs};
+use crate::deck::{HEADER, make_inputs};
 use crate::nonsense;
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use std::fmt::Write;
 use std::fs;
 use std::sync::mpsc;
 use std::time::Duration;
-use synod::diagnostic::{Diagnostics, any_mistake, report};
+use synod::diagnostic::{Diagnostics, has_errors, report};
 use synod::page::built_in;
 use synod::page::series::Series;
-use synod::simulation::chance::Stream;
-use synod::site::{self, Extras, Inputs};
-use synod::verify::Searches;
+use synod::simulation::chance::SeededRng;
+use synod::site::{self, BuildOptions, Inputs};
+use synod::verify::SearchMode;
 
 /// The timeout for a build. It is generous, so that only a hang exceeds it.
-const PATIENCE: Duration = Duration::from_secs(240);
+const TIMEOUT: Duration = Duration::from_secs(240);
 /// The usual stack size of a main thread. Spawned threads get less by default.
-const STACK: usize = 8 << 20;
+const STACK_BYTES: usize = 8 << 20;
 
 const SETTINGS: &str = "title = \"A deck\"\nlanguage = \"en\"\nauthor = \"A. Nonymous\"\n\
     description = \"Words.\"\ntheme = \"calm\"\n";
@@ -88,7 +88,7 @@ const VALUES: [&str; 40] = [
     "kill client 1 @ 99999999s",
 ];
 /// Texts that are repeated until they fill a cell, a line or a file.
-const PIECES: [&str; 32] = [
+const FILLERS: [&str; 32] = [
     "- ",
     "> ",
     "*a ",
@@ -124,17 +124,20 @@ const PIECES: [&str; 32] = [
 ];
 
 #[test]
-fn no_deck_panics_hangs_or_eats_the_machine() {
-    let cases: u32 = cases().unwrap_or_else(|| sized(40, 120));
+fn no_mutated_deck_panics_hangs_or_exhausts_memory() {
+    let cases: u32 = requested_case_count().unwrap_or_else(|| quick_or_full(40, 120));
     let (mut built, mut refused, mut failed) = (0, 0, Vec::new());
     for case in 0..cases {
-        let mut chance = Stream::new([case, 0, 0, 99]);
-        let (kind, deck) = wrong(&mut chance);
-        match outcome(&deck) {
+        let mut chance = SeededRng::new([case, 0, 0, 99]);
+        let (kind, deck) = random_mutated_deck(&mut chance);
+        match build_with_timeout(&deck) {
             Ok(true) => built += 1,
             Ok(false) => refused += 1,
             Err(message) => {
-                failed.push(format!("{case} ({kind}): {message}; {}", keep(case, &deck)));
+                failed.push(format!(
+                    "{case} ({kind}): {message}; {}",
+                    save_failing_deck(case, &deck)
+                ));
             }
         }
     }
@@ -151,26 +154,26 @@ fn no_deck_panics_hangs_or_eats_the_machine() {
     );
     // Unless this test was started on its own, other tests run in the same process and affect its
     // memory.
-    if cases_are_asked_for()
-        && let Some(kilobytes) = memory()
+    if is_case_count_requested()
+        && let Some(kilobytes) = peak_memory_kb()
     {
         assert!(kilobytes < 1_000_000, "{kilobytes} kB of memory at most");
     }
 }
 
 /// Returns the number of decks that `SYNOD_WRONG` asks for.
-fn cases() -> Option<u32> {
+fn requested_case_count() -> Option<u32> {
     std::env::var("SYNOD_WRONG")
         .ok()
         .and_then(|cases| cases.parse().ok())
 }
 
-fn cases_are_asked_for() -> bool {
-    cases().is_some()
+fn is_case_count_requested() -> bool {
+    requested_case_count().is_some()
 }
 
 /// Returns the peak memory of this process, if the system reports it.
-fn memory() -> Option<u64> {
+fn peak_memory_kb() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status
         .lines()
@@ -180,7 +183,7 @@ fn memory() -> Option<u64> {
 
 /// Builds a deck on its own thread, and returns whether that produced a site. Returns `Err` if the
 /// build panics, hangs, floods the terminal or contradicts its diagnostics.
-fn outcome(deck: &Inputs) -> Result<bool, String> {
+fn build_with_timeout(deck: &Inputs) -> Result<bool, String> {
     let (sender, receiver) = mpsc::channel();
     let deck = deck.clone();
     let build = move || {
@@ -191,7 +194,7 @@ fn outcome(deck: &Inputs) -> Result<bool, String> {
             &mut diagnostics,
         );
         let text = report::render(&diagnostics);
-        let result = match (site.is_some(), any_mistake(&diagnostics)) {
+        let result = match (site.is_some(), has_errors(&diagnostics)) {
             (true, true) => Err("built in spite of mistakes".to_string()),
             (false, false) => Err("not built, and nobody says why".to_string()),
             _ if text.len() > 4_000_000 => Err(format!("{} bytes of messages", text.len())),
@@ -199,9 +202,11 @@ fn outcome(deck: &Inputs) -> Result<bool, String> {
         };
         let _ = sender.send(result);
     };
-    let thread = std::thread::Builder::new().stack_size(STACK).spawn(build);
+    let thread = std::thread::Builder::new()
+        .stack_size(STACK_BYTES)
+        .spawn(build);
     thread.expect("a thread can be made");
-    match receiver.recv_timeout(PATIENCE) {
+    match receiver.recv_timeout(TIMEOUT) {
         Ok(result) => result,
         Err(mpsc::RecvTimeoutError::Timeout) => Err("hangs".to_string()),
         Err(mpsc::RecvTimeoutError::Disconnected) => Err("panics".to_string()),
@@ -209,7 +214,7 @@ fn outcome(deck: &Inputs) -> Result<bool, String> {
 }
 
 /// Writes a deck to a folder for inspection, and returns the folder's path.
-fn keep(case: u32, deck: &Inputs) -> String {
+fn save_failing_deck(case: u32, deck: &Inputs) -> String {
     let folder = std::env::temp_dir().join(format!("synod-wrong-{case}"));
     for (sub, files) in [
         ("content", &deck.content.files),
@@ -228,14 +233,14 @@ fn keep(case: u32, deck: &Inputs) -> String {
 }
 
 /// Mutates one kind of input of the base deck. Returns that kind and the deck.
-fn wrong(rng: &mut Stream) -> (&'static str, Inputs) {
-    let mut deck = deck();
-    deck.extras = Extras {
-        single: rng.below(8) == 0,
+fn random_mutated_deck(rng: &mut SeededRng) -> (&'static str, Inputs) {
+    let mut deck = base_deck();
+    deck.extras = BuildOptions {
+        single: rng.next_below(8) == 0,
         notes: true,
         advice: true,
     };
-    deck.series = (rng.below(2) == 0).then(Series::default);
+    deck.series = (rng.next_below(2) == 0).then(Series::default);
     let kinds = [
         "slides.tsv",
         "deck.toml",
@@ -244,28 +249,28 @@ fn wrong(rng: &mut Stream) -> (&'static str, Inputs) {
         "templates",
         "checks",
     ];
-    let kind = pick(&kinds, rng);
+    let kind = pick_random(&kinds, rng);
     match kind {
-        "slides.tsv" => change(&mut deck, kind, rng, table),
-        "deck.toml" | "scenes.toml" => change(&mut deck, kind, rng, keys),
+        "slides.tsv" => mutate_file(&mut deck, kind, rng, mutate_table),
+        "deck.toml" | "scenes.toml" => mutate_file(&mut deck, kind, rng, mutate_toml),
         "protocol" => {
-            let name = pick(
+            let name = pick_random(
                 &["protocols/single.protocol", "protocols/paxos.protocol"],
                 rng,
             );
             // In `BASE_PROTOCOLS`, `single` has index 0 and `paxos` index 3.
             let base = usize::from(name.contains("paxos")) * 3;
-            let text = if rng.below(8) == 0 {
-                lines(nonsense::TEXTS[base], rng)
+            let text = if rng.next_below(8) == 0 {
+                mutate_lines(nonsense::BASE_PROTOCOLS[base], rng)
             } else {
-                nonsense::text_of(nonsense::TEXTS[base], rng)
+                nonsense::mutate_protocol(nonsense::BASE_PROTOCOLS[base], rng)
             };
             deck.content
                 .files
-                .insert(name.to_string(), without_searches(&text).into_bytes());
+                .insert(name.to_string(), strip_searches(&text).into_bytes());
             // With so few actors, a search is fast whatever the rules are.
-            if rng.below(4) == 0 {
-                deck.searches = Searches::Now;
+            if rng.next_below(4) == 0 {
+                deck.searches = SearchMode::Run;
                 let scenes = SCENES.split("[scene.duel]").next().unwrap_or_default();
                 let scenes = scenes.replace("client = 2, server = 1", "client = 1, server = 1");
                 deck.content
@@ -274,33 +279,33 @@ fn wrong(rng: &mut Stream) -> (&'static str, Inputs) {
             }
         }
         "templates" => {
-            for _ in 0..=rng.below(2) {
-                let files = built_in::sources();
-                let path = pick(&files.keys().collect::<Vec<_>>(), rng);
-                let text = lines(&files[path].text, rng);
+            for _ in 0..=rng.next_below(2) {
+                let files = built_in::template_files();
+                let path = pick_random(&files.keys().collect::<Vec<_>>(), rng);
+                let text = mutate_lines(&files[path].text, rng);
                 deck.templates.files.insert(path.clone(), text.into_bytes());
             }
         }
-        _ => deck.checks = lines(include_str!("../content/.checks"), rng),
+        _ => deck.checks = mutate_lines(include_str!("../content/.checks"), rng),
     }
     (kind, deck)
 }
 
-fn deck() -> Inputs {
+fn base_deck() -> Inputs {
     let mut table = HEADER.replace('\n', "\tnotes:string\n");
     for row in ROWS {
         table += &format!("{row}\tremember\n");
     }
-    let mut deck = inputs(table.as_bytes(), SCENES);
-    deck.searches = Searches::Later;
+    let mut deck = make_inputs(table.as_bytes(), SCENES);
+    deck.searches = SearchMode::CachedOnly;
     deck.content
         .files
         .insert("deck.toml".to_string(), SETTINGS.into());
     for (name, text) in [
-        ("single", nonsense::TEXTS[0]),
-        ("paxos", nonsense::TEXTS[3]),
+        ("single", nonsense::BASE_PROTOCOLS[0]),
+        ("paxos", nonsense::BASE_PROTOCOLS[3]),
     ] {
-        let text = without_searches(text).into_bytes();
+        let text = strip_searches(text).into_bytes();
         deck.content
             .files
             .insert(format!("protocols/{name}.protocol"), text);
@@ -308,7 +313,7 @@ fn deck() -> Inputs {
     deck
 }
 
-fn without_searches(text: &str) -> String {
+fn strip_searches(text: &str) -> String {
     let lines = text
         .lines()
         .filter(|line| !line.trim_start().starts_with("search"));
@@ -316,47 +321,47 @@ fn without_searches(text: &str) -> String {
 }
 
 /// Applies `mutate` to a file, and one time in ten also inserts a few random bytes.
-fn change(
+fn mutate_file(
     deck: &mut Inputs,
     name: &str,
-    rng: &mut Stream,
-    mutate: impl Fn(&str, &mut Stream) -> String,
+    rng: &mut SeededRng,
+    mutate: impl Fn(&str, &mut SeededRng) -> String,
 ) {
     let file = deck.content.files.get_mut(name).expect("the deck has it");
     let text = mutate(&String::from_utf8_lossy(file), rng);
     *file = text.into_bytes();
-    if rng.below(10) == 0 {
-        for _ in 0..=rng.below(4) {
-            let offset = rng.below(file.len().max(1) as u32) as usize;
-            file.insert(offset.min(file.len()), rng.below(256) as u8);
+    if rng.next_below(10) == 0 {
+        for _ in 0..=rng.next_below(4) {
+            let offset = rng.next_below(file.len().max(1) as u32) as usize;
+            file.insert(offset.min(file.len()), rng.next_below(256) as u8);
         }
     }
 }
 
 /// Swaps, removes, duplicates or replaces some cells, rows or columns.
-fn table(text: &str, rng: &mut Stream) -> String {
+fn mutate_table(text: &str, rng: &mut SeededRng) -> String {
     let mut rows: Vec<Vec<String>> = text
         .lines()
         .map(|row| row.split('\t').map(str::to_string).collect())
         .collect();
-    for _ in 0..=rng.below(4) {
-        let row = below(rng, rows.len());
-        let cell = below(rng, rows[row].len());
-        let other = below(rng, rows.len());
-        match rng.below(12) {
+    for _ in 0..=rng.next_below(4) {
+        let row = random_index(rng, rows.len());
+        let cell = random_index(rng, rows[row].len());
+        let other = random_index(rng, rows.len());
+        match rng.next_below(12) {
             0 => drop(rows[row].remove(cell)),
-            1 => rows[row].insert(cell, pick(&VALUES, rng).to_string()),
+            1 => rows[row].insert(cell, pick_random(&VALUES, rng).to_string()),
             2 => rows.swap(row, other),
             3 => rows.insert(row, rows[other].clone()),
-            4 => rows[row][cell] = full(rng, 70_000),
+            4 => rows[row][cell] = random_filler(rng, 70_000),
             5 => rows[row].swap(cell, 0),
             6 => rows.iter_mut().for_each(|row| {
                 if cell < row.len() && row.len() > 1 {
                     row.remove(cell);
                 }
             }),
-            7 => rows[row][cell].push_str(pick(&PIECES, rng)),
-            8 if rng.below(20) == 0 => {
+            7 => rows[row][cell].push_str(pick_random(&FILLERS, rng)),
+            8 if rng.next_below(20) == 0 => {
                 let many = rows[row].clone();
                 rows.extend((0..3_000).map(|index| {
                     let mut row = many.clone();
@@ -364,15 +369,19 @@ fn table(text: &str, rng: &mut Stream) -> String {
                     row
                 }));
             }
-            _ => rows[row][cell] = pick(&VALUES, rng).to_string(),
+            _ => rows[row][cell] = pick_random(&VALUES, rng).to_string(),
         }
         rows.retain(|row| !row.is_empty());
         if rows.is_empty() {
             return String::new();
         }
     }
-    let end = pick(&["\n", "\n", "\n", "\n", "\r\n", "\r", "\n\n", ""], rng);
-    let bom = if rng.below(8) == 0 { "\u{feff}" } else { "" };
+    let end = pick_random(&["\n", "\n", "\n", "\n", "\r\n", "\r", "\n\n", ""], rng);
+    let bom = if rng.next_below(8) == 0 {
+        "\u{feff}"
+    } else {
+        ""
+    };
     rows.iter().fold(bom.to_string(), |mut text, row| {
         let _ = write!(text, "{}{end}", row.join("\t"));
         text
@@ -380,11 +389,11 @@ fn table(text: &str, rng: &mut Stream) -> String {
 }
 
 /// Replaces some keys or values.
-fn keys(text: &str, rng: &mut Stream) -> String {
+fn mutate_toml(text: &str, rng: &mut SeededRng) -> String {
     let mut all: Vec<String> = text.lines().map(str::to_string).collect();
-    for _ in 0..=rng.below(3) {
-        let index = below(rng, all.len());
-        let other = all[below(rng, all.len())].clone();
+    for _ in 0..=rng.next_below(3) {
+        let index = random_index(rng, all.len());
+        let other = all[random_index(rng, all.len())].clone();
         let (key, value) = all[index]
             .split_once('=')
             .map_or(("x", "1"), |(key, value)| (key, value));
@@ -393,24 +402,27 @@ fn keys(text: &str, rng: &mut Stream) -> String {
             .split_once('=')
             .map_or("", |(_, value)| value)
             .to_string();
-        all[index] = match rng.below(8) {
-            0 => return lines(text, rng),
+        all[index] = match rng.next_below(8) {
+            0 => return mutate_lines(text, rng),
             1 => format!("{key}={others}"),
-            2 => format!("{}={value}", pick(&VALUES, rng)),
+            2 => format!("{}={value}", pick_random(&VALUES, rng)),
             3 => format!(
                 "{key} = {}",
-                pick(&["[", "{ a = ", "\"", "[{"], rng).repeat(5_000)
+                pick_random(&["[", "{ a = ", "\"", "[{"], rng).repeat(5_000)
             ),
-            4 => format!("{key} = \"{}\"", full(rng, 20_000).replace(['"', '\\'], "")),
-            5 => number(&all[index], rng),
-            _ => format!("{key} = {}", pick(&VALUES, rng)),
+            4 => format!(
+                "{key} = \"{}\"",
+                random_filler(rng, 20_000).replace(['"', '\\'], "")
+            ),
+            5 => mutate_digit(&all[index], rng),
+            _ => format!("{key} = {}", pick_random(&VALUES, rng)),
         };
     }
     all.join("\n") + "\n"
 }
 
 /// Replaces one digit in the line with another number.
-fn number(line: &str, rng: &mut Stream) -> String {
+fn mutate_digit(line: &str, rng: &mut SeededRng) -> String {
     let digits: Vec<usize> = line
         .match_indices(|c: char| c.is_ascii_digit())
         .map(|(offset, _)| offset)
@@ -418,38 +430,38 @@ fn number(line: &str, rng: &mut Stream) -> String {
     if digits.is_empty() {
         return line.to_string();
     }
-    let offset = pick(&digits, rng);
-    let number = pick(&["0", "3", "9", "10", "99", "-1", "4294967296", "1.5"], rng);
+    let offset = pick_random(&digits, rng);
+    let number = pick_random(&["0", "3", "9", "10", "99", "-1", "4294967296", "1.5"], rng);
     format!("{}{number}{}", &line[..offset], &line[offset + 1..])
 }
 
 /// Swaps, removes, duplicates or corrupts some lines.
-fn lines(text: &str, rng: &mut Stream) -> String {
+fn mutate_lines(text: &str, rng: &mut SeededRng) -> String {
     let mut all: Vec<String> = text.lines().map(str::to_string).collect();
-    for _ in 0..=rng.below(4) {
+    for _ in 0..=rng.next_below(4) {
         if all.is_empty() {
             break;
         }
-        let index = below(rng, all.len());
-        let other = below(rng, all.len());
-        match rng.below(9) {
+        let index = random_index(rng, all.len());
+        let other = random_index(rng, all.len());
+        match rng.next_below(9) {
             0 => drop(all.remove(index)),
             1 => all.swap(index, other),
             2 => all.insert(other, all[index].clone()),
-            3 => all[index] = full(rng, 60_000),
+            3 => all[index] = random_filler(rng, 60_000),
             4 => all.truncate(index + 1),
-            5 => all[index] = number(&all[index], rng),
+            5 => all[index] = mutate_digit(&all[index], rng),
             _ => {
                 let letters: Vec<usize> =
                     all[index].char_indices().map(|(index, _)| index).collect();
                 let offset = letters
-                    .get(below(rng, letters.len().max(1)))
+                    .get(random_index(rng, letters.len().max(1)))
                     .copied()
                     .unwrap_or(0);
-                let piece = pick(&PIECES, rng).repeat(1 + below(rng, 3));
-                match rng.below(3) {
+                let piece = pick_random(&FILLERS, rng).repeat(1 + random_index(rng, 3));
+                match rng.next_below(3) {
                     0 => all[index].truncate(offset),
-                    1 => all[index].insert_str(offset, pick(&VALUES, rng)),
+                    1 => all[index].insert_str(offset, pick_random(&VALUES, rng)),
                     _ => all[index].insert_str(offset, &piece),
                 }
             }
@@ -459,15 +471,15 @@ fn lines(text: &str, rng: &mut Stream) -> String {
 }
 
 /// Returns a random filler, repeated to a random length of at most `bytes_max`.
-fn full(rng: &mut Stream, bytes_max: u32) -> String {
-    let piece = pick(&PIECES, rng);
-    piece.repeat(1 + below(rng, bytes_max as usize / piece.len()))
+fn random_filler(rng: &mut SeededRng, bytes_max: u32) -> String {
+    let piece = pick_random(&FILLERS, rng);
+    piece.repeat(1 + random_index(rng, bytes_max as usize / piece.len()))
 }
 
-fn pick<T: Copy>(choices: &[T], rng: &mut Stream) -> T {
-    choices[below(rng, choices.len())]
+fn pick_random<T: Copy>(choices: &[T], rng: &mut SeededRng) -> T {
+    choices[random_index(rng, choices.len())]
 }
 
-fn below(rng: &mut Stream, len: usize) -> usize {
-    rng.below(len as u32) as usize
+fn random_index(rng: &mut SeededRng, len: usize) -> usize {
+    rng.next_below(len as u32) as usize
 }

@@ -8,7 +8,7 @@ use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
 
 /// The name of the text that tells how to open the deck.
-pub const GUIDE: &str = "HOW-TO-OPEN.txt";
+pub const GUIDE_FILE: &str = "HOW-TO-OPEN.txt";
 
 /// Files by their path.
 pub type Files = BTreeMap<String, Vec<u8>>;
@@ -26,13 +26,16 @@ const FOLDER_BYTES_MAX: usize = 100;
 /// # Errors
 ///
 /// If the archive were too large for the format.
-pub fn zip<'f>(
+pub fn pack_with_guide<'f>(
     folder: &str,
     title: &str,
     files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
 ) -> ZipResult<Vec<u8>> {
-    let guide = (GUIDE.to_string(), guide(title).into_bytes().into());
-    packed(folder, [guide].into_iter().chain(files))
+    let guide = (
+        GUIDE_FILE.to_string(),
+        guide_text(title).into_bytes().into(),
+    );
+    write_zip(folder, [guide].into_iter().chain(files))
 }
 
 /// Packs only these files into one folder of a ZIP archive.
@@ -41,11 +44,11 @@ pub fn zip<'f>(
 ///
 /// If the archive were too large for the format.
 pub fn pack(folder: &str, files: &Files) -> ZipResult<Vec<u8>> {
-    packed(folder, each(files))
+    write_zip(folder, file_entries(files))
 }
 
 /// Returns the name and the borrowed bytes of each file.
-pub fn each(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
+pub fn file_entries(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
     files
         .iter()
         .map(|(name, bytes)| (name.clone(), bytes.into()))
@@ -53,7 +56,7 @@ pub fn each(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
 
 /// Writes an archive. Every file gets the date 1980-01-01, the earliest that the format knows, so
 /// that the same files give the same bytes.
-fn packed<'a>(
+fn write_zip<'a>(
     folder: &str,
     files: impl Iterator<Item = (String, Cow<'a, [u8]>)>,
 ) -> ZipResult<Vec<u8>> {
@@ -107,13 +110,14 @@ pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
 
 /// Returns whether these bytes are an archive that Synod made for readers. One to which somebody
 /// has added a file is not: that file has a real date.
-pub fn is_ours(bytes: &[u8]) -> bool {
+pub fn is_synod_archive(bytes: &[u8]) -> bool {
     let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
         return false;
     };
 
     let first = archive.by_index_raw(0);
-    let has_guide = first.is_ok_and(|file| file.name().is_ok_and(|name| name.ends_with(GUIDE)));
+    let has_guide =
+        first.is_ok_and(|file| file.name().is_ok_and(|name| name.ends_with(GUIDE_FILE)));
     has_guide
         && (0..archive.len()).all(|index| {
             let file = archive.by_index_raw(index);
@@ -121,7 +125,7 @@ pub fn is_ours(bytes: &[u8]) -> bool {
         })
 }
 
-fn guide(title: &str) -> String {
+fn guide_text(title: &str) -> String {
     format!(
         "{title}\n\n\
          1. Unpack this archive. (Looking into it without unpacking shows one page at a time.)\n\
@@ -134,7 +138,7 @@ fn guide(title: &str) -> String {
 
 /// Returns the name of a deck's folder in its archive, and of the archive: its title in lower case,
 /// with dashes for all but letters and digits, in a length and a form that every system accepts.
-pub fn folder(title: &str) -> String {
+pub fn folder_name_for_title(title: &str) -> String {
     let words: Vec<String> = title
         .split(|character: char| !character.is_alphanumeric())
         .filter(|word| !word.is_empty())
@@ -148,7 +152,7 @@ pub fn folder(title: &str) -> String {
     }
 
     // Windows reserves `con`, and `con.zip` too, for a device, whatever folder they are in.
-    let is_device = ["con", "prn", "aux", "nul"].contains(&name) || is_port(name);
+    let is_device = ["con", "prn", "aux", "nul"].contains(&name) || is_windows_port_name(name);
     if is_device {
         format!("{name}-deck")
     } else {
@@ -157,7 +161,7 @@ pub fn folder(title: &str) -> String {
 }
 
 /// Returns whether Windows reserves this name for a port: `com1`, `lpt3`.
-fn is_port(name: &str) -> bool {
+fn is_windows_port_name(name: &str) -> bool {
     let number = name
         .strip_prefix("com")
         .or_else(|| name.strip_prefix("lpt"));
@@ -166,7 +170,7 @@ fn is_port(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{each, folder, is_ours, zip};
+    use super::{file_entries, folder_name_for_title, is_synod_archive, pack_with_guide};
     use std::collections::BTreeMap;
     use std::io::{Cursor, Read};
 
@@ -177,10 +181,10 @@ mod tests {
             ("index.html".to_string(), Vec::new()),
         ]
         .into();
-        let bytes = zip("a-deck", "A deck", each(&files)).expect("it is small");
+        let bytes = pack_with_guide("a-deck", "A deck", file_entries(&files)).expect("it is small");
         assert_eq!(
             bytes,
-            zip("a-deck", "A deck", each(&files)).expect("it is small")
+            pack_with_guide("a-deck", "A deck", file_entries(&files)).expect("it is small")
         );
         // In the central directory, the sixth byte of an entry is its system, and 3 is Unix.
         let entry = bytes.windows(6).find(|it| it.starts_with(b"PK\x01\x02"));
@@ -215,16 +219,19 @@ mod tests {
             ("Contact", "contact"),
             (" . trailing . ", "trailing"),
         ] {
-            assert_eq!(folder(title), expected);
+            assert_eq!(folder_name_for_title(title), expected);
         }
-        assert_eq!(folder(&"x".repeat(250)), "x".repeat(100));
-        assert_eq!(folder(&format!("{} y", "é".repeat(50))), "é".repeat(50));
+        assert_eq!(folder_name_for_title(&"x".repeat(250)), "x".repeat(100));
+        assert_eq!(
+            folder_name_for_title(&format!("{} y", "é".repeat(50))),
+            "é".repeat(50)
+        );
     }
 
     #[test]
     fn an_archive_of_ours_is_known_until_somebody_adds_a_file() {
-        let ours = zip(&"x".repeat(100), "A deck", []).expect("it is small");
-        assert!(is_ours(&ours));
+        let ours = pack_with_guide(&"x".repeat(100), "A deck", []).expect("it is small");
+        assert!(is_synod_archive(&ours));
         for other in [
             &ours[..20],
             &ours[1..],
@@ -232,12 +239,14 @@ mod tests {
             b"PK\x03\x04 and more",
             &[0; 200],
         ] {
-            assert!(!is_ours(other));
+            assert!(!is_synod_archive(other));
         }
         let mut more = zip::ZipWriter::new_append(Cursor::new(ours)).expect("it is an archive");
         let dated = zip::DateTime::from_date_and_time(2026, 12, 17, 0, 0, 0).expect("it is a date");
         let options = zip::write::SimpleFileOptions::default().last_modified_time(dated);
         more.start_file("photo.jpg", options).expect("it is new");
-        assert!(!is_ours(&more.finish().expect("it is small").into_inner()));
+        assert!(!is_synod_archive(
+            &more.finish().expect("it is small").into_inner()
+        ));
     }
 }

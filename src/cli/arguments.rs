@@ -1,8 +1,8 @@
 //! The command line: its commands and options, and the help for them.
 
 use crate::deck::settings;
-use crate::scene::link::{self, Linked};
-use crate::scene::record::Stop;
+use crate::scene::link::{self, RunLink};
+use crate::scene::record::RecordingStop;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use std::path::{Component, Path, PathBuf};
@@ -13,7 +13,7 @@ pub const DEFAULT_PORT: u16 = 4680;
 
 /// Turns slide texts, scenes and protocols into self-contained HTML slides.
 #[derive(Debug, Parser)]
-#[command(name = "synod", version, about, after_help = AFTER, disable_help_subcommand = true)]
+#[command(name = "synod", version, about, after_help = EXIT_CODES_HELP, disable_help_subcommand = true)]
 pub struct Cli {
     /// What to do; by default, build.
     #[command(subcommand)]
@@ -69,11 +69,11 @@ pub enum Command {
         /// The name of the scene in scenes.toml
         scene: String,
         /// The link to the run, from the address of its page: `#run=…`
-        #[arg(value_parser = linked)]
-        run: Linked,
+        #[arg(value_parser = parse_run_link)]
+        run: RunLink,
         /// The sentences, each with the time in the run at which it ends
-        #[arg(required = true, value_name = "MS: SENTENCE", value_parser = stop)]
-        stops: Vec<Stop>,
+        #[arg(required = true, value_name = "MS: SENTENCE", value_parser = parse_timed_sentence)]
+        stops: Vec<RecordingStop>,
     },
     /// Write a story or a demo as a picture, for a README, a blog or other slides
     Picture {
@@ -156,13 +156,13 @@ pub enum Command {
     /// Add the texts of the deck to a table, in which you translate them into another language
     Translate {
         /// The tag of the language, such as `de`
-        #[arg(value_parser = language_tag)]
+        #[arg(value_parser = parse_language_tag)]
         language: String,
     },
     /// Make a theme of your own: a copy of the built-in one in your folder of templates
     Theme {
         /// The name of the theme: small letters, digits and `-` [default: print the built-in one]
-        #[arg(value_parser = theme_name)]
+        #[arg(value_parser = parse_theme_name)]
         name: Option<String>,
     },
     /// Print help for a command; `help language` explains how to write protocols
@@ -209,15 +209,15 @@ impl FromStr for DeckFolder {
         };
 
         let content = PathBuf::from(content);
-        match name.or_else(|| name_of(&content)) {
-            Some(name) if is_usable(&name) => Ok(DeckFolder { name, content }),
+        match name.or_else(|| default_deck_name(&content)) {
+            Some(name) if is_valid_folder_name(&name) => Ok(DeckFolder { name, content }),
             _ => Err("give its folder a name, for example `paxos=content`".to_string()),
         }
     }
 }
 
 /// Returns the name for the deck in a folder: the last component of the path other than `content`.
-fn name_of(content: &Path) -> Option<String> {
+fn default_deck_name(content: &Path) -> Option<String> {
     let mut names = content.components().rev().filter_map(|part| match part {
         Component::Normal(name) => name.to_str(),
         _ => None,
@@ -227,22 +227,23 @@ fn name_of(content: &Path) -> Option<String> {
 }
 
 /// Returns whether an output folder can have this name.
-fn is_usable(name: &str) -> bool {
+fn is_valid_folder_name(name: &str) -> bool {
     // The front page is next to the folders of the decks.
     let is_taken = name.eq_ignore_ascii_case("index.html");
     !is_taken && !name.is_empty() && !name.starts_with('.') && !name.contains(['/', '\\'])
 }
 
 /// Parses the link to a run.
-fn linked(text: &str) -> Result<Linked, String> {
-    link::read_address(text).ok_or_else(|| "copy all of the address, from `#run=` on".to_string())
+fn parse_run_link(text: &str) -> Result<RunLink, String> {
+    link::parse_run_address(text)
+        .ok_or_else(|| "copy all of the address, from `#run=` on".to_string())
 }
 
 /// Parses `MS: SENTENCE`: a sentence, and the time at which it ends.
-fn stop(text: &str) -> Result<Stop, String> {
+fn parse_timed_sentence(text: &str) -> Result<RecordingStop, String> {
     let (at, say) = text.split_once(':').unwrap_or_default();
     match at.trim().parse() {
-        Ok(at) => Ok(Stop {
+        Ok(at) => Ok(RecordingStop {
             clicks: None,
             at,
             say: say.trim().to_string(),
@@ -252,7 +253,7 @@ fn stop(text: &str) -> Result<Stop, String> {
 }
 
 /// Parses the name of a theme, which is also the name of its file.
-fn theme_name(text: &str) -> Result<String, String> {
+fn parse_theme_name(text: &str) -> Result<String, String> {
     let is_allowed = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
     if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_allowed) {
         Ok(text.to_string())
@@ -262,7 +263,7 @@ fn theme_name(text: &str) -> Result<String, String> {
 }
 
 /// Parses the tag of a language, which is also the name of a file and of a folder.
-fn language_tag(text: &str) -> Result<String, String> {
+fn parse_language_tag(text: &str) -> Result<String, String> {
     if settings::is_language_tag(text) {
         Ok(text.to_string())
     } else {
@@ -271,7 +272,7 @@ fn language_tag(text: &str) -> Result<String, String> {
 }
 
 /// Returns an error message if two decks have the same name.
-pub fn named_alike(decks: &[DeckFolder]) -> Option<String> {
+pub fn duplicate_name_error(decks: &[DeckFolder]) -> Option<String> {
     for (index, deck) in decks.iter().enumerate() {
         // Some file systems ignore case.
         let lower = deck.name.to_lowercase();
@@ -317,7 +318,7 @@ impl Options {
 
 /// Returns the definition of the command line. It includes the names of the lessons, so that help
 /// and completions list them and a misspelt name gets a suggestion.
-pub fn command(lessons: &[&'static str]) -> clap::Command {
+pub fn clap_command(lessons: &[&'static str]) -> clap::Command {
     let names = lessons.iter().map(PossibleValue::new);
     let names = PossibleValuesParser::new(names.collect::<Vec<_>>());
     Cli::command().mut_subcommand("new", |new| {
@@ -325,16 +326,16 @@ pub fn command(lessons: &[&'static str]) -> clap::Command {
     })
 }
 
-const AFTER: &str = "Exit codes: 0 success, 1 mistakes in the deck, 2 wrong arguments, 3 a \
+const EXIT_CODES_HELP: &str = "Exit codes: 0 success, 1 mistakes in the deck, 2 wrong arguments, 3 a \
                      problem with files or the network";
 
 #[cfg(test)]
 mod tests {
-    use super::{DeckFolder, command};
+    use super::{DeckFolder, clap_command};
 
     #[test]
     fn the_command_line_is_consistent() {
-        command(&["raft"]).debug_assert();
+        clap_command(&["raft"]).debug_assert();
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //! Only regular files are read: reading a pipe could block forever, and a device may be endless.
 
 use crate::cli::Failure;
-use crate::diagnostic::grouped;
+use crate::diagnostic::format_thousands;
 use std::fs::{self, Metadata, OpenOptions, Permissions};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -11,83 +11,99 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 /// The prefix and the suffix of the name of a folder of drafts.
-const DRAFTS: (&str, &str) = (".synod-", ".draft");
+const DRAFTS_AFFIXES: (&str, &str) = (".synod-", ".draft");
 /// How long to wait before each new attempt to rename or remove a file, in milliseconds. Virus
 /// scanners and programs like Dropbox open every new file for a moment, and Windows then refuses.
-const RETRY_DELAYS: [u64; 9] = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
+const RETRY_DELAYS_MS: [u64; 9] = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
 /// Windows' `ERROR_SHARING_VIOLATION` and `ERROR_LOCK_VIOLATION`, which have no [`ErrorKind`].
-const IN_USE: [i32; 2] = [32, 33];
+const WINDOWS_IN_USE_CODES: [i32; 2] = [32, 33];
 
 /// Reads an input file of limited size, or returns `None` if there is none. It may be a link,
 /// because authors share files in this way.
-pub fn read(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8>>, Failure> {
-    let Some(metadata) = regular(path, fs::metadata(path))? else {
+pub fn read_input(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8>>, Failure> {
+    let Some(metadata) = require_regular_file(path, fs::metadata(path))? else {
         return Ok(None);
     };
     if metadata.len() > bytes_max {
-        let (path, size, bytes_max) = (path.display(), grouped(metadata.len()), grouped(bytes_max));
-        return Err(Failure::Machine(format!(
+        let (path, size, bytes_max) = (
+            path.display(),
+            format_thousands(metadata.len()),
+            format_thousands(bytes_max),
+        );
+        return Err(Failure::System(format!(
             "`{path}` has {size} bytes; the maximum is {bytes_max}"
         )));
     }
 
     fs::read(path)
         .map(Some)
-        .map_err(|error| failure("read", path, &error))
+        .map_err(|error| io_failure("read", path, &error))
 }
 
 /// Reads a file that is about to be replaced, or returns `None` if there is none. It must not be a
 /// link, because Synod never writes any.
 pub fn read_output(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
-    match regular(path, fs::symlink_metadata(path))? {
+    match require_regular_file(path, fs::symlink_metadata(path))? {
         None => Ok(None),
         Some(_) => fs::read(path)
             .map(Some)
-            .map_err(|error| failure("read", path, &error)),
+            .map_err(|error| io_failure("read", path, &error)),
     }
 }
 
 /// Returns whether there is a folder at `path`. Fails if there is something else.
 pub fn is_folder(path: &Path) -> Result<bool, Failure> {
-    match existing(path, fs::metadata(path))? {
-        Some(metadata) if !metadata.is_dir() => Err(in_the_way(path, &metadata, "a folder")),
+    match metadata_if_exists(path, fs::metadata(path))? {
+        Some(metadata) if !metadata.is_dir() => {
+            Err(wrong_file_type_error(path, &metadata, "a folder"))
+        }
         metadata => Ok(metadata.is_some()),
     }
 }
 
 /// Fails if there is a link at `path`, through which a command would change files elsewhere.
-pub fn no_link(path: &Path) -> Result<(), Failure> {
-    match existing(path, fs::symlink_metadata(path))? {
-        Some(metadata) if metadata.is_symlink() => Err(in_the_way(path, &metadata, "a folder")),
+pub fn reject_symlink(path: &Path) -> Result<(), Failure> {
+    match metadata_if_exists(path, fs::symlink_metadata(path))? {
+        Some(metadata) if metadata.is_symlink() => {
+            Err(wrong_file_type_error(path, &metadata, "a folder"))
+        }
         _ => Ok(()),
     }
 }
 
-fn regular(path: &Path, metadata: io::Result<Metadata>) -> Result<Option<Metadata>, Failure> {
-    match existing(path, metadata)? {
-        Some(metadata) if !metadata.is_file() => Err(in_the_way(path, &metadata, "a file")),
+fn require_regular_file(
+    path: &Path,
+    metadata: io::Result<Metadata>,
+) -> Result<Option<Metadata>, Failure> {
+    match metadata_if_exists(path, metadata)? {
+        Some(metadata) if !metadata.is_file() => {
+            Err(wrong_file_type_error(path, &metadata, "a file"))
+        }
         metadata => Ok(metadata),
     }
 }
 
-fn existing(path: &Path, metadata: io::Result<Metadata>) -> Result<Option<Metadata>, Failure> {
+fn metadata_if_exists(
+    path: &Path,
+    metadata: io::Result<Metadata>,
+) -> Result<Option<Metadata>, Failure> {
     match metadata {
         Ok(metadata) => Ok(Some(metadata)),
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
             Ok(None)
         }
-        Err(error) => Err(failure("read", path, &error)),
+        Err(error) => Err(io_failure("read", path, &error)),
     }
 }
 
-fn in_the_way(path: &Path, found: &Metadata, expected: &str) -> Failure {
+fn wrong_file_type_error(path: &Path, found: &Metadata, expected: &str) -> Failure {
     let found = match found {
         found if found.is_file() => "a file",
         found if found.is_dir() => "a folder",
         found if found.is_symlink() => "a link",
         _ => "a pipe, a socket or a device",
     };
-    Failure::Machine(format!(
+    Failure::System(format!(
         "`{}` is {found}, not {expected}; move it away",
         path.display()
     ))
@@ -95,31 +111,36 @@ fn in_the_way(path: &Path, found: &Metadata, expected: &str) -> Failure {
 
 /// Writes a file and replaces any that is already there. Whoever reads it gets either the old one
 /// or the new one, and nothing is written through a link.
-pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    replace_with(path, bytes, None).map_err(|error| failure("write", path, &error))
+pub fn write_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    write_atomically_with_permissions(path, bytes, None)
+        .map_err(|error| io_failure("write", path, &error))
 }
 
-fn replace_with(path: &Path, bytes: &[u8], permissions: Option<Permissions>) -> io::Result<()> {
+fn write_atomically_with_permissions(
+    path: &Path,
+    bytes: &[u8],
+    permissions: Option<Permissions>,
+) -> io::Result<()> {
     // The draft is in the same folder, because a rename cannot cross file systems.
-    let drafts = drafts_in(folder_of(path))?;
+    let drafts = create_drafts_folder(parent_folder(path))?;
     let draft = drafts.path().join("draft");
     fs::write(&draft, bytes)?;
     if let Some(permissions) = permissions {
         fs::set_permissions(&draft, permissions)?;
     }
-    rename(&draft, path)
+    rename_with_retry(&draft, path)
 }
 
 /// Renames a file or a folder, and waits a little if another program has it open.
-pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
-    retry(|| fs::rename(from, to), std::thread::sleep)
+pub fn rename_with_retry(from: &Path, to: &Path) -> io::Result<()> {
+    retry_while_in_use(|| fs::rename(from, to), std::thread::sleep)
 }
 
-fn retry(
+fn retry_while_in_use(
     mut attempt: impl FnMut() -> io::Result<()>,
     mut wait: impl FnMut(Duration),
 ) -> io::Result<()> {
-    for delay in RETRY_DELAYS {
+    for delay in RETRY_DELAYS_MS {
         match attempt() {
             // Windows also denies access to a file that is merely open.
             Err(error) if is_in_use(&error) || error.kind() == ErrorKind::PermissionDenied => {
@@ -133,11 +154,12 @@ fn retry(
 
 fn is_in_use(error: &io::Error) -> bool {
     let code = error.raw_os_error().filter(|_| cfg!(windows));
-    error.kind() == ErrorKind::ResourceBusy || code.is_some_and(|code| IN_USE.contains(&code))
+    error.kind() == ErrorKind::ResourceBusy
+        || code.is_some_and(|code| WINDOWS_IN_USE_CODES.contains(&code))
 }
 
 /// Returns the folder that contains a file. A name without a path is in the current folder.
-pub fn folder_of(file: &Path) -> &Path {
+pub fn parent_folder(file: &Path) -> &Path {
     let folder = file
         .parent()
         .filter(|folder| !folder.as_os_str().is_empty());
@@ -145,16 +167,17 @@ pub fn folder_of(file: &Path) -> &Path {
 }
 
 /// Replaces a file of an author, which keeps its permissions. Fails if it is read-only.
-pub fn rewrite(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub fn overwrite_keeping_permissions(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     check_writable(path)?;
     let permissions = fs::metadata(path).map(|metadata| metadata.permissions());
-    replace_with(path, bytes, permissions.ok()).map_err(|error| failure("write", path, &error))
+    write_atomically_with_permissions(path, bytes, permissions.ok())
+        .map_err(|error| io_failure("write", path, &error))
 }
 
 /// Fails if there is a file that we may not write. A rename would replace it anyway, because only
 /// the permissions of its folder count for that.
 pub fn check_writable(path: &Path) -> Result<(), Failure> {
-    let Some(metadata) = regular(path, fs::metadata(path))? else {
+    let Some(metadata) = require_regular_file(path, fs::metadata(path))? else {
         return Ok(());
     };
     // The file may be writable, but only for somebody else.
@@ -163,7 +186,7 @@ pub fn check_writable(path: &Path) -> Result<(), Failure> {
         opened.is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
     };
     if metadata.permissions().readonly() || is_denied() {
-        return Err(Failure::Machine(format!(
+        return Err(Failure::System(format!(
             "`{}` is read-only; allow writing to it, and try again",
             path.display()
         )));
@@ -172,13 +195,13 @@ pub fn check_writable(path: &Path) -> Result<(), Failure> {
 }
 
 /// Removes a file, and waits a little if another program has it open.
-pub fn remove(path: &Path) -> Result<(), Failure> {
-    retry(|| fs::remove_file(path), std::thread::sleep)
-        .map_err(|error| failure("remove", path, &error))
+pub fn remove_with_retry(path: &Path) -> Result<(), Failure> {
+    retry_while_in_use(|| fs::remove_file(path), std::thread::sleep)
+        .map_err(|error| io_failure("remove", path, &error))
 }
 
 /// Returns where a path leads if every link in it is followed. The file itself need not exist.
-pub fn real(path: &Path) -> Result<PathBuf, Failure> {
+pub fn resolve_symlinks(path: &Path) -> Result<PathBuf, Failure> {
     let real = match path.canonicalize() {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             let folder = path.parent().unwrap_or(Path::new("."));
@@ -187,15 +210,15 @@ pub fn real(path: &Path) -> Result<PathBuf, Failure> {
         }
         real => real,
     };
-    real.map_err(|error| failure("find", path, &error))
+    real.map_err(|error| io_failure("find", path, &error))
 }
 
 /// Makes a folder for drafts inside `folder`, where its files will end up. It is removed when it is
 /// dropped.
-pub fn drafts_in(folder: &Path) -> io::Result<TempDir> {
+pub fn create_drafts_folder(folder: &Path) -> io::Result<TempDir> {
     let drafts = tempfile::Builder::new()
-        .prefix(DRAFTS.0)
-        .suffix(DRAFTS.1)
+        .prefix(DRAFTS_AFFIXES.0)
+        .suffix(DRAFTS_AFFIXES.1)
         .tempdir_in(folder);
 
     // The whole error contains the name of the draft, which would mean nothing to the user.
@@ -203,7 +226,12 @@ pub fn drafts_in(folder: &Path) -> io::Result<TempDir> {
 }
 
 /// Writes a draft of the file `name` in `folder`. Errors mention its final path.
-pub fn draft(drafts: &TempDir, folder: &Path, name: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub fn write_draft(
+    drafts: &TempDir,
+    folder: &Path,
+    name: &Path,
+    bytes: &[u8],
+) -> Result<(), Failure> {
     let path = drafts.path().join(name);
     let parent = path
         .parent()
@@ -211,14 +239,14 @@ pub fn draft(drafts: &TempDir, folder: &Path, name: &Path, bytes: &[u8]) -> Resu
         .map_or(Ok(()), fs::create_dir_all);
 
     let written = parent.and_then(|()| fs::write(&path, bytes));
-    written.map_err(|error| failure("write", &folder.join(name), &error))
+    written.map_err(|error| io_failure("write", &folder.join(name), &error))
 }
 
 /// Removes the drafts that killed commands have left in a folder.
-pub fn clear_drafts(folder: &Path) {
+pub fn remove_stale_drafts(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        if name.starts_with(DRAFTS.0) && name.ends_with(DRAFTS.1) {
+        if name.starts_with(DRAFTS_AFFIXES.0) && name.ends_with(DRAFTS_AFFIXES.1) {
             let path = entry.path();
             // The drafts of earlier versions are files. Links are removed, not followed.
             let _ = fs::remove_dir_all(&path).or_else(|_| fs::remove_file(&path));
@@ -227,26 +255,26 @@ pub fn clear_drafts(folder: &Path) {
 }
 
 /// Creates a folder and its parents, unless it exists. Returns whether it is new.
-pub fn make_folder(folder: &Path) -> Result<bool, Failure> {
+pub fn create_folder(folder: &Path) -> Result<bool, Failure> {
     if is_folder(folder)? {
         return Ok(false);
     }
     fs::create_dir_all(folder)
         .map(|()| true)
-        .map_err(|error| failure("make the folder", folder, &error))
+        .map_err(|error| io_failure("make the folder", folder, &error))
 }
 
 /// Describes a system error: what was tried, the path, and a remedy.
-pub fn failure(action: &str, path: &Path, error: &io::Error) -> Failure {
-    let remedy = remedy(error);
-    Failure::Machine(format!(
+pub fn io_failure(action: &str, path: &Path, error: &io::Error) -> Failure {
+    let remedy = io_error_hint(error);
+    Failure::System(format!(
         "cannot {action} `{}`: {error}; {remedy}",
         path.display()
     ))
 }
 
 /// Returns a hint on how to fix a system error.
-pub fn remedy(error: &io::Error) -> &'static str {
+pub fn io_error_hint(error: &io::Error) -> &'static str {
     match error.kind() {
         _ if is_in_use(error) => "another program has it open; close it there, and try again",
         ErrorKind::PermissionDenied if cfg!(windows) => {
@@ -270,7 +298,7 @@ pub fn remedy(error: &io::Error) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::{RETRY_DELAYS, retry};
+    use super::{RETRY_DELAYS_MS, retry_while_in_use};
     use std::io::ErrorKind::{NotFound, PermissionDenied, ResourceBusy};
 
     #[test]
@@ -283,13 +311,13 @@ mod tests {
                 PermissionDenied,
                 99,
                 Err(PermissionDenied),
-                RETRY_DELAYS.len(),
+                RETRY_DELAYS_MS.len(),
             ),
             (NotFound, 1, Err(NotFound), 0),
         ] {
             let mut failures = std::iter::repeat_n(kind, n_failures);
             let mut waits = Vec::new();
-            let result = retry(
+            let result = retry_while_in_use(
                 || failures.next().map_or(Ok(()), |kind| Err(kind.into())),
                 |delay| waits.push(delay),
             );

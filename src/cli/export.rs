@@ -1,9 +1,9 @@
 //! Turns a protocol of the deck into files for another model checker.
 
 use crate::cli::arguments::Options;
-use crate::cli::output::{Output, Purpose};
-use crate::cli::{Failure, files, say, show_mistakes};
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, any_mistake, suggest};
+use crate::cli::output::{OutputKind, StagedOutput};
+use crate::cli::{Failure, files, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use crate::protocol;
 use crate::protocol::program::Program;
 use crate::site::Inputs;
@@ -11,36 +11,40 @@ use crate::tla;
 use std::path::Path;
 
 /// Writes a protocol as a TLA+ module with its configurations.
-pub fn tla(options: &Options, protocol_name: &str, folder: &Path) -> Result<(), Failure> {
-    let inputs = files::read(options)?;
+pub fn export_tla_command(
+    options: &Options,
+    protocol_name: &str,
+    folder: &Path,
+) -> Result<(), Failure> {
+    let inputs = files::read_deck(options)?;
     let mut diagnostics = Diagnostics::new();
-    let program = read(&inputs, protocol_name, &mut diagnostics);
-    diagnostics.extend(program.iter().flat_map(tla::refused));
-    show_mistakes(options, &diagnostics);
+    let program = parse_protocol(&inputs, protocol_name, &mut diagnostics);
+    diagnostics.extend(program.iter().flat_map(tla::check_exportable));
+    print_diagnostics(options, &diagnostics);
     let program = program
-        .filter(|_| !any_mistake(&diagnostics))
-        .ok_or(Failure::Mistakes)?;
+        .filter(|_| !has_errors(&diagnostics))
+        .ok_or(Failure::Content)?;
 
-    let exported = tla::export(protocol_name, &program);
+    let exported = tla::export_module(protocol_name, &program);
     let names: Vec<&str> = exported.iter().map(|(file, _)| file.as_str()).collect();
     let files = exported
         .iter()
         .map(|(file, text)| (file.clone(), text.as_bytes().into()));
-    Output::prepare(folder, Purpose::Export, files, options.quiet)?.publish()?;
+    StagedOutput::prepare(folder, OutputKind::Export, files, options.quiet)?.publish()?;
 
-    say(
+    print_unless_quiet(
         options,
         &format!("{} in {}\n", names.join(", "), folder.display()),
     )
 }
 
 /// Parses a protocol of a deck by name.
-fn read(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Program> {
+fn parse_protocol(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Program> {
     let path = format!("protocols/{name}.protocol");
     let display_path = format!("{}/{path}", inputs.content.name);
     if let Some(bytes) = inputs.content.files.get(&path) {
-        let source = Source::read(&display_path, bytes, diagnostics);
-        let program = protocol::read(&source);
+        let source = Source::from_bytes(&display_path, bytes, diagnostics);
+        let program = protocol::compile(&source);
         return program.map_err(|errors| diagnostics.extend(errors)).ok();
     }
 
@@ -50,10 +54,10 @@ fn read(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Pr
         name.strip_suffix(".protocol")
     });
     let empty_source = Source::new(display_path.as_str(), "");
-    let missing = Diagnostic::mistake(
-        empty_source.place(0..0),
+    let missing = Diagnostic::error(
+        empty_source.span(0..0),
         format!("`{display_path}` is missing"),
     );
-    diagnostics.push(missing.help(suggest::remedy(name, known)));
+    diagnostics.push(missing.help(suggest::unknown_name_help(name, known)));
     None
 }

@@ -3,12 +3,12 @@
 
 use crate::cli::Failure;
 use crate::cli::arguments::Options;
-use crate::cli::disk::{self, failure};
+use crate::cli::disk::{self, io_failure};
 use crate::deck::{image, photo};
-use crate::diagnostic::{Source, grouped};
-use crate::site::content::{TABLES, TRANSLATIONS};
-use crate::site::{Extras, Folder, Inputs};
-use crate::verify::Searches;
+use crate::diagnostic::{Source, format_thousands};
+use crate::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use crate::site::{BuildOptions, Folder, Inputs};
+use crate::verify::SearchMode;
 use crate::workspace::deck_files::{
     FileKind, MAIN_FILES, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
     is_hidden, is_template, looks_like_table,
@@ -35,7 +35,7 @@ const TEMPLATE_DEPTH_MAX: usize = 9;
 
 /// Returns the options for the deck in `folder`. That may also be a project from `synod new`, with
 /// the deck in `content` and perhaps templates beside it.
-pub fn options_for(options: &Options, folder: &Path) -> Options {
+pub fn options_for_deck(options: &Options, folder: &Path) -> Options {
     let inner = folder.join("content");
     let is_deck = |folder: &Path| folder.join(SETTINGS_FILE).is_file();
 
@@ -55,8 +55,8 @@ pub fn options_for(options: &Options, folder: &Path) -> Options {
 
 /// Reads a deck. The content folder must exist. The template folder must exist only if it was given
 /// explicitly.
-pub fn read(options: &Options) -> Result<Inputs, Failure> {
-    let mut inputs = texts(options)?;
+pub fn read_deck(options: &Options) -> Result<Inputs, Failure> {
+    let mut inputs = read_deck_without_images(options)?;
     // Images in the deck's folder and its direct subfolders have to be readable.
     let images = read_folder(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
     let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
@@ -87,7 +87,7 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
         let bytes_left = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
         let max = bytes_left.min(image::FILE_BYTES_MAX) as u64;
         entry.metadata().ok().filter(|file| file.len() <= max)?;
-        let bytes = disk::read(entry.path(), max).ok()??;
+        let bytes = disk::read_input(entry.path(), max).ok()??;
         n_bytes += bytes.len();
         Some((name, bytes))
     };
@@ -100,7 +100,7 @@ fn is_image(path: &str) -> bool {
 }
 
 /// Reads a deck without its images.
-pub fn texts(options: &Options) -> Result<Inputs, Failure> {
+pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
     let (content, templates) = (&options.content, options.templates());
 
     if !disk::is_folder(content)? {
@@ -110,13 +110,13 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
             "`synod new DIR` makes a deck to start from"
         };
         let content = content.display();
-        return Err(Failure::Machine(format!(
+        return Err(Failure::System(format!(
             "there is no folder `{content}`; {remedy}"
         )));
     }
 
     if !disk::is_folder(templates)? && options.templates.is_some() {
-        return Err(Failure::Machine(format!(
+        return Err(Failure::System(format!(
             "there is no folder `{}`; make it, or leave --templates out",
             templates.display()
         )));
@@ -129,7 +129,9 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
         } else {
             LARGE_BYTES_MAX
         };
-        files.extend(disk::read(&content.join(name), max)?.map(|bytes| (name.to_string(), bytes)));
+        files.extend(
+            disk::read_input(&content.join(name), max)?.map(|bytes| (name.to_string(), bytes)),
+        );
     }
     // A build only needs the names of these, for a hint.
     files.extend(
@@ -140,7 +142,7 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
 
     for (folder, kind, max) in [
         (PROTOCOLS_FOLDER, FileKind::Protocol, TEXT_BYTES_MAX),
-        (TRANSLATIONS, FileKind::Translation, LARGE_BYTES_MAX),
+        (TRANSLATIONS_DIR, FileKind::Translation, LARGE_BYTES_MAX),
     ] {
         let is_wanted = |name: &str| classify_file(&format!("{folder}{name}")) == Some(kind);
         let path = content.join(folder.trim_end_matches('/'));
@@ -148,13 +150,20 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
         files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
     }
 
-    let unread = list_misnamed_files(&content.join(TRANSLATIONS)).into_iter();
-    for name in unread.filter(|name| !TABLES.iter().any(|extension| name.ends_with(extension))) {
-        files.entry(format!("{TRANSLATIONS}{name}")).or_default();
+    let unread = list_misnamed_files(&content.join(TRANSLATIONS_DIR)).into_iter();
+    for name in unread.filter(|name| {
+        !TABLE_EXTENSIONS
+            .iter()
+            .any(|extension| name.ends_with(extension))
+    }) {
+        files
+            .entry(format!("{TRANSLATIONS_DIR}{name}"))
+            .or_default();
     }
 
     // Without these results, everything is searched again.
-    let checks = disk::read(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?.unwrap_or_default();
+    let checks =
+        disk::read_input(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?.unwrap_or_default();
 
     let display_name = |path: &Path| path.to_string_lossy().replace('\\', "/");
     Ok(Inputs {
@@ -167,8 +176,8 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
             files: read_folder(templates, TEMPLATE_DEPTH_MAX, &is_template, TEXT_BYTES_MAX)?,
         },
         checks: String::from_utf8(checks).unwrap_or_default(),
-        extras: Extras::default(),
-        searches: Searches::Now,
+        extras: BuildOptions::default(),
+        searches: SearchMode::Run,
         series: None,
     })
 }
@@ -195,12 +204,12 @@ fn is_misnamed(folder: &Path, name: &str) -> bool {
 }
 
 /// Returns whether the protocols and scenes of `deck` are the same as those on the disk.
-pub fn is_saved(content: &Path, deck: &Inputs) -> bool {
-    let mut files = deck.searched();
+pub fn are_searched_files_saved(content: &Path, deck: &Inputs) -> bool {
+    let mut files = deck.search_input_files();
     // Line endings make no difference.
-    let text = |bytes: &[u8]| Source::read("", bytes, &mut Vec::new());
+    let text = |bytes: &[u8]| Source::from_bytes("", bytes, &mut Vec::new());
     files.all(
-        |(name, bytes)| match disk::read(&content.join(name), LARGE_BYTES_MAX) {
+        |(name, bytes)| match disk::read_input(&content.join(name), LARGE_BYTES_MAX) {
             Ok(Some(saved)) => text(&saved) == text(bytes),
             _ => false,
         },
@@ -209,9 +218,9 @@ pub fn is_saved(content: &Path, deck: &Inputs) -> bool {
 
 /// Saves the search cache if it differs from `old_cache`. Errors are ignored: the only consequence
 /// is that the next command searches again.
-pub fn keep(deck_folder: &Path, old_cache: &str, new_cache: &str) {
+pub fn save_search_cache(deck_folder: &Path, old_cache: &str, new_cache: &str) {
     if new_cache != old_cache {
-        let _ = disk::replace(&deck_folder.join(SEARCH_CACHE_FILE), new_cache.as_bytes());
+        let _ = disk::write_atomically(&deck_folder.join(SEARCH_CACHE_FILE), new_cache.as_bytes());
     }
 }
 
@@ -247,7 +256,7 @@ fn read_folder(
                 match io::Error::from(error) {
                     // A dangling link.
                     error if error.kind() == ErrorKind::NotFound => continue,
-                    error => return Err(failure("read", &path, &error)),
+                    error => return Err(io_failure("read", &path, &error)),
                 }
             }
         };
@@ -259,7 +268,7 @@ fn read_folder(
         }
 
         n_entries += 1;
-        if !is_folder && let Some(bytes) = disk::read(path, bytes_max)? {
+        if !is_folder && let Some(bytes) = disk::read_input(path, bytes_max)? {
             n_bytes += bytes.len();
             files.insert(relative_name(folder, path)?, bytes);
         }
@@ -283,21 +292,21 @@ fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
     let name = path.strip_prefix(folder).unwrap_or(path).to_str();
     // A lossy conversion could give two files the same name.
     let name = name.ok_or_else(|| {
-        Failure::Machine(format!(
+        Failure::System(format!(
             "the name of `{}` is not UTF-8; rename it",
             path.display()
         ))
     })?;
 
-    Ok(photo::composed(&name.replace(MAIN_SEPARATOR, "/")))
+    Ok(photo::normalize_to_nfc(&name.replace(MAIN_SEPARATOR, "/")))
 }
 
 fn too_large_failure(path: &Path) -> Failure {
-    Failure::Machine(format!(
+    Failure::System(format!(
         "this folder has more than {} files and folders, or more than {} bytes (counted up to \
          `{}`), which is too much for a deck; move whatever does not belong to it",
-        grouped(ENTRIES_MAX as u64),
-        grouped(BYTES_MAX as u64),
+        format_thousands(ENTRIES_MAX as u64),
+        format_thousands(BYTES_MAX as u64),
         path.display()
     ))
 }

@@ -3,54 +3,61 @@
 use crate::archive;
 use crate::cli::arguments::Options;
 use crate::cli::browser::Browser;
-use crate::cli::picture::{is_ours, signed};
-use crate::cli::{Failure, disk, files, make, may_be_replaced, read, say};
+use crate::cli::picture::{append_signature, has_valid_signature};
+use crate::cli::{
+    Failure, build_and_report, check_replaceable, disk, files, print_unless_quiet, read_inputs,
+};
 use crate::page::links;
-use crate::site::Extras;
+use crate::site::BuildOptions;
 use std::path::PathBuf;
 
 /// The document that contains the deck for paper.
-const PAGE: &str = "print.html";
+const PRINT_PAGE: &str = "print.html";
 /// The countries that use the paper size Letter, as listed in Unicode's CLDR. All others use A4.
-const LETTER: [&str; 14] = [
+const LETTER_COUNTRIES: [&str; 14] = [
     "BZ", "CA", "CL", "CO", "CR", "GT", "MX", "NI", "PA", "PH", "PR", "SV", "US", "VE",
 ];
 
 /// Prints the deck in one of the layouts that the printable document offers, in the language of the
 /// deck or in another one.
-pub fn pdf(
+pub fn pdf_command(
     options: &Options,
     file: Option<PathBuf>,
     layout: &str,
     language: Option<&str>,
 ) -> Result<(), Failure> {
-    let extras = Extras {
+    let extras = BuildOptions {
         notes: layout == "notes",
-        ..Extras::default()
+        ..BuildOptions::default()
     };
     let (mut site, previous_cache) =
-        make(options, read(options, extras)?)?.ok_or(Failure::Mistakes)?;
-    files::keep(&options.content, &previous_cache, &site.checks);
+        build_and_report(options, read_inputs(options, extras)?)?.ok_or(Failure::Content)?;
+    files::save_search_cache(&options.content, &previous_cache, &site.checks);
 
     if let Some(language) = language {
         site = site
             .translations
             .remove(language)
-            .ok_or_else(|| untranslated(language))?;
+            .ok_or_else(|| missing_translation_error(language))?;
     }
 
-    let file = file.unwrap_or_else(|| format!("{}.pdf", archive::folder(&site.title)).into());
-    may_be_replaced(&file, "a document", is_ours)?;
+    let file = file
+        .unwrap_or_else(|| format!("{}.pdf", archive::folder_name_for_title(&site.title)).into());
+    check_replaceable(&file, "a document", has_valid_signature)?;
 
     let mut browser = Browser::find(&file)?;
-    let page = links::to_web(&site.files[PAGE].text(), &site.address);
+    let page = links::make_links_absolute(&site.files[PRINT_PAGE].text(), &site.address);
     // Without a window, browsers know no printer, and use Letter everywhere.
-    let page = page.replacen("<html ", &format!("<html data-paper=\"{}\" ", paper()), 1);
-    browser.keep(PAGE, with_spaces_in_bookmarks(&page).as_bytes())?;
-    let document = signed(&browser.print(&format!("{PAGE}#{layout}"))?);
+    let page = page.replacen(
+        "<html ",
+        &format!("<html data-paper=\"{}\" ", system_paper_size()),
+        1,
+    );
+    browser.write_page(PRINT_PAGE, with_spaces_in_bookmarks(&page).as_bytes())?;
+    let document = append_signature(&browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?);
 
-    disk::replace(&file, &document)?;
-    say(
+    disk::write_atomically(&file, &document)?;
+    print_unless_quiet(
         options,
         &format!("{}, {} kB\n", file.display(), document.len() / 1000),
     )
@@ -84,34 +91,34 @@ fn with_spaces_in_bookmarks(page: &str) -> String {
 }
 
 /// Returns the paper size of the country that this machine is set up for.
-fn paper() -> &'static str {
+fn system_paper_size() -> &'static str {
     let named = ["LC_ALL", "LC_PAPER"]
         .map(std::env::var)
         .into_iter()
         .flatten()
         .find(|name| !name.is_empty());
-    paper_of(&named.or_else(sys_locale::get_locale).unwrap_or_default())
+    paper_size_for_locale(&named.or_else(sys_locale::get_locale).unwrap_or_default())
 }
 
 /// Returns the paper size of a locale, such as `en_US.UTF-8` or `en-US`.
-fn paper_of(locale: &str) -> &'static str {
+fn paper_size_for_locale(locale: &str) -> &'static str {
     let mut parts = locale.split(['_', '-', '.', '@']);
-    if parts.any(|part| LETTER.contains(&part)) {
+    if parts.any(|part| LETTER_COUNTRIES.contains(&part)) {
         "letter"
     } else {
         "A4"
     }
 }
 
-fn untranslated(language: &str) -> Failure {
-    Failure::Machine(format!(
+fn missing_translation_error(language: &str) -> Failure {
+    Failure::System(format!(
         "the deck is not translated into `{language}`; `synod translate {language}` begins with it"
     ))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{paper_of, with_spaces_in_bookmarks};
+    use super::{paper_size_for_locale, with_spaces_in_bookmarks};
 
     #[test]
     fn headings_have_one_space_wherever_a_line_may_break() {
@@ -132,7 +139,7 @@ mod tests {
             ("C.UTF-8", "A4"),
             ("", "A4"),
         ] {
-            assert_eq!(paper_of(locale), paper, "{locale}");
+            assert_eq!(paper_size_for_locale(locale), paper, "{locale}");
         }
     }
 }

@@ -21,11 +21,11 @@ pub struct Pixels {
 }
 
 /// A rectangle: its left and top edge, its width and its height.
-pub type Part = [usize; 4];
+pub type Rect = [usize; 4];
 
 impl Pixels {
     /// Decodes a PNG file in RGB or RGBA. Returns `None` for anything else.
-    pub fn read(png: &[u8]) -> Option<Pixels> {
+    pub fn decode_png(png: &[u8]) -> Option<Pixels> {
         let mut decoder = Decoder::new(Cursor::new(png));
         decoder.set_transformations(Transformations::normalize_to_color8());
         let mut reader = decoder.read_info().ok()?;
@@ -48,7 +48,7 @@ impl Pixels {
     }
 
     /// Returns a part of the image, or `None` if the rectangle reaches beyond the edges.
-    pub fn part(&self, [left, top, width, height]: Part) -> Option<Pixels> {
+    pub fn crop(&self, [left, top, width, height]: Rect) -> Option<Pixels> {
         if left + width > self.width || top + height > self.height {
             return None;
         }
@@ -66,25 +66,25 @@ impl Pixels {
     }
 
     /// Encodes the image as a PNG file.
-    pub fn png(&self) -> Option<Vec<u8>> {
+    pub fn encode_png(&self) -> Option<Vec<u8>> {
         let colour = if self.channels == 3 {
             ColorType::Rgb
         } else {
             ColorType::Rgba
         };
-        self.written(colour, Vec::new(), &self.bytes)
+        self.encode_png_data(colour, Vec::new(), &self.bytes)
     }
 
     /// Encodes the image as a PNG file of at most this size. If necessary, it has fewer colours and
     /// less detail: photos are small only as JPEG files, but people have links to this one.
-    pub fn png_within(&self, bytes_max: usize) -> Option<Vec<u8>> {
+    pub fn encode_png_within(&self, bytes_max: usize) -> Option<Vec<u8>> {
         // The side of a block in pixels and the number of colours, from the best quality to the
         // worst.
         let coarser = [(1, 256), (1, 64), (2, 256), (2, 64), (4, 64)]
             .into_iter()
-            .map(|(block, n_colours)| self.coarse(block, n_colours));
+            .map(|(block, n_colours)| self.encode_quantized_png(block, n_colours));
 
-        std::iter::once_with(|| self.png())
+        std::iter::once_with(|| self.encode_png())
             .chain(coarser)
             .flatten()
             .find(|file| file.len() <= bytes_max)
@@ -92,9 +92,9 @@ impl Pixels {
 
     /// Encodes the image as a PNG file with a palette. All pixels of a square block get the same
     /// colour.
-    fn coarse(&self, block_size: usize, n_colours: usize) -> Option<Vec<u8>> {
+    fn encode_quantized_png(&self, block_size: usize, n_colours: usize) -> Option<Vec<u8>> {
         let opaque: Vec<u8> = self
-            .colours()
+            .rgb_pixels()
             .flat_map(|[red, green, blue]| [red, green, blue, u8::MAX])
             .collect();
         // The quantizer takes RGBA. It samples every tenth pixel, its usual trade of quality for
@@ -115,11 +115,16 @@ impl Pixels {
                 indexes.extend_from_within(start..start + self.width);
             }
         }
-        self.written(ColorType::Indexed, palette.color_map_rgb(), &indexes)
+        self.encode_png_data(ColorType::Indexed, palette.color_map_rgb(), &indexes)
     }
 
     /// Encodes other pixel data as a PNG file with the size of this image.
-    fn written(&self, colour: ColorType, palette: Vec<u8>, bytes: &[u8]) -> Option<Vec<u8>> {
+    fn encode_png_data(
+        &self,
+        colour: ColorType,
+        palette: Vec<u8>,
+        bytes: &[u8],
+    ) -> Option<Vec<u8>> {
         let width = u32::try_from(self.width).ok()?;
         let height = u32::try_from(self.height).ok()?;
         let mut file = Vec::new();
@@ -137,14 +142,14 @@ impl Pixels {
         Some(file)
     }
 
-    fn colours(&self) -> impl Iterator<Item = [u8; 3]> {
+    fn rgb_pixels(&self) -> impl Iterator<Item = [u8; 3]> {
         self.bytes
             .chunks_exact(self.channels)
             .map(|pixel| [pixel[0], pixel[1], pixel[2]])
     }
 
     /// Returns the smallest rectangle that contains all differences from an image of the same size.
-    fn differs(&self, other: &Pixels) -> Option<Part> {
+    fn difference_bounds(&self, other: &Pixels) -> Option<Rect> {
         let is_different = |y: &usize| self.row(*y) != other.row(*y);
         let top = (0..self.height).find(is_different)?;
         let bottom = (0..self.height).rfind(is_different)?;
@@ -170,63 +175,63 @@ impl Pixels {
 
 /// An animation. Each frame stores only the rectangle that has changed.
 #[derive(Default)]
-pub struct Film {
+pub struct Animation {
     last: Option<Pixels>,
-    changes: Vec<Change>,
+    changes: Vec<FrameDelta>,
 }
 
 /// The pixels that change in a frame, and how long the picture then stays, in hundredths of a
 /// second.
-struct Change {
-    at: Part,
+struct FrameDelta {
+    rect: Rect,
     pixels: Pixels,
-    lasts: u16,
+    centiseconds: u16,
 }
 
-impl Film {
+impl Animation {
     /// Adds a frame. If it equals the previous one, that one lasts longer instead.
-    pub fn add(&mut self, frame: Pixels, centiseconds: u16) {
+    pub fn add_frame(&mut self, frame: Pixels, centiseconds: u16) {
         let part = match &self.last {
-            Some(last) => last.differs(&frame),
+            Some(last) => last.difference_bounds(&frame),
             None => Some([0, 0, frame.width, frame.height]),
         };
         let change = part.and_then(|rect| {
-            let pixels = frame.part(rect)?;
-            Some(Change {
-                at: rect,
+            let pixels = frame.crop(rect)?;
+            Some(FrameDelta {
+                rect,
                 pixels,
-                lasts: centiseconds,
+                centiseconds,
             })
         });
 
         if let Some(change) = change {
             self.changes.push(change);
         } else if let Some(change) = self.changes.last_mut() {
-            change.lasts = change.lasts.saturating_add(centiseconds);
+            change.centiseconds = change.centiseconds.saturating_add(centiseconds);
         }
         self.last = Some(frame);
     }
 
     /// Encodes the animation as a GIF file that loops. Returns `None` if it is empty or too large.
-    pub fn gif(&self) -> Option<Vec<u8>> {
+    pub fn encode_gif(&self) -> Option<Vec<u8>> {
         let size = |length: usize| u16::try_from(length).ok();
         let last = self.last.as_ref()?;
 
-        let mut palette = Palette::of(&self.changes);
+        let mut palette = Palette::from_frames(&self.changes);
         let colours = palette.colours.concat();
         let (width, height) = (size(last.width)?, size(last.height)?);
         let mut encoder = Encoder::new(Vec::new(), width, height, &colours).ok()?;
         encoder.set_repeat(Repeat::Infinite).ok()?;
 
-        for Change {
-            at: [left, top, width, height],
+        for FrameDelta {
+            rect: [left, top, width, height],
             pixels,
-            lasts,
+            centiseconds: lasts,
         } in &self.changes
         {
             let indexes: Vec<u8> = pixels
-                .colours()
-                .map(|colour| palette.nearest(colour))
+                .rgb_pixels()
+                .map(|colour| palette.nearest_index(colour))
                 .collect();
 
             let frame = Frame {
@@ -248,17 +253,17 @@ impl Film {
 struct Palette {
     colours: Vec<[u8; 3]>,
     /// A cache of the index of the nearest colour.
-    known: HashMap<[u8; 3], u8, FxBuildHasher>,
+    nearest_cache: HashMap<[u8; 3], u8, FxBuildHasher>,
 }
 
 impl Palette {
     /// Chooses the colours that occur most often.
-    fn of(changes: &[Change]) -> Palette {
+    fn from_frames(changes: &[FrameDelta]) -> Palette {
         let mut counts: BTreeMap<[u8; 3], u64> = BTreeMap::new();
-        for Change { pixels, .. } in changes {
+        for FrameDelta { pixels, .. } in changes {
             // Most pixels have the colour of the one before, so counting runs saves lookups.
             let mut run = ([0; 3], 0);
-            for colour in pixels.colours() {
+            for colour in pixels.rgb_pixels() {
                 if colour != run.0 {
                     *counts.entry(run.0).or_default() += run.1;
                     run = (colour, 0);
@@ -279,21 +284,24 @@ impl Palette {
 
         Palette {
             colours,
-            known: HashMap::default(),
+            nearest_cache: HashMap::default(),
         }
     }
 
-    fn nearest(&mut self, colour: [u8; 3]) -> u8 {
-        let Palette { colours, known } = self;
+    fn nearest_index(&mut self, colour: [u8; 3]) -> u8 {
+        let Palette {
+            colours,
+            nearest_cache: known,
+        } = self;
         *known.entry(colour).or_insert_with(|| {
             let colours = (0..=u8::MAX).zip(colours.iter());
-            let nearest = colours.min_by_key(|(_, other)| distance(**other, colour));
+            let nearest = colours.min_by_key(|(_, other)| squared_colour_distance(**other, colour));
             nearest.map_or(0, |(index, _)| index)
         })
     }
 }
 
-fn distance(first: [u8; 3], second: [u8; 3]) -> u32 {
+fn squared_colour_distance(first: [u8; 3], second: [u8; 3]) -> u32 {
     let parts = first.into_iter().zip(second);
     parts
         .map(|(first, second)| u32::from(first.abs_diff(second)).pow(2))
@@ -302,7 +310,7 @@ fn distance(first: [u8; 3], second: [u8; 3]) -> u32 {
 
 #[cfg(test)]
 mod tests {
-    use super::{Film, Pixels};
+    use super::{Animation, Pixels};
 
     fn pixels(rows: &[&[u8]]) -> Pixels {
         let bytes = rows.concat().iter().flat_map(|grey| [*grey; 3]).collect();
@@ -317,9 +325,10 @@ mod tests {
     #[test]
     fn a_picture_is_the_same_after_it_was_written() {
         let picture = pixels(&[&[1, 2, 3], &[4, 5, 6]]);
-        let read = Pixels::read(&picture.png().expect("it is small")).expect("it is a picture");
+        let read = Pixels::decode_png(&picture.encode_png().expect("it is small"))
+            .expect("it is a picture");
         assert_eq!((read.width, read.height, read.bytes), (3, 2, picture.bytes));
-        assert!(Pixels::read(b"no picture").is_none());
+        assert!(Pixels::decode_png(b"no picture").is_none());
     }
 
     #[test]
@@ -337,7 +346,7 @@ mod tests {
             bytes: (0..299 * 157 * 3).map(|_| next()).collect(),
         };
         // A picture of 1200 × 630 pixels may have 300 kB.
-        let file = photo.png_within(18_000).expect("it can be written");
+        let file = photo.encode_png_within(18_000).expect("it can be written");
         assert!(file.len() <= 18_000);
         let read = png::Decoder::new(std::io::Cursor::new(file)).read_info();
         let size = read.expect("it is a picture").info().size();
@@ -346,15 +355,15 @@ mod tests {
 
     #[test]
     fn a_film_has_a_frame_for_each_change_and_nothing_else() {
-        let mut film = Film::default();
+        let mut film = Animation::default();
         for (rows, lasts) in [
             ([[0, 0, 0], [0, 0, 0]], 10),
             ([[0, 0, 0], [0, 0, 0]], 10),
             ([[0, 9, 0], [0, 0, 9]], 10),
         ] {
-            film.add(pixels(&[&rows[0], &rows[1]]), lasts);
+            film.add_frame(pixels(&[&rows[0], &rows[1]]), lasts);
         }
-        let file = film.gif().expect("it is small");
+        let file = film.encode_gif().expect("it is small");
         let mut reader = gif::DecodeOptions::new()
             .read_info(&file[..])
             .expect("it is a GIF");

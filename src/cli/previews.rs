@@ -2,21 +2,25 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::browser::{Browser, Size};
-use crate::cli::{Failure, disk, warn};
+use crate::cli::{Failure, disk, print_warning};
 use crate::page::contents::Contents;
 use crate::page::preview::{self, HEIGHT, WIDTH};
 use crate::site::Site;
 
 /// How many slides are drawn at once.
-const SLIDES_MAX: usize = 24;
+const BATCH_SLIDES_MAX: usize = 24;
 /// The size of a file in bytes above which WhatsApp shows no picture, less a margin.
 const BYTES_MAX: usize = 290_000;
 
 /// Adds the pictures that the pages of a site and of its translations name.
-pub fn add(options: &Options, site: &mut Site, render_missing: bool) -> Result<(), Failure> {
-    add_own(options, "", site, render_missing)?;
+pub fn add_preview_images(
+    options: &Options,
+    site: &mut Site,
+    render_missing: bool,
+) -> Result<(), Failure> {
+    add_previews_in_folder(options, "", site, render_missing)?;
     for (language, site) in &mut site.translations {
-        add_own(options, language, site, render_missing)?;
+        add_previews_in_folder(options, language, site, render_missing)?;
     }
     Ok(())
 }
@@ -24,7 +28,7 @@ pub fn add(options: &Options, site: &mut Site, render_missing: bool) -> Result<(
 /// Adds the pictures for one language, whose pages are in this subfolder of the output. If a page
 /// there is unchanged, its picture is reused. The others are drawn if `render_missing`, and
 /// otherwise left out until the next build.
-fn add_own(
+fn add_previews_in_folder(
     options: &Options,
     folder: &str,
     site: &mut Site,
@@ -34,7 +38,7 @@ fn add_own(
     let mut missing = Vec::new();
 
     for page in site.previews.clone() {
-        let name = preview::picture(&page);
+        let name = preview::preview_image_name(&page);
         let previous = disk::read_output(&folder.join(&page))?;
         let current = site.files.get(&page).map(Contents::bytes);
         let is_same = previous.as_deref() == current.as_deref();
@@ -49,12 +53,12 @@ fn add_own(
         return Ok(());
     }
 
-    disk::make_folder(&options.out)?;
+    disk::create_folder(&options.out)?;
     // The name `page` does not matter: the browser gets its temporary folder beside it.
     let drawn = Browser::find(&options.out.join("page")).and_then(|mut browser| {
         missing
-            .chunks(SLIDES_MAX)
-            .map(|pages| drawn(&mut browser, site, pages))
+            .chunks(BATCH_SLIDES_MAX)
+            .map(|pages| render_previews(&mut browser, site, pages))
             .collect::<Result<Vec<_>, Failure>>()
     });
 
@@ -66,7 +70,7 @@ fn add_own(
         }
         Err(failure) => {
             let reason = failure.into_message();
-            warn(
+            print_warning(
                 options,
                 &format!("links to this deck are shown without a picture: {reason}"),
             );
@@ -76,7 +80,7 @@ fn add_own(
 }
 
 /// Renders the pictures of these pages, and returns them with their file names.
-fn drawn(
+fn render_previews(
     browser: &mut Browser,
     site: &Site,
     pages: &[String],
@@ -85,7 +89,7 @@ fn drawn(
 
     for page in pages {
         let contents = &site.files[page];
-        browser.keep(page, &contents.bytes())?;
+        browser.write_page(page, &contents.bytes())?;
 
         // A slide in a frame with this name shows neither controls nor later sentences. A beat
         // beyond the last one reveals all points that appear one by one.
@@ -101,9 +105,14 @@ fn drawn(
         width: WIDTH,
         height: HEIGHT,
     };
-    let drawn = browser.draw_all(&frames, size, style)?;
+    let drawn = browser.screenshot_elements(&frames, size, style)?;
     let pictures = pages.iter().zip(drawn);
     Ok(pictures
-        .filter_map(|(page, pixels)| Some((preview::picture(page), pixels?.png_within(BYTES_MAX)?)))
+        .filter_map(|(page, pixels)| {
+            Some((
+                preview::preview_image_name(page),
+                pixels?.encode_png_within(BYTES_MAX)?,
+            ))
+        })
         .collect())
 }

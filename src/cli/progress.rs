@@ -3,84 +3,84 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::table;
-use crate::cli::{Failure, complain, draw, say};
-use crate::diagnostic::shown::shown_on_one_line;
-use crate::diagnostic::{counted, grouped};
+use crate::cli::{Failure, eprint_escaped, eprint_styled, print_unless_quiet};
+use crate::diagnostic::shown::escape_single_line;
+use crate::diagnostic::{format_count, format_thousands};
 use crate::site::Progress;
-use crate::verify::session::{News, Verdict};
+use crate::verify::session::{SearchEvent, Verdict};
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
 use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
 /// How long a command runs before any progress is shown.
-const SILENCE: Duration = Duration::from_millis(500);
+const INITIAL_DELAY: Duration = Duration::from_millis(500);
 /// The minimum time between two updates.
-const PAUSE: Duration = Duration::from_millis(100);
+const UPDATE_INTERVAL: Duration = Duration::from_millis(100);
 /// The same where there is no terminal, so that each update is a line of its own.
-const LONG_PAUSE: Duration = Duration::from_secs(5);
+const LOG_INTERVAL: Duration = Duration::from_secs(5);
 /// The assumed width of a terminal that does not report one, in characters.
-const COLUMNS: usize = 80;
+const DEFAULT_WIDTH: usize = 80;
 
 /// Which verdicts of searches are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdicts {
+pub enum VerdictFilter {
     /// All, as the result of the command.
-    Result,
+    All,
     /// Only those of searches that were not cached, once the command has run for a while.
-    New,
+    Uncached,
 }
 
 /// The progress of a running command.
 pub struct ProgressLine<'a> {
     options: &'a Options,
-    verdicts: Verdicts,
+    verdicts: VerdictFilter,
     is_terminal: bool,
     started: Instant,
-    shown_at: Option<Instant>,
+    last_update: Option<Instant>,
     /// The current search, and when it started or resumed.
     search: Option<(String, Instant)>,
     /// The time that each search has taken before that.
-    took: BTreeMap<String, Duration>,
+    search_durations: BTreeMap<String, Duration>,
     /// The subject of the last verdict, whose heading has been printed.
-    subject: String,
+    last_subject: String,
     /// The first failure to write the output.
-    failure: Result<(), Failure>,
+    write_result: Result<(), Failure>,
 }
 
 impl<'a> ProgressLine<'a> {
     /// Starts showing progress.
-    pub fn begin(options: &'a Options, verdicts: Verdicts) -> ProgressLine<'a> {
+    pub fn new(options: &'a Options, verdicts: VerdictFilter) -> ProgressLine<'a> {
         ProgressLine {
             options,
             verdicts,
             is_terminal: std::io::stderr().is_terminal(),
             started: Instant::now(),
-            shown_at: None,
+            last_update: None,
             search: None,
-            took: BTreeMap::new(),
-            subject: String::new(),
-            failure: Ok(()),
+            search_durations: BTreeMap::new(),
+            last_subject: String::new(),
+            write_result: Ok(()),
         }
     }
 
     /// Shows the current progress. Returns `Break` if the output can no longer be written, because
     /// then there is no point in continuing.
-    pub fn show(&mut self, progress: Progress<'_>) -> ControlFlow<()> {
+    pub fn update(&mut self, progress: Progress<'_>) -> ControlFlow<()> {
         match progress {
-            Progress::Searches(News::Verdict(verdict)) => {
-                self.turn_to(None);
-                self.show_verdict(verdict);
+            Progress::Searches(SearchEvent::Verdict(verdict)) => {
+                self.switch_search_timer(None);
+                self.print_verdict(verdict);
             }
-            Progress::Searches(News::Search { of, .. }) => {
-                self.turn_to(Some(of));
-                self.show_state(progress);
+            Progress::Searches(SearchEvent::Search { of, .. }) => {
+                self.switch_search_timer(Some(of));
+                self.print_status_line(progress);
             }
-            Progress::Searched { .. } => self.turn_to(None),
-            Progress::Pages { .. } => self.show_state(progress),
+            Progress::Searched { .. } => self.switch_search_timer(None),
+            Progress::Pages { .. } => self.print_status_line(progress),
         }
 
-        if self.failure.is_ok() {
+        if self.write_result.is_ok() {
             ControlFlow::Continue(())
         } else {
             ControlFlow::Break(())
@@ -88,71 +88,76 @@ impl<'a> ProgressLine<'a> {
     }
 
     /// Clears the progress line. Fails if some output could not be written.
-    pub fn end(mut self) -> Result<(), Failure> {
+    pub fn finish(mut self) -> Result<(), Failure> {
         self.clear();
-        self.failure
+        self.write_result
     }
 
     /// Stops the clock of the previous search and starts that of the next one.
-    fn turn_to(&mut self, search: Option<&str>) {
+    fn switch_search_timer(&mut self, search: Option<&str>) {
         let current = self.search.as_ref().map(|(name, _)| name.as_str());
         if current == search {
             return;
         }
 
         if let Some((name, since)) = self.search.take() {
-            *self.took.entry(name).or_default() += since.elapsed();
+            *self.search_durations.entry(name).or_default() += since.elapsed();
         }
         self.search = search.map(|name| (name.to_string(), Instant::now()));
     }
 
-    fn show_verdict(&mut self, verdict: &Verdict) {
+    fn print_verdict(&mut self, verdict: &Verdict) {
         let Verdict {
             subject,
             searched,
             kept,
             ..
         } = verdict;
-        let elapsed = self.took.get(&format!("{subject}: {searched}")).copied();
+        let elapsed = self
+            .search_durations
+            .get(&format!("{subject}: {searched}"))
+            .copied();
 
         match self.verdicts {
-            Verdicts::Result => {
+            VerdictFilter::All => {
                 self.clear();
-                let is_new = std::mem::replace(&mut self.subject, subject.clone()) != *subject;
-                let text = table::verdict(verdict, elapsed, is_new);
-                if self.failure.is_ok() {
-                    self.failure = say(self.options, &text);
+                let is_new = std::mem::replace(&mut self.last_subject, subject.clone()) != *subject;
+                let text = table::format_verdict(verdict, elapsed, is_new);
+                if self.write_result.is_ok() {
+                    self.write_result = print_unless_quiet(self.options, &text);
                 }
             }
-            Verdicts::New if *kept || self.options.quiet => {}
+            VerdictFilter::Uncached if *kept || self.options.quiet => {}
             // In a file or a pipe, the output must not depend on how fast the machine is.
-            Verdicts::New if self.is_terminal && self.started.elapsed() > SILENCE => {
+            VerdictFilter::Uncached
+                if self.is_terminal && self.started.elapsed() > INITIAL_DELAY =>
+            {
                 self.clear();
-                complain(&table::verdict_in_short(verdict, elapsed));
+                eprint_escaped(&table::format_verdict_line(verdict, elapsed));
             }
-            Verdicts::New => {}
+            VerdictFilter::Uncached => {}
         }
     }
 
-    fn show_state(&mut self, progress: Progress<'_>) {
+    fn print_status_line(&mut self, progress: Progress<'_>) {
         let (delay, interval) = if self.is_terminal {
-            (SILENCE, PAUSE)
+            (INITIAL_DELAY, UPDATE_INTERVAL)
         } else {
-            (LONG_PAUSE, LONG_PAUSE)
+            (LOG_INTERVAL, LOG_INTERVAL)
         };
         let is_due = self
-            .shown_at
+            .last_update
             .is_none_or(|updated| updated.elapsed() > interval);
         if self.options.quiet || !is_due || self.started.elapsed() < delay {
             return;
         }
 
-        self.shown_at = Some(Instant::now());
-        let words = in_words(progress);
-        let line = shown_on_one_line(&words);
+        self.last_update = Some(Instant::now());
+        let words = describe_progress(progress);
+        let line = escape_single_line(&words);
 
         if !self.is_terminal {
-            complain(&format!("{line}\n"));
+            eprint_escaped(&format!("{line}\n"));
             return;
         }
 
@@ -162,34 +167,38 @@ impl<'a> ProgressLine<'a> {
             .chars()
             .take(terminal_width().saturating_sub(1))
             .collect();
-        draw(&format!("\r\x1b[K{line}"));
+        eprint_styled(&format!("\r\x1b[K{line}"));
     }
 
     /// Clears the progress line.
     fn clear(&mut self) {
-        if self.is_terminal && self.shown_at.take().is_some() {
-            draw("\r\x1b[K");
+        if self.is_terminal && self.last_update.take().is_some() {
+            eprint_styled("\r\x1b[K");
         }
     }
 }
 
-fn in_words(progress: Progress<'_>) -> String {
+fn describe_progress(progress: Progress<'_>) -> String {
     match progress {
         Progress::Pages { pages, of } => {
-            format!("{} of {} pages", grouped(pages as u64), grouped(of as u64))
+            format!(
+                "{} of {} pages",
+                format_thousands(pages as u64),
+                format_thousands(of as u64)
+            )
         }
-        Progress::Searches(News::Search {
+        Progress::Searches(SearchEvent::Search {
             of,
             states,
             transitions,
         }) => {
             format!(
                 "{}, {}, {of}",
-                counted(states, "state"),
-                counted(transitions, "transition")
+                format_count(states, "state"),
+                format_count(transitions, "transition")
             )
         }
-        Progress::Searches(News::Verdict(verdict)) => verdict.subject.clone(),
+        Progress::Searches(SearchEvent::Verdict(verdict)) => verdict.subject.clone(),
         Progress::Searched { .. } => String::new(),
     }
 }
@@ -198,7 +207,7 @@ fn in_words(progress: Progress<'_>) -> String {
 #[cfg(unix)]
 fn terminal_width() -> usize {
     let size = rustix::termios::tcgetwinsize(std::io::stderr());
-    size.map_or(COLUMNS, |size| usize::from(size.ws_col))
+    size.map_or(DEFAULT_WIDTH, |size| usize::from(size.ws_col))
         .max(20)
 }
 

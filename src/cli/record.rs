@@ -6,53 +6,55 @@ use std::collections::BTreeSet;
 
 /// The start of the first line. Manifests of format 1 have no such line, and the oldest of them
 /// have the size of each file between its hash and its name.
-const FORMAT: &str = "format ";
+const FORMAT_PREFIX: &str = "format ";
 /// The format that we write.
-const FORMAT_NOW: &str = "format 3";
+const CURRENT_FORMAT: &str = "format 3";
 /// The one before, whose checksums are SHA-256.
-const FORMAT_BEFORE: &str = "format 2";
+const SHA256_FORMAT: &str = "format 2";
 
 /// Pairs of name and checksum. While a command replaces files, a name can have two of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct FileRecord(BTreeSet<(String, String)>);
+pub struct Manifest(BTreeSet<(String, String)>);
 
-impl FileRecord {
+impl Manifest {
     /// Adds a file with these bytes.
-    pub fn add(&mut self, name: &str, bytes: &[u8]) {
+    pub fn add_file(&mut self, name: &str, bytes: &[u8]) {
         self.0.insert((name.to_string(), checksum(bytes)));
     }
 
     /// Parses a manifest. Malformed lines are skipped, and so is a whole manifest whose format is
     /// newer than ours.
-    pub fn parse(text: &str) -> FileRecord {
+    pub fn parse(text: &str) -> Manifest {
         let first = text.lines().next().unwrap_or_default();
-        if first.starts_with(FORMAT) && ![FORMAT_NOW, FORMAT_BEFORE].contains(&first) {
-            return FileRecord::default();
+        if first.starts_with(FORMAT_PREFIX) && ![CURRENT_FORMAT, SHA256_FORMAT].contains(&first) {
+            return Manifest::default();
         }
 
-        let is_first_format = !first.starts_with(FORMAT);
-        let entries = text.lines().filter_map(|line| entry(line, is_first_format));
-        FileRecord(entries.collect())
+        let is_first_format = !first.starts_with(FORMAT_PREFIX);
+        let entries = text
+            .lines()
+            .filter_map(|line| parse_entry(line, is_first_format));
+        Manifest(entries.collect())
     }
 
     /// Serializes the manifest in the current format.
-    pub fn print(&self) -> String {
+    pub fn serialize(&self) -> String {
         let lines: String = self
             .0
             .iter()
             .map(|(name, checksum)| format!("{checksum} {name}\n"))
             .collect();
-        format!("{FORMAT_NOW}\n{lines}")
+        format!("{CURRENT_FORMAT}\n{lines}")
     }
 
     /// Returns whether Synod wrote this file with these bytes.
-    pub fn holds(&self, name: &str, bytes: &[u8]) -> bool {
+    pub fn has_file_with_contents(&self, name: &str, bytes: &[u8]) -> bool {
         let is_known = |checksum| self.0.contains(&(name.to_string(), checksum));
-        is_known(checksum(bytes)) || is_known(sha256(bytes))
+        is_known(checksum(bytes)) || is_known(sha256_hex(bytes))
     }
 
     /// Returns whether Synod wrote a file with this name.
-    pub fn has(&self, name: &str) -> bool {
+    pub fn has_file(&self, name: &str) -> bool {
         // The empty checksum sorts before all entries with this name.
         let from = (name.to_string(), String::new());
         let next = self.0.range(from..).next();
@@ -60,19 +62,19 @@ impl FileRecord {
     }
 
     /// Returns the names of all files.
-    pub fn names(&self) -> BTreeSet<&str> {
+    pub fn file_names(&self) -> BTreeSet<&str> {
         self.0.iter().map(|(name, _)| name.as_str()).collect()
     }
 
     /// Returns the entries of both manifests.
-    pub fn and(&self, other: &FileRecord) -> FileRecord {
-        FileRecord(self.0.union(&other.0).cloned().collect())
+    pub fn union(&self, other: &Manifest) -> Manifest {
+        Manifest(self.0.union(&other.0).cloned().collect())
     }
 
     /// Returns the manifest without the files whose names are also in the other one.
-    pub fn without(&self, other: &FileRecord) -> FileRecord {
-        let others = other.names();
-        FileRecord(
+    pub fn without_files_in(&self, other: &Manifest) -> Manifest {
+        let others = other.file_names();
+        Manifest(
             self.0
                 .iter()
                 .filter(|(name, _)| !others.contains(name.as_str()))
@@ -83,7 +85,7 @@ impl FileRecord {
 }
 
 /// Parses the name and the checksum in a line. Returns `None` if the name leads out of the folder.
-fn entry(line: &str, is_first_format: bool) -> Option<(String, String)> {
+fn parse_entry(line: &str, is_first_format: bool) -> Option<(String, String)> {
     let (checksum, rest) = line.split_once(' ')?;
     let name = if is_first_format {
         rest.rsplit(' ').next()?
@@ -105,7 +107,7 @@ fn checksum(bytes: &[u8]) -> String {
 }
 
 /// Returns the SHA-256 of some bytes, in hexadecimal.
-pub fn sha256(bytes: &[u8]) -> String {
+pub fn sha256_hex(bytes: &[u8]) -> String {
     Sha256::digest(bytes)
         .iter()
         .map(|byte| format!("{byte:02x}"))
@@ -114,34 +116,40 @@ pub fn sha256(bytes: &[u8]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{FileRecord, checksum, sha256};
+    use super::{Manifest, checksum, sha256_hex};
 
     #[test]
     fn a_record_reads_what_it_printed_and_what_earlier_versions_did() {
-        let mut record = FileRecord::default();
-        record.add("1.html", b"one");
-        record.add("de/a b.html", b"");
-        let text = record.print();
-        assert_eq!(FileRecord::parse(&text), record);
-        let second_format = format!("format 2\n{} 1.html", sha256(b"one"));
-        assert!(FileRecord::parse(&second_format).holds("1.html", b"one"));
-        let first_format = format!("{} 7012 1.html", sha256(b"one"));
-        assert!(FileRecord::parse(&first_format).holds("1.html", b"one"));
-        assert!(FileRecord::parse(&first_format.replace(" 7012", "")).holds("1.html", b"one"));
-        assert_eq!(
-            FileRecord::parse(&text.replace("format 3", "format 4")),
-            FileRecord::default()
+        let mut record = Manifest::default();
+        record.add_file("1.html", b"one");
+        record.add_file("de/a b.html", b"");
+        let text = record.serialize();
+        assert_eq!(Manifest::parse(&text), record);
+        let second_format = format!("format 2\n{} 1.html", sha256_hex(b"one"));
+        assert!(Manifest::parse(&second_format).has_file_with_contents("1.html", b"one"));
+        let first_format = format!("{} 7012 1.html", sha256_hex(b"one"));
+        assert!(Manifest::parse(&first_format).has_file_with_contents("1.html", b"one"));
+        assert!(
+            Manifest::parse(&first_format.replace(" 7012", ""))
+                .has_file_with_contents("1.html", b"one")
         );
-        assert!(record.holds("1.html", b"one"));
-        assert!(!record.holds("1.html", b"two") && !record.holds("de/a b.html", b"one"));
+        assert_eq!(
+            Manifest::parse(&text.replace("format 3", "format 4")),
+            Manifest::default()
+        );
+        assert!(record.has_file_with_contents("1.html", b"one"));
+        assert!(
+            !record.has_file_with_contents("1.html", b"two")
+                && !record.has_file_with_contents("de/a b.html", b"one")
+        );
     }
 
     #[test]
     fn a_damaged_record_never_names_a_file_elsewhere() {
         let hash = checksum(b"");
         for name in ["", "../1.html", "a/../../b", "/etc/passwd", ".git", "a\\b"] {
-            let record = FileRecord::parse(&format!("{hash} {name}"));
-            assert_eq!(record, FileRecord::default(), "{name}");
+            let record = Manifest::parse(&format!("{hash} {name}"));
+            assert_eq!(record, Manifest::default(), "{name}");
         }
     }
 }

@@ -1,34 +1,34 @@
 //! Prints a run that an author has played as a story.
 
 use crate::cli::arguments::Options;
-use crate::cli::{Failure, files, say, show_mistakes};
-use crate::diagnostic::{Diagnostic, Diagnostics, any_mistake};
-use crate::scene::link::Linked;
-use crate::scene::record::{Stop, record};
-use crate::site::{self, content::playing};
-use crate::verify::Searches;
+use crate::cli::{Failure, files, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostic, Diagnostics, has_errors};
+use crate::scene::link::RunLink;
+use crate::scene::record::{RecordingStop, record_story};
+use crate::site::{self, content::find_playable_scene};
+use crate::verify::SearchMode;
 use std::ops::ControlFlow;
 
 /// Prints the lines that make this run the story of a scene.
-pub fn print(
+pub fn print_recorded_story(
     options: &Options,
     scene_name: &str,
-    run: &Linked,
-    stops: &[Stop],
+    run: &RunLink,
+    stops: &[RecordingStop],
 ) -> Result<(), Failure> {
-    let mut inputs = files::read(options)?;
-    inputs.searches = Searches::Later;
+    let mut inputs = files::read_deck(options)?;
+    inputs.searches = SearchMode::CachedOnly;
     let mut diagnostics = Diagnostics::new();
-    let content = site::read_content(
+    let content = site::load_content(
         &inputs,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,
     );
 
-    let scene = if any_mistake(&diagnostics) {
+    let scene = if has_errors(&diagnostics) {
         None
     } else {
-        playing(
+        find_playable_scene(
             &content.scenes,
             scene_name,
             &inputs.content,
@@ -36,16 +36,16 @@ pub fn print(
         )
     };
     let edits = scene.and_then(|(scene, play)| {
-        let recorded = record(scene, play, run, stops).map_err(|error| error.to_string());
-        let edits = recorded.and_then(|recording| recording.edits(scene));
-        let to_diagnostic = |message| Diagnostic::mistake(scene.place.clone(), message);
+        let recorded = record_story(scene, play, run, stops).map_err(|error| error.to_string());
+        let edits = recorded.and_then(|recording| recording.to_edits(scene));
+        let to_diagnostic = |message| Diagnostic::error(scene.span.clone(), message);
         edits
             .map_err(|message| diagnostics.push(to_diagnostic(message)))
             .ok()
     });
 
-    show_mistakes(options, &diagnostics);
-    let edits = edits.ok_or(Failure::Mistakes)?;
+    print_diagnostics(options, &diagnostics);
+    let edits = edits.ok_or(Failure::Content)?;
     let lines: Vec<&str> = edits.iter().map(|(_, text)| text.trim_start()).collect();
-    say(options, &(lines.join("\n") + "\n"))
+    print_unless_quiet(options, &(lines.join("\n") + "\n"))
 }

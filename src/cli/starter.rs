@@ -1,13 +1,13 @@
 //! Writes a deck to start from: a small one, or a lesson.
 
 use crate::cli::Failure;
-use crate::cli::disk::{self, failure};
-use crate::workspace::starter::{Lesson, files};
+use crate::cli::disk::{self, io_failure};
+use crate::workspace::starter::{Lesson, new_deck_files};
 use std::fs;
 use std::path::Path;
 
 /// Lists the lessons, one per line.
-pub fn list(lessons: &[Lesson]) -> String {
+pub fn format_lesson_list(lessons: &[Lesson]) -> String {
     let width = lessons
         .iter()
         .map(|lesson| lesson.name.len())
@@ -22,13 +22,13 @@ pub fn list(lessons: &[Lesson]) -> String {
 /// Writes a deck to `dir`: `lesson` if given, otherwise a small one. Returns a message about what
 /// to do next. Fails if the folder is not empty. If the deck cannot be written completely, the
 /// folder stays empty.
-pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
-    disk::make_folder(dir)?;
-    disk::clear_drafts(dir);
+pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
+    disk::create_folder(dir)?;
+    disk::remove_stale_drafts(dir);
 
-    let mut entries = fs::read_dir(dir).map_err(|error| failure("read", dir, &error))?;
+    let mut entries = fs::read_dir(dir).map_err(|error| io_failure("read", dir, &error))?;
     if entries.next().is_some() {
-        return Err(Failure::Machine(format!(
+        return Err(Failure::System(format!(
             "`{}` already exists; choose a new folder",
             dir.display()
         )));
@@ -39,12 +39,13 @@ pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
         Some(lesson) => format!("the lesson \u{201c}{}\u{201d}", lesson.title()),
     };
 
-    let draft = disk::drafts_in(dir).map_err(|error| failure("write", dir, &error))?;
-    for (name, bytes) in files(lesson) {
-        disk::draft(&draft, dir, &Path::new("content").join(name), &bytes)?;
+    let draft =
+        disk::create_drafts_folder(dir).map_err(|error| io_failure("write", dir, &error))?;
+    for (name, bytes) in new_deck_files(lesson) {
+        disk::write_draft(&draft, dir, &Path::new("content").join(name), &bytes)?;
     }
 
-    disk::draft(
+    disk::write_draft(
         &draft,
         dir,
         Path::new("dist/.gitignore"),
@@ -54,19 +55,19 @@ pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
     // The deck comes last: once it is there, everything is.
     for name in ["dist", "content"] {
         let path = dir.join(name);
-        let moved = disk::rename(&draft.path().join(name), &path);
-        moved.map_err(|error| failure("write", &path, &error))?;
+        let moved = disk::rename_with_retry(&draft.path().join(name), &path);
+        moved.map_err(|error| io_failure("write", &path, &error))?;
     }
 
     Ok(format!(
         "{description} is in {}. To see it change while you write:\n\n  cd {} && synod watch --open\n",
         dir.display(),
-        pasted(&dir.to_string_lossy())
+        shell_quote(&dir.to_string_lossy())
     ))
 }
 
 /// Quotes a word if necessary, so that it can be pasted into a shell.
-fn pasted(word: &str) -> String {
+fn shell_quote(word: &str) -> String {
     let is_plain = |letter: char| letter.is_alphanumeric() || "/._-+@%:,".contains(letter);
     if word.chars().all(is_plain) {
         word.to_string()

@@ -2,13 +2,17 @@
 
 use crate::checker::finding::Unit;
 use crate::checker::result::SearchResult;
-use crate::diagnostic::counted;
+use crate::diagnostic::format_count;
 use crate::verify::session::Verdict;
 use std::time::Duration;
 
 /// Formats the result of a search: its size and duration, then what it reached and how runs end.
 /// `elapsed` is `None` for a cached result.
-pub fn verdict(verdict: &Verdict, elapsed: Option<Duration>, is_new_subject: bool) -> String {
+pub fn format_verdict(
+    verdict: &Verdict,
+    elapsed: Option<Duration>,
+    is_new_subject: bool,
+) -> String {
     let Verdict {
         subject,
         searched,
@@ -21,7 +25,10 @@ pub fn verdict(verdict: &Verdict, elapsed: Option<Duration>, is_new_subject: boo
         String::new()
     };
 
-    let mut text = format!("{header}  {searched}\n    {}\n", seen(facts, elapsed));
+    let mut text = format!(
+        "{header}  {searched}\n    {}\n",
+        format_search_statistics(facts, elapsed)
+    );
     if !facts.broken.is_empty() {
         text.push_str(&format!("    breaks: {}\n", facts.broken));
     }
@@ -35,7 +42,7 @@ pub fn verdict(verdict: &Verdict, elapsed: Option<Duration>, is_new_subject: boo
         Unit::Runs => "run",
     };
 
-    let end = |(name, count): (&String, &u64)| format!("{name} ({})", counted(*count, unit));
+    let end = |(name, count): (&String, &u64)| format!("{name} ({})", format_count(*count, unit));
     let ends: Vec<String> = facts.outcomes.iter().map(end).collect();
     if !ends.is_empty() {
         text.push_str(&format!("    can end: {}\n", ends.join(", ")));
@@ -45,34 +52,43 @@ pub fn verdict(verdict: &Verdict, elapsed: Option<Duration>, is_new_subject: boo
 }
 
 /// Formats the result of a search on one line.
-pub fn verdict_in_short(verdict: &Verdict, elapsed: Option<Duration>) -> String {
+pub fn format_verdict_line(verdict: &Verdict, elapsed: Option<Duration>) -> String {
     let Verdict {
         subject,
         searched,
         facts,
         ..
     } = verdict;
-    format!("{subject}: {searched}: {}\n", seen(facts, elapsed))
+    format!(
+        "{subject}: {searched}: {}\n",
+        format_search_statistics(facts, elapsed)
+    )
 }
 
-fn seen(result: &SearchResult, elapsed: Option<Duration>) -> String {
+fn format_search_statistics(result: &SearchResult, elapsed: Option<Duration>) -> String {
     let elapsed = elapsed.map_or("kept".to_string(), |elapsed| {
         format!("{:.1} s", elapsed.as_secs_f64())
     });
     let (visited, depth) = (result.states, result.depth);
-    let steps = |noun| counted(result.transitions, noun);
+    let steps = |noun| format_count(result.transitions, noun);
 
     match (result.counted, result.complete) {
         (Unit::Walks, _) => {
-            let (walks, longest) = (counted(visited, "random walk"), counted(depth, "step"));
+            let (walks, longest) = (
+                format_count(visited, "random walk"),
+                format_count(depth, "step"),
+            );
             format!("{walks} of up to {longest}, {}, {elapsed}", steps("step"))
         }
         (Unit::Runs, _) => {
-            let (runs, longest) = (counted(visited, "timed run"), counted(depth, "event"));
+            let (runs, longest) = (
+                format_count(visited, "timed run"),
+                format_count(depth, "event"),
+            );
             format!("{runs} of up to {longest}, {}, {elapsed}", steps("event"))
         }
         (Unit::States, true) => {
-            let states = counted(visited, "state");
+            let states = format_count(visited, "state");
             format!(
                 "{states}, {}, depth {depth}, {elapsed}",
                 steps("transition")
@@ -80,7 +96,7 @@ fn seen(result: &SearchResult, elapsed: Option<Duration>) -> String {
         }
         (Unit::States, false) => format!(
             "{}, {}, {elapsed}, incomplete: all states up to depth {depth}",
-            counted(visited, "state"),
+            format_count(visited, "state"),
             steps("transition")
         ),
     }

@@ -1,37 +1,37 @@
 //! Prints the story of a scene for its author to proofread.
 
 use crate::cli::arguments::Options;
-use crate::cli::{Failure, files, say, show_mistakes};
-use crate::diagnostic::{Diagnostics, any_mistake};
+use crate::cli::{Failure, files, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostics, has_errors};
 use crate::scene::play::Play;
 use crate::scene::{Scene, proof};
-use crate::site::{self, Progress, content::playing};
-use crate::verify::Searches;
+use crate::site::{self, Progress, content::find_playable_scene};
+use crate::verify::SearchMode;
 use std::ops::ControlFlow;
 
 /// Prints each sentence of `scene`, or of all scenes that play, with what happens during it.
-pub fn tell(options: &Options, scene: Option<&str>) -> Result<(), Failure> {
-    let mut inputs = files::read(options)?;
-    inputs.searches = Searches::Later;
+pub fn tell_command(options: &Options, scene: Option<&str>) -> Result<(), Failure> {
+    let mut inputs = files::read_deck(options)?;
+    inputs.searches = SearchMode::CachedOnly;
     let mut diagnostics = Diagnostics::new();
     let mut on_progress = |_: Progress<'_>| ControlFlow::Continue(());
-    let content = site::read_content(&inputs, &mut on_progress, &mut diagnostics);
+    let content = site::load_content(&inputs, &mut on_progress, &mut diagnostics);
 
     let playable = content
         .scenes
         .iter()
         .filter_map(|scene| Some((scene, scene.play.as_ref()?)));
     let selected: Vec<(&Scene, &Play)> = match scene {
-        Some(_) if any_mistake(&diagnostics) => Vec::new(),
-        Some(name) => playing(&content.scenes, name, &inputs.content, &mut diagnostics)
+        Some(_) if has_errors(&diagnostics) => Vec::new(),
+        Some(name) => find_playable_scene(&content.scenes, name, &inputs.content, &mut diagnostics)
             .into_iter()
             .collect(),
         None => playable.collect(),
     };
 
-    show_mistakes(options, &diagnostics);
-    if any_mistake(&diagnostics) {
-        return Err(Failure::Mistakes);
+    print_diagnostics(options, &diagnostics);
+    if has_errors(&diagnostics) {
+        return Err(Failure::Content);
     }
 
     let mut text = String::new();
@@ -39,17 +39,17 @@ pub fn tell(options: &Options, scene: Option<&str>) -> Result<(), Failure> {
         text.push_str(&format!(
             "[scene.{}]\n{}",
             selected_scene.name,
-            proof::read(play)
+            proof::format_transcript(play)
         ));
         // Without a sentence, there is nothing to proofread yet.
         let beats = &play.story.beats;
         if scene.is_some() && !beats.is_empty() && beats.iter().all(|beat| beat.say.is_none()) {
             text.push_str(&format!(
                 "\nA story to start from:\n\n{}",
-                proof::draft(play)
+                proof::draft_story_toml(play)
             ));
         }
     }
 
-    say(options, &text)
+    print_unless_quiet(options, &text)
 }

@@ -3,14 +3,14 @@
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::trace_deck::TraceDeck;
 use crate::cli::watch;
-use crate::cli::{Failure, build, open_page, say, show_mistakes};
-use crate::diagnostic::{Diagnostics, counted};
-use crate::site::Extras;
+use crate::cli::{Failure, build_command, open_in_browser, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostics, format_count};
+use crate::site::BuildOptions;
 use std::path::{Path, PathBuf};
 
 /// Writes a deck that narrates the trace in `file`, and builds its pages. Keeps rebuilding it if
 /// `should_watch`, and opens it in a browser if `should_open`.
-pub fn trace(
+pub fn trace_command(
     options: &Options,
     file: &Path,
     folder: Option<PathBuf>,
@@ -31,14 +31,14 @@ pub fn trace(
     }
 
     let mut diagnostics = Diagnostics::new();
-    let deck = trace_deck.write(&mut diagnostics)?;
-    show_mistakes(&options, &diagnostics);
-    let (n_states, narrated) = deck.ok_or(Failure::Mistakes)?.states;
+    let deck = trace_deck.write_content(&mut diagnostics)?;
+    print_diagnostics(&options, &diagnostics);
+    let (n_states, narrated) = deck.ok_or(Failure::Content)?.state_counts;
 
-    build(&options, Extras::default())?;
+    build_command(&options, BuildOptions::default())?;
     let index = options.out.join("index.html");
 
-    let states = counted(n_states, "state");
+    let states = format_count(n_states, "state");
     let narrated = if narrated < n_states {
         format!("{narrated} of {states}")
     } else {
@@ -48,10 +48,10 @@ pub fn trace(
     let (page, settings) = (index.display(), trace_deck.settings.display());
     let text =
         format!("{narrated} in {page}. To tell them better, edit {settings} and run this again\n");
-    say(&options, &text)?;
+    print_unless_quiet(&options, &text)?;
 
     if should_open {
-        open_page(&index);
+        open_in_browser(&index);
     }
     Ok(())
 }

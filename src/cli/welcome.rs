@@ -4,7 +4,7 @@
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
 use crate::cli::watch::watch_and_notify;
-use crate::cli::{Failure, complain, files, open_page, say, starter};
+use crate::cli::{Failure, eprint_escaped, files, open_in_browser, print_unless_quiet, starter};
 use crate::site;
 use crate::workspace::starter::{Lesson, LessonChoice, LessonList, LessonSummary};
 use axum::Router;
@@ -45,7 +45,7 @@ struct ServerState {
 }
 
 /// Serves the page, and watches the lessons that are opened there, until the user interrupts it.
-pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
+pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     let (events, received) = channel();
     let folder = lessons_folder();
     let state = ServerState {
@@ -70,11 +70,11 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     })?;
 
     let address = format!("http://127.0.0.1:{port}/");
-    say(
+    print_unless_quiet(
         options,
         &format!("Synod is in your browser, at {address}\nTo end it, close this window.\n"),
     )?;
-    open_page(&address);
+    open_in_browser(&address);
 
     thread::scope(|scope| {
         let mut addresses = BTreeMap::new();
@@ -87,13 +87,13 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
                 if !addresses.contains_key(&deck) {
                     addresses.insert(deck.clone(), start_watch(scope, options, &deck, lessons)?);
                 }
-                open_page(&addresses[&deck]);
+                open_in_browser(&addresses[&deck]);
                 Ok(())
             });
 
             let opened = opened.map_err(Failure::into_message);
             if let Err(message) = &opened {
-                complain(&format!("{message}\n"));
+                eprint_escaped(&format!("{message}\n"));
             }
             let _ = reply.send(opened);
         }
@@ -134,7 +134,7 @@ fn create_lesson(
     let path = paths
         .find(|path| !path.exists())
         .expect("there are enough numbers");
-    starter::write(&path, lesson)?;
+    starter::write_new_deck(&path, lesson)?;
     Ok(path)
 }
 
@@ -145,7 +145,7 @@ fn start_watch<'scope>(
     deck: &Path,
     lessons: &'scope [Lesson],
 ) -> Result<String, Failure> {
-    let mut options = files::options_for(options, deck);
+    let mut options = files::options_for_deck(options, deck);
     options.out = deck.join("dist");
     let watch_options = WatchOptions {
         open: false,
@@ -162,7 +162,7 @@ fn start_watch<'scope>(
             let _ = started.send(Err(failure));
         }
     });
-    let stopped = |_| Failure::Machine(format!("cannot watch `{}`", deck.display()));
+    let stopped = |_| Failure::System(format!("cannot watch `{}`", deck.display()));
     start.recv().map_err(stopped)?
 }
 
@@ -196,7 +196,7 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
                 quiet: true,
                 verbose: false,
             };
-            let title = site::title(&files::texts(&options).ok()?)?;
+            let title = site::parse_deck_title(&files::read_deck_without_images(&options).ok()?)?;
             let name = entry.file_name().into_string().ok()?;
             Some(LessonSummary { name, title })
         })

@@ -6,19 +6,19 @@
 //! page is safe even if a check misses something.
 
 use crate::deck::ROLES;
-use crate::deck::code::{coloured, escaped};
-use crate::deck::filler::clean;
-use crate::deck::foreign::{self, Warning};
+use crate::deck::code::{escape_html, highlight_protocol_line};
+use crate::deck::filler::strip_fillers;
+use crate::deck::foreign::{self, MarkupWarning};
 use crate::deck::formula;
 use crate::deck::image::Image;
-use crate::deck::markdown::{self, Markdown};
-use crate::deck::pasted::COLUMN;
-use crate::deck::punctuation::Punctuation;
-use crate::deck::quotes::Quotes;
+use crate::deck::markdown::{self, PreparedMarkdown};
+use crate::deck::pasted::COLUMN_MARKER;
+use crate::deck::punctuation::PunctuationTracker;
+use crate::deck::quotes::QuoteLocalizer;
 use crate::deck::sanitizer::Sanitizer;
 use crate::deck::web;
 use crate::diagnostic::help::Help;
-use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, Source, suggest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, Span, suggest};
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
 use math_core::MathDisplay;
@@ -49,7 +49,7 @@ impl Default for CaptionRoles {
 
 impl CaptionRoles {
     /// Returns the CSS class of a role, given its name or its plural.
-    fn class_of(&self, word: &str) -> Option<&'static str> {
+    fn css_class_for_role(&self, word: &str) -> Option<&'static str> {
         self.classes
             .get(word)
             .or_else(|| self.classes.get(word.strip_suffix('s')?))
@@ -59,13 +59,13 @@ impl CaptionRoles {
 
 /// Everything about a deck that is needed to render its texts.
 #[derive(Clone, Copy)]
-pub struct Captions<'a> {
+pub struct CaptionContext<'a> {
     /// Resolves a link target to a page of the deck. Returns an empty name for a hidden slide, and
     /// `None` if there is no such page.
-    pub page: &'a dyn Fn(&str) -> Option<String>,
+    pub resolve_page: &'a dyn Fn(&str) -> Option<String>,
     /// Whether a line break in the text is also one on the page. In a file that is wrapped to fit
     /// an editor, it is not.
-    pub keeps_lines: bool,
+    pub preserves_line_breaks: bool,
     /// The roles whose colours words may have.
     pub roles: &'a CaptionRoles,
     /// The language of the deck, which has its own quotation marks.
@@ -78,26 +78,28 @@ pub struct Captions<'a> {
     pub translation: Option<&'a Translation>,
 }
 
-impl Captions<'_> {
+impl CaptionContext<'_> {
     /// Returns the cell in the language of the pages.
-    fn translated<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
-        self.translation
-            .map_or_else(|| cell.clone(), |translation| translation.cell(cell))
+    fn translate_cell<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
+        self.translation.map_or_else(
+            || cell.clone(),
+            |translation| translation.translate_cell(cell),
+        )
     }
 }
 
 /// The maximum nesting depth of lists, quotes, links and so on. Deeper nesting is of no use in
 /// browsers, and is slow to sanitize because the sanitizer looks at all open elements whenever it
 /// opens another.
-const NESTED_MAX: usize = 16;
+const NESTING_DEPTH_MAX: usize = 16;
 
 /// How many characters are scanned for the end of an image's file name.
 const FILE_NAME_MAX: usize = 500;
 
 /// The inline HTML tags that authors may write.
-const WORD_TAGS: [&str; 9] = ["b", "del", "em", "i", "s", "strong", "sub", "sup", "u"];
+const INLINE_TAGS: [&str; 9] = ["b", "del", "em", "i", "s", "strong", "sub", "sup", "u"];
 /// The languages of code blocks that other programs draw as diagrams.
-const DIAGRAMS: [&str; 6] = ["d2", "dot", "graphviz", "mermaid", "plantuml", "puml"];
+const DIAGRAM_LANGUAGES: [&str; 6] = ["d2", "dot", "graphviz", "mermaid", "plantuml", "puml"];
 /// A caption, ready for a page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
@@ -115,17 +117,17 @@ pub struct Caption {
 
 /// Where the images of a text go.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Images {
+pub enum ImagePlacement {
     /// Where the author has put them.
-    Inside,
+    Inline,
     /// In [`Caption::images`], because they are the picture of the slide. Those in lists and tables
     /// stay there.
-    Apart,
+    Extracted,
 }
 
 /// The purpose of a text, which decides what it may contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum TextKind {
     Caption,
     /// A title, or another single line.
     Line,
@@ -135,31 +137,32 @@ enum Kind {
 
 /// Stands in for an image while the HTML is sanitized, because the sanitizer allows neither `<img>`
 /// nor `data:` URLs. A deck cannot contain this control character.
-const IMAGE: char = '\u{3}';
+const IMAGE_PLACEHOLDER: char = '\u{3}';
 
 /// Renders a caption, without the speaker notes that other programs embed in it.
-pub fn read(
+pub fn render_caption(
     cell: &Cell<'_>,
-    placement: Images,
-    context: &Captions<'_>,
+    placement: ImagePlacement,
+    context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let cell = &context.translated(cell);
-    let lines = markdown::lines_of(cell.text);
-    let (public, warnings) = foreign::without_notes(&lines);
+    let cell = &context.translate_cell(cell);
+    let lines = markdown::expand_line_ending_br_tags(cell.text);
+    let (public, warnings) = foreign::blank_hidden_blocks(&lines);
     diagnostics.extend(warnings.into_iter().map(|warning| {
-        Diagnostic::warning(cell.place_of(warning.range), warning.message).help(warning.help)
+        Diagnostic::warning(cell.subspan(warning.range), warning.message).help(warning.help)
     }));
 
-    let markdown = Markdown::of(&public);
+    let markdown = PreparedMarkdown::from_cell(&public);
     // In a text with columns, each image stays in its column.
-    let extracted_images =
-        (placement == Images::Apart && !markdown.text.contains(COLUMN)).then(String::new);
+    let extracted_images = (placement == ImagePlacement::Extracted
+        && !markdown.text.contains(COLUMN_MARKER))
+    .then(String::new);
 
-    read_as(
+    render_markdown(
         cell,
         &markdown,
-        Kind::Caption,
+        TextKind::Caption,
         extracted_images,
         context,
         diagnostics,
@@ -168,12 +171,16 @@ pub fn read(
 }
 
 /// Renders a single line, such as a title. Invalid markup is shown as it is written.
-pub fn line(cell: &Cell<'_>, context: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
-    let cell = &context.translated(cell);
-    let markdown = Markdown::line(cell.text);
-    let line = read_as(cell, &markdown, Kind::Line, None, context, diagnostics);
+pub fn render_line(
+    cell: &Cell<'_>,
+    context: &CaptionContext<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Caption {
+    let cell = &context.translate_cell(cell);
+    let markdown = PreparedMarkdown::from_single_line(cell.text);
+    let line = render_markdown(cell, &markdown, TextKind::Line, None, context, diagnostics);
     let Some(mut line) = line else {
-        return as_text(cell);
+        return literal_caption(cell);
     };
 
     let inner = line
@@ -186,27 +193,38 @@ pub fn line(cell: &Cell<'_>, context: &Captions<'_>, diagnostics: &mut Diagnosti
 
 /// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
 /// Markdown source.
-pub fn notes(cell: &Cell<'_>, context: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
-    let cell = context.translated(cell);
+pub fn render_notes(
+    cell: &Cell<'_>,
+    context: &CaptionContext<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Caption {
+    let cell = context.translate_cell(cell);
     let cell = Cell {
         text: cell.text.trim(),
-        place: cell.place.clone(),
+        span: cell.span.clone(),
     };
 
-    let markdown = Markdown::of(cell.text);
-    let notes = read_as(&cell, &markdown, Kind::Notes, None, context, diagnostics);
-    let text = markdown::with_line_breaks(cell.text).into_owned();
+    let markdown = PreparedMarkdown::from_cell(cell.text);
+    let notes = render_markdown(
+        &cell,
+        &markdown,
+        TextKind::Notes,
+        None,
+        context,
+        diagnostics,
+    );
+    let text = markdown::br_tags_to_hard_breaks(cell.text).into_owned();
     Caption {
         text,
-        ..notes.unwrap_or_else(|| as_text(&cell))
+        ..notes.unwrap_or_else(|| literal_caption(&cell))
     }
 }
 
 /// Returns the cell as literal text, without interpreting any markup.
-fn as_text(cell: &Cell<'_>) -> Caption {
+fn literal_caption(cell: &Cell<'_>) -> Caption {
     let text = cell.text.trim().to_string();
     Caption {
-        html: escaped(&text),
+        html: escape_html(&text),
         text,
         ..Caption::default()
     }
@@ -214,106 +232,109 @@ fn as_text(cell: &Cell<'_>) -> Caption {
 
 /// Renders prepared Markdown. Images are extracted if `extracted_images` is `Some`. Returns `None`
 /// if the text is nested too deeply.
-fn read_as(
+fn render_markdown(
     cell: &Cell<'_>,
-    markdown: &Markdown,
-    kind: Kind,
+    markdown: &PreparedMarkdown,
+    kind: TextKind,
     extracted_images: Option<String>,
-    context: &Captions<'_>,
+    context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Caption> {
     if cell.text.trim().is_empty() {
         return Some(Caption::default());
     }
 
-    let mut renderer = Reader {
+    let mut renderer = CaptionRenderer {
         cell,
-        captions: context,
+        context,
         markdown,
         kind,
-        punctuation: Punctuation::default(),
-        quotes: Quotes::of(context.language),
-        open: Vec::new(),
-        notes: Vec::new(),
-        is_note: false,
+        punctuation: PunctuationTracker::default(),
+        quotes: QuoteLocalizer::for_language(context.language),
+        open_tags: Vec::new(),
+        footnotes: Vec::new(),
+        is_in_footnote: false,
         images_follow: false,
         images_side: None,
         depth: 0,
-        number: None,
-        left: [None; 2],
+        next_item_number: None,
+        unparsed_markers: [None; 2],
         cell_end: 0,
         text: String::with_capacity(cell.text.len()),
-        inside: Vec::new(),
-        apart: extracted_images,
+        inline_images: Vec::new(),
+        extracted_images,
         diagnostics,
     };
 
-    let events = renderer.events()?;
+    let events = renderer.parse_events()?;
     let mut html = String::with_capacity(cell.text.len() * 2);
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    let html = web::in_new_tabs(&context.sanitizer.clean(&tidy(&html)));
+    let html = web::open_external_links_in_new_tabs(&context.sanitizer.sanitize(&tidy_html(&html)));
 
     // Now that the text is sanitized, put the images back.
-    let mut parts = html.trim_end().split(IMAGE);
+    let mut parts = html.trim_end().split(IMAGE_PLACEHOLDER);
     let mut html = parts.next().unwrap_or_default().to_string();
-    for (image, part) in renderer.inside.iter().zip(parts) {
+    for (image, part) in renderer.inline_images.iter().zip(parts) {
         html.extend([image, part]);
     }
 
-    let text = clean(&renderer.text).replace(COLUMN, "").trim().to_string();
+    let text = strip_fillers(&renderer.text)
+        .replace(COLUMN_MARKER, "")
+        .trim()
+        .to_string();
     Some(Caption {
-        html: in_columns(&with_signs_attached(&html)),
+        html: split_into_columns(&attach_punctuation_to_formulas(&html)),
         text,
         images_follow: renderer.images_follow,
         images_side: renderer.images_side,
-        images: renderer.apart.unwrap_or_default(),
+        images: renderer.extracted_images.unwrap_or_default(),
     })
 }
 
 /// Validates the Markdown events of one text, and rewrites them for the HTML writer.
-struct Reader<'a> {
+struct CaptionRenderer<'a> {
     cell: &'a Cell<'a>,
-    captions: &'a Captions<'a>,
-    markdown: &'a Markdown,
-    kind: Kind,
-    punctuation: Punctuation,
-    quotes: Quotes,
+    context: &'a CaptionContext<'a>,
+    markdown: &'a PreparedMarkdown,
+    kind: TextKind,
+    punctuation: PunctuationTracker,
+    quotes: QuoteLocalizer,
     /// The inline HTML tags that are currently open, with their ranges.
-    open: Vec<(&'static str, Range<usize>)>,
+    open_tags: Vec<(&'static str, Range<usize>)>,
     /// The names of the footnotes, in the order in which the text mentions them.
-    notes: Vec<String>,
+    footnotes: Vec<String>,
     /// Whether the current event is inside the definition of a footnote.
-    is_note: bool,
+    is_in_footnote: bool,
     /// The values for the fields of [`Caption`] with the same names.
     images_follow: bool,
     images_side: Option<&'static str>,
     /// The number of Markdown elements that are currently open.
     depth: usize,
     /// The number of the next item of the current list, if it does not count from 1.
-    number: Option<u64>,
+    next_item_number: Option<u64>,
     /// The offsets of the last `$` and the last `![` that the parser has left as plain text.
-    left: [Option<usize>; 2],
+    unparsed_markers: [Option<usize>; 2],
     /// The offset at which the last table cell ended.
     cell_end: usize,
     /// The text without markup.
     text: String,
     /// The HTML for each [`IMAGE_PLACEHOLDER`].
-    inside: Vec<String>,
+    inline_images: Vec<String>,
     /// The HTML of the images taken out of the text, or `None` if images stay inline.
-    apart: Option<String>,
+    extracted_images: Option<String>,
     diagnostics: &'a mut Diagnostics,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> CaptionRenderer<'a> {
     /// Returns whether invalid markup is shown literally, with a warning instead of an error. That
     /// applies to the texts that earlier versions did not treat as Markdown, so that old decks
     /// build.
     fn is_lenient(&self) -> bool {
-        self.kind != Kind::Caption
+        self.kind != TextKind::Caption
     }
 
     /// Parses the text into events for the HTML writer. Returns `None` if it is nested too deeply.
-    fn events(&mut self) -> Option<Vec<Event<'a>>> {
+    fn parse_events(&mut self) -> Option<Vec<Event<'a>>> {
         let mut options = Options::ENABLE_TABLES
             | Options::ENABLE_MATH
             | Options::ENABLE_STRIKETHROUGH
@@ -321,27 +342,31 @@ impl<'a> Reader<'a> {
         options.set(Options::ENABLE_SMART_PUNCTUATION, !self.is_lenient());
         let mut parser = Parser::new_ext(&self.markdown.text, options).into_offset_iter();
         let mut events: Vec<Event<'a>> = Vec::new();
-        for line in foreign::unused_links(&self.markdown.text, parser.reference_definitions()) {
+        for line in foreign::find_unused_link_definitions(
+            &self.markdown.text,
+            parser.reference_definitions(),
+        ) {
             let message = "this line defines a link that the text does not use, so it is left out";
-            self.warn(line, message, "to show it, remove the colon after `]`");
+            self.report_warning(line, message, "to show it, remove the colon after `]`");
         }
 
         while let Some((event, range)) = parser.next() {
-            if self.is_lenient() && !self.is_readable(&event, &range) {
+            if self.is_lenient() && !self.validate_lenient_markup(&event, &range) {
                 if let Event::Start(_) = event {
                     // Its contents stay literal too. Consuming them decrements the depth.
                     self.depth += 1;
-                    self.inner(&mut parser);
+                    self.consume_element_text(&mut parser);
                 }
 
-                push(&mut events, self.as_typed(range));
+                push_unless_blank(&mut events, self.emit_as_literal(range));
                 continue;
             }
 
-            self.check(&event, range.clone());
-            if self.depth + self.open.len() > NESTED_MAX {
-                let message = format!("more than {NESTED_MAX} nested lists, quotes or spans");
-                self.mistake(range, message, "write them one after another");
+            self.validate_event(&event, range.clone());
+            if self.depth + self.open_tags.len() > NESTING_DEPTH_MAX {
+                let message =
+                    format!("more than {NESTING_DEPTH_MAX} nested lists, quotes or spans");
+                self.report_error(range, message, "write them one after another");
                 return None;
             }
 
@@ -349,66 +374,71 @@ impl<'a> Reader<'a> {
                 Event::Start(Tag::Image {
                     dest_url, title, ..
                 }) => {
-                    let written = self.inner(&mut parser);
-                    let written = Written {
-                        name: &clean(&dest_url),
+                    let written = self.consume_element_text(&mut parser);
+                    let written = RawImage {
+                        name: &strip_fillers(&dest_url),
                         alt: &written,
                         title: &title,
                     };
-                    self.image(&written, range)
+                    self.render_image(&written, range)
                 }
                 Event::Start(Tag::CodeBlock(kind)) => {
-                    let code = self.inner(&mut parser);
-                    Some(self.code(&kind, &code, range))
+                    let code = self.consume_element_text(&mut parser);
+                    Some(self.render_code_block(&kind, &code, range))
                 }
-                Event::FootnoteReference(name) => Some(self.note(&name)),
+                Event::FootnoteReference(name) => Some(self.footnote_marker(&name)),
                 // A footnote becomes a line of small text where it is defined.
                 Event::Start(Tag::FootnoteDefinition(name)) => {
-                    self.is_note = true;
+                    self.is_in_footnote = true;
                     events.push(Event::Start(Tag::Paragraph));
                     events.push(Event::InlineHtml("<small>".into()));
-                    events.push(self.note(&name));
+                    events.push(self.footnote_marker(&name));
                     Some(Event::Text(" ".into()))
                 }
                 Event::End(TagEnd::FootnoteDefinition) => {
-                    self.is_note = false;
+                    self.is_in_footnote = false;
                     events.push(Event::InlineHtml("</small>".into()));
                     Some(Event::End(TagEnd::Paragraph))
                 }
-                Event::InlineMath(latex) => self.formula(&latex, MathDisplay::Inline, range),
-                Event::DisplayMath(latex) => self.formula(&latex, MathDisplay::Block, range),
-                Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph) if self.is_note => {
+                Event::InlineMath(latex) => self.render_formula(&latex, MathDisplay::Inline, range),
+                Event::DisplayMath(latex) => self.render_formula(&latex, MathDisplay::Block, range),
+                Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph)
+                    if self.is_in_footnote =>
+                {
                     None
                 }
-                event => Some(self.plain(event, &range)),
+                event => Some(self.rewrite_text_event(event, &range)),
             };
 
             if let Some(event) = event {
-                push(&mut events, event);
+                push_unless_blank(&mut events, event);
             }
         }
 
-        self.finish();
+        self.finish_paragraph();
         Some(events)
     }
 
     /// Returns the markup at `range` as literal text.
-    fn as_typed(&mut self, range: Range<usize>) -> Event<'a> {
-        self.check_foreign(range.clone());
-        let typed = clean(&self.markdown.text[range]).into_owned();
+    fn emit_as_literal(&mut self, range: Range<usize>) -> Event<'a> {
+        self.check_foreign_markup(range.clone());
+        let typed = strip_fillers(&self.markdown.text[range]).into_owned();
         self.text.push_str(&typed);
         Event::Text(typed.into())
     }
 
     /// Returns the source at `range` if it is punctuation that must not become typographic.
-    fn literal(&mut self, range: &Range<usize>) -> Option<&'a str> {
+    fn literal_punctuation(&mut self, range: &Range<usize>) -> Option<&'a str> {
         let text = self.markdown.text.as_str();
-        let is_literal = self.punctuation.is_literal(text, range.clone());
+        let is_literal = self.punctuation.must_stay_literal(text, range.clone());
         is_literal.then(|| &text[range.clone()])
     }
 
     /// Consumes the rest of the element that has just begun, and returns its text.
-    fn inner(&mut self, parser: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) -> String {
+    fn consume_element_text(
+        &mut self,
+        parser: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>,
+    ) -> String {
         self.depth -= 1;
         let (mut text, mut depth) = (String::new(), 1);
         for (event, range) in parser {
@@ -416,7 +446,9 @@ impl<'a> Reader<'a> {
                 Event::Start(_) => depth += 1,
                 Event::End(_) if depth == 1 => break,
                 Event::End(_) => depth -= 1,
-                Event::Text(words) => text.push_str(self.literal(&range).unwrap_or(&words)),
+                Event::Text(words) => {
+                    text.push_str(self.literal_punctuation(&range).unwrap_or(&words))
+                }
                 Event::Code(words) | Event::InlineMath(words) | Event::DisplayMath(words) => {
                     text.push_str(&words);
                 }
@@ -425,35 +457,42 @@ impl<'a> Reader<'a> {
             }
         }
 
-        clean(&text).into_owned()
+        strip_fillers(&text).into_owned()
     }
 
     /// Returns whether a lenient text can render this event as markup. Reports invalid links,
     /// images and formulas.
-    fn is_readable(&mut self, event: &Event<'_>, range: &Range<usize>) -> bool {
+    fn validate_lenient_markup(&mut self, event: &Event<'_>, range: &Range<usize>) -> bool {
         match event {
-            Event::InlineHtml(html) | Event::Html(html) => match (span_class(html), word_tag(html))
-            {
-                (Some(role), _) => self.captions.roles.classes.contains_key(role),
-                (None, Some(tag)) if html.starts_with("</") => {
-                    self.open.last().is_some_and(|(open, _)| *open == tag)
+            Event::InlineHtml(html) | Event::Html(html) => {
+                match (parse_span_class(html), inline_tag_name(html)) {
+                    (Some(role), _) => self.context.roles.classes.contains_key(role),
+                    (None, Some(tag)) if html.starts_with("</") => {
+                        self.open_tags.last().is_some_and(|(open, _)| *open == tag)
+                    }
+                    (None, Some(tag)) => {
+                        self.markdown.text[range.end..].contains(&format!("</{tag}>"))
+                    }
+                    (None, None) => is_line_break_tag(html),
                 }
-                (None, Some(tag)) => self.markdown.text[range.end..].contains(&format!("</{tag}>")),
-                (None, None) => is_break(html),
-            },
+            }
 
             Event::Start(Tag::Link {
                 link_type: LinkType::Email,
                 ..
             }) => true,
-            Event::Start(Tag::Link { dest_url, .. }) => self.link(&clean(dest_url), range.clone()),
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                self.check_link_target(&strip_fillers(dest_url), range.clone())
+            }
 
             Event::Start(Tag::Image { .. }) => {
                 let help = match self.kind {
-                    Kind::Notes => "describe it in words; only texts for readers can have images",
+                    TextKind::Notes => {
+                        "describe it in words; only texts for readers can have images"
+                    }
                     _ => "put it into the column `subtitle` or `more`",
                 };
-                self.mistake(range.clone(), "images cannot be shown here", help);
+                self.report_error(range.clone(), "images cannot be shown here", help);
                 false
             }
 
@@ -466,7 +505,7 @@ impl<'a> Reader<'a> {
                     MathDisplay::Inline
                 };
 
-                let is_formula = self.formula(latex, display, range.clone()).is_some();
+                let is_formula = self.render_formula(latex, display, range.clone()).is_some();
                 // This was only a trial: the formula is added to the plain text when it is
                 // rendered.
                 self.text.truncate(before);
@@ -478,29 +517,35 @@ impl<'a> Reader<'a> {
 
     /// Applies the deck's quotation marks, role colours and page names to an event of running text,
     /// and adds it to the plain text.
-    fn plain(&mut self, event: Event<'a>, range: &Range<usize>) -> Event<'a> {
+    fn rewrite_text_event(&mut self, event: Event<'a>, range: &Range<usize>) -> Event<'a> {
         let event = match event {
-            Event::SoftBreak if self.captions.keeps_lines => Event::HardBreak,
-            Event::InlineHtml(html) | Event::Html(html) if is_break(&html) => Event::HardBreak,
+            Event::SoftBreak if self.context.preserves_line_breaks => Event::HardBreak,
+            Event::InlineHtml(html) | Event::Html(html) if is_line_break_tag(&html) => {
+                Event::HardBreak
+            }
             // A heading is an error in a caption, and notes need no outline.
             Event::Start(Tag::Heading { .. }) => Event::Start(Tag::Paragraph),
             Event::End(TagEnd::Heading(_)) => Event::End(TagEnd::Paragraph),
-            Event::Text(words) => Event::Text(match self.literal(range) {
+            Event::Text(words) => Event::Text(match self.literal_punctuation(range) {
                 Some(typed) => typed.into(),
                 None if matches!(&self.markdown.text[range.clone()], "\"" | "'") => {
                     let after = self.markdown.text[range.end..].chars().next();
-                    self.quotes.mark(&words, after).map_or(words, CowStr::from)
+                    self.quotes
+                        .localize_mark(&words, after)
+                        .map_or(words, CowStr::from)
                 }
                 None => words,
             }),
-            event => to_page(in_colour(event, self.captions.roles), self.captions),
+            event => resolve_page_link(apply_role_colour(event, self.context.roles), self.context),
         };
 
         match &event {
             Event::Text(words) | Event::Code(words) => self.text.push_str(words),
-            Event::Start(Tag::List(first)) => self.number = first.filter(|first| *first != 1),
+            Event::Start(Tag::List(first)) => {
+                self.next_item_number = first.filter(|first| *first != 1)
+            }
             Event::Start(Tag::Item) => {
-                if let Some(number) = &mut self.number {
+                if let Some(number) = &mut self.next_item_number {
                     self.text.push_str(&format!("{number}. "));
                     *number += 1;
                 }
@@ -518,56 +563,56 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns the superscript for a footnote. Footnotes are numbered in order of first mention.
-    fn note(&mut self, name: &str) -> Event<'a> {
-        let known = self.notes.iter().position(|note| note == name);
+    fn footnote_marker(&mut self, name: &str) -> Event<'a> {
+        let known = self.footnotes.iter().position(|note| note == name);
         let index = known.unwrap_or_else(|| {
-            self.notes.push(name.to_string());
-            self.notes.len() - 1
+            self.footnotes.push(name.to_string());
+            self.footnotes.len() - 1
         });
 
         Event::InlineHtml(format!("<sup>{}</sup>", index + 1).into())
     }
 
     /// Loads an image and returns its placeholder, or `None` if it is extracted or has an error.
-    fn image(&mut self, raw: &Written<'_>, range: Range<usize>) -> Option<Event<'a>> {
+    fn render_image(&mut self, raw: &RawImage<'_>, range: Range<usize>) -> Option<Event<'a>> {
         let name = raw.name;
-        let image = match Image::read(name, self.captions.files) {
+        let image = match Image::load(name, self.context.files) {
             Ok(image) => image,
             Err((message, help)) => {
-                self.mistake(range, message, help);
+                self.report_error(range, message, help);
                 return None;
             }
         };
 
-        let (side, description) = side_of(raw.alt.trim());
+        let (side, description) = split_side_from_alt_text(raw.alt.trim());
         if description.is_empty() {
             let message = "this image has no description for people who cannot see it";
             let side = side.map_or(String::new(), |side| format!("{side}: "));
             let help =
                 format!("write it between the brackets: `![{side}two copies of a ledger]({name})`");
-            let warning = Diagnostic::warning(self.place(range.clone()), message);
+            let warning = Diagnostic::warning(self.source_span(range.clone()), message);
             self.diagnostics.push(warning.help(help));
         }
 
-        for (message, help) in &image.advice {
-            let warning = Diagnostic::warning(self.place(range.clone()), message).help(*help);
+        for (message, help) in &image.warnings {
+            let warning = Diagnostic::warning(self.source_span(range.clone()), message).help(*help);
             self.diagnostics.push(warning);
         }
 
-        let mut html = image.html(description);
+        let mut html = image.to_img_tag(description);
         // At depth 1, only its paragraph is open. Images in lists and tables are not extracted.
-        let Some(extracted) = self.apart.as_mut().filter(|_| self.depth == 1) else {
+        let Some(extracted) = self.extracted_images.as_mut().filter(|_| self.depth == 1) else {
             if !raw.title.is_empty() {
                 let message = "the words in quotation marks are not shown below this image";
                 let help = "in lists, tables, columns and `more`, write them as a line of text";
-                self.warn(range, message, help);
+                self.report_warning(range, message, help);
             }
-            self.inside.push(html);
-            return Some(Event::Text(IMAGE.into()));
+            self.inline_images.push(html);
+            return Some(Event::Text(IMAGE_PLACEHOLDER.into()));
         };
 
         if !raw.title.is_empty() {
-            let title = escaped(&clean(raw.title));
+            let title = escape_html(&strip_fillers(raw.title));
             html = format!("<figure>{html}<figcaption>{title}</figcaption></figure>");
         }
         if extracted.is_empty() {
@@ -580,7 +625,12 @@ impl<'a> Reader<'a> {
     }
 
     /// Renders a code block. Protocols have the same colours as in the listing beside a picture.
-    fn code(&mut self, kind: &CodeBlockKind<'_>, code: &str, range: Range<usize>) -> Event<'a> {
+    fn render_code_block(
+        &mut self,
+        kind: &CodeBlockKind<'_>,
+        code: &str,
+        range: Range<usize>,
+    ) -> Event<'a> {
         self.text.push_str(code);
         let language = match kind {
             CodeBlockKind::Fenced(language) => language.trim().to_lowercase(),
@@ -588,16 +638,16 @@ impl<'a> Reader<'a> {
         };
         let is_protocol = language == "protocol";
 
-        if DIAGRAMS.contains(&language.as_str()) {
+        if DIAGRAM_LANGUAGES.contains(&language.as_str()) {
             let message =
                 format!("readers see this code, and not the diagram that `{language}` draws");
             let help = "export the diagram as SVG, save it beside `slides.tsv`, and write \
                         `![what it shows](diagram.svg)`; protocols are drawn by scenes";
-            let warning = Diagnostic::warning(self.place(range), message);
+            let warning = Diagnostic::warning(self.source_span(range), message);
             self.diagnostics.push(warning.help(help));
         }
 
-        let roles = self.captions.roles;
+        let roles = self.context.roles;
 
         let source = Source::new("", code.trim_end());
         let mut start = 0;
@@ -609,9 +659,9 @@ impl<'a> Reader<'a> {
                 start = range.end + 1;
 
                 if is_protocol {
-                    coloured(&source, range, |word| roles.class_of(word))
+                    highlight_protocol_line(&source, range, |word| roles.css_class_for_role(word))
                 } else {
-                    escaped(line.trim_end())
+                    escape_html(line.trim_end())
                 }
             })
             .collect();
@@ -619,15 +669,15 @@ impl<'a> Reader<'a> {
         Event::Html(format!("<pre><code>{}</code></pre>\n", lines.join("\n")).into())
     }
 
-    fn formula(
+    fn render_formula(
         &mut self,
         latex: &str,
         display: MathDisplay,
         range: Range<usize>,
     ) -> Option<Event<'a>> {
-        match formula::mathml(&clean(latex), display) {
+        match formula::latex_to_mathml(&strip_fillers(latex), display) {
             Ok(mathml) => {
-                self.text.push_str(&formula::plain(&mathml));
+                self.text.push_str(&formula::mathml_to_plain_text(&mathml));
                 Some(Event::InlineHtml(mathml.into()))
             }
             Err(error) => {
@@ -639,14 +689,14 @@ impl<'a> Reader<'a> {
 
                 let help = "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for an amount of \
                             money, write `\\$`";
-                self.mistake(if is_verbatim { part } else { range }, error.message, help);
+                self.report_error(if is_verbatim { part } else { range }, error.message, help);
                 None
             }
         }
     }
 
     /// Tracks the nesting depth, and reports what a text must not contain.
-    fn check(&mut self, event: &Event<'_>, range: Range<usize>) {
+    fn validate_event(&mut self, event: &Event<'_>, range: Range<usize>) {
         match event {
             Event::Start(_) => self.depth += 1,
             Event::End(_) => self.depth -= 1,
@@ -654,7 +704,7 @@ impl<'a> Reader<'a> {
         }
 
         match event {
-            Event::InlineHtml(html) | Event::Html(html) => self.html(html, range),
+            Event::InlineHtml(html) | Event::Html(html) => self.check_html_tag(html, range),
             Event::Start(Tag::Link { .. } | Tag::Heading { .. }) | Event::Rule
                 if self.is_lenient() => {}
             Event::Start(Tag::Link {
@@ -662,38 +712,38 @@ impl<'a> Reader<'a> {
                 ..
             }) => {}
             Event::Start(Tag::Link { dest_url, .. }) => {
-                self.link(&clean(dest_url), range);
+                self.check_link_target(&strip_fillers(dest_url), range);
             }
-            Event::Start(Tag::Heading { .. }) => self.mistake(
+            Event::Start(Tag::Heading { .. }) => self.report_error(
                 range,
                 "a caption cannot contain a heading",
                 "the slide's heading is in the column `headline`; start the caption with a word",
             ),
-            Event::Rule => self.mistake(
+            Event::Rule => self.report_error(
                 range,
                 "a caption cannot contain a horizontal line",
                 "start the caption with a word",
             ),
             Event::Text(_) => {
-                self.check_foreign(range.clone());
-                self.left_over(range);
+                self.check_foreign_markup(range.clone());
+                self.check_unparsed_markup(range);
             }
-            Event::End(TagEnd::Paragraph) => self.finish(),
-            Event::Start(Tag::Emphasis) => self.check_product(range.start),
-            Event::Start(Tag::List(None)) => self.check_markers(range.start),
+            Event::End(TagEnd::Paragraph) => self.finish_paragraph(),
+            Event::Start(Tag::Emphasis) => self.check_accidental_emphasis(range.start),
+            Event::Start(Tag::List(None)) => self.check_mixed_list_markers(range.start),
             Event::End(TagEnd::TableCell) => self.cell_end = range.end,
-            Event::End(TagEnd::TableRow) => self.check_row_end(range.end),
+            Event::End(TagEnd::TableRow) => self.check_extra_table_cells(range.end),
             _ => {}
         }
     }
 
     /// Warns about a product such as `2*10*3`, which would be shown as one number.
-    fn check_product(&mut self, start: usize) {
+    fn check_accidental_emphasis(&mut self, start: usize) {
         let (before, rest) = self.markdown.text.split_at(start);
         let is_factor = |sign: char| sign.is_ascii_alphanumeric() || sign == ')';
         if rest.starts_with('*') && before.ends_with(is_factor) {
             let message = "this star begins italics inside a word, so readers do not see it";
-            self.warn(
+            self.report_warning(
                 start..start + 1,
                 message,
                 "for a product, write `×` or `\\*`",
@@ -702,19 +752,19 @@ impl<'a> Reader<'a> {
     }
 
     /// Warns about pros and cons: a list with `-` right after one with `+`, or the other way round.
-    fn check_markers(&mut self, start: usize) {
+    fn check_mixed_list_markers(&mut self, start: usize) {
         let (before, list) = self.markdown.text.split_at(start);
         let above = before.trim_end().rsplit('\n').next().unwrap_or_default();
         let pair = (above.get(..2), list.get(..2));
         if matches!(pair, (Some("+ "), Some("- ")) | (Some("- "), Some("+ "))) {
             let message = "points with `+` and with `-` look the same on the slide";
             let help = "to show the sign, put a backslash before it: `\\+` and `\\-`";
-            self.warn(start..start + 1, message, help);
+            self.report_warning(start..start + 1, message, help);
         }
     }
 
     /// Warns about the cells that the parser drops from a row that is longer than the header.
-    fn check_row_end(&mut self, end: usize) {
+    fn check_extra_table_cells(&mut self, end: usize) {
         let rest = self
             .markdown
             .text
@@ -723,7 +773,7 @@ impl<'a> Reader<'a> {
         if rest.contains(|sign: char| sign != '|' && !sign.is_whitespace()) {
             let message = "this row has more cells than the first one, so these are left out";
             let help = "add a column to the first two lines; for a `|` in a cell, write `\\|`";
-            self.warn(
+            self.report_warning(
                 self.cell_end..self.cell_end + rest.trim_end().len(),
                 message,
                 help,
@@ -732,38 +782,38 @@ impl<'a> Reader<'a> {
     }
 
     /// Warns about the markup of other programs in running text that readers see.
-    fn check_foreign(&mut self, range: Range<usize>) {
-        if self.kind == Kind::Notes {
+    fn check_foreign_markup(&mut self, range: Range<usize>) {
+        if self.kind == TextKind::Notes {
             return;
         }
         let text = self.markdown.text.as_str();
         // Only the cells of slides are pasted from other programs line by line.
-        let has_lines = self.kind == Kind::Caption && self.captions.keeps_lines;
-        let line = has_lines.then(|| foreign::at_line_start(text, range.start));
+        let has_lines = self.kind == TextKind::Caption && self.context.preserves_line_breaks;
+        let line = has_lines.then(|| foreign::check_line_markup(text, range.start));
 
         for warning in line
             .flatten()
             .into_iter()
-            .chain(foreign::in_text(text, range))
+            .chain(foreign::check_inline_markup(text, range))
         {
-            let Warning {
+            let MarkupWarning {
                 range,
                 message,
                 help,
             } = warning;
-            self.warn(range, message, help);
+            self.report_warning(range, message, help);
         }
     }
 
     /// Reports formulas and images that the parser has not recognized, because readers would see
     /// them as they are written.
-    fn left_over(&mut self, range: Range<usize>) {
+    fn check_unparsed_markup(&mut self, range: Range<usize>) {
         let text = self.markdown.text.as_str();
-        let [dollar, image] = &mut self.left;
+        let [dollar, image] = &mut self.unparsed_markers;
 
         match &text[range.clone()] {
             "$" if !text[..range.start].ends_with('\\')
-                && !markdown::is_plain_dollar(text, range.clone()) =>
+                && !markdown::is_literal_dollar(text, range.clone()) =>
             {
                 let Some(start) = dollar.replace(range.start) else {
                     return;
@@ -773,19 +823,21 @@ impl<'a> Reader<'a> {
                     *dollar = None;
                     let help = "write `$` directly before and after a formula, and close every \
                                 `{`; for an amount of money, write `\\$`";
-                    self.mistake(start..range.end, "this formula cannot be read", help);
+                    self.report_error(start..range.end, "this formula cannot be read", help);
                 }
             }
             "![" => *image = Some(range.start),
             "]" => {
-                let name = text[range.end..].strip_prefix('(').and_then(in_brackets);
+                let name = text[range.end..]
+                    .strip_prefix('(')
+                    .and_then(up_to_closing_parenthesis);
                 let (Some(start), Some(name)) = (image.take(), name) else {
                     return;
                 };
                 if name.contains(' ') {
                     let message = format!("the name `{name}` has a space in it");
                     let help = format!("write `(<{name}>)`, or rename the file");
-                    self.mistake(start..range.end + name.len() + 2, message, help);
+                    self.report_error(start..range.end + name.len() + 2, message, help);
                 }
             }
             _ => {}
@@ -793,50 +845,51 @@ impl<'a> Reader<'a> {
     }
 
     /// Validates an HTML tag, and tracks which inline tags are open.
-    fn html(&mut self, html: &str, range: Range<usize>) {
-        if is_break(html) {
+    fn check_html_tag(&mut self, html: &str, range: Range<usize>) {
+        if is_line_break_tag(html) {
             return;
         }
 
         let html = html.trim_end();
-        if let Some(tag) = word_tag(html) {
+        if let Some(tag) = inline_tag_name(html) {
             if !html.starts_with("</") {
-                self.open.push((tag, range));
-            } else if self.open.pop_if(|(open, _)| *open == tag).is_none() {
+                self.open_tags.push((tag, range));
+            } else if self.open_tags.pop_if(|(open, _)| *open == tag).is_none() {
                 let message = format!("there is no `<{tag}>` for this `</{tag}>`");
-                self.mistake(range, message, "remove it");
+                self.report_error(range, message, "remove it");
             }
             return;
         }
 
-        let Some(class) = span_class(html) else {
+        let Some(class) = parse_span_class(html) else {
             let message = format!("`{}` is not allowed in a caption", html.trim());
-            let help = instead_of(html).unwrap_or(
+            let help = suggest_tag_replacement(html).unwrap_or(
                 "use Markdown; the only HTML allowed is `<span class='proposer'>`, `<b>`, `<sub>` \
                  and the like. For a `<`, write `&lt;`",
             );
-            return self.mistake(range, message, help);
+            return self.report_error(range, message, help);
         };
 
-        let roles = self.captions.roles;
+        let roles = self.context.roles;
         if roles.is_complete && !roles.classes.contains_key(class) {
-            let remedy = suggest::remedy(class, roles.classes.keys().map(String::as_str));
-            self.mistake(range.clone(), format!("unknown role `{class}`"), remedy);
+            let remedy =
+                suggest::unknown_name_help(class, roles.classes.keys().map(String::as_str));
+            self.report_error(range.clone(), format!("unknown role `{class}`"), remedy);
         }
 
-        self.open.push(("span", range));
+        self.open_tags.push(("span", range));
     }
 
     /// Returns whether a link target is valid, and reports it if not.
-    fn link(&mut self, target: &str, range: Range<usize>) -> bool {
-        let page = (self.captions.page)(target.split('#').next().unwrap_or_default());
+    fn check_link_target(&mut self, target: &str, range: Range<usize>) -> bool {
+        let page = (self.context.resolve_page)(target.split('#').next().unwrap_or_default());
 
         let (message, help) = match page {
-            None if web::is_address(target) && web::has_foreign_host(target) => (
+            None if web::is_external_url(target) && web::has_non_ascii_host(target) => (
                 format!("links cannot contain the host of `{target}` in this form"),
                 "open it in a browser, and copy the address from there: it begins with `xn--`",
             ),
-            None if web::is_address(target) => return true,
+            None if web::is_external_url(target) => return true,
             None => (
                 format!("`{target}` is not a page of this deck"),
                 "link to a slide by its number or its scene, like `[the promise](16.html)` or \
@@ -844,7 +897,7 @@ impl<'a> Reader<'a> {
             ),
             Some(page) if page.is_empty() => {
                 let message = format!("`{target}` is hidden, so this is no link");
-                let warning = Diagnostic::warning(self.place(range), message);
+                let warning = Diagnostic::warning(self.source_span(range), message);
                 let help = "clear its cell in the column `hidden`, or remove the link";
                 self.diagnostics.push(warning.help(help));
                 return true;
@@ -852,30 +905,40 @@ impl<'a> Reader<'a> {
             Some(_) => return true,
         };
 
-        self.mistake(range, message, help);
+        self.report_error(range, message, help);
         false
     }
 
     /// Reports the tags that are still open at the end of a paragraph, and resets its state.
-    fn finish(&mut self) {
-        self.left = [None; 2];
-        for (tag, range) in std::mem::take(&mut self.open) {
+    fn finish_paragraph(&mut self) {
+        self.unparsed_markers = [None; 2];
+        for (tag, range) in std::mem::take(&mut self.open_tags) {
             let message = match tag {
                 "span" => "this span is never closed".to_string(),
                 _ => format!("this `<{tag}>` is never closed"),
             };
-            self.mistake(range, message, format!("add `</{tag}>` after the word"));
+            self.report_error(range, message, format!("add `</{tag}>` after the word"));
         }
     }
 
-    fn warn(&mut self, range: Range<usize>, message: impl Into<String>, help: impl Into<Help>) {
-        let warning = Diagnostic::warning(self.place(range), message);
+    fn report_warning(
+        &mut self,
+        range: Range<usize>,
+        message: impl Into<String>,
+        help: impl Into<Help>,
+    ) {
+        let warning = Diagnostic::warning(self.source_span(range), message);
         self.diagnostics.push(warning.help(help));
     }
 
     /// Reports an error, or only a warning if the text is lenient.
-    fn mistake(&mut self, range: Range<usize>, message: impl Into<String>, help: impl Into<Help>) {
-        let error = Diagnostic::mistake(self.place(range), message).help(help);
+    fn report_error(
+        &mut self,
+        range: Range<usize>,
+        message: impl Into<String>,
+        help: impl Into<Help>,
+    ) {
+        let error = Diagnostic::error(self.source_span(range), message).help(help);
         let severity = if self.is_lenient() {
             Severity::Warning
         } else {
@@ -885,14 +948,15 @@ impl<'a> Reader<'a> {
     }
 
     /// Converts a range of the prepared Markdown to a span in the source file.
-    fn place(&self, range: Range<usize>) -> Place {
-        self.cell
-            .place_of(self.markdown.in_cell(range.start)..self.markdown.in_cell(range.end))
+    fn source_span(&self, range: Range<usize>) -> Span {
+        self.cell.subspan(
+            self.markdown.to_cell_offset(range.start)..self.markdown.to_cell_offset(range.end),
+        )
     }
 }
 
 /// An image as the author has written it: `![ALT](NAME "TITLE")`.
-struct Written<'a> {
+struct RawImage<'a> {
     name: &'a str,
     alt: &'a str,
     title: &'a str,
@@ -900,7 +964,7 @@ struct Written<'a> {
 
 /// Splits an alt text into the requested side and the description. Other slide tools put the side
 /// first: `right`, `right: two servers`, `bg left:40%`.
-fn side_of(alt: &str) -> (Option<&'static str>, &str) {
+fn split_side_from_alt_text(alt: &str) -> (Option<&'static str>, &str) {
     let words = alt.strip_prefix("bg ").unwrap_or(alt);
     for side in ["left", "right"] {
         let Some(rest) = words.strip_prefix(side) else {
@@ -917,7 +981,7 @@ fn side_of(alt: &str) -> (Option<&'static str>, &str) {
 }
 
 /// Prevents a line break between an inline formula and the punctuation after it.
-fn with_signs_attached(html: &str) -> Cow<'_, str> {
+fn attach_punctuation_to_formulas(html: &str) -> Cow<'_, str> {
     const END: &str = "</math>";
     if !html.contains(END) {
         return html.into();
@@ -952,14 +1016,14 @@ fn with_signs_attached(html: &str) -> Cow<'_, str> {
 }
 
 /// Splits HTML into columns at the paragraphs that begin with [`COLUMN_MARKER`].
-fn in_columns(html: &str) -> String {
-    let begin = format!("<p>{COLUMN}");
+fn split_into_columns(html: &str) -> String {
+    let begin = format!("<p>{COLUMN_MARKER}");
     if !html.contains(&begin) {
         return html.to_string();
     }
 
     let mut parts = html.split(begin.as_str()).map(|part| {
-        let part = part.trim_start_matches(COLUMN);
+        let part = part.trim_start_matches(COLUMN_MARKER);
         part.strip_prefix("</p>").unwrap_or(part).trim()
     });
 
@@ -977,18 +1041,18 @@ fn in_columns(html: &str) -> String {
 
 /// Returns the name of the allowed inline tag that `html` opens or closes. An opening `<span>` has
 /// a class, and does not match.
-fn word_tag(html: &str) -> Option<&'static str> {
+fn inline_tag_name(html: &str) -> Option<&'static str> {
     let html = html.trim_end();
     if html == "</span>" {
         return Some("span");
     }
     let name = html.strip_prefix('<')?.strip_suffix('>')?;
     let name = name.strip_prefix('/').unwrap_or(name);
-    WORD_TAGS.into_iter().find(|tag| *tag == name)
+    INLINE_TAGS.into_iter().find(|tag| *tag == name)
 }
 
 /// Returns `text` up to the parenthesis that closes one that was opened before it.
-fn in_brackets(text: &str) -> Option<&str> {
+fn up_to_closing_parenthesis(text: &str) -> Option<&str> {
     let mut open = 1;
     let mut letters = text.char_indices().take(FILE_NAME_MAX);
     let end = letters.find(|(_, letter)| {
@@ -998,14 +1062,14 @@ fn in_brackets(text: &str) -> Option<&str> {
     Some(&text[..end?.0])
 }
 
-fn is_break(html: &str) -> bool {
+fn is_line_break_tag(html: &str) -> bool {
     matches!(html.trim_end(), "<br>" | "<br/>" | "<br />")
 }
 
 /// Removes the filler characters, and adjusts tables: cells are aligned by classes, because pages
 /// do not allow style attributes, and an empty header cell becomes an ordinary one.
-fn tidy(html: &str) -> Cow<'_, str> {
-    let html = clean(html);
+fn tidy_html(html: &str) -> Cow<'_, str> {
+    let html = strip_fillers(html);
     if !html.contains("<table>") {
         return html;
     }
@@ -1025,7 +1089,7 @@ fn tidy(html: &str) -> Cow<'_, str> {
 }
 
 /// Appends an event, but drops the empty lines and paragraphs that extracted images leave behind.
-fn push<'a>(events: &mut Vec<Event<'a>>, event: Event<'a>) {
+fn push_unless_blank<'a>(events: &mut Vec<Event<'a>>, event: Event<'a>) {
     let is_end = event == Event::End(TagEnd::Paragraph);
     let is_blank = match &event {
         Event::Text(words) => words.trim().is_empty(),
@@ -1044,18 +1108,18 @@ fn push<'a>(events: &mut Vec<Event<'a>>, event: Event<'a>) {
 }
 
 /// Changes the class of a role's `<span>` to the one that has its colour.
-fn in_colour<'e>(event: Event<'e>, roles: &CaptionRoles) -> Event<'e> {
+fn apply_role_colour<'e>(event: Event<'e>, roles: &CaptionRoles) -> Event<'e> {
     let (Event::InlineHtml(html) | Event::Html(html)) = &event else {
         return event;
     };
-    match span_class(html).and_then(|role| roles.classes.get(role)) {
+    match parse_span_class(html).and_then(|role| roles.classes.get(role)) {
         Some(class) => Event::InlineHtml(format!("<span class='{class}'>").into()),
         None => event,
     }
 }
 
 /// Replaces the target of a link to a slide with the file name of its page.
-fn to_page<'e>(event: Event<'e>, context: &Captions<'_>) -> Event<'e> {
+fn resolve_page_link<'e>(event: Event<'e>, context: &CaptionContext<'_>) -> Event<'e> {
     let Event::Start(Tag::Link {
         link_type,
         mut dest_url,
@@ -1067,7 +1131,7 @@ fn to_page<'e>(event: Event<'e>, context: &Captions<'_>) -> Event<'e> {
     };
 
     let (name, fragment) = dest_url.split_at(dest_url.find('#').unwrap_or(dest_url.len()));
-    if let Some(page) = (context.page)(name) {
+    if let Some(page) = (context.resolve_page)(name) {
         dest_url = (page + fragment).into();
     }
 
@@ -1080,10 +1144,10 @@ fn to_page<'e>(event: Event<'e>, context: &Captions<'_>) -> Event<'e> {
 }
 
 /// Returns a hint on what to write instead of a common HTML tag.
-fn instead_of(tag: &str) -> Option<&'static str> {
+fn suggest_tag_replacement(tag: &str) -> Option<&'static str> {
     let tag = tag.trim_start();
     if tag.starts_with("<!--") || tag.contains("aside") && tag.contains("notes") {
-        return Some(foreign::MOVE_NOTES);
+        return Some(foreign::MOVE_NOTES_HINT);
     }
     let name = tag
         .trim_start_matches(['<', '/'])
@@ -1105,7 +1169,7 @@ fn instead_of(tag: &str) -> Option<&'static str> {
 
 /// Returns the class of an opening tag that has exactly the form `<span class='…'>`. A word
 /// processor may have replaced the quotation marks.
-fn span_class(tag: &str) -> Option<&str> {
+fn parse_span_class(tag: &str) -> Option<&str> {
     let value = tag
         .strip_prefix("<span ")?
         .strip_suffix('>')?
@@ -1119,13 +1183,13 @@ fn span_class(tag: &str) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Caption, CaptionRoles, Captions, Images, Sanitizer, read};
-    use crate::diagnostic::{Diagnostics, Source, any_mistake};
+    use super::{Caption, CaptionContext, CaptionRoles, ImagePlacement, Sanitizer, render_caption};
+    use crate::diagnostic::{Diagnostics, Source, has_errors};
     use crate::table::tsv::Cell;
     use std::collections::BTreeMap;
 
-    fn caption(text: &str) -> (String, Vec<String>) {
-        let (caption, diagnostics) = read_in("en", text, Images::Inside);
+    fn render_html_and_messages(text: &str) -> (String, Vec<String>) {
+        let (caption, diagnostics) = render_in_language("en", text, ImagePlacement::Inline);
         let messages = diagnostics
             .into_iter()
             .map(|diagnostic| diagnostic.message)
@@ -1133,30 +1197,36 @@ mod tests {
         (caption.html, messages)
     }
 
-    fn read_in(language: &str, text: &str, images: Images) -> (Caption, Diagnostics) {
-        read_with(language, text, |cell, captions, diagnostics| {
-            read(cell, images, captions, diagnostics)
+    fn render_in_language(
+        language: &str,
+        text: &str,
+        images: ImagePlacement,
+    ) -> (Caption, Diagnostics) {
+        render_with(language, text, |cell, captions, diagnostics| {
+            render_caption(cell, images, captions, diagnostics)
         })
     }
 
-    fn read_with(
+    fn render_with(
         language: &str,
         text: &str,
-        render: impl Fn(&Cell<'_>, &Captions<'_>, &mut Diagnostics) -> Caption,
+        render: impl Fn(&Cell<'_>, &CaptionContext<'_>, &mut Diagnostics) -> Caption,
     ) -> (Caption, Diagnostics) {
         let mut diagnostics = Vec::new();
-        let source = Source::read("slides.tsv", text.as_bytes(), &mut diagnostics);
+        let source = Source::from_bytes("slides.tsv", text.as_bytes(), &mut diagnostics);
         let cell = Cell {
             text: &source.text,
-            place: source.place(0..source.text.len()),
+            span: source.span(0..source.text.len()),
         };
         let mut roles = CaptionRoles::default();
         roles.classes.insert("participant".to_string(), "replica");
         let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='40px' height='30'/>";
         let files = ["a.svg", "my ledger.svg"].map(|name| (name.to_string(), drawing.into()));
-        let context = Captions {
-            page: &|page| matches!(page, "16.html" | "promise").then(|| "16.html".to_string()),
-            keeps_lines: true,
+        let context = CaptionContext {
+            resolve_page: &|page| {
+                matches!(page, "16.html" | "promise").then(|| "16.html".to_string())
+            },
+            preserves_line_breaks: true,
             roles: &roles,
             language,
             files: &BTreeMap::from(files),
@@ -1234,11 +1304,16 @@ mod tests {
                 "<ol start=\"1998\">\n<li>Lamport</li>\n</ol>",
             ),
         ] {
-            assert_eq!(caption(text), (expected.to_string(), Vec::new()), "{text}");
+            assert_eq!(
+                render_html_and_messages(text),
+                (expected.to_string(), Vec::new()),
+                "{text}"
+            );
         }
-        let (caption, _) = read_in("en", "3. commit<br>4. abort", Images::Inside);
+        let (caption, _) =
+            render_in_language("en", "3. commit<br>4. abort", ImagePlacement::Inline);
         assert_eq!(caption.text, "3. commit 4. abort");
-        let (caption, _) = read_in("en", "a<br>::right::<br>b", Images::Inside);
+        let (caption, _) = render_in_language("en", "a<br>::right::<br>b", ImagePlacement::Inline);
         assert_eq!(caption.text.split_whitespace().collect::<String>(), "ab");
     }
 
@@ -1269,15 +1344,15 @@ mod tests {
                 "n of $\\fracc$",
             ),
         ] {
-            let (caption, diagnostics) = read_with("en", text, super::line);
+            let (caption, diagnostics) = render_with("en", text, super::render_line);
             assert_eq!(
                 (caption.html.as_str(), caption.text.as_str()),
                 (html, plain),
                 "{text}"
             );
-            assert!(!any_mistake(&diagnostics), "{text}: {diagnostics:?}");
+            assert!(!has_errors(&diagnostics), "{text}: {diagnostics:?}");
         }
-        let (caption, _) = read_with("en", "# Ask:<br>- **who**<br>- <you>", super::notes);
+        let (caption, _) = render_with("en", "# Ask:<br>- **who**<br>- <you>", super::render_notes);
         let expected =
             "<p>Ask:</p>\n<ul>\n<li><strong>who</strong></li>\n<li>&lt;you&gt;</li>\n</ul>";
         assert_eq!(caption.html, expected);
@@ -1290,9 +1365,13 @@ mod tests {
                         <tbody>\n<tr><td>Paxos</td><td class=\"right\"><strong>4</strong></td></tr>\n\
                         </tbody></table>";
         for text in [table.to_string(), table.replace("<br>", "\n")] {
-            assert_eq!(caption(&text), (expected.to_string(), Vec::new()), "{text}");
+            assert_eq!(
+                render_html_and_messages(&text),
+                (expected.to_string(), Vec::new()),
+                "{text}"
+            );
         }
-        let (html, _) = caption("| a |\n|---|\n| one<br>two |");
+        let (html, _) = render_html_and_messages("| a |\n|---|\n| one<br>two |");
         assert!(html.contains("<td>one<br>\ntwo</td>"), "{html}");
     }
 
@@ -1307,7 +1386,11 @@ mod tests {
             ),
         ] {
             let expected = format!("<pre><code>{expected}</code></pre>");
-            assert_eq!(caption(text), (expected, Vec::new()), "{text}");
+            assert_eq!(
+                render_html_and_messages(text),
+                (expected, Vec::new()),
+                "{text}"
+            );
         }
     }
 
@@ -1345,12 +1428,13 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                caption(text),
+                render_html_and_messages(text),
                 (format!("<p>{expected}</p>"), Vec::new()),
                 "{text}"
             );
         }
-        let (html, errors) = caption("$\\begin{cases} 1 & a \\\\ \\color{red}2\\! \\end{cases}$");
+        let (html, errors) =
+            render_html_and_messages("$\\begin{cases} 1 & a \\\\ \\color{red}2\\! \\end{cases}$");
         assert!(
             html.contains("text-align: left") && errors.is_empty(),
             "{html}"
@@ -1359,7 +1443,8 @@ mod tests {
             html.contains("color:#") && html.contains("margin-left:-"),
             "{html}"
         );
-        let (html, _) = caption("$\\href{javascript:alert(1)}{x} \\text{<img src=x>}$");
+        let (html, _) =
+            render_html_and_messages("$\\href{javascript:alert(1)}{x} \\text{<img src=x>}$");
         assert!(
             !html.contains("javascript") && !html.contains("<img"),
             "{html}"
@@ -1367,13 +1452,13 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_in_a_formula_has_its_place() {
+    fn formula_errors_have_a_span() {
         for (text, expected) in [
             ("ü **「x」**で $\\fracc{1}{2}$", "\\fracc"),
             ("$\\frac{1$", "$\\frac{1$"),
             ("$ \\frac{1}{2} $", "$ \\frac{1}{2} $"),
         ] {
-            let (_, diagnostics) = read_in("en", text, Images::Inside);
+            let (_, diagnostics) = render_in_language("en", text, ImagePlacement::Inline);
             assert_eq!(diagnostics.len(), 1, "{text}");
             assert_eq!(&text[diagnostics[0].place.range.clone()], expected);
         }
@@ -1395,14 +1480,15 @@ mod tests {
             "One.<br>![a \\\"b](a.svg)",
             "![a \\\"b](<my ledger.svg>)<br>One.",
         ] {
-            let (caption, diagnostics) = read_in("en", text, Images::Apart);
+            let (caption, diagnostics) = render_in_language("en", text, ImagePlacement::Extracted);
             assert_eq!(
                 (caption.html.as_str(), diagnostics.len()),
                 ("<p>One.</p>", 0)
             );
             image(&caption.images);
         }
-        let (caption, _) = read_in("en", "![a](a.svg) ![b](a.svg)", Images::Apart);
+        let (caption, _) =
+            render_in_language("en", "![a](a.svg) ![b](a.svg)", ImagePlacement::Extracted);
         assert_eq!(
             (
                 caption.html.as_str(),
@@ -1410,7 +1496,8 @@ mod tests {
             ),
             ("", 2)
         );
-        let (caption, _) = read_in("en", "- ![a \\\"b](a.svg)", Images::Apart);
+        let (caption, _) =
+            render_in_language("en", "- ![a \\\"b](a.svg)", ImagePlacement::Extracted);
         assert_eq!(caption.images, "");
         let inner = caption.html.strip_prefix("<ul>\n<li>").expect("it begins");
         image(inner.strip_suffix("</li>\n</ul>").expect("it ends"));
@@ -1423,29 +1510,34 @@ mod tests {
             ("![bg left:40% a](a.svg)", Some("left"), "a"),
             ("![right of a](a.svg)", None, "right of a"),
         ] {
-            let (caption, _) = read_in("en", text, Images::Apart);
+            let (caption, _) = render_in_language("en", text, ImagePlacement::Extracted);
             assert_eq!(caption.images_side, side, "{text}");
             assert!(
                 caption.images.contains(&format!(" alt=\"{described}\"")),
                 "{text}"
             );
         }
-        let (caption, _) = read_in("en", "![a](a.svg \"b < c\")", Images::Apart);
+        let (caption, _) =
+            render_in_language("en", "![a](a.svg \"b < c\")", ImagePlacement::Extracted);
         let words = "<figcaption>b &lt; c</figcaption></figure>";
         assert!(caption.images.ends_with(words), "{}", caption.images);
     }
 
     #[test]
     fn a_diagram_that_is_not_drawn_is_a_warning() {
-        let (_, diagnostics) = read_in("en", "```mermaid<br>a --> b<br>```", Images::Apart);
-        assert_eq!((diagnostics.len(), any_mistake(&diagnostics)), (1, false));
+        let (_, diagnostics) = render_in_language(
+            "en",
+            "```mermaid<br>a --> b<br>```",
+            ImagePlacement::Extracted,
+        );
+        assert_eq!((diagnostics.len(), has_errors(&diagnostics)), (1, false));
     }
 
     #[test]
     fn an_image_without_a_description_is_a_warning() {
-        let (caption, diagnostics) = read_in("en", "![](a.svg)", Images::Inside);
+        let (caption, diagnostics) = render_in_language("en", "![](a.svg)", ImagePlacement::Inline);
         assert!(caption.html.contains("alt=\"\""), "{}", caption.html);
-        assert_eq!((diagnostics.len(), any_mistake(&diagnostics)), (1, false));
+        assert_eq!((diagnostics.len(), has_errors(&diagnostics)), (1, false));
     }
 
     #[test]
@@ -1458,7 +1550,8 @@ mod tests {
             ("es-MX", "«a “b”» it’s"),
             ("ja", "“a ‘b’” it’s"),
         ] {
-            let (caption, _) = read_in(language, "\"a 'b'\" it's", Images::Inside);
+            let (caption, _) =
+                render_in_language(language, "\"a 'b'\" it's", ImagePlacement::Inline);
             assert_eq!(caption.html, format!("<p>{expected}</p>"), "{language}");
         }
     }
@@ -1482,7 +1575,7 @@ mod tests {
             ("a**(b)**c", "a**(b)**c"),
         ] {
             assert_eq!(
-                caption(text),
+                render_html_and_messages(text),
                 (format!("<p>{expected}</p>"), Vec::new()),
                 "{text}"
             );
@@ -1490,7 +1583,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_on_the_list_is_a_mistake_and_never_comes_through() {
+    fn disallowed_markup_is_reported_and_removed() {
         for (text, expected) in [
             ("<script>alert(1)</script>", "is not allowed in a caption"),
             (
@@ -1543,7 +1636,7 @@ mod tests {
             ("a <span class='proposer'>b", "this span is never closed"),
             ("a </span> b", "there is no `<span>` for this `</span>`"),
         ] {
-            let (html, errors) = caption(text);
+            let (html, errors) = render_html_and_messages(text);
             assert!(
                 errors.iter().any(|error| error.contains(expected)),
                 "{text}: {errors:?}"

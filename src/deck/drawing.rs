@@ -8,22 +8,22 @@ use svg::node::Attributes;
 use svg::parser::{Event, Parser};
 
 /// The namespace of SVG.
-const SVG: &str = "http://www.w3.org/2000/svg";
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 /// The size that browsers give to an SVG that does not declare one.
-const SIZE: (f64, f64) = (300.0, 150.0);
+const DEFAULT_SIZE: (f64, f64) = (300.0, 150.0);
 
 /// A self-contained SVG.
-pub struct Drawing {
+pub struct SvgImage {
     /// Its text.
     pub text: String,
     /// Its width and height in pixels.
     pub size: (f64, f64),
     /// The URLs of linked images that are not among the files of the deck.
-    pub missing: Vec<String>,
+    pub missing_images: Vec<String>,
 }
 
 /// Parses the SVG at `path`, and embeds its linked images. Returns `None` if `text` is not SVG.
-pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<Drawing> {
+pub fn load_svg(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<SvgImage> {
     let text = text.trim_start_matches('\u{FEFF}');
     let mut tags = Parser::new(text).filter_map(|event| match event {
         Event::Tag(name, _, attributes) => Some(Some((name, attributes))),
@@ -43,16 +43,16 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
     // Some programs write the namespace as an entity: `&ns_svg;`.
     let is_svg_namespace = attributes
         .get(namespace)
-        .is_some_and(|value| **value == *SVG || value.starts_with('&'));
+        .is_some_and(|value| **value == *SVG_NAMESPACE || value.starts_with('&'));
     if name != "svg" || !is_svg_namespace {
         return None;
     }
 
-    let mut drawing = Drawing {
+    let mut drawing = SvgImage {
         // Git may check an SVG out with CRLF on Windows. The page must be the same everywhere.
         text: text.replace("\r\n", "\n"),
-        size: size(&attributes),
-        missing: vec![],
+        size: svg_dimensions(&attributes),
+        missing_images: vec![],
     };
 
     for (name, attributes) in tags.flatten() {
@@ -69,7 +69,7 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
             continue;
         };
 
-        match linked(url, path, files) {
+        match linked_image_data_url(url, path, files) {
             Some(data_url) => {
                 for quote in ['"', '\''] {
                     let quoted = format!("{quote}{url}{quote}");
@@ -78,7 +78,7 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
                         .replace(&quoted, &format!("{quote}{data_url}{quote}"));
                 }
             }
-            None => drawing.missing.push(url.to_string()),
+            None => drawing.missing_images.push(url.to_string()),
         }
     }
 
@@ -87,8 +87,13 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
 
 /// Returns the image that an SVG links to, as a `data:` URL. Drawing programs often write its
 /// absolute path on the author's machine, so any file of the same name will do.
-fn linked(url: &str, svg_path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<String> {
-    let url = photo::composed(&percent_decode_str(url).decode_utf8_lossy()).replace('\\', "/");
+fn linked_image_data_url(
+    url: &str,
+    svg_path: &str,
+    files: &BTreeMap<String, Vec<u8>>,
+) -> Option<String> {
+    let url =
+        photo::normalize_to_nfc(&percent_decode_str(url).decode_utf8_lossy()).replace('\\', "/");
 
     // A URL is relative to the folder of the SVG.
     let mut folders: Vec<&str> = svg_path.split('/').collect();
@@ -109,12 +114,16 @@ fn linked(url: &str, svg_path: &str, files: &BTreeMap<String, Vec<u8>>) -> Optio
             .find(|(path, _)| is_named(path))
             .map(|entry| entry.1)
     })?;
-    photo::address(bytes)
+    photo::to_data_url(bytes)
 }
 
 /// Returns the size of an SVG: its `width` and `height`, or else that of its `viewBox`.
-fn size(attributes: &Attributes) -> (f64, f64) {
-    let own = |name: &str| attributes.get(name).and_then(|value| length(value));
+fn svg_dimensions(attributes: &Attributes) -> (f64, f64) {
+    let own = |name: &str| {
+        attributes
+            .get(name)
+            .and_then(|value| parse_pixel_length(value))
+    };
     if let Some(size) = own("width").zip(own("height")) {
         return size;
     }
@@ -125,41 +134,46 @@ fn size(attributes: &Attributes) -> (f64, f64) {
         .filter_map(|number| number.parse().ok())
         .collect();
     match numbers[..] {
-        [_, _, width, height] if is_length(width) && is_length(height) => (width, height),
-        _ => SIZE,
+        [_, _, width, height] if is_plausible_length(width) && is_plausible_length(height) => {
+            (width, height)
+        }
+        _ => DEFAULT_SIZE,
     }
 }
 
-fn length(text: &str) -> Option<f64> {
+fn parse_pixel_length(text: &str) -> Option<f64> {
     let length = text.trim_end_matches("px").parse().ok()?;
-    is_length(length).then_some(length)
+    is_plausible_length(length).then_some(length)
 }
 
-fn is_length(length: f64) -> bool {
+fn is_plausible_length(length: f64) -> bool {
     (1.0..1e6).contains(&length)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{SVG, read};
+    use super::{SVG_NAMESPACE, load_svg};
     use std::collections::BTreeMap;
 
     #[test]
     fn an_svg_has_its_size_however_it_is_written() {
         for (written, expected) in [
             (
-                format!("<svg xmlns=\"{SVG}\" viewBox=\"0 0\n40\t30\"/>"),
+                format!("<svg xmlns=\"{SVG_NAMESPACE}\" viewBox=\"0 0\n40\t30\"/>"),
                 Some((40.0, 30.0)),
             ),
             (
-                format!("<s:svg xmlns:s='{SVG}' width='4px' height='3'/>"),
+                format!("<s:svg xmlns:s='{SVG_NAMESPACE}' width='4px' height='3'/>"),
                 Some((4.0, 3.0)),
             ),
             (
                 "<svg xmlns=\"&ns;\" viewBox=\"0,0,4,3\"/>".to_string(),
                 Some((4.0, 3.0)),
             ),
-            (format!("<svg xmlns=\"{SVG}\"/>"), Some((300.0, 150.0))),
+            (
+                format!("<svg xmlns=\"{SVG_NAMESPACE}\"/>"),
+                Some((300.0, 150.0)),
+            ),
             ("<svg/>".to_string(), None),
             (
                 "<html xmlns=\"http://www.w3.org/1999/xhtml\"/>".to_string(),
@@ -167,13 +181,13 @@ mod tests {
             ),
             ("nothing".to_string(), None),
         ] {
-            let drawing = read(&written, "a.svg", &BTreeMap::new());
+            let drawing = load_svg(&written, "a.svg", &BTreeMap::new());
             assert_eq!(drawing.map(|drawing| drawing.size), expected, "{written}");
         }
     }
 
     #[test]
-    fn photos_that_a_drawing_links_become_part_of_it() {
+    fn linked_images_are_embedded() {
         let gif = b"GIF89a\x01\0\x01\0\0\0\0".to_vec();
         let names = ["pictures/two words.gif", "über.gif"];
         let files = BTreeMap::from(names.map(|name| (name.to_string(), gif.clone())));
@@ -186,9 +200,10 @@ mod tests {
             ("https://example.org/a.gif", false),
             ("data:image/gif;base64,", true),
         ] {
-            let text = format!("<svg xmlns='{SVG}'><image xlink:href=\"{address}\"/></svg>");
-            let drawing = read(&text, "pictures/a.svg", &files).expect("it is one");
-            assert_eq!(drawing.missing.is_empty(), is_there, "{address}");
+            let text =
+                format!("<svg xmlns='{SVG_NAMESPACE}'><image xlink:href=\"{address}\"/></svg>");
+            let drawing = load_svg(&text, "pictures/a.svg", &files).expect("it is one");
+            assert_eq!(drawing.missing_images.is_empty(), is_there, "{address}");
             assert_eq!(
                 drawing.text.contains("href=\"data:image/gif;base64,"),
                 is_there

@@ -4,14 +4,14 @@
 //! such as a line that begins with `Note:`, stays on the slide and gets a warning.
 
 use crate::deck::filler::{LETTER, SPACE};
-use crate::deck::pasted::CodeFence;
+use crate::deck::pasted::CodeFenceTracker;
 use pulldown_cmark::RefDefs;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Markup that does not do what its author expects.
-pub struct Warning {
+pub struct MarkupWarning {
     /// Its range in the text.
     pub range: Range<usize>,
     /// What readers get instead.
@@ -21,40 +21,40 @@ pub struct Warning {
 }
 
 /// The classes of the blocks that Pandoc and Quarto keep from the audience.
-const HIDDEN: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
+const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
 
 /// The hint for a text that seems to be meant for the speaker.
-pub const MOVE_NOTES: &str = "if it is for the speaker, move it to the column `notes`";
-const LIKE_NOTES: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
+pub const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the column `notes`";
+const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
                           readers, write it in bold: `**Note:**`";
-const LIKE_COMMENT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
+const COMMENT_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
                             readers, put a backslash before the sign";
-const HIDE: &str =
+const HIDE_HINT: &str =
     "move notes to the column `notes`; to hide a slide, write 1 in its column `hidden`";
-const PAUSE: &str = "remove it; with 1 in the column `onebyone`, points appear one by one";
+const PAUSE_HINT: &str = "remove it; with 1 in the column `onebyone`, points appear one by one";
 
 /// Replaces the hidden blocks of a text, such as `::: notes`, with spaces, so that everything else
 /// keeps its offset. Warns about them, and about other blocks whose fences are ignored.
-pub fn without_notes(text: &str) -> (Cow<'_, str>, Vec<Warning>) {
+pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
     if !text.contains(":::") {
         return (text.into(), Vec::new());
     }
 
     let (mut public, mut warnings) = (String::with_capacity(text.len()), Vec::new());
-    let mut code = CodeFence::default();
+    let mut code = CodeFenceTracker::default();
     // The number of open blocks, counted from the outermost hidden one.
     let mut depth = 0_usize;
 
     for line in text.split_inclusive('\n') {
         let mark = line.trim();
-        let is_fence = !code.contains(line) && mark.starts_with(":::");
+        let is_fence = !code.scan_line_is_code(line) && mark.starts_with(":::");
         let attributes = mark.trim_matches([':', ' ']);
         let opens = is_fence && !attributes.is_empty();
-        let hides = depth > 0 || opens && is_hidden(attributes);
+        let hides = depth > 0 || opens && is_hidden_block(attributes);
 
         if opens && depth == 0 && (hides || !attributes.contains("column")) {
             let start = public.len() + line.len() - line.trim_start().len();
-            warnings.push(about_block(start..start + mark.len(), hides));
+            warnings.push(fenced_block_warning(start..start + mark.len(), hides));
         }
         if hides {
             let blank = line
@@ -73,7 +73,7 @@ pub fn without_notes(text: &str) -> (Cow<'_, str>, Vec<Warning>) {
 }
 
 /// Returns whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
-fn is_hidden(attributes: &str) -> bool {
+fn is_hidden_block(attributes: &str) -> bool {
     let attributes = attributes.to_lowercase();
     // Quarto hides such a block only in some formats.
     if attributes.contains("when-") || attributes.contains("unless-") {
@@ -87,14 +87,14 @@ fn is_hidden(attributes: &str) -> bool {
     let mut classes = first
         .into_iter()
         .chain(words.filter_map(|word| word.strip_prefix('.')));
-    classes.any(|class| HIDDEN.contains(&class))
+    classes.any(|class| HIDDEN_CLASSES.contains(&class))
 }
 
-fn about_block(range: Range<usize>, is_hidden: bool) -> Warning {
+fn fenced_block_warning(range: Range<usize>, is_hidden: bool) -> MarkupWarning {
     let (message, help) = if is_hidden {
         (
             "this block is left out, up to its closing `:::` or the end of the text",
-            MOVE_NOTES,
+            MOVE_NOTES_HINT,
         )
     } else {
         (
@@ -102,7 +102,7 @@ fn about_block(range: Range<usize>, is_hidden: bool) -> Warning {
             "remove the lines with `:::`; move what readers must not see to the column `notes`",
         )
     };
-    Warning {
+    MarkupWarning {
         range,
         message: message.to_string(),
         help,
@@ -110,7 +110,7 @@ fn about_block(range: Range<usize>, is_hidden: bool) -> Warning {
 }
 
 /// Checks for foreign markup that applies to a whole line, if `start` is at the beginning of one.
-pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
+pub fn check_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
     let before = text[..start].trim_end_matches([' ', '>', LETTER, SPACE]);
     if !before.is_empty() && !before.ends_with('\n') {
         return None;
@@ -120,35 +120,43 @@ pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
         .unwrap_or((&text[start..], ""));
     let line = line.trim_end();
     let has_more = || !below.trim().is_empty();
-    let begins = |marks: &[&str]| marks.iter().any(|mark| starts_with(line, mark));
+    let begins = |marks: &[&str]| {
+        marks
+            .iter()
+            .any(|mark| starts_with_ignoring_case(line, mark))
+    };
 
     let (meaning, help) = match line {
-        "???" if has_more() => ("the start of speaker notes", LIKE_COMMENT),
-        ". . ." | "--" if has_more() => ("a pause", PAUSE),
-        "exclude: true" | "hide: true" | "disabled: true" => ("a hidden slide", HIDE),
+        "???" if has_more() => ("the start of speaker notes", COMMENT_HINT),
+        ". . ." | "--" if has_more() => ("a pause", PAUSE_HINT),
+        "exclude: true" | "hide: true" | "disabled: true" => ("a hidden slide", HIDE_HINT),
         _ if begins(&["note:", "notes:", "speaker note:", "speaker notes:"]) => {
-            ("the start of speaker notes", LIKE_NOTES)
+            ("the start of speaker notes", NOTE_PREFIX_HINT)
         }
-        _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => ("a comment", LIKE_COMMENT),
+        _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => ("a comment", COMMENT_HINT),
         _ if begins(&["[!"]) && line.contains(']') => (
             "a box",
             "begin the quotation with a bold word: `> **Note**`",
         ),
-        _ if is_class(line) => (
+        _ if starts_with_remark_class(line) => (
             "a style",
             "remove the class and its brackets; write bold words as `**word**`",
         ),
-        _ if is_corrected_rule(line) => (
+        _ if is_autocorrected_table_rule(line) => (
             "part of a table",
             "autocorrection has replaced its hyphens; write `|---|---|`",
         ),
         _ => return None,
     };
-    Some(shown_as_typed(start..start + line.len(), meaning, help))
+    Some(unsupported_markup_warning(
+        start..start + line.len(),
+        meaning,
+        help,
+    ))
 }
 
 /// Returns whether a line begins with a class of the slide tool remark, such as `.center[`.
-fn is_class(line: &str) -> bool {
+fn starts_with_remark_class(line: &str) -> bool {
     let is_part = |sign: char| sign.is_ascii_alphanumeric() || ".-".contains(sign);
     let name = line.strip_prefix('.').and_then(|rest| rest.split_once('['));
     name.is_some_and(|(name, _)| name.starts_with(char::is_alphabetic) && name.chars().all(is_part))
@@ -156,27 +164,27 @@ fn is_class(line: &str) -> bool {
 
 /// Returns whether a line is the delimiter row of a table, in which autocorrection has turned `--`
 /// into a dash.
-fn is_corrected_rule(line: &str) -> bool {
+fn is_autocorrected_table_rule(line: &str) -> bool {
     line.chars().all(|sign| "|-–—: ".contains(sign))
         && line.contains('|')
         && line.contains(['–', '—'])
 }
 
 /// Inline markup, with its meaning in other tools and a hint on what to write instead.
-const INLINE: [(&[&str], &str, &str); 5] = [
+const INLINE_MARKUP: [(&[&str], &str, &str); 5] = [
     (
         &["\\note{", "\\note[", "{.notes", "::: notes", "<aside"],
         "speaker notes",
-        MOVE_NOTES,
+        MOVE_NOTES_HINT,
     ),
     // Autocorrection turns the hyphens of a comment into a dash.
-    (&["<!--", "<!–", "<!—"], "a comment", MOVE_NOTES),
+    (&["<!--", "<!–", "<!—"], "a comment", MOVE_NOTES_HINT),
     (
         &["{.hidden", "{.content-hidden", "{visibility="],
         "hidden content",
-        HIDE,
+        HIDE_HINT,
     ),
-    (&["\\pause"], "a pause", PAUSE),
+    (&["\\pause"], "a pause", PAUSE_HINT),
     (
         &["\\begin{"],
         "LaTeX",
@@ -185,7 +193,7 @@ const INLINE: [(&[&str], &str, &str); 5] = [
 ];
 
 /// Checks a range of running text for foreign inline markup.
-pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning> {
+pub fn check_inline_markup(text: &str, range: Range<usize>) -> impl Iterator<Item = MarkupWarning> {
     let bytes = text.as_bytes();
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
     let starts = range.filter(|offset| matches!(bytes[*offset], b'\\' | b'{' | b':' | b'<' | b'='));
@@ -195,20 +203,28 @@ pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning>
         if before.ends_with('\\') {
             return None;
         }
-        if let Some(length) = highlight(before, rest) {
+        if let Some(length) = highlight_markup_length(before, rest) {
             let help = "write it in bold: `**word**`";
-            return Some(shown_as_typed(offset..offset + length, "a highlight", help));
+            return Some(unsupported_markup_warning(
+                offset..offset + length,
+                "a highlight",
+                help,
+            ));
         }
-        INLINE.iter().find_map(|(marks, meaning, help)| {
+        INLINE_MARKUP.iter().find_map(|(marks, meaning, help)| {
             let mark = marks.iter().find(|mark| rest.starts_with(**mark))?;
-            Some(shown_as_typed(offset..offset + mark.len(), meaning, help))
+            Some(unsupported_markup_warning(
+                offset..offset + mark.len(),
+                meaning,
+                help,
+            ))
         })
     })
 }
 
 /// Returns the lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for
 /// link definitions, and does not show them.
-pub fn unused_links(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> {
+pub fn find_unused_link_definitions(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> {
     if definitions.iter().next().is_none() {
         return Vec::new();
     }
@@ -231,7 +247,7 @@ pub fn unused_links(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> 
 }
 
 /// Returns the length of the `==highlight==` with which `rest` begins. A comparison does not count.
-fn highlight(before: &str, rest: &str) -> Option<usize> {
+fn highlight_markup_length(before: &str, rest: &str) -> Option<usize> {
     let inner = rest.strip_prefix("==")?;
     let is_apart = before.is_empty() || before.ends_with(char::is_whitespace);
     if !is_apart || !inner.starts_with(char::is_alphanumeric) {
@@ -242,13 +258,17 @@ fn highlight(before: &str, rest: &str) -> Option<usize> {
     (is_closed && !words.contains('\n')).then_some(words.len() + 4)
 }
 
-fn starts_with(line: &str, mark: &str) -> bool {
+fn starts_with_ignoring_case(line: &str, mark: &str) -> bool {
     let start = line.as_bytes().get(..mark.len());
     start.is_some_and(|start| start.eq_ignore_ascii_case(mark.as_bytes()))
 }
 
-fn shown_as_typed(range: Range<usize>, meaning: &str, help: &'static str) -> Warning {
-    Warning {
+fn unsupported_markup_warning(
+    range: Range<usize>,
+    meaning: &str,
+    help: &'static str,
+) -> MarkupWarning {
+    MarkupWarning {
         range,
         message: format!("other programs read this as {meaning}, but here readers see it as text"),
         help,

@@ -7,7 +7,7 @@ use std::ops::Range;
 const BYTES_MAX: usize = 1_000;
 
 /// An error in a formula.
-pub struct WrongFormula {
+pub struct FormulaError {
     /// The range of the error in the formula.
     pub range: Range<usize>,
     /// The error message.
@@ -15,11 +15,11 @@ pub struct WrongFormula {
 }
 
 /// Converts a formula to inline or block MathML.
-pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula> {
+pub fn latex_to_mathml(latex: &str, display: MathDisplay) -> Result<String, FormulaError> {
     let whole = 0..latex.len();
     if latex.len() > BYTES_MAX {
         let message = format!("this formula is longer than {BYTES_MAX} characters");
-        return Err(WrongFormula {
+        return Err(FormulaError {
             range: whole,
             message,
         });
@@ -32,9 +32,9 @@ pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula>
             let range = latex
                 .get(error.0.clone())
                 .map_or(whole, |_| error.0.clone());
-            Err(WrongFormula {
+            Err(FormulaError {
                 range,
-                message: in_our_words(&error.error_message()),
+                message: restyle_error_message(&error.error_message()),
             })
         }
     }
@@ -42,14 +42,14 @@ pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula>
 
 /// Converts a message of the library to our style: `Unknown command "\x".` becomes "unknown command
 /// `\x`".
-fn in_our_words(message: &str) -> String {
+fn restyle_error_message(message: &str) -> String {
     let message = message.trim_end_matches('.').replace('"', "`");
     let (first, rest) = message.split_at(message.chars().next().map_or(0, char::len_utf8));
     first.to_lowercase() + rest
 }
 
 /// Returns the characters of a formula without markup.
-pub fn plain(mathml: &str) -> String {
+pub fn mathml_to_plain_text(mathml: &str) -> String {
     let texts = mathml.split('<').filter_map(|part| part.split_once('>'));
     let text: String = texts.map(|(_, text)| text).collect();
     text.replace("&lt;", "<")

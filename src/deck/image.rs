@@ -3,7 +3,7 @@
 //!
 //! An SVG in an `<img>` cannot run scripts or load anything.
 
-use crate::deck::code::escaped;
+use crate::deck::code::escape_html;
 use crate::deck::{drawing, photo};
 use crate::diagnostic::help::Help;
 use crate::diagnostic::suggest;
@@ -13,7 +13,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The file extensions of images that all browsers show.
-pub const ENDINGS: [&str; 7] = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
+pub const EXTENSIONS: [&str; 7] = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
 
 /// The maximum size of an image file, in bytes.
 pub const FILE_BYTES_MAX: usize = 16 << 20;
@@ -29,42 +29,42 @@ const BYTES_MAX: usize = 2_000_000;
 
 /// An image for a page.
 pub struct Image {
-    address: String,
+    data_url: String,
     width: usize,
     height: usize,
     /// Warnings about the image, each with a hint.
-    pub advice: Vec<(String, &'static str)>,
+    pub warnings: Vec<(String, &'static str)>,
 }
 
 impl Image {
     /// Loads the image `name` from the files of a deck, or returns an error message and a hint.
-    pub fn read(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
-        let path = photo::composed(&name.replace("%20", " ")).replace('\\', "/");
+    pub fn load(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
+        let path = photo::normalize_to_nfc(&name.replace("%20", " ")).replace('\\', "/");
         let path = path.trim_start_matches("./");
-        let bytes = find(name, path, files)?;
-        let Some(image) = measured(bytes, path, files) else {
+        let bytes = find_image_file(name, path, files)?;
+        let Some(image) = inspect_image(bytes, path, files) else {
             let message = format!("`{name}` does not contain an image");
             return Err((message, "open the original, and save it as PNG".into()));
         };
 
         let data = BASE64_STANDARD.encode(&image.bytes);
         Ok(Image {
-            address: format!("data:image/{};base64,{data}", image.kind),
+            data_url: format!("data:image/{};base64,{data}", image.media_subtype),
             width: image.width,
             height: image.height,
-            advice: image.advice(name),
+            warnings: image.collect_warnings(name),
         })
     }
 
     /// Returns an `<img>` element with the alt text `description`.
-    pub fn html(&self, description: &str) -> String {
+    pub fn to_img_tag(&self, description: &str) -> String {
         let Image {
-            address,
+            data_url: address,
             width,
             height,
             ..
         } = self;
-        let description = escaped(description).replace('"', "&quot;");
+        let description = escape_html(description).replace('"', "&quot;");
         format!(
             "<img src=\"{address}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\">"
         )
@@ -72,9 +72,9 @@ impl Image {
 
     /// Returns the CSS declarations that make the image an element's background, with its aspect
     /// ratio.
-    pub fn background(&self) -> String {
+    pub fn to_css_background(&self) -> String {
         let Image {
-            address,
+            data_url: address,
             width,
             height,
             ..
@@ -85,7 +85,7 @@ impl Image {
 
 /// Returns the contents of the image at the normalized `path`. Errors use `name`, as the author
 /// wrote it.
-fn find<'f>(
+fn find_image_file<'f>(
     name: &str,
     path: &str,
     files: &'f BTreeMap<String, Vec<u8>>,
@@ -100,7 +100,7 @@ fn find<'f>(
         let help = "copy the image into that folder, beside `slides.tsv`";
         return error("is outside the folder of the deck", help);
     }
-    if !is_image(path) {
+    if !has_image_extension(path) {
         let help = "save it as PNG, JPEG or SVG";
         return error("is not an image that browsers can show", help);
     }
@@ -112,7 +112,8 @@ fn find<'f>(
 
     files.get(path).map(Vec::as_slice).ok_or_else(|| {
         let names = files.keys().map(String::as_str);
-        let mut hint = suggest::remedy(path, names.filter(|name| is_image(name)));
+        let mut hint =
+            suggest::unknown_name_help(path, names.filter(|name| has_image_extension(name)));
         // Nested folders may hold anything, so files beyond the limits are skipped there.
         if depth > 1 {
             hint.text += &format!(
@@ -126,31 +127,31 @@ fn find<'f>(
 }
 
 /// Returns whether a file has the extension of an image that browsers can show.
-pub fn is_image(path: &str) -> bool {
+pub fn has_image_extension(path: &str) -> bool {
     let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
-    ENDINGS.contains(&extension.as_str())
+    EXTENSIONS.contains(&extension.as_str())
 }
 
 /// The subtype of the media type of an SVG.
-const DRAWING: &str = "svg+xml";
+const SVG_SUBTYPE: &str = "svg+xml";
 
 /// An image with its format and size.
 struct SizedImage<'a> {
     /// The subtype of its media type.
-    kind: &'static str,
+    media_subtype: &'static str,
     /// The image itself.
     bytes: Cow<'a, [u8]>,
     /// Its size in pixels.
     width: usize,
     height: usize,
     /// The images that an SVG links to and the deck does not have.
-    missing: Vec<String>,
+    missing_images: Vec<String>,
 }
 impl SizedImage<'_> {
     /// Returns the warnings about the image `name`, each with a hint.
-    fn advice(&self, name: &str) -> Vec<(String, &'static str)> {
+    fn collect_warnings(&self, name: &str) -> Vec<(String, &'static str)> {
         let mut warnings: Vec<_> = self
-            .missing
+            .missing_images
             .iter()
             .map(|photo| {
                 let help = "copy it into the folder of the deck, or embed it in the drawing: in \
@@ -162,7 +163,7 @@ impl SizedImage<'_> {
             .collect();
 
         let (width, height) = (self.width, self.height);
-        if width.max(height) > PIXELS_MAX && self.kind != DRAWING {
+        if width.max(height) > PIXELS_MAX && self.media_subtype != SVG_SUBTYPE {
             warnings.push((
                 format!("`{name}` has {width} × {height} pixels, more than any screen can show"),
                 "scale it down to a width of about 2000 pixels",
@@ -180,29 +181,29 @@ impl SizedImage<'_> {
 
 /// Detects the format and size of an image from its contents. Returns `None` if it is no supported
 /// image.
-fn measured<'a>(
+fn inspect_image<'a>(
     bytes: &'a [u8],
     path: &str,
     files: &BTreeMap<String, Vec<u8>>,
 ) -> Option<SizedImage<'a>> {
     if imagesize::image_type(bytes).is_ok() {
-        let (kind, width, height) = photo::size(bytes)?;
+        let (kind, width, height) = photo::detect_format_and_size(bytes)?;
         return Some(SizedImage {
-            kind,
+            media_subtype: kind,
             bytes: bytes.into(),
             width,
             height,
-            missing: Vec::new(),
+            missing_images: Vec::new(),
         });
     }
 
-    let drawing = drawing::read(std::str::from_utf8(bytes).ok()?, path, files)?;
+    let drawing = drawing::load_svg(std::str::from_utf8(bytes).ok()?, path, files)?;
     let (width, height) = drawing.size;
     Some(SizedImage {
-        kind: DRAWING,
+        media_subtype: SVG_SUBTYPE,
         bytes: drawing.text.into_bytes().into(),
         width: width.ceil() as usize,
         height: height.ceil() as usize,
-        missing: drawing.missing,
+        missing_images: drawing.missing_images,
     })
 }

@@ -14,7 +14,7 @@
 //! a letter or a space, and remove them from the result.
 
 use crate::deck::filler::SPACE;
-use crate::deck::pasted::{self, CodeFence};
+use crate::deck::pasted::{self, CodeFenceTracker};
 use crate::deck::web;
 use crate::table::cells::NO_BREAK_SPACE;
 use std::borrow::Cow;
@@ -24,28 +24,28 @@ const LETTER_THEN_SPACE: &str = "\u{2}\u{c}";
 const SPACE_THEN_LETTER: &str = "\u{c}\u{2}";
 
 /// The text of a cell, prepared for the parser.
-pub struct Markdown {
+pub struct PreparedMarkdown {
     /// The text.
     pub text: String,
     /// The offsets in `text` of all inserted bytes, in ascending order.
-    added: Vec<usize>,
+    inserted_offsets: Vec<usize>,
 }
 
-impl Markdown {
+impl PreparedMarkdown {
     /// Prepares a cell that may have several lines and blocks.
-    pub fn of(cell: &str) -> Markdown {
-        let lines = lines_of(cell);
-        let lines = pasted::with_formulas(&lines);
-        let mut markdown = Markdown::empty(lines.len());
+    pub fn from_cell(cell: &str) -> PreparedMarkdown {
+        let lines = expand_line_ending_br_tags(cell);
+        let lines = pasted::convert_latex_delimiters(&lines);
+        let mut markdown = PreparedMarkdown::with_capacity(lines.len());
 
-        for line in pasted::lines(&with_plain_marks(&lines)) {
-            if line.is_apart {
-                markdown.add("\n");
+        for line in pasted::convert_pasted_lines(&normalize_list_marker_spaces(&lines)) {
+            if line.is_own_paragraph {
+                markdown.append_synthetic_text("\n");
             }
-            markdown.add(&"    ".repeat(line.depth));
-            markdown.read(&line.text);
-            if line.is_apart {
-                markdown.add("\n");
+            markdown.append_synthetic_text(&"    ".repeat(line.depth));
+            markdown.append_with_fillers(&line.text);
+            if line.is_own_paragraph {
+                markdown.append_synthetic_text("\n");
             }
         }
 
@@ -53,23 +53,23 @@ impl Markdown {
     }
 
     /// Prepares a cell that is a single line, such as a title.
-    pub fn line(cell: &str) -> Markdown {
-        let mut markdown = Markdown::empty(cell.len());
+    pub fn from_single_line(cell: &str) -> PreparedMarkdown {
+        let mut markdown = PreparedMarkdown::with_capacity(cell.len());
         // A line that begins with a letter is not a list, a quotation or a heading.
-        markdown.add(LETTER_THEN_SPACE);
-        markdown.read(&pasted::with_formulas(&cell.replace('\n', " ")));
+        markdown.append_synthetic_text(LETTER_THEN_SPACE);
+        markdown.append_with_fillers(&pasted::convert_latex_delimiters(&cell.replace('\n', " ")));
         markdown
     }
 
-    fn empty(capacity: usize) -> Markdown {
-        Markdown {
+    fn with_capacity(capacity: usize) -> PreparedMarkdown {
+        PreparedMarkdown {
             text: String::with_capacity(capacity),
-            added: Vec::new(),
+            inserted_offsets: Vec::new(),
         }
     }
 
     /// Appends source text, with fillers around the asterisks and dollar signs that need them.
-    fn read(&mut self, lines: &str) {
+    fn append_with_fillers(&mut self, lines: &str) {
         let (mut word_end, mut has_variables) = (0, false);
         let mut done = 0;
         while let Some(found) = lines[done..].find(['*', '$']) {
@@ -81,35 +81,35 @@ impl Markdown {
 
             // Scan each word only once, at its first dollar sign.
             if sign == "$" && start >= word_end {
-                (word_end, has_variables) = variables_of(lines, start);
+                (word_end, has_variables) = scan_for_shell_variables(lines, start);
             }
             let (left, right) = match sign {
                 _ if before == Some('\\') => ("", ""),
-                "*" => beside_asterisks(before, after),
+                "*" => fillers_around_asterisks(before, after),
                 _ if has_variables => (LETTER_THEN_SPACE, SPACE_THEN_LETTER),
-                _ if end - start == 1 => beside_dollar(before, after),
+                _ if end - start == 1 => fillers_around_dollar(before, after),
                 _ => ("", ""),
             };
 
-            self.copy(lines, done..start);
-            self.add(left);
+            self.append_with_autolinks(lines, done..start);
+            self.append_synthetic_text(left);
             self.text.push_str(&lines[start..end]);
-            self.add(right);
+            self.append_synthetic_text(right);
 
             done = end;
         }
-        self.copy(lines, done..lines.len());
+        self.append_with_autolinks(lines, done..lines.len());
     }
 
     /// Appends a part of `lines`, and turns bare URLs into links.
-    fn copy(&mut self, lines: &str, part: Range<usize>) {
+    fn append_with_autolinks(&mut self, lines: &str, part: Range<usize>) {
         let mut done = part.start;
 
-        while let Some(url) = web::typed(lines, done..part.end) {
+        while let Some(url) = web::find_bare_url(lines, done..part.end) {
             self.text.push_str(&lines[done..url.start]);
-            self.add("<");
+            self.append_synthetic_text("<");
             self.text.push_str(&lines[url.clone()]);
-            self.add(">");
+            self.append_synthetic_text(">");
             done = url.end;
         }
 
@@ -117,34 +117,38 @@ impl Markdown {
     }
 
     /// Appends characters that are not in the cell, and records their offsets.
-    fn add(&mut self, characters: &str) {
+    fn append_synthetic_text(&mut self, characters: &str) {
         let offset = self.text.len();
-        self.added.extend(offset..offset + characters.len());
+        self.inserted_offsets
+            .extend(offset..offset + characters.len());
         self.text.push_str(characters);
     }
 
     /// Converts an offset in the prepared text to the offset in the cell.
-    pub fn in_cell(&self, offset: usize) -> usize {
-        offset - self.added.partition_point(|added| *added < offset)
+    pub fn to_cell_offset(&self, offset: usize) -> usize {
+        offset
+            - self
+                .inserted_offsets
+                .partition_point(|added| *added < offset)
     }
 }
 
 /// The ways to write a line break in HTML.
-const BREAKS: [&str; 3] = ["<br>", "<br/>", "<br />"];
+const BR_TAGS: [&str; 3] = ["<br>", "<br/>", "<br />"];
 
 /// Replaces each `<br>` that ends a line with a line break. All offsets stay the same.
 ///
 /// If the cell has real newlines, a `<br>` may be part of a table cell or of code. Then it ends a
 /// line only where list items or block fences are written on one line.
-pub fn lines_of(cell: &str) -> Cow<'_, str> {
+pub fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
     if !cell.contains('\n') || !cell.contains("<br") {
-        return with_line_breaks(cell);
+        return br_tags_to_hard_breaks(cell);
     }
 
-    let mut fence = CodeFence::default();
+    let mut fence = CodeFenceTracker::default();
     let lines = cell.split_inclusive('\n').map(|line| {
-        let is_literal = fence.contains(line) || line.contains('|');
-        let broken = with_line_breaks(line);
+        let is_literal = fence.scan_line_is_code(line) || line.contains('|');
+        let broken = br_tags_to_hard_breaks(line);
         if !is_literal && broken.lines().skip(1).any(begins_block) {
             broken
         } else {
@@ -165,17 +169,17 @@ fn begins_block(line: &str) -> bool {
 
 /// Returns a cell for editing line by line: `<br>` becomes a newline, unless the cell already has
 /// newlines.
-pub fn with_newlines(cell: &str) -> String {
+pub fn br_tags_to_newlines(cell: &str) -> String {
     if cell.contains('\n') {
         return cell.to_string();
     }
     let replace = |text: String, tag: &&str| text.replace(tag, "\n");
-    BREAKS.iter().fold(cell.to_string(), replace)
+    BR_TAGS.iter().fold(cell.to_string(), replace)
 }
 
 /// Replaces each `<br>` with a Markdown line break of the same length in bytes, so that all other
 /// characters keep their positions.
-pub fn with_line_breaks(text: &str) -> Cow<'_, str> {
+pub fn br_tags_to_hard_breaks(text: &str) -> Cow<'_, str> {
     if !text.contains("<br") {
         return Cow::Borrowed(text);
     }
@@ -189,14 +193,19 @@ pub fn with_line_breaks(text: &str) -> Cow<'_, str> {
 
 /// Replaces the no-break spaces that word processors put around list markers with ordinary spaces
 /// of the same length in bytes. Otherwise, the marker would not begin a list.
-fn with_plain_marks(lines: &str) -> Cow<'_, str> {
+fn normalize_list_marker_spaces(lines: &str) -> Cow<'_, str> {
     if !lines.contains(NO_BREAK_SPACE) {
         return Cow::Borrowed(lines);
     }
-    Cow::Owned(lines.split_inclusive('\n').map(with_plain_mark).collect())
+    Cow::Owned(
+        lines
+            .split_inclusive('\n')
+            .map(normalize_marker_spaces_in_line)
+            .collect(),
+    )
 }
 
-fn with_plain_mark(line: &str) -> String {
+fn normalize_marker_spaces_in_line(line: &str) -> String {
     let words = line.trim_start_matches([' ', NO_BREAK_SPACE]);
     let after = words.trim_start_matches(|letter: char| letter.is_ascii_digit());
     let signs: &[char] = if after.len() < words.len() {
@@ -215,10 +224,13 @@ fn with_plain_mark(line: &str) -> String {
 
 /// Returns the fillers to insert before and after asterisks. Between an East Asian letter and
 /// punctuation, the punctuation has to count as a letter too.
-fn beside_asterisks(before: Option<char>, after: Option<char>) -> (&'static str, &'static str) {
-    if before.is_some_and(is_unspaced) && after.is_some_and(is_punctuation) {
+fn fillers_around_asterisks(
+    before: Option<char>,
+    after: Option<char>,
+) -> (&'static str, &'static str) {
+    if before.is_some_and(is_east_asian_letter) && after.is_some_and(is_punctuation) {
         ("", LETTER_THEN_SPACE)
-    } else if before.is_some_and(is_punctuation) && after.is_some_and(is_unspaced) {
+    } else if before.is_some_and(is_punctuation) && after.is_some_and(is_east_asian_letter) {
         (SPACE_THEN_LETTER, "")
     } else {
         ("", "")
@@ -226,7 +238,7 @@ fn beside_asterisks(before: Option<char>, after: Option<char>) -> (&'static str,
 }
 
 /// Returns whether a letter belongs to a script without spaces between words.
-fn is_unspaced(letter: char) -> bool {
+fn is_east_asian_letter(letter: char) -> bool {
     // From here on, Unicode has the scripts of East Asia.
     letter >= '\u{2E80}' && letter.is_alphanumeric()
 }
@@ -237,7 +249,10 @@ fn is_punctuation(letter: char) -> bool {
 
 /// Returns the fillers to insert before and after a dollar sign: before a digit, it must not end a
 /// formula, and after a letter or a digit, it must not begin one.
-fn beside_dollar(before: Option<char>, after: Option<char>) -> (&'static str, &'static str) {
+fn fillers_around_dollar(
+    before: Option<char>,
+    after: Option<char>,
+) -> (&'static str, &'static str) {
     let is_price = after.is_some_and(|after| after.is_ascii_digit());
     let is_end = before.is_some_and(|before| before.is_ascii_alphanumeric());
     (
@@ -249,7 +264,7 @@ fn beside_dollar(before: Option<char>, after: Option<char>) -> (&'static str, &'
 /// Returns the end of the word around `offset`, and whether its dollar signs begin shell variables,
 /// as in `$HOME/$USER`: there are several, each is followed by a name, and all but the first come
 /// after a separator, which would not end a formula.
-fn variables_of(text: &str, offset: usize) -> (usize, bool) {
+fn scan_for_shell_variables(text: &str, offset: usize) -> (usize, bool) {
     let start = offset
         - text[..offset]
             .rsplit(char::is_whitespace)
@@ -278,17 +293,17 @@ fn variables_of(text: &str, offset: usize) -> (usize, bool) {
 
 /// Returns whether the dollar sign at `range` of a prepared text has fillers on both sides, so that
 /// it can neither begin nor end a formula.
-pub fn is_plain_dollar(text: &str, range: Range<usize>) -> bool {
+pub fn is_literal_dollar(text: &str, range: Range<usize>) -> bool {
     text[..range.start].ends_with(SPACE) && text[range.end..].starts_with(SPACE)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Markdown;
-    use crate::deck::filler::clean;
+    use super::PreparedMarkdown;
+    use crate::deck::filler::strip_fillers;
 
     #[test]
-    fn nothing_is_added_that_cannot_be_removed_again() {
+    fn fillers_are_removable_and_offsets_map_back() {
         for text in [
             "**“重要”**です",
             "これは**「重要」**です",
@@ -296,10 +311,13 @@ mod tests {
             "a*b*",
             "$$",
         ] {
-            for markdown in [Markdown::of(text), Markdown::line(text)] {
-                assert_eq!(clean(&markdown.text), text);
+            for markdown in [
+                PreparedMarkdown::from_cell(text),
+                PreparedMarkdown::from_single_line(text),
+            ] {
+                assert_eq!(strip_fillers(&markdown.text), text);
                 for (at, letter) in markdown.text.char_indices() {
-                    let cell = &text[markdown.in_cell(at)..];
+                    let cell = &text[markdown.to_cell_offset(at)..];
                     assert!(
                         letter.is_control() || cell.starts_with(letter),
                         "{text} at {at}"

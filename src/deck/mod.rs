@@ -24,13 +24,13 @@ pub mod settings;
 pub mod slides;
 mod web;
 
-use crate::deck::caption::{Caption, Captions};
+use crate::deck::caption::{Caption, CaptionContext};
 use crate::deck::image::Image;
 use crate::deck::pictures::SceneNames;
 use crate::deck::settings::Settings;
 use crate::deck::slides::{Slide, Slides};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::table::keyed::Placed;
+use crate::table::keyed::Spanned;
 use crate::table::tsv::Cell;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -76,17 +76,17 @@ pub struct Deck {
 /// Parses the slides of a deck with these settings. They can show any of `scenes`. With
 /// `has_numbered_pages`, no page is named after its scene. Returns `None` if there are no slides or
 /// no settings.
-pub fn read(
+pub fn parse_deck(
     settings: Option<Settings>,
     slides: &Arc<Source>,
     scenes: &SceneNames<'_>,
-    captions: &Captions<'_>,
+    captions: &CaptionContext<'_>,
     has_numbered_pages: bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Deck> {
-    let slides = slides::read(slides, scenes, captions, has_numbered_pages, diagnostics);
+    let slides = slides::parse_slides(slides, scenes, captions, has_numbered_pages, diagnostics);
     let Slides {
-        shown: slides,
+        visible: slides,
         hidden_scenes,
     } = slides;
     let settings = settings?;
@@ -110,32 +110,32 @@ pub fn read(
 }
 
 fn render_footer(
-    footer: &Placed<String>,
-    captions: &Captions<'_>,
+    footer: &Spanned<String>,
+    captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     let cell = Cell {
         text: &footer.value,
-        place: footer.place.clone(),
+        span: footer.span.clone(),
     };
-    caption::line(&cell, captions, diagnostics)
+    caption::render_line(&cell, captions, diagnostics)
 }
 
 /// Returns the CSS rule that shows the logo. Reports an image that cannot be used.
 fn logo_css(
-    name: &Placed<String>,
-    captions: &Captions<'_>,
+    name: &Spanned<String>,
+    captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<String> {
-    match Image::read(&name.value, captions.files) {
+    match Image::load(&name.value, captions.files) {
         Ok(image) => {
-            diagnostics.extend(image.advice.iter().map(|(message, help)| {
-                Diagnostic::warning(name.place.clone(), message.as_str()).help(*help)
+            diagnostics.extend(image.warnings.iter().map(|(message, help)| {
+                Diagnostic::warning(name.span.clone(), message.as_str()).help(*help)
             }));
-            Some(format!(".logo{{{}}}", image.background()))
+            Some(format!(".logo{{{}}}", image.to_css_background()))
         }
         Err((message, help)) => {
-            diagnostics.push(Diagnostic::mistake(name.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(name.span.clone(), message).help(help));
             None
         }
     }

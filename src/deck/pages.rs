@@ -10,9 +10,9 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 /// The maximum length of a name.
-const LETTERS_MAX: usize = 40;
+const NAME_LENGTH_MAX: usize = 40;
 /// Other pages of a deck, and names that mean a device on Windows.
-const TAKEN: [&str; 9] = [
+const RESERVED_NAMES: [&str; 9] = [
     "index", "overview", "present", "print", "deck", "con", "prn", "aux", "nul",
 ];
 
@@ -20,42 +20,42 @@ const TAKEN: [&str; 9] = [
 #[derive(Debug)]
 pub struct PageNames {
     /// How many pages have each name. All but the first get a numeric suffix.
-    given: BTreeMap<String, usize>,
+    counts: BTreeMap<String, usize>,
 }
 
 impl PageNames {
     /// Creates a set in which only the reserved names are taken.
     pub fn new() -> PageNames {
         PageNames {
-            given: TAKEN.map(|name| (name.to_string(), 1)).into(),
+            counts: RESERVED_NAMES.map(|name| (name.to_string(), 1)).into(),
         }
     }
 
     /// Returns an unused page name that is derived from `text`, or `None` if that has no Latin
     /// letter.
-    pub fn give(&mut self, text: &str) -> Option<String> {
-        let name = short(text)?;
+    pub fn assign_unique_name(&mut self, text: &str) -> Option<String> {
+        let name = slugify(text)?;
 
-        let mut count = self.given.get(&name).map_or(1, |count| count + 1);
+        let mut count = self.counts.get(&name).map_or(1, |count| count + 1);
         let mut unique = name.clone();
         // A name with a suffix may already be taken, for example by a scene `lock-2`.
         while count > 1 {
             unique = format!("{name}-{count}");
-            if !self.given.contains_key(&unique) {
-                self.given.insert(unique.clone(), 1);
+            if !self.counts.contains_key(&unique) {
+                self.counts.insert(unique.clone(), 1);
                 break;
             }
             count += 1;
         }
 
-        self.given.insert(name, count);
+        self.counts.insert(name, count);
         Some(unique)
     }
 }
 
 /// Returns the first words of a text in lower-case ASCII, joined by dashes, without tags and
 /// accents.
-fn short(text: &str) -> Option<String> {
+fn slugify(text: &str) -> Option<String> {
     let plain: String = text
         .split('<')
         .map(|part| part.split_once('>').map_or(part, |(_, text)| text))
@@ -73,13 +73,13 @@ fn short(text: &str) -> Option<String> {
         .replace('ß', "ss")
         .split(|letter: char| !letter.is_ascii_alphanumeric())
     {
-        if !name.is_empty() && name.len() + word.len() >= LETTERS_MAX {
+        if !name.is_empty() && name.len() + word.len() >= NAME_LENGTH_MAX {
             break;
         }
 
         if !word.is_empty() {
             name.push_str(if name.is_empty() { "" } else { "-" });
-            name.push_str(&word[..word.len().min(LETTERS_MAX)]);
+            name.push_str(&word[..word.len().min(NAME_LENGTH_MAX)]);
         }
     }
 
@@ -93,7 +93,7 @@ mod tests {
     use super::PageNames;
 
     #[test]
-    fn a_page_is_called_by_its_first_words() {
+    fn pages_are_named_after_their_first_words() {
         let mut names = PageNames::new();
         for (about, expected) in [
             ("lock", Some("lock")),
@@ -114,7 +114,11 @@ mod tests {
             ("2026", None),
             ("", None),
         ] {
-            assert_eq!(names.give(about).as_deref(), expected, "{about}");
+            assert_eq!(
+                names.assign_unique_name(about).as_deref(),
+                expected,
+                "{about}"
+            );
         }
     }
 }

@@ -9,45 +9,45 @@ use std::borrow::Cow;
 
 /// The bullets of other programs. The last three are private-use characters, by which Office refers
 /// to the fonts Symbol and Wingdings.
-const SIGNS: &str = "•◦▪▫‣⁃●○■□➢·\u{f0b7}\u{f0a7}\u{f0d8}";
+const BULLETS: &str = "•◦▪▫‣⁃●○■□➢·\u{f0b7}\u{f0a7}\u{f0d8}";
 /// Dashes count as bullets only if several lines begin with one, because a single dash may also
 /// introduce an attribution or an aside.
 const DASHES: &str = "–—";
 /// One of Word's bullets is the letter `o`, followed by a tab.
-const WORD: &str = "o\t";
+const WORD_LETTER_BULLET: &str = "o\t";
 
 /// Marks the start of a column. A deck cannot contain this control character.
-pub const COLUMN: char = '\u{4}';
+pub const COLUMN_MARKER: char = '\u{4}';
 
 /// A line that has been converted to Markdown.
-pub struct Line<'a> {
+pub struct ConvertedLine<'a> {
     /// Its nesting depth in a list.
     pub depth: usize,
     /// The text, with the same length in bytes as the original.
     pub text: Cow<'a, str>,
     /// Whether it needs an empty line before and after it.
-    pub is_apart: bool,
+    pub is_own_paragraph: bool,
 }
-impl<'a> Line<'a> {
-    fn as_written(text: &'a str) -> Line<'a> {
-        Line {
+impl<'a> ConvertedLine<'a> {
+    fn from_unchanged(text: &'a str) -> ConvertedLine<'a> {
+        ConvertedLine {
             depth: 0,
             text: text.into(),
-            is_apart: false,
+            is_own_paragraph: false,
         }
     }
 }
 
 /// Tracks, line by line, whether a text is inside a fenced code block.
 #[derive(Default)]
-pub struct CodeFence {
+pub struct CodeFenceTracker {
     /// The character and the length of the fence that is open.
     open: Option<(char, usize)>,
 }
 
-impl CodeFence {
+impl CodeFenceTracker {
     /// Advances past `line`, and returns whether it is code or a fence.
-    pub fn contains(&mut self, line: &str) -> bool {
+    pub fn scan_line_is_code(&mut self, line: &str) -> bool {
         let line = line.trim_start();
         let Some(fence_char) = line
             .chars()
@@ -74,34 +74,38 @@ impl CodeFence {
 }
 
 /// Converts the bullets and column markers of a text, line by line.
-pub fn lines(text: &str) -> Vec<Line<'_>> {
-    let has_dashes = text.lines().filter(|line| is_point(line, DASHES)).count() > 1;
+pub fn convert_pasted_lines(text: &str) -> Vec<ConvertedLine<'_>> {
+    let has_dashes = text
+        .lines()
+        .filter(|line| starts_with_bullet(line, DASHES))
+        .count()
+        > 1;
     let bullets = if has_dashes {
-        [SIGNS, DASHES].concat()
+        [BULLETS, DASHES].concat()
     } else {
-        SIGNS.to_string()
+        BULLETS.to_string()
     };
     // Programs use a different bullet on each level, so the order in which the bullets first appear
     // gives their depth.
     let mut levels: Vec<char> = Vec::new();
-    let mut fence = CodeFence::default();
+    let mut fence = CodeFenceTracker::default();
 
     text.split_inclusive('\n')
         .map(|line| {
-            if fence.contains(line) {
-                return Line::as_written(line);
+            if fence.scan_line_is_code(line) {
+                return ConvertedLine::from_unchanged(line);
             }
-            if let Some(text) = column(line) {
-                return Line {
+            if let Some(text) = convert_column_marker(line) {
+                return ConvertedLine {
                     depth: 0,
                     text: text.into(),
-                    is_apart: true,
+                    is_own_paragraph: true,
                 };
             }
 
             let words = line.trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
-            if !is_point(words, &bullets) && !words.starts_with(WORD) {
-                return Line::as_written(line);
+            if !starts_with_bullet(words, &bullets) && !words.starts_with(WORD_LETTER_BULLET) {
+                return ConvertedLine::from_unchanged(line);
             }
 
             let bullet = words.chars().next().unwrap_or_default();
@@ -110,17 +114,17 @@ pub fn lines(text: &str) -> Vec<Line<'_>> {
                 levels.push(bullet);
                 levels.len() - 1
             });
-            Line {
+            ConvertedLine {
                 depth,
-                text: point(line, words, bullet).into(),
-                is_apart: false,
+                text: to_markdown_list_item(line, words, bullet).into(),
+                is_own_paragraph: false,
             }
         })
         .collect()
 }
 
 /// Returns whether a line begins with one of `bullets` and a space.
-fn is_point(line: &str, bullets: &str) -> bool {
+fn starts_with_bullet(line: &str, bullets: &str) -> bool {
     let mut letters = line.chars();
     letters
         .next()
@@ -130,7 +134,7 @@ fn is_point(line: &str, bullets: &str) -> bool {
 
 /// Replaces the bullet of a line with `- `, and pads with fillers to keep its length. `trimmed` is
 /// the line without indentation.
-fn point(line: &str, trimmed: &str, bullet: char) -> String {
+fn to_markdown_list_item(line: &str, trimmed: &str, bullet: char) -> String {
     let text = trimmed[bullet.len_utf8()..].trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
     let padding = line.len() - text.len() - 2;
     format!("- {}{text}", SPACE.to_string().repeat(padding))
@@ -138,7 +142,7 @@ fn point(line: &str, trimmed: &str, bullet: char) -> String {
 
 /// Converts a column marker of Slidev (`::right::`) or Pandoc (`::: {.column}`). Any other `:::`
 /// line becomes blank. Returns `None` for ordinary lines.
-fn column(line: &str) -> Option<String> {
+fn convert_column_marker(line: &str) -> Option<String> {
     let mark = line.trim();
     let is_slidev = matches!(mark, "::left::" | "::right::");
     if !is_slidev && !mark.starts_with(":::") {
@@ -146,20 +150,20 @@ fn column(line: &str) -> Option<String> {
     }
 
     let begins = is_slidev || mark.contains("column") && !mark.contains("columns");
-    let sign = if begins { COLUMN } else { ' ' };
+    let sign = if begins { COLUMN_MARKER } else { ' ' };
     let end = if line.ends_with('\n') { "\n" } else { "" };
     Some(sign.to_string().repeat(line.len() - end.len()) + end)
 }
 
 /// Replaces `\(…\)` and `\[…\]` around formulas with Markdown's dollar signs. Around anything else,
 /// they are just escaped brackets.
-pub fn with_formulas(text: &str) -> Cow<'_, str> {
+pub fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
     let mut output = String::new();
     let mut done = 0;
     while let Some(found) = text[done..].find(r"\") {
         let start = done + found;
         let is_code = text[..start].matches('`').count() % 2 == 1;
-        let formula = formula(&text[start..]).filter(|_| !is_code);
+        let formula = convert_leading_formula(&text[start..]).filter(|_| !is_code);
         let (replacement, length) = formula.unwrap_or_else(|| (r"\".to_string(), 1));
 
         output.push_str(&text[done..start]);
@@ -175,7 +179,7 @@ pub fn with_formulas(text: &str) -> Cow<'_, str> {
 }
 
 /// Converts the formula at the start of `text` to dollar signs, and returns it with its length.
-fn formula(text: &str) -> Option<(String, usize)> {
+fn convert_leading_formula(text: &str) -> Option<(String, usize)> {
     let (end, dollars) = match text.get(..2)? {
         r"\(" => (r"\)", "$"),
         r"\[" => (r"\]", "$$"),
@@ -208,18 +212,21 @@ fn formula(text: &str) -> Option<(String, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{lines, with_formulas};
-    use crate::deck::filler::clean;
+    use super::{convert_latex_delimiters, convert_pasted_lines};
+    use crate::deck::filler::strip_fillers;
 
     #[test]
-    fn nothing_changes_its_position() {
+    fn conversion_preserves_offsets() {
         for text in [
             "•\tone\no\ttwo\n▪\tthree",
             "– one\n– two",
             "a\n::right::\nb",
             "::: {.column}\na\n:::",
         ] {
-            let made: String = lines(text).iter().map(|line| line.text.as_ref()).collect();
+            let made: String = convert_pasted_lines(text)
+                .iter()
+                .map(|line| line.text.as_ref())
+                .collect();
             assert_eq!(made.len(), text.len(), "{text}");
         }
     }
@@ -232,8 +239,8 @@ mod tests {
             (r"\(see below\)", r"\(see below\)"),
             (r"`\(a\)` \\ \(", r"`\(a\)` \\ \("),
         ] {
-            assert_eq!(clean(&with_formulas(text)), expected);
-            assert_eq!(with_formulas(text).len(), text.len());
+            assert_eq!(strip_fillers(&convert_latex_delimiters(text)), expected);
+            assert_eq!(convert_latex_delimiters(text).len(), text.len());
         }
     }
 }

@@ -6,13 +6,13 @@ use imagesize::{Compression, ImageType};
 use unicode_normalization::UnicodeNormalization;
 
 /// Normalizes a file name to NFC, as keyboards type it. macOS stores `ö` as two characters.
-pub fn composed(name: &str) -> String {
+pub fn normalize_to_nfc(name: &str) -> String {
     name.nfc().collect()
 }
 
 /// Encodes a raster image as a `data:` URL. Returns `None` if the format is not supported.
-pub fn address(image_bytes: &[u8]) -> Option<String> {
-    let (kind, _, _) = size(image_bytes)?;
+pub fn to_data_url(image_bytes: &[u8]) -> Option<String> {
+    let (kind, _, _) = detect_format_and_size(image_bytes)?;
     Some(format!(
         "data:image/{kind};base64,{}",
         BASE64_STANDARD.encode(image_bytes)
@@ -20,7 +20,7 @@ pub fn address(image_bytes: &[u8]) -> Option<String> {
 }
 
 /// Returns the media subtype of a raster image, and its width and height in pixels.
-pub fn size(bytes: &[u8]) -> Option<(&'static str, usize, usize)> {
+pub fn detect_format_and_size(bytes: &[u8]) -> Option<(&'static str, usize, usize)> {
     let kind = match imagesize::image_type(bytes).ok()? {
         ImageType::Gif => "gif",
         ImageType::Heif(Compression::Av1) => "avif",

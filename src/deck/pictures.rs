@@ -1,7 +1,7 @@
 //! Determines which scene each slide shows: its row names the scene, or the scene lists its slides.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, short, suggest};
-use crate::table::keyed::Placed;
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, suggest, truncate_for_message};
+use crate::table::keyed::Spanned;
 use crate::table::tsv::Cell;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,14 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Default)]
 pub struct SceneNames<'a> {
     /// The name of each scene, and the slides that it lists.
-    pub slides: Vec<(&'a str, &'a [Placed<u32>])>,
+    pub slides: Vec<(&'a str, &'a [Spanned<u32>])>,
     /// Whether these are all scenes. Some may be missing if their file has errors.
     pub is_complete: bool,
 }
 
 /// Returns the scene name for each slide number that has one. `scene_cells` has the slides whose
 /// rows name a scene.
-pub fn shown<'a>(
+pub fn assign_scenes_to_slides<'a>(
     scenes: &SceneNames<'a>,
     scene_cells: Vec<(u32, Cell<'a>)>,
     diagnostics: &mut Diagnostics,
@@ -26,42 +26,36 @@ pub fn shown<'a>(
     let mut assigned = BTreeMap::new();
     // While scenes are missing, an unknown name need not be wrong.
     let scene_cells = if scenes.is_complete {
-        about_scenes(scene_cells, &names, diagnostics)
+        ignore_unrelated_scene_column(scene_cells, &names, diagnostics)
     } else {
         scene_cells
     };
 
-    for (number, Cell { text, place: span }) in scene_cells {
+    for (number, Cell { text, span }) in scene_cells {
         let name = text.trim();
         if scenes.is_complete && !names.contains(name) {
-            let message = format!("no scene is called `{}`", short(name));
-            let remedy = suggest::remedy(name, names.iter().copied());
-            diagnostics.push(Diagnostic::mistake(span.clone(), message).help(remedy));
+            let message = format!("no scene is called `{}`", truncate_for_message(name));
+            let remedy = suggest::unknown_name_help(name, names.iter().copied());
+            diagnostics.push(Diagnostic::error(span.clone(), message).help(remedy));
         }
-        assigned.insert(
-            number,
-            Placed {
-                value: name,
-                place: span,
-            },
-        );
+        assigned.insert(number, Spanned { value: name, span });
     }
 
     for (name, slides) in &scenes.slides {
         for slide in *slides {
             match assigned.entry(slide.value) {
                 Entry::Vacant(vacant) => {
-                    vacant.insert(Placed {
+                    vacant.insert(Spanned {
                         value: name,
-                        place: slide.place.clone(),
+                        span: slide.span.clone(),
                     });
                 }
                 Entry::Occupied(first) if first.get().value != *name => diagnostics.push(
-                    Diagnostic::mistake(
-                        slide.place.clone(),
+                    Diagnostic::error(
+                        slide.span.clone(),
                         format!("slide {} has two pictures", slide.value),
                     )
-                    .also(first.get().place.clone(), "first here")
+                    .with_related_span(first.get().span.clone(), "first here")
                     .help("keep one of them"),
                 ),
                 Entry::Occupied(_) => {}
@@ -77,13 +71,13 @@ pub fn shown<'a>(
 
 /// Returns `scene_cells`, or warns and returns nothing if no cell even resembles a scene name. Such
 /// a column was made for something else, before Synod gave `scene` a meaning.
-fn about_scenes<'a>(
+fn ignore_unrelated_scene_column<'a>(
     scene_cells: Vec<(u32, Cell<'a>)>,
     names: &BTreeSet<&str>,
     diagnostics: &mut Diagnostics,
 ) -> Vec<(u32, Cell<'a>)> {
     let is_similar = |(_, cell): &(u32, Cell<'_>)| {
-        suggest::nearest(cell.text.trim(), names.iter().copied()).is_some()
+        suggest::closest_match(cell.text.trim(), names.iter().copied()).is_some()
     };
 
     let Some((_, first)) = scene_cells
@@ -93,15 +87,18 @@ fn about_scenes<'a>(
         return scene_cells;
     };
 
-    let message = format!("no scene is called `{}`", short(first.text.trim()));
+    let message = format!(
+        "no scene is called `{}`",
+        truncate_for_message(first.text.trim())
+    );
     let help = "the column `scene` says which scene a slide shows. If yours is about something \
                 else, give it another name";
-    diagnostics.push(Diagnostic::warning(first.place.clone(), message).help(help));
+    diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
     Vec::new()
 }
 
 /// Reports each slide that a scene lists although it is not among the `slide_numbers` of `table`.
-pub fn no_such_slides(
+pub fn report_unknown_slides(
     scenes: &SceneNames<'_>,
     slide_numbers: &BTreeSet<u32>,
     table: &Source,
@@ -111,15 +108,18 @@ pub fn no_such_slides(
         let (number, path) = (slide.value, &table.path);
         if !slide_numbers.contains(&number) {
             let message = format!("there is no slide {number}");
-            let help = format!("add a row {number} to {path}, or {}", choice(slide_numbers));
-            diagnostics.push(Diagnostic::mistake(slide.place.clone(), message).help(help));
+            let help = format!(
+                "add a row {number} to {path}, or {}",
+                suggest_slide_numbers(slide_numbers)
+            );
+            diagnostics.push(Diagnostic::error(slide.span.clone(), message).help(help));
         }
     }
 }
 
 /// Returns a hint that lists the slides, `choose 1, 2 or 3`, or gives their range if there are
 /// many.
-fn choice(numbers: &BTreeSet<u32>) -> String {
+fn suggest_slide_numbers(numbers: &BTreeSet<u32>) -> String {
     if let (Some(first), Some(last), 7..) = (numbers.first(), numbers.last(), numbers.len()) {
         return format!("choose one from {first} to {last}");
     }

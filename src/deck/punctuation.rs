@@ -6,15 +6,15 @@ use std::ops::Range;
 
 /// Tracks the quoted attribute values in one text.
 #[derive(Default)]
-pub struct Punctuation {
+pub struct PunctuationTracker {
     /// The straight quotation mark that is open.
-    open: Option<char>,
+    open_quote: Option<char>,
 }
 
-impl Punctuation {
+impl PunctuationTracker {
     /// Returns whether `range` of `text` is punctuation that must stay as it was typed. Call it in
     /// the order of the text, so that quotation marks pair up.
-    pub fn is_literal(&mut self, text: &str, range: Range<usize>) -> bool {
+    pub fn must_stay_literal(&mut self, text: &str, range: Range<usize>) -> bool {
         let mark = &text[range.clone()];
         if !matches!(mark, "--" | "---" | "----" | "..." | "\"" | "'") {
             return false;
@@ -26,15 +26,19 @@ impl Punctuation {
             "..." => before.ends_with('/') || after.starts_with('/'),
             "\"" | "'" => {
                 let sign = mark.chars().next();
-                let closes = self.open.take_if(|open| Some(*open) == sign).is_some();
-                if !closes && self.open.is_none() && before.ends_with('=') {
-                    self.open = sign;
+                let closes = self
+                    .open_quote
+                    .take_if(|open| Some(*open) == sign)
+                    .is_some();
+                if !closes && self.open_quote.is_none() && before.ends_with('=') {
+                    self.open_quote = sign;
                 }
-                closes || self.open.is_some()
+                closes || self.open_quote.is_some()
             }
             _ => {
                 is_arrow(before, after)
-                    || mark == "--" && (is_flag(before, after) || is_decrement(before, after))
+                    || mark == "--"
+                        && (is_command_line_flag(before, after) || is_decrement(before, after))
             }
         }
     }
@@ -45,7 +49,7 @@ fn is_arrow(before: &str, after: &str) -> bool {
 }
 
 /// Returns whether `--` between these texts begins a command-line flag, also as in `-o/--open`.
-fn is_flag(before: &str, after: &str) -> bool {
+fn is_command_line_flag(before: &str, after: &str) -> bool {
     let before = before.trim_end_matches(['"', '\'', '“', '„', '‘', '«', '*', '_', LETTER, SPACE]);
     let is_inside = |sign: char| {
         // Chinese and Japanese have no space before a flag.

@@ -52,15 +52,15 @@ impl Sanitizer {
             .generic_attributes(MATH_ATTRIBUTES.split(' ').collect())
             .allowed_classes(classes.collect())
             .url_schemes(HashSet::from(web::SCHEMES))
-            .url_relative(UrlRelative::Custom(Box::new(page_of_a_deck)))
+            .url_relative(UrlRelative::Custom(Box::new(accept_sibling_page_url)))
             .link_rel(None);
 
         Sanitizer(builder)
     }
 
     /// Removes everything from `html` that is not allowed.
-    pub fn clean(&self, html: &str) -> String {
-        if is_plain(html) {
+    pub fn sanitize(&self, html: &str) -> String {
+        if is_trivially_safe(html) {
             html.to_string()
         } else {
             self.0.clean(html).to_string()
@@ -69,7 +69,7 @@ impl Sanitizer {
 }
 
 /// Accepts a relative URL only if it names a page in the same folder.
-fn page_of_a_deck(url: &str) -> Option<Cow<'_, str>> {
+fn accept_sibling_page_url(url: &str) -> Option<Cow<'_, str>> {
     let name = url.split('#').next().unwrap_or_default();
     let plain = name
         .bytes()
@@ -80,7 +80,7 @@ fn page_of_a_deck(url: &str) -> Option<Cow<'_, str>> {
 /// Returns whether sanitizing would change nothing: `html` has only paragraphs, lists, emphasis and
 /// code, all properly nested. Most texts are that simple, and parsing them as a browser does would
 /// take longer than all their other processing.
-fn is_plain(html: &str) -> bool {
+fn is_trivially_safe(html: &str) -> bool {
     // The sanitizer may serialize these differently.
     if html.contains(['&', '\u{a0}', '\r']) {
         return false;
@@ -93,7 +93,7 @@ fn is_plain(html: &str) -> bool {
         };
         let is_valid = match tag.strip_prefix('/') {
             Some(closed) => open.pop() == Some(closed),
-            None => may_contain(open.last().copied(), tag),
+            None => is_valid_child_tag(open.last().copied(), tag),
         };
 
         if !is_valid {
@@ -108,7 +108,7 @@ fn is_plain(html: &str) -> bool {
 
 /// Returns whether `tag` can be a direct child of `parent`, or at the top level, without a browser
 /// implicitly closing `parent` first.
-fn may_contain(parent: Option<&str>, tag: &str) -> bool {
+fn is_valid_child_tag(parent: Option<&str>, tag: &str) -> bool {
     match tag {
         "p" | "ul" => matches!(parent, None | Some("li")),
         "li" => parent == Some("ul"),
@@ -119,7 +119,7 @@ fn may_contain(parent: Option<&str>, tag: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Sanitizer, is_plain};
+    use super::{Sanitizer, is_trivially_safe};
 
     /// Fragments from which the test builds both valid and invalid HTML.
     const PARTS: [&str; 12] = [
@@ -128,7 +128,7 @@ mod tests {
     ];
 
     #[test]
-    fn a_text_counts_as_plain_only_if_nothing_would_change() {
+    fn fast_path_applies_only_if_sanitizing_changes_nothing() {
         let sanitizer = Sanitizer::new();
         let is_unchanged = |html: &str| sanitizer.0.clean(html).to_string() == html;
 
@@ -139,7 +139,7 @@ mod tests {
                 html.push_str(PARTS[digits % PARTS.len()]);
                 digits /= PARTS.len();
             }
-            if is_plain(&html) {
+            if is_trivially_safe(&html) {
                 n_plain += 1;
                 assert!(is_unchanged(&html), "{html}");
             }
@@ -151,10 +151,10 @@ mod tests {
             "<ul>\n<li>One\n<ul>\n<li>two</li>\n</ul>\n</li>\n</ul>\n",
             "<ul>\n<li>\n<p>One</p>\n</li>\n</ul>\n",
         ] {
-            assert!(is_plain(html) && is_unchanged(html), "{html}");
+            assert!(is_trivially_safe(html) && is_unchanged(html), "{html}");
         }
         for html in ["<p class=a>a</p>", "<p>a\u{a0}b</p>", "<b>a</b>", "a <"] {
-            assert!(!is_plain(html), "{html}");
+            assert!(!is_trivially_safe(html), "{html}");
         }
     }
 }

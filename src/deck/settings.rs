@@ -3,15 +3,15 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, suggest};
-use crate::protocol::analysis::names::plural;
+use crate::protocol::analysis::names::default_plural;
 use crate::protocol::program::RoleName;
-use crate::table::keyed::{self, Keys, Placed};
+use crate::table::keyed::{self, Spanned, TableReader};
 use crate::table::translation::Translation;
 use crate::words;
 use std::sync::Arc;
 
 /// The default theme.
-pub const THEME: &str = "calm";
+pub const DEFAULT_THEME: &str = "calm";
 
 /// The settings from `deck.toml`.
 #[derive(Debug)]
@@ -23,9 +23,9 @@ pub struct Settings {
     /// What readers will have learned, point by point; may be empty.
     pub learn: Vec<String>,
     /// The decks to read before this one, by their names in a site.
-    pub needs: Vec<Placed<String>>,
+    pub prerequisites: Vec<Spanned<String>>,
     /// The scene that represents the deck on the front page, if the author has chosen one.
-    pub picture: Option<Placed<String>>,
+    pub picture: Option<Spanned<String>>,
     /// A language tag (BCP 47), for `<html lang>`.
     pub language: String,
     /// The author; may be empty.
@@ -35,11 +35,11 @@ pub struct Settings {
     /// The URL at which the deck will be published, with a trailing `/`; may be empty.
     pub address: String,
     /// The name of an image that is on every slide.
-    pub logo: Option<Placed<String>>,
+    pub logo: Option<Spanned<String>>,
     /// A line that is on every slide, in Markdown.
-    pub footer: Option<Placed<String>>,
+    pub footer: Option<Spanned<String>>,
     /// Whether readers may change a copy of the deck.
-    pub change: bool,
+    pub is_editable: bool,
     /// The names and looks of roles, in the order written.
     pub roles: Vec<RoleSettings>,
 }
@@ -51,15 +51,15 @@ const NAME_MAX: usize = 24;
 #[derive(Clone, Debug)]
 pub struct RoleSettings {
     /// The role.
-    pub role: Placed<String>,
+    pub role: Spanned<String>,
     /// Its display name.
-    pub called: Option<RoleName>,
+    pub display_name: Option<RoleName>,
     /// The name of one of the theme's accent colours.
-    pub colour: Option<Placed<String>>,
+    pub colour: Option<Spanned<String>>,
     /// The colours of single actors, in their order.
-    pub colours: Vec<Placed<String>>,
+    pub colours: Vec<Spanned<String>>,
     /// The name of a shape.
-    pub shape: Option<Placed<String>>,
+    pub shape: Option<Spanned<String>>,
 }
 
 impl Settings {
@@ -68,18 +68,18 @@ impl Settings {
         self.language.clone_from(&translation.language);
         let texts = [&mut self.title, &mut self.description].into_iter();
         for text in texts.chain(&mut self.learn) {
-            *text = translation.text(text);
+            *text = translation.translate(text);
         }
 
         let display_names = self
             .roles
             .iter_mut()
-            .filter_map(|role| role.called.as_mut());
+            .filter_map(|role| role.display_name.as_mut());
         for RoleName { one, many, names } in display_names {
-            *one = translation.text(one);
-            *many = translation.text(many);
+            *one = translation.translate(one);
+            *many = translation.translate(many);
             for name in names {
-                *name = translation.name(name);
+                *name = translation.translate_name(name);
             }
         }
 
@@ -92,34 +92,38 @@ impl Settings {
 
 /// Parses `deck.toml`. `themes` and `languages` list the available ones. Returns `None` if the
 /// title is missing.
-pub fn read(
+pub fn parse_deck_settings(
     source: &Arc<Source>,
     themes: &[&str],
     languages: &[&str],
     diagnostics: &mut Diagnostics,
 ) -> Option<Settings> {
-    keyed::read(source, diagnostics, |keys| {
-        read_keys(keys, themes, languages)
+    keyed::parse(source, diagnostics, |keys| {
+        parse_settings_table(keys, themes, languages)
     })
     .flatten()
 }
 
-fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<Settings> {
-    let (reader, start) = (keys.reader, keys.place().clone());
-    let title = keys.string("title");
-    let description = keys.string("description");
-    let learn = keys.string_or_strings("learn");
-    let needs = keys.string_or_strings("needs");
-    let picture = keys.string("picture");
-    let language = keys.string("language");
-    let author = keys.string("author");
-    let theme = keys.string("theme");
-    let (logo, footer) = (keys.string("logo"), keys.string("footer"));
-    let change = keys.is_true("change");
-    let address = keys.string("address");
-    let address = address.map(|address| read_address(reader, &address));
+fn parse_settings_table(
+    mut keys: TableReader<'_>,
+    themes: &[&str],
+    languages: &[&str],
+) -> Option<Settings> {
+    let (reader, start) = (keys.reader, keys.span().clone());
+    let title = keys.take_string("title");
+    let description = keys.take_string("description");
+    let learn = keys.take_string_or_strings("learn");
+    let needs = keys.take_string_or_strings("needs");
+    let picture = keys.take_string("picture");
+    let language = keys.take_string("language");
+    let author = keys.take_string("author");
+    let theme = keys.take_string("theme");
+    let (logo, footer) = (keys.take_string("logo"), keys.take_string("footer"));
+    let change = keys.take_bool("change");
+    let address = keys.take_string("address");
+    let address = address.map(|address| parse_deck_url(reader, &address));
 
-    if let Some(span) = keys.ignore("strict-weight") {
+    if let Some(span) = keys.skip_key("strict-weight") {
         reader.warning(
             &span,
             "`strict-weight` no longer has any effect",
@@ -128,13 +132,13 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
     }
 
     let roles = keys
-        .table("role")
-        .map(Keys::all_tables)
+        .take_table("role")
+        .map(TableReader::into_table_entries)
         .unwrap_or_default()
         .into_iter()
-        .map(|(role, keys)| read_role(role, keys))
+        .map(|(role, keys)| parse_role_settings(role, keys))
         .collect();
-    keys.finish();
+    keys.report_unknown_keys();
 
     if let Some(language) = &language {
         check_language(reader, language, languages);
@@ -143,7 +147,7 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
         check_theme(reader, theme, themes);
     }
     let Some(title) = title.filter(|title| !title.value.trim().is_empty()) else {
-        reader.mistake(
+        reader.error(
             &start,
             "the deck has no title",
             "add a line like `title = \"Paxos\"`",
@@ -151,27 +155,27 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
         return None;
     };
 
-    let value = |spanned: Option<Placed<String>>| spanned.map(|spanned| spanned.value);
+    let value = |spanned: Option<Spanned<String>>| spanned.map(|spanned| spanned.value);
     Some(Settings {
         title: title.value,
         description: value(description).unwrap_or_default(),
         learn: learn.into_iter().map(|point| point.value).collect(),
-        needs,
+        prerequisites: needs,
         picture,
         language: value(language).unwrap_or_else(|| "en".to_string()),
         author: value(author).unwrap_or_default(),
-        theme: value(theme).unwrap_or_else(|| THEME.to_string()),
+        theme: value(theme).unwrap_or_else(|| DEFAULT_THEME.to_string()),
         address: address.unwrap_or_default(),
         logo,
         footer,
-        change,
+        is_editable: change,
         roles,
     })
 }
 
 /// Normalizes the URL of a deck's folder. If it is invalid, reports an error and returns an empty
 /// string.
-fn read_address(reader: &Reader, raw: &Placed<String>) -> String {
+fn parse_deck_url(reader: &Reader, raw: &Spanned<String>) -> String {
     let address = raw
         .value
         .trim()
@@ -183,8 +187,8 @@ fn read_address(reader: &Reader, raw: &Placed<String>) -> String {
 
     if !is_web || address.contains(char::is_whitespace) {
         let help = "write where readers will find it, like `https://example.org/paxos/`";
-        reader.mistake(
-            &raw.place,
+        reader.error(
+            &raw.span,
             format!("`{address}` is not the address of a deck"),
             help,
         );
@@ -194,22 +198,22 @@ fn read_address(reader: &Reader, raw: &Placed<String>) -> String {
     format!("{address}/")
 }
 
-fn read_role(role: Placed<String>, mut keys: Keys<'_>) -> RoleSettings {
+fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> RoleSettings {
     let reader = keys.reader;
-    let one = keys.string("name");
-    let many = keys.string("plural");
-    let names = keys.strings("names");
-    let colour = keys.string("colour");
-    let colours = keys.strings("colours");
-    let shape = keys.string("shape");
-    keys.finish();
+    let one = keys.take_string("name");
+    let many = keys.take_string("plural");
+    let names = keys.take_strings("names");
+    let colour = keys.take_string("colour");
+    let colours = keys.take_strings("colours");
+    let shape = keys.take_string("shape");
+    keys.report_unknown_keys();
 
     for name in one.iter().chain(&many).chain(&names) {
         let length = name.value.chars().count();
         if name.value.trim().is_empty() || length > NAME_MAX {
             let message = format!("the name of a role has 1 to {NAME_MAX} characters");
-            reader.mistake(
-                &name.place,
+            reader.error(
+                &name.span,
                 message,
                 "use a word or two, like `load balancer`",
             );
@@ -220,7 +224,7 @@ fn read_role(role: Placed<String>, mut keys: Keys<'_>) -> RoleSettings {
         (None, None) if names.is_empty() => None,
         (one, many) => {
             let one = one.map_or_else(|| role.value.clone(), |one| one.value);
-            let many = many.map_or_else(|| plural(&one), |many| many.value);
+            let many = many.map_or_else(|| default_plural(&one), |many| many.value);
             Some(RoleName {
                 many,
                 one,
@@ -231,25 +235,25 @@ fn read_role(role: Placed<String>, mut keys: Keys<'_>) -> RoleSettings {
 
     RoleSettings {
         role,
-        called,
+        display_name: called,
         colour,
         colours,
         shape,
     }
 }
 
-fn check_theme(reader: &Reader, Placed { value, place }: &Placed<String>, themes: &[&str]) {
+fn check_theme(reader: &Reader, Spanned { value, span: place }: &Spanned<String>, themes: &[&str]) {
     if !themes.contains(&value.as_str()) {
-        let remedy = suggest::remedy(value, themes.iter().copied());
-        reader.mistake(place, format!("unknown theme `{value}`"), remedy);
+        let remedy = suggest::unknown_name_help(value, themes.iter().copied());
+        reader.error(place, format!("unknown theme `{value}`"), remedy);
     }
 }
 
-fn check_language(reader: &Reader, tag: &Placed<String>, languages: &[&str]) {
+fn check_language(reader: &Reader, tag: &Spanned<String>, languages: &[&str]) {
     if !is_language_tag(&tag.value) {
         let message = format!("`{}` is not a language tag", tag.value);
-        reader.mistake(&tag.place, message, "write a tag like `en` or `pt-BR`");
-    } else if words::spoken(&tag.value, languages).is_none() {
+        reader.error(&tag.span, message, "write a tag like `en` or `pt-BR`");
+    } else if words::best_language_match(&tag.value, languages).is_none() {
         let message = format!(
             "the controls are in English, because there is no translation for `{}`",
             tag.value
@@ -258,9 +262,9 @@ fn check_language(reader: &Reader, tag: &Placed<String>, languages: &[&str]) {
             "there are translations for {}; to add your own, write `{}` in the folder of \
              --templates",
             languages.join(", "),
-            words::file(&tag.value)
+            words::language_file_path(&tag.value)
         );
-        reader.warning(&tag.place, message, help);
+        reader.warning(&tag.span, message, help);
     }
 }
 
@@ -272,7 +276,7 @@ pub fn is_language_tag(tag: &str) -> bool {
     let is_long = |subtag: &str| subtag.len() > 1;
 
     if !subtags.iter().all(|subtag| is_subtag(subtag))
-        || !is_word(language)
+        || !is_all_letters(language)
         || !is_long(language)
         || !subtags.last().is_some_and(|last| is_long(last))
     {
@@ -282,7 +286,10 @@ pub fn is_language_tag(tag: &str) -> bool {
     // An extension begins with a subtag of a single letter or digit.
     let extension = rest.iter().position(|subtag| !is_long(subtag));
     let parts = &rest[..extension.unwrap_or(rest.len())];
-    let parts: Option<Vec<TagPart>> = parts.iter().map(|subtag| TagPart::of(subtag)).collect();
+    let parts: Option<Vec<TagPart>> = parts
+        .iter()
+        .map(|subtag| TagPart::from_subtag(subtag))
+        .collect();
     let in_order = |pair: &[TagPart]| pair[0] < pair[1] || pair == [TagPart::Variant; 2];
     parts.is_some_and(|parts| parts.windows(2).all(in_order))
 }
@@ -291,7 +298,7 @@ fn is_subtag(text: &str) -> bool {
     (1..=8).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
-fn is_word(subtag: &str) -> bool {
+fn is_all_letters(subtag: &str) -> bool {
     subtag.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
@@ -304,10 +311,10 @@ enum TagPart {
 }
 
 impl TagPart {
-    fn of(subtag: &str) -> Option<TagPart> {
+    fn from_subtag(subtag: &str) -> Option<TagPart> {
         match subtag.len() {
-            4 if is_word(subtag) => Some(TagPart::Script),
-            2 if is_word(subtag) => Some(TagPart::Region),
+            4 if is_all_letters(subtag) => Some(TagPart::Script),
+            2 if is_all_letters(subtag) => Some(TagPart::Region),
             3 if subtag.parse::<u16>().is_ok() => Some(TagPart::Region),
             4 if subtag.starts_with(|first: char| first.is_ascii_digit()) => Some(TagPart::Variant),
             5..=8 => Some(TagPart::Variant),

@@ -1,10 +1,12 @@
 //! Turns the table of slides into slides, in their order.
 
-use crate::deck::caption::{self, Caption, Captions, Images};
+use crate::deck::caption::{self, Caption, CaptionContext, ImagePlacement};
 use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
 use crate::deck::pages::PageNames;
 use crate::deck::pictures::{self, SceneNames};
-use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source, any_mistake, is_enough, short};
+use crate::diagnostic::{
+    Diagnostic, Diagnostics, Source, Span, has_errors, is_limit_reached, truncate_for_message,
+};
 use crate::table::translation::Translation;
 use crate::table::tsv::{self, Cell, Row, Table};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +22,7 @@ const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page]
 #[derive(Debug, Default)]
 pub struct Slides {
     /// The slides that are not hidden, in order.
-    pub shown: Vec<Slide>,
+    pub visible: Vec<Slide>,
     /// The scenes that only hidden slides show.
     pub hidden_scenes: BTreeSet<String>,
 }
@@ -54,11 +56,11 @@ pub struct Slide {
     /// The opacity of the caption panel, from 0 to 1.
     pub opacity: f64,
     /// The navigation that it allows.
-    pub ways: Ways,
+    pub navigation: Navigation,
     /// The speaker notes, with their text as it is written. They are never part of a slide's page.
     pub notes: Caption,
     /// The span of its state or title, for messages about the whole slide.
-    pub place: Place,
+    pub span: Span,
 }
 
 impl Slide {
@@ -103,40 +105,40 @@ impl Slide {
     }
 
     /// Returns the heading as plain text.
-    pub fn name(&self) -> &str {
+    pub fn heading_text(&self) -> &str {
         &self.heading().text
     }
 }
 
 /// The navigation that a slide allows its reader, whether by button, key or swipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ways {
+pub struct Navigation {
     /// Whether the reader may go back.
     pub back: bool,
     /// Whether the reader may go on.
-    pub on: bool,
+    pub next: bool,
     /// Whether the reader may reset the picture.
     pub reset: bool,
 }
 
 /// Parses all slides. They can show any of `scenes`, and their captions may link to each other.
 /// With `has_numbered_pages`, no page is named after its scene. Errors go to `diagnostics`.
-pub fn read(
+pub fn parse_slides(
     source: &Arc<Source>,
     scenes: &SceneNames<'_>,
-    captions: &Captions<'_>,
+    captions: &CaptionContext<'_>,
     has_numbered_pages: bool,
     diagnostics: &mut Diagnostics,
 ) -> Slides {
     let n_before = diagnostics.len();
-    let table = tsv::read(source, COLUMNS, diagnostics);
+    let table = tsv::parse(source, COLUMNS, diagnostics);
     warn_about_hidden_columns(&table, diagnostics);
     let rows = number_and_sort_rows(&table, diagnostics);
 
     // After an error, a scene may list a slide whose row exists but could not be parsed.
-    if !any_mistake(&diagnostics[n_before..]) {
+    if !has_errors(&diagnostics[n_before..]) {
         let states = rows.iter().map(|row| row.state).collect();
-        pictures::no_such_slides(scenes, &states, source, diagnostics);
+        pictures::report_unknown_slides(scenes, &states, source, diagnostics);
     }
 
     let named = rows.iter().filter_map(|numbered| {
@@ -145,12 +147,12 @@ pub fn read(
             non_empty_cell(&table, numbered.row, SlideColumn::Scene)?,
         ))
     });
-    let shown = pictures::shown(scenes, named.collect(), diagnostics);
+    let shown = pictures::assign_scenes_to_slides(scenes, named.collect(), diagnostics);
     let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
 
     if order.rows.is_empty() && !order.hidden.is_empty() {
         let help = "clear a cell in the column `hidden`, or show a row in the spreadsheet";
-        let all = Diagnostic::mistake(source.place(0..0), "every slide is hidden").help(help);
+        let all = Diagnostic::error(source.span(0..0), "every slide is hidden").help(help);
         diagnostics.push(all);
     }
 
@@ -159,23 +161,23 @@ pub fn read(
         let name = name.strip_suffix(".html").unwrap_or(name);
         pages.get(name).cloned()
     };
-    let captions = Captions {
-        page: &page,
-        keeps_lines: true,
+    let captions = CaptionContext {
+        resolve_page: &page,
+        preserves_line_breaks: true,
         ..*captions
     };
 
     let mut slides = Vec::with_capacity(order.rows.len());
-    let mut has_failed = any_mistake(diagnostics);
+    let mut has_failed = has_errors(diagnostics);
     for index in 0..order.rows.len() {
         // Stop early only after errors: a deck with nothing but warnings is published, so it needs
         // all of its slides.
-        if has_failed && is_enough(diagnostics) {
+        if has_failed && is_limit_reached(diagnostics) {
             break;
         }
         let n_before = diagnostics.len();
         slides.push(order.build_slide(index, &captions, diagnostics));
-        has_failed |= any_mistake(&diagnostics[n_before..]);
+        has_failed |= has_errors(&diagnostics[n_before..]);
     }
 
     if let Some(translation) = captions.translation {
@@ -188,7 +190,7 @@ pub fn read(
         .iter()
         .filter_map(|row| order.scene_names.get(&row.state));
     Slides {
-        shown: slides,
+        visible: slides,
         hidden_scenes: hidden.map(ToString::to_string).collect(),
     }
 }
@@ -212,7 +214,7 @@ fn number_and_sort_rows<'t>(
     diagnostics: &mut Diagnostics,
 ) -> Vec<NumberedRow<'t>> {
     let [is_sorted, has_pages] =
-        NUMBER_COLUMNS.map(|column| table.heading(column.name()).is_some());
+        NUMBER_COLUMNS.map(|column| table.header_span(column.name()).is_some());
     if is_sorted && has_pages {
         report_both_number_columns(table, diagnostics);
     }
@@ -259,23 +261,23 @@ fn parse_unique_number(
     table: &Table,
     row: &Row,
     column: SlideColumn,
-    spans: &mut BTreeMap<u32, Place>,
+    spans: &mut BTreeMap<u32, Span>,
     diagnostics: &mut Diagnostics,
 ) -> Option<u32> {
     // After too many errors nobody will see the slides, so any state will do.
-    let cell = non_empty_cell(table, row, column).filter(|_| !is_enough(diagnostics))?;
+    let cell = non_empty_cell(table, row, column).filter(|_| !is_limit_reached(diagnostics))?;
     let state = parse_slide_number(&cell, diagnostics)?;
     if let Some(first) = spans.get(&state) {
         diagnostics.push(duplicate_number_error(
             column.name(),
             state,
-            cell.place,
+            cell.span,
             first.clone(),
         ));
         return None;
     }
 
-    spans.insert(state, cell.place);
+    spans.insert(state, cell.span);
     Some(state)
 }
 
@@ -305,7 +307,7 @@ impl<'t> OrderedRows<'t> {
         for numbered in unnamed.filter(|row| !row.has_explicit_state && !has_numbered_pages) {
             numbered.page_name = shown
                 .get(&numbered.state)
-                .and_then(|scene| names.give(scene));
+                .and_then(|scene| names.assign_unique_name(scene));
         }
 
         let (mut visible, mut hidden, mut unflagged) = (Vec::new(), Vec::new(), Vec::new());
@@ -313,7 +315,7 @@ impl<'t> OrderedRows<'t> {
             let is_flagged =
                 parse_flag(table, numbered.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
             if numbered.row.is_hidden && !is_flagged {
-                unflagged.push(identifying_cell(table, numbered.row).place);
+                unflagged.push(identifying_cell(table, numbered.row).span);
             }
 
             if numbered.row.is_hidden || is_flagged {
@@ -368,7 +370,7 @@ impl<'t> OrderedRows<'t> {
                 .iter()
                 .filter_map(|column| cell_in_column(self.table, row, *column));
             for cell in cells {
-                translation.name(cell.text);
+                translation.translate_name(cell.text);
             }
         }
     }
@@ -390,7 +392,7 @@ impl<'t> OrderedRows<'t> {
     fn build_slide(
         &self,
         index: usize,
-        captions: &Captions<'_>,
+        captions: &CaptionContext<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Slide {
         let table = self.table;
@@ -421,18 +423,18 @@ impl<'t> OrderedRows<'t> {
                 .unwrap_or(false),
             opacity: non_empty_cell(table, row, SlideColumn::Opacity)
                 .map_or(1.0, |cell| parse_opacity(&cell, diagnostics)),
-            ways: parse_navigation(table, row, diagnostics),
-            place: identifying_cell(table, row).place,
+            navigation: parse_navigation(table, row, diagnostics),
+            span: identifying_cell(table, row).span,
         }
     }
 }
 
 /// A row of the table with the source of its cells, for editing.
-pub struct WrittenSlide {
+pub struct RawSlide {
     /// Its index in the table.
     pub row: usize,
     /// The span that it has in common with its [`Slide`].
-    pub place: Place,
+    pub span: Span,
     /// Whether the slide is hidden.
     pub is_hidden: bool,
     /// Its cells by column.
@@ -440,9 +442,9 @@ pub struct WrittenSlide {
 }
 
 /// Returns all rows of a table in the order of the slides, including hidden ones. Ignores errors.
-pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
+pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
     let mut ignored = Diagnostics::new();
-    let table = tsv::read(source, COLUMNS, &mut ignored);
+    let table = tsv::parse(source, COLUMNS, &mut ignored);
     let rows = number_and_sort_rows(&table, &mut ignored);
     let slide = |numbered: NumberedRow<'_>| {
         let is_flagged = parse_flag(
@@ -456,9 +458,9 @@ pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
             let cell = cell_in_column(&table, numbered.row, *column)?;
             Some((column.name(), cell.text.to_string()))
         });
-        WrittenSlide {
+        RawSlide {
             row: numbered.index,
-            place: identifying_cell(&table, numbered.row).place,
+            span: identifying_cell(&table, numbered.row).span,
             is_hidden: is_flagged || numbered.row.is_hidden,
             cells: cells.collect(),
         }
@@ -471,33 +473,41 @@ fn render_text(
     table: &Table,
     row: &Row,
     column: SlideColumn,
-    captions: &Captions<'_>,
+    captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     let Some(cell) = visible_cell(table, row, column) else {
         return Caption::default();
     };
     match column.text_format().expect("it is a text column") {
-        TextFormat::Line => caption::line(&cell, captions, diagnostics),
-        TextFormat::Caption => caption::read(&cell, Images::Apart, captions, diagnostics),
-        TextFormat::Block => caption::read(&cell, Images::Inside, captions, diagnostics),
-        TextFormat::Notes => caption::notes(&cell, captions, diagnostics),
+        TextFormat::Line => caption::render_line(&cell, captions, diagnostics),
+        TextFormat::Caption => {
+            caption::render_caption(&cell, ImagePlacement::Extracted, captions, diagnostics)
+        }
+        TextFormat::Block => {
+            caption::render_caption(&cell, ImagePlacement::Inline, captions, diagnostics)
+        }
+        TextFormat::Notes => caption::render_notes(&cell, captions, diagnostics),
     }
 }
 
 /// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.
-fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Ways {
+fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Navigation {
     let [back, on, reset] = [
         SlideColumn::PrevEnabled,
         SlideColumn::NextEnabled,
         SlideColumn::ResetEnabled,
     ]
     .map(|column| parse_flag(table, row, column, diagnostics).unwrap_or(true));
-    Ways { back, on, reset }
+    Navigation {
+        back,
+        next: on,
+        reset,
+    }
 }
 
 /// Warns about rows that only a spreadsheet hides: their author may have forgotten them.
-fn warn_about_hidden_rows(rows: &[Place], diagnostics: &mut Diagnostics) {
+fn warn_about_hidden_rows(rows: &[Span], diagnostics: &mut Diagnostics) {
     let Some(first) = rows.first() else {
         return;
     };
@@ -533,7 +543,7 @@ fn visible_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Opti
 }
 
 fn is_in_hidden_column(cell: &Cell<'_>) -> bool {
-    let place = cell.place.cell();
+    let place = cell.span.cell();
     !cell.text.trim().is_empty() && place.is_some_and(|cell| cell.is_column_hidden)
 }
 
@@ -546,7 +556,7 @@ fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
             .rows
             .iter()
             .filter_map(|row| cell_in_column(table, row, column));
-        if let Some(Cell { place, .. }) = cells.into_iter().find(is_in_hidden_column) {
+        if let Some(Cell { span: place, .. }) = cells.into_iter().find(is_in_hidden_column) {
             let message = format!("the column `{name}` is hidden, so its texts are on no slide");
             let help = "show the column in the spreadsheet, or remove it";
             diagnostics.push(Diagnostic::warning(place, message).help(help));
@@ -564,7 +574,7 @@ fn parse_slide_number(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<
     if state.is_none() {
         let message = format!("{} is not a slide number", quote_cell_text(cell.text));
         let help = format!("write a whole number from 0 to {STATE_MAX}, or nothing");
-        diagnostics.push(Diagnostic::mistake(cell.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
     }
     state
 }
@@ -592,23 +602,23 @@ fn parse_whole_number(text: &str) -> Option<u32> {
 
 /// Reports that a table has both columns for numbers.
 fn report_both_number_columns(table: &Table, diagnostics: &mut Diagnostics) {
-    let [state, page] = NUMBER_COLUMNS.map(|column| table.heading(column.name()));
+    let [state, page] = NUMBER_COLUMNS.map(|column| table.header_span(column.name()));
     if let (Some(state), Some(page)) = (state, page) {
         let message = "a table has either the column `page` or the column `state`";
         let help = "keep `page` if slides come in the order of their rows, or `state` if their \
                     numbers sort them";
         diagnostics.push(
-            Diagnostic::mistake(page, message)
-                .also(state, "here is the other one")
+            Diagnostic::error(page, message)
+                .with_related_span(state, "here is the other one")
                 .help(help),
         );
     }
 }
 
-fn duplicate_number_error(column: &str, state: u32, again: Place, first: Place) -> Diagnostic {
-    Diagnostic::mistake(again, format!("two slides have the {column} {state}"))
+fn duplicate_number_error(column: &str, state: u32, again: Span, first: Span) -> Diagnostic {
+    Diagnostic::error(again, format!("two slides have the {column} {state}"))
         .label("again here")
-        .also(first, "first here")
+        .with_related_span(first, "first here")
         .help("give each slide its own number, or none")
 }
 
@@ -617,7 +627,7 @@ fn quote_cell_text(text: &str) -> String {
     if text.is_empty() {
         "an empty cell".to_string()
     } else {
-        format!("`{}`", short(text))
+        format!("`{}`", truncate_for_message(text))
     }
 }
 
@@ -628,7 +638,7 @@ fn parse_opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
         _ => {
             let message = format!("{} is not an opacity", quote_cell_text(cell.text));
             let help = "write a number from 0 (invisible) to 1 (solid), like `0.8`";
-            diagnostics.push(Diagnostic::mistake(cell.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
             1.0
         }
     }
@@ -670,7 +680,7 @@ fn parse_flag(
             column.name()
         );
         diagnostics.push(
-            Diagnostic::mistake(cell.place.clone(), message).help("write 0 for no or 1 for yes"),
+            Diagnostic::error(cell.span.clone(), message).help("write 0 for no or 1 for yes"),
         );
     }
     Some(is_yes)

@@ -3,13 +3,13 @@
 use std::ops::Range;
 
 /// The prefixes of external URLs.
-const STARTS: [&str; 3] = ["https://", "http://", "mailto:"];
+const URL_PREFIXES: [&str; 3] = ["https://", "http://", "mailto:"];
 /// The schemes of these URLs.
 pub const SCHEMES: [&str; 3] = ["https", "http", "mailto"];
 
 /// Returns whether a link target is a web or mail URL.
-pub fn is_address(target: &str) -> bool {
-    STARTS.iter().any(|start| {
+pub fn is_external_url(target: &str) -> bool {
+    URL_PREFIXES.iter().any(|start| {
         let first = target.get(..start.len());
         target.len() > start.len() && first.is_some_and(|first| first.eq_ignore_ascii_case(start))
     })
@@ -17,22 +17,22 @@ pub fn is_address(target: &str) -> bool {
 
 /// Returns whether the host name has non-ASCII letters, which links cannot contain. Browsers
 /// display such a name, but copy it as Punycode: `xn--…`.
-pub fn has_foreign_host(target: &str) -> bool {
+pub fn has_non_ascii_host(target: &str) -> bool {
     let (_, rest) = target.split_once("://").unwrap_or_default();
     let host = rest.split(['/', '?', '#']).next();
     !host.unwrap_or_default().is_ascii()
 }
 
 /// Returns the first URL within `range` of `text` that is not already a link or code.
-pub fn typed(text: &str, range: Range<usize>) -> Option<Range<usize>> {
+pub fn find_bare_url(text: &str, range: Range<usize>) -> Option<Range<usize>> {
     let mut from = range.start;
     while let Some(found) = text[from..range.end].find("http") {
         let start = from + found;
         let rest = &text[start..range.end];
         let ends = |letter: char| letter.is_whitespace() || "<>\"`|“”".contains(letter);
-        let url = trimmed(&rest[..rest.find(ends).unwrap_or(rest.len())]);
+        let url = trim_trailing_punctuation(&rest[..rest.find(ends).unwrap_or(rest.len())]);
 
-        if is_address(url) && is_alone(&text[..start]) {
+        if is_external_url(url) && can_precede_bare_url(&text[..start]) {
             return Some(start..start + url.len());
         }
         from = start + "http".len();
@@ -42,17 +42,17 @@ pub fn typed(text: &str, range: Range<usize>) -> Option<Range<usize>> {
 
 /// Removes the punctuation of the surrounding sentence from the end of a URL. A closing parenthesis
 /// stays if the URL also has an opening one.
-fn trimmed(url: &str) -> &str {
+fn trim_trailing_punctuation(url: &str) -> &str {
     let plain = url.trim_end_matches(|letter: char| ".,;:!?'’*_~。，、）".contains(letter));
     match plain.strip_suffix(')') {
-        Some(inner) if !inner.contains('(') => trimmed(inner),
+        Some(inner) if !inner.contains('(') => trim_trailing_punctuation(inner),
         _ => plain,
     }
 }
 
 /// Returns whether a URL after the text `before` is bare: it begins a word, and is neither in code
 /// nor the text or target of a link.
-fn is_alone(before: &str) -> bool {
+fn can_precede_bare_url(before: &str) -> bool {
     let last = before.chars().next_back();
     let is_apart = last.is_none_or(|last| last.is_whitespace() || "(–—:".contains(last));
     let is_code = before.matches('`').count() % 2 == 1;
@@ -62,7 +62,7 @@ fn is_alone(before: &str) -> bool {
 
 /// Makes external links open in a new tab, so that neither the slide nor a talk is lost. The linked
 /// page gets no referrer.
-pub fn in_new_tabs(html: &str) -> String {
+pub fn open_external_links_in_new_tabs(html: &str) -> String {
     html.replace(
         "<a href=\"http",
         "<a target=\"_blank\" rel=\"noreferrer\" href=\"http",
@@ -71,7 +71,7 @@ pub fn in_new_tabs(html: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::typed;
+    use super::find_bare_url;
 
     #[test]
     fn an_address_ends_before_the_punctuation_around_it() {
@@ -92,7 +92,7 @@ mod tests {
             ("xhttps://example.org, https:// and http", None),
         ] {
             assert_eq!(
-                typed(text, 0..text.len()).map(|range| &text[range]),
+                find_bare_url(text, 0..text.len()).map(|range| &text[range]),
                 expected,
                 "{text}"
             );

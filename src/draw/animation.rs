@@ -7,18 +7,18 @@
 //! the most messages in flight. In the SVG, readers who prefer reduced motion also see all the
 //! sentences at once.
 
-use crate::draw::area::{Area, Point, point};
+use crate::draw::area::{Point, Rect, point};
 use crate::draw::arrangement::Arrangement;
-use crate::draw::courses::{self, Course, Flights};
+use crate::draw::courses::{self, Trajectories, Trajectory};
 use crate::draw::history;
 use crate::draw::layout;
-use crate::draw::look::Looks;
+use crate::draw::look::RoleLooks;
 use crate::draw::measure::WordWidths;
-use crate::draw::number::number;
-use crate::draw::room::FRAME;
-use crate::draw::{connection, figure, in_html, measure, stage, unstyled};
+use crate::draw::number::format_number;
+use crate::draw::room::PRINT_FRAME;
+use crate::draw::{connection, figure, measure, stage, to_inline_svg, unstyled};
 use crate::scene::cast::Actor;
-use crate::scene::frames::still;
+use crate::scene::frames::snapshot_scene;
 use crate::scene::play::Play;
 use crate::scene::{Scene, describe};
 use crate::words;
@@ -31,19 +31,19 @@ use svg::node::element::{Description, Group, Path, Rectangle, SVG, Style, Text, 
 /// How long the picture stands still at the end, in milliseconds.
 const PAUSE_MS: u32 = 4_000;
 /// How long a changed value is highlighted, and a lost message stays visible, in milliseconds.
-const FRESH_MS: u32 = 900;
+const HIGHLIGHT_MS: u32 = 900;
 /// How long a message takes to fade in or out, in milliseconds.
 const FADE_MS: u32 = 120;
 /// The width of the picture, in units; it is displayed at 1.5 times this size.
 const WIDTH: i32 = 600;
 /// The margin at the edges, in units.
-const RIM: i32 = 14;
+const MARGIN: i32 = 14;
 /// The font size and the line height of subtitles, in units.
-const LETTERS: (i32, i32) = (17, 23);
+const SUBTITLE_FONT: (i32, i32) = (17, 23);
 
 /// The title, language and CSS of a standalone SVG.
 #[derive(Clone, Copy, Debug)]
-pub struct About<'a> {
+pub struct SvgMetadata<'a> {
     /// Its title.
     pub title: &'a str,
     /// Its language tag.
@@ -53,24 +53,33 @@ pub struct About<'a> {
 }
 
 /// Returns the duration of one loop of the animation, including the final pause.
-pub fn length_ms(play: &Play) -> u32 {
-    play.story.times.ends.last().map_or(0, |end| end + PAUSE_MS)
+pub fn loop_duration_ms(play: &Play) -> u32 {
+    play.story
+        .times
+        .beat_ends_ms
+        .last()
+        .map_or(0, |end| end + PAUSE_MS)
 }
 
 /// Draws a scene's story as a standalone animated SVG.
-pub fn draw(scene: &Scene, play: &Play, looks: &Looks, metadata: About<'_>) -> String {
-    let end = length_ms(play);
-    let mut keyframes = Clock::new("", end, end - 1);
-    let run = Run::of(scene, play, looks);
-    let world = run.draw(&mut keyframes);
-    let bounds = stage::used(&run.arrangement);
+pub fn draw_animated_svg(
+    scene: &Scene,
+    play: &Play,
+    looks: &RoleLooks,
+    metadata: SvgMetadata<'_>,
+) -> String {
+    let end = loop_duration_ms(play);
+    let mut keyframes = Keyframes::new("", end, end - 1);
+    let run = AnimatedStory::new(scene, play, looks);
+    let world = run.draw_actors_and_messages(&mut keyframes);
+    let bounds = stage::content_bounds(&run.arrangement);
 
     // A cast that is too wide is scaled down.
     let scale = f64::from(WIDTH) / f64::from(bounds.width.max(WIDTH));
-    let top = RIM + (f64::from(bounds.height) * scale).ceil() as i32;
-    let x = number(f64::from(WIDTH / 2) - f64::from(bounds.x) * scale);
-    let y = number(f64::from(RIM) - f64::from(bounds.top()) * scale);
-    let transform = format!("translate({x} {y}) scale({})", number(scale));
+    let top = MARGIN + (f64::from(bounds.height) * scale).ceil() as i32;
+    let x = format_number(f64::from(WIDTH / 2) - f64::from(bounds.x) * scale);
+    let y = format_number(f64::from(MARGIN) - f64::from(bounds.top()) * scale);
+    let transform = format!("translate({x} {y}) scale({})", format_number(scale));
 
     let stage = Group::new()
         .set("class", "stage")
@@ -80,22 +89,26 @@ pub fn draw(scene: &Scene, play: &Play, looks: &Looks, metadata: About<'_>) -> S
         .set("direction", "ltr");
 
     let is_right_to_left = words::is_right_to_left(metadata.language);
-    let sentences = sentences(play);
-    let (said, height) = said(play, &sentences, top, is_right_to_left, &mut keyframes);
+    let sentences = subtitle_texts(play);
+    let (said, height) = draw_subtitles(play, &sentences, top, is_right_to_left, &mut keyframes);
 
-    let seconds = number(f64::from(keyframes.end) / 1000.0);
+    let seconds = format_number(f64::from(keyframes.duration_ms) / 1000.0);
     // Programs that do not support `var()` would paint everything black. They support neither
     // `@supports` nor the `media` attribute below, so they ignore the CSS and use the attributes.
     let style = format!(
         "@supports (color: var(--ink)) {{{}\n.timed{{animation-duration:{seconds}s}}{}}}",
-        metadata.style, keyframes.frames
+        metadata.style, keyframes.css
     );
     let backdrop = Rectangle::new()
         .set("class", "back")
         .set("width", WIDTH)
         .set("height", height);
 
-    let description = format!("{} {}", describe::describe(scene), sentences.join(" "));
+    let description = format!(
+        "{} {}",
+        describe::describe_scene(scene),
+        sentences.join(" ")
+    );
     let svg = SVG::new()
         .set("class", "animated")
         .set("viewBox", format!("0 0 {WIDTH} {height}"))
@@ -110,28 +123,32 @@ pub fn draw(scene: &Scene, play: &Play, looks: &Looks, metadata: About<'_>) -> S
         .add(backdrop.set("rx", 10))
         .add(Group::new().set("class", "picture").add(stage))
         .add(said)
-        .add(all_said(&sentences, is_right_to_left, top / 2..height));
+        .add(draw_transcript(
+            &sentences,
+            is_right_to_left,
+            top / 2..height,
+        ));
 
     // XML does not allow control characters, not even escaped.
-    let mut output = unstyled::markup(&svg, looks);
+    let mut output = unstyled::serialize_svg(&svg, looks);
     output.retain(|character| character == '\n' || !character.is_control());
     output
 }
 
 /// An animation that is part of a page, which controls when it plays.
 #[derive(Clone, Debug, Default)]
-pub struct Preview {
+pub struct InlineAnimation {
     /// The `<svg class="moving">` element.
     pub svg: String,
     /// The CSS rules that animate the picture and its subtitles.
     pub style: String,
     /// Its subtitles.
-    pub said: Vec<Said>,
+    pub subtitles: Vec<Subtitle>,
 }
 
 /// A sentence that is displayed beside an animation during its beat.
 #[derive(Clone, Debug, Serialize)]
-pub struct Said {
+pub struct Subtitle {
     /// The sentence.
     pub text: String,
     /// The CSS classes that show it at the right time.
@@ -139,152 +156,176 @@ pub struct Said {
 }
 
 /// Draws a scene's story for embedding in a page. All names in its CSS begin with `prefix`.
-pub fn preview(scene: &Scene, play: &Play, looks: &Looks, prefix: &str) -> Preview {
-    let end = length_ms(play);
-    let run = Run::of(scene, play, looks);
+pub fn draw_inline_animation(
+    scene: &Scene,
+    play: &Play,
+    looks: &RoleLooks,
+    prefix: &str,
+) -> InlineAnimation {
+    let end = loop_duration_ms(play);
+    let run = AnimatedStory::new(scene, play, looks);
 
     // Candidates for the poster frame: the last millisecond of each beat.
-    let ends = play.story.times.ends.iter().map(|end| end - 1);
-    let poster_ms = courses::busiest(&run.flights.courses, &run.arrangement, ends);
-    let mut keyframes = Clock::new(prefix, end, poster_ms);
+    let ends = play.story.times.beat_ends_ms.iter().map(|end| end - 1);
+    let poster_ms = courses::find_busiest_moment(&run.flights.messages, &run.arrangement, ends);
+    let mut keyframes = Keyframes::new(prefix, end, poster_ms);
 
-    let world = run.draw(&mut keyframes);
-    let bounds = stage::used(&run.arrangement);
-    let view = Area {
+    let world = run.draw_actors_and_messages(&mut keyframes);
+    let bounds = stage::content_bounds(&run.arrangement);
+    let view = Rect {
         width: bounds.width.max(WIDTH),
         ..bounds
     };
 
     let svg = SVG::new()
         .set("class", "moving")
-        .set("viewBox", view.view_box())
+        .set("viewBox", view.to_view_box())
         .set("aria-hidden", "true")
-        .set("width", stage::UNSTYLED_WIDTH)
+        .set("width", stage::FALLBACK_WIDTH)
         .add(Group::new().set("class", "stage").add(world));
 
-    let subtitles = sentences(play)
+    let subtitles = subtitle_texts(play)
         .into_iter()
         .enumerate()
         .map(|(index, text)| {
-            let span = beat_span(play, index, end);
-            let is_now = span.contains(&keyframes.rest);
+            let span = beat_interval(play, index, end);
+            let is_now = span.contains(&keyframes.poster_ms);
             let now = if is_now { " now" } else { "" };
-            Said {
+            Subtitle {
                 text,
-                class: format!("timed {}{now}", keyframes.named(&span, false)),
+                class: format!("timed {}{now}", keyframes.visibility_class(&span, false)),
             }
         })
         .collect();
 
-    let seconds = number(f64::from(end) / 1000.0);
+    let seconds = format_number(f64::from(end) / 1000.0);
     let style = format!(
         "\n.{prefix}{{--lasts:{seconds}s}}.{prefix} .timed{{animation-duration:var(--lasts)}}{}",
-        keyframes.frames
+        keyframes.css
     );
-    Preview {
-        svg: in_html(svg.into(), looks),
+    InlineAnimation {
+        svg: to_inline_svg(svg.into(), looks),
         style,
-        said: subtitles,
+        subtitles,
     }
 }
 
 /// A story, laid out and ready to be animated.
-struct Run<'a> {
+struct AnimatedStory<'a> {
     scene: &'a Scene,
     play: &'a Play,
-    looks: &'a Looks,
+    looks: &'a RoleLooks,
     /// The scene after each event, with the time of the event in milliseconds.
-    states: Vec<(u32, Scene)>,
+    snapshots: Vec<(u32, Scene)>,
     arrangement: Arrangement,
-    flights: Flights,
+    flights: Trajectories,
 }
 
-impl<'a> Run<'a> {
-    fn of(scene: &'a Scene, play: &'a Play, looks: &'a Looks) -> Run<'a> {
-        let states = states(scene, play);
-        let is_diagram = scene.history.is_some();
+impl<'a> AnimatedStory<'a> {
+    fn new(scene: &'a Scene, play: &'a Play, looks: &'a RoleLooks) -> AnimatedStory<'a> {
+        let states = replay_snapshots(scene, play);
+        let is_diagram = scene.sequence_diagram.is_some();
         let first = if is_diagram { scene } else { &states[0].1 };
-        let arrangement = layout::arrange(first, FRAME);
+        let arrangement = layout::arrange_scene(first, PRINT_FRAME);
 
         // A sequence diagram has arrows instead of moving messages.
         let flights = if is_diagram {
-            Flights {
-                courses: Vec::new(),
-                scale: 100,
+            Trajectories {
+                messages: Vec::new(),
+                scale_percent: 100,
             }
         } else {
-            courses::flights(scene, play, &stage::space(scene, &arrangement), FRESH_MS)
+            courses::plan_trajectories(
+                scene,
+                play,
+                &stage::message_placement_area(scene, &arrangement),
+                HIGHLIGHT_MS,
+            )
         };
 
-        Run {
+        AnimatedStory {
             scene,
             play,
             looks,
-            states,
+            snapshots: states,
             arrangement,
             flights,
         }
     }
 
     /// Draws all actors and the messages between them.
-    fn draw(&self, keyframes: &mut Clock) -> Group {
-        let Run {
+    fn draw_actors_and_messages(&self, keyframes: &mut Keyframes) -> Group {
+        let AnimatedStory {
             scene,
             play,
             looks,
-            states,
+            snapshots: states,
             arrangement,
             ..
         } = self;
 
-        let mut world = stage::world(arrangement, arrangement.size.width)
-            .add(stage::background(&states[0].1, arrangement))
-            .add(self.messages(keyframes));
+        let mut world = stage::scaled_root_group(arrangement, arrangement.size.width)
+            .add(stage::draw_background(&states[0].1, arrangement))
+            .add(self.draw_messages(keyframes));
 
-        if let Some(history) = &scene.history {
+        if let Some(history) = &scene.sequence_diagram {
             let mut group = Group::new().set("class", "history");
-            for part in history::parts(scene, history, looks, arrangement) {
-                let time = part.time.start..part.time.end.min(keyframes.end);
-                group = group.add(keyframes.seen(part.shape, &time, false));
+            for part in history::draw_timed_shapes(scene, history, looks, arrangement) {
+                let time = part.time.start..part.time.end.min(keyframes.duration_ms);
+                group = group.add(keyframes.show_during(part.shape, &time, false));
             }
             world = world.add(group);
         }
 
         for actor in scene.cast.actors() {
-            world = world.add(changing(states, looks, arrangement, actor, keyframes));
+            world = world.add(draw_animated_actor(
+                states,
+                looks,
+                arrangement,
+                actor,
+                keyframes,
+            ));
         }
-        world = world.add(highlights(scene, play, looks, arrangement, keyframes));
-        world.add(stage::names(scene, looks, arrangement))
+        world = world.add(draw_highlights(scene, play, looks, arrangement, keyframes));
+        world.add(stage::draw_role_names(scene, looks, arrangement))
     }
 
     /// Draws every message while it is in flight, and for a while after it was lost. If the picture
     /// has no connection for it, one is shown for that time.
-    fn messages(&self, keyframes: &mut Clock) -> Group {
+    fn draw_messages(&self, keyframes: &mut Keyframes) -> Group {
         let mut lines = Group::new();
         let mut pills = Group::new();
 
-        for trajectory in &self.flights.courses {
+        for trajectory in &self.flights.messages {
             if let Some(line) = &trajectory.line {
                 let line = Path::new()
                     .set("class", "connection")
-                    .set("d", connection::path(line));
-                lines = lines.add(keyframes.seen(Group::new().add(line), &trajectory.time, false));
+                    .set("d", connection::rounded_path_data(line));
+                lines = lines.add(keyframes.show_during(
+                    Group::new().add(line),
+                    &trajectory.time,
+                    false,
+                ));
             }
 
             // A moving message is drawn at the origin, and its keyframes translate it.
-            let mut rect = trajectory.at(trajectory.time.start);
+            let mut rect = trajectory.rect_at(trajectory.time.start);
             if !trajectory.is_lost {
                 (rect.x, rect.y) = (0, 0);
             }
 
-            let class = self.looks.of_actor(&self.scene.cast, trajectory.from).class;
-            let scale = self.flights.scale;
-            let pill = stage::pill(&trajectory.label, class, rect, scale, &self.arrangement);
+            let class = self
+                .looks
+                .look_of_actor(&self.scene.cast, trajectory.from)
+                .class;
+            let scale = self.flights.scale_percent;
+            let pill =
+                stage::draw_message_pill(&trajectory.label, class, rect, scale, &self.arrangement);
 
             pills = pills.add(if trajectory.is_lost {
-                keyframes.seen(pill.set("data-state", "lost"), &trajectory.time, false)
+                keyframes.show_during(pill.set("data-state", "lost"), &trajectory.time, false)
             } else {
-                keyframes.moves(pill, trajectory)
+                keyframes.move_along_trajectory(pill, trajectory)
             });
         }
 
@@ -293,12 +334,12 @@ impl<'a> Run<'a> {
 }
 
 /// Returns the sentence of each beat, followed by the verdict if the run reaches one in that beat.
-fn sentences(play: &Play) -> Vec<String> {
+fn subtitle_texts(play: &Play) -> Vec<String> {
     play.story
         .beats
         .iter()
         .enumerate()
-        .map(|(index, beat)| match play.story.comes_to(index) {
+        .map(|(index, beat)| match play.story.verdict_in_beat(index) {
             Some(verdict) => format!("{} {}", beat.text, verdict.words),
             None => beat.text.clone(),
         })
@@ -306,110 +347,112 @@ fn sentences(play: &Play) -> Vec<String> {
 }
 
 /// Replays the story, and returns the scene after each event with its time in milliseconds.
-fn states(scene: &Scene, play: &Play) -> Vec<(u32, Scene)> {
+fn replay_snapshots(scene: &Scene, play: &Play) -> Vec<(u32, Scene)> {
     let mut world = play.opening.clone();
-    let mut states = vec![(0, still(scene, play, &world))];
+    let mut states = vec![(0, snapshot_scene(scene, play, &world))];
     for event in play.story.events() {
         let _ = world.apply(play.rules(), event.step);
         // Events at the same moment become visible together.
-        if states.last().is_some_and(|(at, _)| *at == event.at) {
+        if states.last().is_some_and(|(at, _)| *at == event.time_ms) {
             states.pop();
         }
-        states.push((event.at, still(scene, play, &world)));
+        states.push((event.time_ms, snapshot_scene(scene, play, &world)));
     }
     states
 }
 
 /// Collects the CSS animations that show each part of the picture at the right time.
-struct Clock {
+struct Keyframes {
     /// The prefix of all animation names.
-    name: String,
+    prefix: String,
     /// The duration of one loop.
-    end: u32,
+    duration_ms: u32,
     /// The time of the frame that is shown where animation is off.
-    rest: u32,
+    poster_ms: u32,
     /// The `@keyframes` rules, and a class for each.
-    frames: String,
+    css: String,
     /// The number of animations that move a message, which numbers their names.
-    n_moves: usize,
+    n_movements: usize,
     /// The names of the visibility animations so far, for reuse. The key is the start, the end, and
     /// whether the part is highlighted at first.
-    spans: BTreeMap<(u32, u32, bool), String>,
+    visibility_classes: BTreeMap<(u32, u32, bool), String>,
 }
 
-impl Clock {
-    fn new(prefix: &str, duration_ms: u32, poster_ms: u32) -> Clock {
-        Clock {
-            name: prefix.to_string(),
-            end: duration_ms,
-            rest: poster_ms,
-            frames: String::new(),
-            n_moves: 0,
-            spans: BTreeMap::new(),
+impl Keyframes {
+    fn new(prefix: &str, duration_ms: u32, poster_ms: u32) -> Keyframes {
+        Keyframes {
+            prefix: prefix.to_string(),
+            duration_ms,
+            poster_ms,
+            css: String::new(),
+            n_movements: 0,
+            visibility_classes: BTreeMap::new(),
         }
     }
 
-    fn percent(&self, time_ms: u32) -> String {
-        number(f64::from(time_ms.min(self.end)) * 100.0 / f64::from(self.end)) + "%"
+    fn keyframe_percentage(&self, time_ms: u32) -> String {
+        format_number(
+            f64::from(time_ms.min(self.duration_ms)) * 100.0 / f64::from(self.duration_ms),
+        ) + "%"
     }
 
     /// Wraps `part` so that it is visible only during `interval`, at first highlighted if
     /// `highlight`.
-    fn seen(&mut self, part: Group, interval: &Range<u32>, highlight: bool) -> Group {
-        if *interval == (0..self.end) {
+    fn show_during(&mut self, part: Group, interval: &Range<u32>, highlight: bool) -> Group {
+        if *interval == (0..self.duration_ms) {
             return part;
         }
-        let name = self.named(interval, highlight);
-        self.timed("timed", &name, interval).add(part)
+        let name = self.visibility_class(interval, highlight);
+        self.animated_group("timed", &name, interval).add(part)
     }
 
     /// Returns the class that makes a part visible during `interval`, at first highlighted if
     /// `highlight`. Adds its keyframes if they are new.
-    fn named(&mut self, interval: &Range<u32>, highlight: bool) -> String {
+    fn visibility_class(&mut self, interval: &Range<u32>, highlight: bool) -> String {
         let key = (interval.start, interval.end, highlight);
-        if let Some(name) = self.spans.get(&key) {
+        if let Some(name) = self.visibility_classes.get(&key) {
             return name.clone();
         }
 
-        let name = format!("{}s{}", self.name, self.spans.len());
+        let name = format!("{}s{}", self.prefix, self.visibility_classes.len());
         let _ = write!(
-            self.frames,
+            self.css,
             ".{name}{{animation-name:{name}}}@keyframes {name}{{"
         );
         if interval.start > 0 {
-            self.frames.push_str("0%{opacity:0}");
+            self.css.push_str("0%{opacity:0}");
         }
 
-        let start = self.percent(interval.start);
-        let _ = if highlight && interval.start + FRESH_MS < interval.end {
-            let highlight_end = self.percent(interval.start + FRESH_MS);
+        let start = self.keyframe_percentage(interval.start);
+        let _ = if highlight && interval.start + HIGHLIGHT_MS < interval.end {
+            let highlight_end = self.keyframe_percentage(interval.start + HIGHLIGHT_MS);
             write!(
-                self.frames,
+                self.css,
                 "{start}{{opacity:1;--ink:var(--accent)}}{highlight_end}{{--ink:var(--calm)}}"
             )
         } else {
-            write!(self.frames, "{start}{{opacity:1}}")
+            write!(self.css, "{start}{{opacity:1}}")
         };
 
-        let _ = if interval.end < self.end {
+        let _ = if interval.end < self.duration_ms {
             write!(
-                self.frames,
+                self.css,
                 "{},to{{opacity:0}}}}",
-                self.percent(interval.end)
+                self.keyframe_percentage(interval.end)
             )
         } else {
-            write!(self.frames, "to{{opacity:1}}}}")
+            write!(self.css, "to{{opacity:1}}}}")
         };
 
-        self.spans.insert(key, name.clone());
+        self.visibility_classes.insert(key, name.clone());
         name
     }
 
     /// Creates a group with the animation `name`. Where animation is off, the group is visible if
     /// `interval` contains the poster frame.
-    fn timed(&self, class: &str, name: &str, interval: &Range<u32>) -> Group {
+    fn animated_group(&self, class: &str, name: &str, interval: &Range<u32>) -> Group {
         let group = Group::new().set("class", format!("{class} {name}"));
-        if interval.contains(&self.rest) {
+        if interval.contains(&self.poster_ms) {
             group
         } else {
             group.set("opacity", 0)
@@ -417,92 +460,106 @@ impl Clock {
     }
 
     /// Wraps the pill of a message so that it fades in, follows its trajectory, and fades out.
-    fn moves(&mut self, pill: Group, trajectory: &Course) -> Group {
-        let Course { stops, time, .. } = trajectory;
-        let name = format!("{}m{}", self.name, self.n_moves);
-        self.n_moves += 1;
+    fn move_along_trajectory(&mut self, pill: Group, trajectory: &Trajectory) -> Group {
+        let Trajectory {
+            waypoints: stops,
+            time,
+            ..
+        } = trajectory;
+        let name = format!("{}m{}", self.prefix, self.n_movements);
+        self.n_movements += 1;
 
-        let start = self.percent(time.start);
-        let faded_in = self.percent(time.start + FADE_MS);
+        let start = self.keyframe_percentage(time.start);
+        let faded_in = self.keyframe_percentage(time.start + FADE_MS);
         let _ = write!(
-            self.frames,
+            self.css,
             ".{name}{{animation-name:{name}}}@keyframes {name}{{"
         );
 
-        let _ = write!(self.frames, "0%,{start}{{opacity:0}}");
-        let _ = if time.end < self.end {
-            let fades_out = self.percent(time.end.saturating_sub(FADE_MS));
-            let end = self.percent(time.end);
+        let _ = write!(self.css, "0%,{start}{{opacity:0}}");
+        let _ = if time.end < self.duration_ms {
+            let fades_out = self.keyframe_percentage(time.end.saturating_sub(FADE_MS));
+            let end = self.keyframe_percentage(time.end);
             write!(
-                self.frames,
+                self.css,
                 "{faded_in},{fades_out}{{opacity:1}}{end},to{{opacity:0}}"
             )
         } else {
-            write!(self.frames, "{faded_in},to{{opacity:1}}")
+            write!(self.css, "{faded_in},to{{opacity:1}}")
         };
 
         // The first waypoint also applies from 0%, and the last one until the end of the loop.
         let mut selector_prefix = "0%,";
         let mut position = point(0, 0);
 
-        for (when, next) in stops.iter().filter(|(when, _)| *when < self.end) {
+        for (when, next) in stops.iter().filter(|(when, _)| *when < self.duration_ms) {
             position = *next;
-            let when = self.percent(*when);
+            let when = self.keyframe_percentage(*when);
             let Point { x, y } = position;
             let _ = write!(
-                self.frames,
+                self.css,
                 "{selector_prefix}{when}{{transform:translate({x}px,{y}px)}}"
             );
             selector_prefix = "";
         }
 
         let Point { x, y } = position;
-        let _ = write!(self.frames, "to{{transform:translate({x}px,{y}px)}}}}");
+        let _ = write!(self.css, "to{{transform:translate({x}px,{y}px)}}}}");
 
-        self.timed("timed moves", &name, time)
-            .set("transform", trajectory.at(self.rest).centre().translate())
+        self.animated_group("timed moves", &name, time)
+            .set(
+                "transform",
+                trajectory
+                    .rect_at(self.poster_ms)
+                    .centre()
+                    .to_svg_translate(),
+            )
             .add(pill)
     }
 }
 
 /// Draws an actor and each value that it holds over time.
-fn changing(
+fn draw_animated_actor(
     snapshots: &[(u32, Scene)],
-    looks: &Looks,
+    looks: &RoleLooks,
     arrangement: &Arrangement,
     actor: Actor,
-    keyframes: &mut Clock,
+    keyframes: &mut Keyframes,
 ) -> Group {
     let card = &arrangement.cards[actor.role];
-    let centre = arrangement.at[&actor].centre();
-    let mut group = Group::new().set("transform", centre.translate());
-    let look = looks.of_actor(&snapshots[0].1.cast, actor);
+    let centre = arrangement.actor_rects[&actor].centre();
+    let mut group = Group::new().set("transform", centre.to_svg_translate());
+    let look = looks.look_of_actor(&snapshots[0].1.cast, actor);
 
     // The figure is drawn again when its actor crashes or is isolated, and each value when it
     // changes.
     let fault_state =
         |scene: &Scene| (scene.dead.contains(&actor), scene.isolated.contains(&actor));
 
-    for (span, scene) in spans(snapshots, 0..keyframes.end, fault_state) {
-        let mut figure = figure::body(scene, actor, look, card, arrangement.letters);
+    for (span, scene) in
+        intervals_with_constant_key(snapshots, 0..keyframes.duration_ms, fault_state)
+    {
+        let mut figure = figure::draw_actor_body(scene, actor, look, card, arrangement.font);
         let registers = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
 
         for (index, register) in registers.iter().enumerate() {
-            figure = figure.add(figure::label(register, index, card));
+            figure = figure.add(figure::draw_register_name(register, index, card));
             let register_value = |scene: &Scene| scene.registers[&actor][index].clone();
-            for (held, scene) in spans(snapshots, span.clone(), register_value) {
-                let value = figure::value(&register_value(scene), index, card);
-                figure = figure.add(keyframes.seen(value, &held, held.start > span.start));
+            for (held, scene) in
+                intervals_with_constant_key(snapshots, span.clone(), register_value)
+            {
+                let value = figure::draw_register_value(&register_value(scene), index, card);
+                figure = figure.add(keyframes.show_during(value, &held, held.start > span.start));
             }
         }
-        group = group.add(keyframes.seen(figure, &span, false));
+        group = group.add(keyframes.show_during(figure, &span, false));
     }
 
     group
 }
 
 /// Splits `within` into intervals in which `key` is constant, each with its first scene.
-fn spans<T: PartialEq>(
+fn intervals_with_constant_key<T: PartialEq>(
     snapshots: &[(u32, Scene)],
     within: Range<u32>,
     key: impl Fn(&Scene) -> T,
@@ -525,25 +582,31 @@ fn spans<T: PartialEq>(
 }
 
 /// Draws a thick border around the actors that a sentence is about, while that sentence is shown.
-fn highlights(
+fn draw_highlights(
     scene: &Scene,
     play: &Play,
-    looks: &Looks,
+    looks: &RoleLooks,
     arrangement: &Arrangement,
-    keyframes: &mut Clock,
+    keyframes: &mut Keyframes,
 ) -> Group {
     let mut group = Group::new();
 
     for (index, beat) in play.story.beats.iter().enumerate() {
         let actors = beat.look.iter();
-        for actor in actors.filter_map(|id| play.actor(&scene.cast, *id)) {
+        for actor in actors.filter_map(|id| play.cast_actor(&scene.cast, *id)) {
             let card = &arrangement.cards[actor.role];
             let border = Group::new()
-                .set("class", looks.of_actor(&scene.cast, actor).class)
-                .set("transform", arrangement.at[&actor].centre().translate())
-                .add(figure::rectangle("look", card, 0, arrangement.letters));
-            group =
-                group.add(keyframes.seen(border, &beat_span(play, index, keyframes.end), false));
+                .set("class", looks.look_of_actor(&scene.cast, actor).class)
+                .set(
+                    "transform",
+                    arrangement.actor_rects[&actor].centre().to_svg_translate(),
+                )
+                .add(figure::draw_outline("look", card, 0, arrangement.font));
+            group = group.add(keyframes.show_during(
+                border,
+                &beat_interval(play, index, keyframes.duration_ms),
+                false,
+            ));
         }
     }
 
@@ -551,8 +614,8 @@ fn highlights(
 }
 
 /// Returns when a beat is shown, in milliseconds. The last one stays until `end_ms`.
-fn beat_span(play: &Play, beat_index: usize, end_ms: u32) -> Range<u32> {
-    let ends = &play.story.times.ends;
+fn beat_interval(play: &Play, beat_index: usize, end_ms: u32) -> Range<u32> {
+    let ends = &play.story.times.beat_ends_ms;
     let start = beat_index.checked_sub(1).map_or(0, |before| ends[before]);
     let is_last = beat_index + 1 == ends.len();
     start..if is_last { end_ms } else { ends[beat_index] }
@@ -560,24 +623,31 @@ fn beat_span(play: &Play, beat_index: usize, end_ms: u32) -> Range<u32> {
 
 /// Draws each sentence below the picture while it is current, above a progress bar with one segment
 /// per sentence. Also returns the height of the whole picture.
-fn said(
+fn draw_subtitles(
     play: &Play,
     sentences: &[String],
     top: i32,
     is_right_to_left: bool,
-    keyframes: &mut Clock,
+    keyframes: &mut Keyframes,
 ) -> (Group, i32) {
-    let (size, line_height) = LETTERS;
-    let lines: Vec<Vec<String>> = sentences.iter().map(|text| balanced(text, size)).collect();
+    let (size, line_height) = SUBTITLE_FONT;
+    let lines: Vec<Vec<String>> = sentences
+        .iter()
+        .map(|text| wrap_balanced(text, size))
+        .collect();
     let n_lines = lines.iter().map(Vec::len).max().unwrap_or(1);
     let bottom =
-        top + line_height * i32::try_from(n_lines).expect("a sentence has few lines") + RIM;
+        top + line_height * i32::try_from(n_lines).expect("a sentence has few lines") + MARGIN;
     let count = i32::try_from(lines.len()).expect("a story has few sentences");
-    let width = (WIDTH - 2 * RIM) / count.max(1);
+    let width = (WIDTH - 2 * MARGIN) / count.max(1);
 
     let mut group = Group::new().set("class", "said");
     for (index, lines) in (0..).zip(lines) {
-        let span = beat_span(play, usize::try_from(index).unwrap_or(0), keyframes.end);
+        let span = beat_interval(
+            play,
+            usize::try_from(index).unwrap_or(0),
+            keyframes.duration_ms,
+        );
 
         let mut text = Group::new();
         for (line, words) in (1..).zip(lines) {
@@ -586,7 +656,7 @@ fn said(
                 .set("y", top + line * line_height);
             text = text.add(line);
         }
-        group = group.add(keyframes.seen(text, &span, false));
+        group = group.add(keyframes.show_during(text, &span, false));
 
         // The segment of a sentence is filled once it has begun.
         let slot = if is_right_to_left {
@@ -595,39 +665,37 @@ fn said(
             index
         };
         let mark = Rectangle::new()
-            .set("x", RIM + slot * width + 2)
+            .set("x", MARGIN + slot * width + 2)
             .set("y", bottom)
             .set("width", width - 4)
             .set("height", 4)
             .set("rx", 2);
         let done = Group::new().add(mark.clone().set("class", "done"));
-        group = group.add(mark.set("class", "mark")).add(keyframes.seen(
-            done,
-            &(span.start..keyframes.end),
-            false,
-        ));
+        group = group
+            .add(mark.set("class", "mark"))
+            .add(keyframes.show_during(done, &(span.start..keyframes.duration_ms), false));
     }
-    (group, bottom + 4 + RIM)
+    (group, bottom + 4 + MARGIN)
 }
 
 /// Wraps a text into as few lines as possible, all of about the same length.
-fn balanced(text: &str, font_size: i32) -> Vec<String> {
+fn wrap_balanced(text: &str, font_size: i32) -> Vec<String> {
     // `measure` assumes bold text, and regular text is about a tenth narrower.
     let font_size = font_size * 9 / 10;
-    let words = WordWidths::of(text);
-    let widest = WIDTH - 4 * RIM;
-    let fewest = words.n_lines(font_size, widest);
+    let words = WordWidths::measure(text);
+    let widest = WIDTH - 4 * MARGIN;
+    let fewest = words.count_wrapped_lines(font_size, widest);
 
     let mut narrower = (widest / 2..widest).step_by(10);
-    let width = narrower.find(|width| words.n_lines(font_size, *width) == fewest);
-    measure::wrap(text, font_size, width.unwrap_or(widest))
+    let width = narrower.find(|width| words.count_wrapped_lines(font_size, *width) == fewest);
+    measure::wrap_text(text, font_size, width.unwrap_or(widest))
 }
 
 /// Draws all sentences as a numbered list for readers who prefer reduced motion, in the largest
 /// font that fits into `y_range`.
-fn all_said(sentences: &[String], is_right_to_left: bool, y_range: Range<i32>) -> Group {
-    let available = y_range.end - y_range.start - RIM;
-    let width = WIDTH - 4 * RIM;
+fn draw_transcript(sentences: &[String], is_right_to_left: bool, y_range: Range<i32>) -> Group {
+    let available = y_range.end - y_range.start - MARGIN;
+    let width = WIDTH - 4 * MARGIN;
     let numbered: Vec<String> = (1..)
         .zip(sentences)
         .map(|(index, text)| format!("{index}. {text}"))
@@ -635,24 +703,24 @@ fn all_said(sentences: &[String], is_right_to_left: bool, y_range: Range<i32>) -
 
     let words: Vec<_> = numbered
         .iter()
-        .map(|sentence| WordWidths::of(sentence))
+        .map(|sentence| WordWidths::measure(sentence))
         .collect();
     // The line height is 5/4, and 9/10 converts from bold to regular widths.
     let fits = |size: &i32| {
         let lines = words
             .iter()
-            .map(|sentence| sentence.n_lines(size * 9 / 10, width));
+            .map(|sentence| sentence.count_wrapped_lines(size * 9 / 10, width));
         i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < available
     };
-    let size = (6..=LETTERS.0).rev().find(fits).unwrap_or(6);
+    let size = (6..=SUBTITLE_FONT.0).rev().find(fits).unwrap_or(6);
     let lines = numbered
         .iter()
-        .flat_map(|text| measure::wrap(text, size * 9 / 10, width));
+        .flat_map(|text| measure::wrap_text(text, size * 9 / 10, width));
 
     let edge = if is_right_to_left {
-        WIDTH - 2 * RIM
+        WIDTH - 2 * MARGIN
     } else {
-        2 * RIM
+        2 * MARGIN
     };
 
     let mut group = Group::new().set("class", "all").set("font-size", size);

@@ -17,7 +17,7 @@ pub const fn point(x: i32, y: i32) -> Point {
 
 impl Point {
     /// Returns the SVG `transform` that moves the origin to this point.
-    pub fn translate(self) -> String {
+    pub fn to_svg_translate(self) -> String {
         format!("translate({} {})", self.x, self.y)
     }
 }
@@ -33,7 +33,7 @@ pub struct Size {
 
 /// A rectangle given by its centre and size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Area {
+pub struct Rect {
     /// The horizontal position of the centre.
     pub x: i32,
     /// The vertical position of the centre; it grows downwards.
@@ -44,11 +44,11 @@ pub struct Area {
     pub height: i32,
 }
 
-impl Area {
+impl Rect {
     /// Creates a rectangle from its centre and its size.
     #[inline]
-    pub fn around(Point { x, y }: Point, Size { width, height }: Size) -> Area {
-        Area {
+    pub fn from_centre(Point { x, y }: Point, Size { width, height }: Size) -> Rect {
+        Rect {
             x,
             y,
             width,
@@ -57,8 +57,8 @@ impl Area {
     }
 
     /// Creates a rectangle from two corners.
-    pub fn between(top_left: Point, bottom_right: Point) -> Area {
-        Area {
+    pub fn from_corners(top_left: Point, bottom_right: Point) -> Rect {
+        Rect {
             x: (top_left.x + bottom_right.x) / 2,
             y: (top_left.y + bottom_right.y) / 2,
             width: bottom_right.x - top_left.x,
@@ -80,7 +80,7 @@ impl Area {
     }
 
     /// Returns the `viewBox` that shows exactly this rectangle.
-    pub fn view_box(self) -> String {
+    pub fn to_view_box(self) -> String {
         format!(
             "{} {} {} {}",
             self.left(),
@@ -112,7 +112,7 @@ impl Area {
 
     /// Whether the rectangles overlap or are less than `margin` apart.
     #[inline]
-    pub fn meets(self, other: Area, margin: i32) -> bool {
+    pub fn overlaps(self, other: Rect, margin: i32) -> bool {
         // Both sides are doubled, so that halving the sizes does not round.
         2 * (self.x - other.x).abs() < self.width + other.width + 2 * margin
             && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * margin
@@ -120,7 +120,7 @@ impl Area {
 
     /// Whether `other` lies completely inside.
     #[inline]
-    pub fn contains(self, other: Area) -> bool {
+    pub fn contains(self, other: Rect) -> bool {
         self.left() <= other.left()
             && other.right() <= self.right()
             && self.top() <= other.top()
@@ -128,8 +128,8 @@ impl Area {
     }
 
     /// Returns the bounding box of both rectangles.
-    pub fn union(self, other: Area) -> Area {
-        Area::between(
+    pub fn union(self, other: Rect) -> Rect {
+        Rect::from_corners(
             point(self.left().min(other.left()), self.top().min(other.top())),
             point(
                 self.right().max(other.right()),

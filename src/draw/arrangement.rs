@@ -1,7 +1,7 @@
 //! The result of the layout: the position of everything in a picture, which all drawing uses.
 
-use crate::draw::area::{Area, Point, Size};
-use crate::draw::card::{Card, Letters};
+use crate::draw::area::{Point, Rect, Size};
+use crate::draw::card::{Card, FontMetrics};
 use crate::draw::figure;
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
@@ -10,19 +10,19 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub struct Arrangement {
     /// The font size and the row height.
-    pub letters: Letters,
+    pub font: FontMetrics,
     /// The card of each role.
     pub cards: Vec<Card>,
     /// The bounding box of each actor, including its speech bubble.
-    pub at: BTreeMap<Actor, Area>,
+    pub actor_rects: BTreeMap<Actor, Rect>,
     /// The lines along which messages travel.
     pub connections: Vec<Connection>,
     /// The anchor of each role's name: the middle of its column, or the start of its row.
-    pub names: Vec<Point>,
+    pub name_positions: Vec<Point>,
     /// The box around some roles, if there is one.
-    pub cluster: Option<Area>,
+    pub cluster: Option<Rect>,
     /// The maximum number of lines in a message.
-    pub lines: usize,
+    pub message_lines_max: usize,
     /// The size of the picture: that of its viewport, or more if the cast does not fit there.
     pub size: Size,
     /// Whether roles are arranged in rows.
@@ -31,10 +31,10 @@ pub struct Arrangement {
 
 impl Arrangement {
     /// Returns the bounding box of an actor without its speech bubble.
-    pub fn body(&self, actor: Actor) -> Area {
-        let rect = self.at[&actor];
-        let body = figure::outline(&self.cards[actor.role], 0);
-        Area {
+    pub fn body_rect(&self, actor: Actor) -> Rect {
+        let rect = self.actor_rects[&actor];
+        let body = figure::outline_rect(&self.cards[actor.role], 0);
+        Rect {
             x: rect.x + body.x,
             y: rect.y + body.y,
             ..body
@@ -52,7 +52,7 @@ pub struct Connection {
     /// Its corners, including the two ends.
     pub corners: Vec<Point>,
     /// The longest run of sample points at which a message covers no card.
-    pub seen: Vec<Point>,
+    pub visible_points: Vec<Point>,
     /// Whether it passes behind no other actor, and its messages are visible without interruption.
     pub is_clear: bool,
 }

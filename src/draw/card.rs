@@ -4,26 +4,26 @@
 
 use crate::draw::area::{Point, Size, point};
 use crate::draw::measure;
-use crate::scene::{Scene, ShownRegister, ValueForm};
+use crate::scene::{DisplayRegister, Scene, ValueForm};
 
 /// The maximum number of cells of a list on a card. Of a longer list, the card shows the last
 /// entries and how many are hidden.
 pub const CELLS_MAX: usize = 4;
 /// The width of the overflow marker (`+2…`), in percent of the font size. It replaces the first
 /// cell, or stands beside it if there is only one.
-pub const HIDDEN: i32 = 190;
+pub const OVERFLOW_MARKER_WIDTH: i32 = 190;
 /// The maximum width of all cells of a list together, in percent of the font size.
 const CELLS_WIDTH_MAX: i32 = 780;
 
 /// The font size below which labels no longer shrink faster than values, in units.
-const NAME_MIN: i32 = 15;
+const LABEL_SIZE_MIN: i32 = 15;
 
 /// The gap between a badge and the speech bubble beside it, in percent of the font size.
-pub const TO_BUBBLE: i32 = 45;
+pub const BUBBLE_GAP: i32 = 45;
 
 /// How the parts of a card are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Form {
+pub enum CardForm {
     /// The badge, and beside it names on the left and values on the right.
     Rows,
     /// The same in two columns.
@@ -37,40 +37,40 @@ pub enum Form {
 }
 
 /// All forms, the best-looking first, each with its cost (see [`crate::draw::layout`]).
-pub const FORMS: [(Form, i32); 5] = [
-    (Form::Rows, 0),
-    (Form::Stack, 3),
-    (Form::Aside, 3),
-    (Form::Grid, 5),
-    (Form::Tower, 25),
+pub const CARD_FORMS: [(CardForm, i32); 5] = [
+    (CardForm::Rows, 0),
+    (CardForm::Stack, 3),
+    (CardForm::Aside, 3),
+    (CardForm::Grid, 5),
+    (CardForm::Tower, 25),
 ];
 
 /// The font size and the row height of a card, in units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Letters {
+pub struct FontMetrics {
     /// The font size of values.
-    pub value: i32,
+    pub value_size: i32,
     /// The distance from one row of a card to the next.
-    pub row: i32,
+    pub row_height: i32,
 }
 
-impl Letters {
+impl FontMetrics {
     /// Returns the font size of register names and messages: four fifths of that of values, but at
     /// least `LABEL_SIZE_MIN`, unless values are smaller still.
     #[inline]
-    pub fn name(self) -> i32 {
-        (self.value * 4 / 5).max(self.value.min(NAME_MIN))
+    pub fn label_size(self) -> i32 {
+        (self.value_size * 4 / 5).max(self.value_size.min(LABEL_SIZE_MIN))
     }
 
     /// Converts a length in percent of the label font size to units.
-    fn wide(self, percent: i32) -> i32 {
-        self.name() * percent / 100
+    fn percent_of_label_size(self, percent: i32) -> i32 {
+        self.label_size() * percent / 100
     }
 
     /// Converts a length in percent of the value font size to units.
     #[inline]
-    pub fn part(self, percent: i32) -> i32 {
-        self.value * percent / 100
+    pub fn percent_of_value_size(self, percent: i32) -> i32 {
+        self.value_size * percent / 100
     }
 }
 
@@ -80,24 +80,24 @@ pub struct Card {
     /// The full width, speech bubble included.
     pub width: i32,
     /// The width without the speech bubble.
-    pub body: i32,
+    pub body_width: i32,
     /// The full height, speech bubble included.
     pub height: i32,
     /// The part of the height that is reserved at the top for the speech bubble.
-    pub above: i32,
+    pub bubble_height: i32,
     /// The horizontal offset of the body's centre, if the speech bubble is beside it; otherwise 0.
-    pub aside: i32,
+    pub body_offset_x: i32,
     /// The centre of the badge.
     pub badge: Point,
     /// The radius of the badge.
     pub radius: i32,
     /// The position of each register.
-    pub slots: Vec<Slot>,
+    pub slots: Vec<RegisterSlot>,
 }
 
 /// The position of a register on its card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Slot {
+pub struct RegisterSlot {
     /// Where its name begins.
     pub name: Point,
     /// Where its value ends.
@@ -117,10 +117,10 @@ impl Card {
 
 /// The measurements of what the cards of a role contain, independent of the font size.
 #[derive(Clone, Debug)]
-pub struct Contents {
-    registers: Vec<Widths>,
+pub struct CardContents {
+    registers: Vec<RegisterWidths>,
     /// The width of their widest speech bubble, in percent of the value font size.
-    says: i32,
+    bubble_width: i32,
     /// Whether there are lists. Their cells are taller than text.
     has_cells: bool,
     /// The side of the actors that has room for speech bubbles: -1 is left, 1 is right, 0 is none.
@@ -129,78 +129,89 @@ pub struct Contents {
 
 /// The widths of the name and the value of a register, in percent of their font sizes.
 #[derive(Clone, Copy, Debug, Default)]
-struct Widths {
+struct RegisterWidths {
     name: i32,
     value: i32,
 }
 
-impl Contents {
+impl CardContents {
     /// Measures the cards of the role at index `role` of the cast. Roles are arranged in rows if
     /// `is_tall`, otherwise in columns.
-    pub fn of(scene: &Scene, role: usize, is_tall: bool) -> Contents {
-        let mut registers: Vec<Widths> = Vec::new();
+    pub fn measure(scene: &Scene, role: usize, is_tall: bool) -> CardContents {
+        let mut registers: Vec<RegisterWidths> = Vec::new();
         let mut widest_bubble = 0;
         let mut has_cells = false;
 
-        for actor in scene.cast.actors_of(role) {
+        for actor in scene.cast.actors_of_role(role) {
             let displayed = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
-            registers.resize(registers.len().max(displayed.len()), Widths::default());
+            registers.resize(
+                registers.len().max(displayed.len()),
+                RegisterWidths::default(),
+            );
 
             for (widths, register) in registers.iter_mut().zip(displayed) {
                 // The width at font size 100 is the width in percent.
-                widths.name = widths.name.max(measure::regular(&register.name, 100));
-                widths.value = widths.value.max(width(register));
+                widths.name = widths
+                    .name
+                    .max(measure::regular_text_width(&register.name, 100));
+                widths.value = widths.value.max(max_value_width(register));
                 has_cells |= matches!(register.form, ValueForm::Cells { .. });
             }
 
-            let sentence = scene.says.get(&actor);
-            widest_bubble = widest_bubble.max(sentence.map_or(0, |text| bubble(text)));
+            let sentence = scene.bubbles.get(&actor);
+            widest_bubble = widest_bubble.max(sentence.map_or(0, |text| speech_bubble_width(text)));
         }
 
         let last = scene.cast.roles.len() - 1;
         // Messages pass between columns, and other actors stand beside each other in rows.
         let outer_side = i32::from(role == last) - i32::from(role == 0);
         let free_side = if is_tall { 0 } else { outer_side };
-        Contents {
+        CardContents {
             registers,
-            says: widest_bubble,
+            bubble_width: widest_bubble,
             has_cells,
             free_side,
         }
     }
 
     /// Whether the actors show no registers, and so are badges without a card.
-    pub fn is_bare(&self) -> bool {
+    pub fn has_no_registers(&self) -> bool {
         self.registers.is_empty()
     }
 }
 
 /// Returns the maximum width of a register's value, in percent of the font size.
-fn width(register: &ShownRegister) -> i32 {
+fn max_value_width(register: &DisplayRegister) -> i32 {
     match &register.form {
         // Even an empty value gets the width of one digit.
-        ValueForm::Text(widest) => measure::bold(widest, 100).max(measure::bold("8", 100)),
+        ValueForm::Text(widest) => {
+            measure::bold_text_width(widest, 100).max(measure::bold_text_width("8", 100))
+        }
         ValueForm::Cells {
             widest,
             len_max: most,
             ..
         } => {
-            let cells = cells(&register.form);
-            let hidden = if cells == 1 && *most > 1 { HIDDEN } else { 0 };
-            count(cells) * cell(widest) + hidden
+            let cells = visible_cell_count(&register.form);
+            let hidden = if cells == 1 && *most > 1 {
+                OVERFLOW_MARKER_WIDTH
+            } else {
+                0
+            };
+            count_to_i32(cells) * cell_width(widest) + hidden
         }
         // `figure` draws the dots 0.95em apart.
-        ValueForm::Dots { members, .. } => count(members.len()) * 95,
+        ValueForm::Dots { members, .. } => count_to_i32(members.len()) * 95,
     }
 }
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
-pub fn cell(widest_text: &str) -> i32 {
-    (measure::bold(widest_text, 100) + 50).max(140)
+pub fn cell_width(widest_text: &str) -> i32 {
+    (measure::bold_text_width(widest_text, 100) + 50).max(140)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
-pub fn cells(form: &ValueForm) -> usize {
+pub fn visible_cell_count(form: &ValueForm) -> usize {
     let ValueForm::Cells {
         len_max: most,
         widest,
@@ -209,55 +220,57 @@ pub fn cells(form: &ValueForm) -> usize {
     else {
         return 0;
     };
-    let fit = usize::try_from(CELLS_WIDTH_MAX / cell(widest)).unwrap_or(0);
+    let fit = usize::try_from(CELLS_WIDTH_MAX / cell_width(widest)).unwrap_or(0);
     (*most).min(CELLS_MAX).min(fit).max(1)
 }
 
-fn count(n: usize) -> i32 {
+fn count_to_i32(n: usize) -> i32 {
     i32::try_from(n).expect("a scene limits what it shows")
 }
 
 /// Returns the width of a speech bubble, in percent of the value font size.
-pub fn bubble(text: &str) -> i32 {
+pub fn speech_bubble_width(text: &str) -> i32 {
     // Its text is set at 0.8em, with a padding of 0.5em at each side.
-    measure::regular(text, 80) + 100
+    measure::regular_text_width(text, 80) + 100
 }
 
 /// Lays out the card of a role in this form.
-pub fn card(contents: &Contents, form: Form, font: Letters) -> Card {
+pub fn lay_out_card(contents: &CardContents, form: CardForm, font: FontMetrics) -> Card {
     let card = match form {
-        _ if contents.is_bare() => badge(font.part(160)),
-        Form::Rows | Form::Aside => beside(contents, 1, font),
-        Form::Grid => beside(contents, 2, font),
-        Form::Stack => below(contents, false, font),
-        Form::Tower => below(contents, true, font),
+        _ if contents.has_no_registers() => badge_only_card(font.percent_of_value_size(160)),
+        CardForm::Rows | CardForm::Aside => lay_out_beside_badge(contents, 1, font),
+        CardForm::Grid => lay_out_beside_badge(contents, 2, font),
+        CardForm::Stack => lay_out_below_badge(contents, false, font),
+        CardForm::Tower => lay_out_below_badge(contents, true, font),
     };
-    if contents.says == 0 {
+    if contents.bubble_width == 0 {
         return card;
     }
 
-    if form == Form::Aside && contents.is_bare() && contents.free_side != 0 {
-        let bubble_space = font.part(contents.says + TO_BUBBLE);
+    if form == CardForm::Aside && contents.has_no_registers() && contents.free_side != 0 {
+        let bubble_space = font.percent_of_value_size(contents.bubble_width + BUBBLE_GAP);
         let offset_x = -contents.free_side * bubble_space / 2;
         return Card {
             width: card.width + bubble_space,
-            aside: offset_x,
+            body_offset_x: offset_x,
             badge: point(offset_x, 0),
             ..card
         };
     }
 
     // The speech bubble is at the top, so everything else moves down by half its height.
-    let above = font.part(190);
+    let above = font.percent_of_value_size(190);
     let lower = |position: Point| point(position.x, position.y + above / 2);
-    let slots = card.slots.iter().map(|slot| Slot {
+    let slots = card.slots.iter().map(|slot| RegisterSlot {
         name: lower(slot.name),
         value: lower(slot.value),
     });
     Card {
-        width: card.width.max(font.part(contents.says)),
+        width: card
+            .width
+            .max(font.percent_of_value_size(contents.bubble_width)),
         height: card.height + above,
-        above,
+        bubble_height: above,
         badge: lower(card.badge),
         slots: slots.collect(),
         ..card
@@ -265,14 +278,14 @@ pub fn card(contents: &Contents, form: Form, font: Letters) -> Card {
 }
 
 /// Returns the card of an actor without registers, which is just a badge.
-pub fn badge(radius: i32) -> Card {
+pub fn badge_only_card(radius: i32) -> Card {
     let size = 2 * radius;
     Card {
         width: size,
-        body: size,
+        body_width: size,
         height: size,
-        above: 0,
-        aside: 0,
+        bubble_height: 0,
+        body_offset_x: 0,
         badge: point(0, 0),
         radius,
         slots: Vec::new(),
@@ -280,11 +293,11 @@ pub fn badge(radius: i32) -> Card {
 }
 
 /// Lays out names and values beside the badge, in `n_columns` columns.
-fn beside(contents: &Contents, n_columns: usize, font: Letters) -> Card {
-    let pad = font.row * 44 / 100;
-    let radius = font.part(125);
+fn lay_out_beside_badge(contents: &CardContents, n_columns: usize, font: FontMetrics) -> Card {
+    let pad = font.row_height * 44 / 100;
+    let radius = font.percent_of_value_size(125);
     let rows = contents.registers.len().div_ceil(n_columns);
-    let height = (2 * radius + pad).max(count(rows) * font.row + pad);
+    let height = (2 * radius + pad).max(count_to_i32(rows) * font.row_height + pad);
 
     // Positions are relative to the left edge until the width is known.
     let mut left = pad + 2 * radius + pad;
@@ -293,31 +306,34 @@ fn beside(contents: &Contents, n_columns: usize, font: Letters) -> Card {
     for column in contents.registers.chunks(rows) {
         let width = column
             .iter()
-            .map(|widths| font.wide(widths.name) + font.part(60 + widths.value))
+            .map(|widths| {
+                font.percent_of_label_size(widths.name)
+                    + font.percent_of_value_size(60 + widths.value)
+            })
             .max()
             .unwrap_or(0);
 
-        for index in 0..count(column.len()) {
-            let y = (2 * index + 1 - count(column.len())) * font.row / 2;
-            slots.push(Slot {
+        for index in 0..count_to_i32(column.len()) {
+            let y = (2 * index + 1 - count_to_i32(column.len())) * font.row_height / 2;
+            slots.push(RegisterSlot {
                 name: point(left, y),
                 value: point(left + width, y),
             });
         }
-        left += width + font.value;
+        left += width + font.value_size;
     }
 
-    let width = left - font.value + pad;
+    let width = left - font.value_size + pad;
     for slot in &mut slots {
         slot.name.x -= width / 2;
         slot.value.x -= width / 2;
     }
     Card {
         width,
-        body: width,
+        body_width: width,
         height,
-        above: 0,
-        aside: 0,
+        bubble_height: 0,
+        body_offset_x: 0,
         badge: point(pad + radius - width / 2, 0),
         radius,
         slots,
@@ -325,15 +341,15 @@ fn beside(contents: &Contents, n_columns: usize, font: Letters) -> Card {
 }
 
 /// Lays out names and values below the badge, each name above its value if `is_tower`.
-fn below(contents: &Contents, is_tower: bool, font: Letters) -> Card {
-    let pad = font.part(50);
-    let radius = font.part(120);
-    let count = count(contents.registers.len());
+fn lay_out_below_badge(contents: &CardContents, is_tower: bool, font: FontMetrics) -> Card {
+    let pad = font.percent_of_value_size(50);
+    let radius = font.percent_of_value_size(120);
+    let count = count_to_i32(contents.registers.len());
     let value = if contents.has_cells { 155 } else { 125 };
     let register_height = if is_tower {
-        font.name() + font.part(value)
+        font.label_size() + font.percent_of_value_size(value)
     } else {
-        font.row
+        font.row_height
     };
 
     let width = contents
@@ -341,9 +357,11 @@ fn below(contents: &Contents, is_tower: bool, font: Letters) -> Card {
         .iter()
         .map(|widths| {
             if is_tower {
-                font.wide(widths.name).max(font.part(widths.value))
+                font.percent_of_label_size(widths.name)
+                    .max(font.percent_of_value_size(widths.value))
             } else {
-                font.wide(widths.name) + font.part(40 + widths.value)
+                font.percent_of_label_size(widths.name)
+                    + font.percent_of_value_size(40 + widths.value)
             }
         })
         .max()
@@ -360,13 +378,13 @@ fn below(contents: &Contents, is_tower: bool, font: Letters) -> Card {
         let y = top + index * register_height;
         let (name, value) = if is_tower {
             (
-                y + font.name() / 2,
-                y + register_height - font.part(value / 2 + 3),
+                y + font.label_size() / 2,
+                y + register_height - font.percent_of_value_size(value / 2 + 3),
             )
         } else {
             (y + register_height / 2, y + register_height / 2)
         };
-        Slot {
+        RegisterSlot {
             name: point(left, name),
             value: point(right, value),
         }
@@ -374,10 +392,10 @@ fn below(contents: &Contents, is_tower: bool, font: Letters) -> Card {
 
     Card {
         width,
-        body: width,
+        body_width: width,
         height,
-        above: 0,
-        aside: 0,
+        bubble_height: 0,
+        body_offset_x: 0,
         badge: point(0, -height / 2 + pad + radius),
         radius,
         slots: slots.collect(),

@@ -5,10 +5,10 @@
 //! column and send to each other have lines beside it, each on its own track. Messages are visible
 //! on the part of the line where they cover no card.
 
-use crate::draw::area::{Area, Point, Size, point};
+use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
-use crate::draw::card::Letters;
-use crate::draw::figure::RING;
+use crate::draw::card::FontMetrics;
+use crate::draw::figure::RING_GAP;
 use crate::draw::measure;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
@@ -16,30 +16,30 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of samples per segment at which a message is tested against the cards.
-const POINTS: i32 = 30;
+const SAMPLES_PER_SEGMENT: i32 = 30;
 /// The distance that messages keep from cards, so that they do not touch the rings around them.
 /// `web/player/draw/connections.js` uses one less, because positions are rounded.
-pub const CLEAR: i32 = RING + 2;
+pub const CLEARANCE: i32 = RING_GAP + 2;
 /// The distance that they keep where the line bends. It is larger because rounded corners bring
 /// messages closer to the cards.
-const BEND: i32 = CLEAR + 5;
+const BEND_CLEARANCE: i32 = CLEARANCE + 5;
 /// The minimum length of the part on which a message is visible.
-const SEEN_MIN: i32 = 8;
+const VISIBLE_LENGTH_MIN: i32 = 8;
 /// The radius of a line's rounded corners.
-const CORNER: i32 = 30;
+const CORNER_RADIUS: i32 = 30;
 /// The minimum distance between two tracks.
-const TRACK: i32 = 9;
+const TRACK_SPACING: i32 = 9;
 /// The distance between two detours.
-const LANE: i32 = 6;
+const DETOUR_SPACING: i32 = 6;
 /// The minimum number of characters in a text that is broken into two lines.
-const LINE_MIN: usize = 10;
+const WRAP_CHARS_MIN: usize = 10;
 
 /// The routes of the lines that cannot go straight.
-pub struct Lane<'a> {
+pub struct Routing<'a> {
     /// The lines that take a detour around all actors, innermost first.
-    pub around: Vec<(Actor, Actor)>,
+    pub detours: Vec<(Actor, Actor)>,
     /// The height of the messages on detours; on a phone, their width.
-    pub thick: i32,
+    pub message_thickness: i32,
     /// The tracks beside each role whose actors stand in a column and send to each other.
     pub tracks: BTreeMap<usize, &'a Tracks>,
     /// Whether roles are arranged in rows.
@@ -55,12 +55,15 @@ pub struct Track {
     /// The side of the column: -1 is left, 1 is right.
     pub side: i32,
     /// Its position from the column outwards, from 0.
-    pub nth: i32,
+    pub index: i32,
 }
 
 /// Returns the connections between these pairs of roles in the order in which their detours nest,
 /// innermost first, so that they do not cross.
-pub fn around_all(scene: &Scene, role_pairs: &BTreeSet<(usize, usize)>) -> Vec<(Actor, Actor)> {
+pub fn ordered_detours(
+    scene: &Scene,
+    role_pairs: &BTreeSet<(usize, usize)>,
+) -> Vec<(Actor, Actor)> {
     if role_pairs.is_empty() {
         return Vec::new();
     }
@@ -76,9 +79,9 @@ pub fn around_all(scene: &Scene, role_pairs: &BTreeSet<(usize, usize)>) -> Vec<(
 }
 
 /// Returns the width of the lane that holds these detours; 0 if there are none.
-pub fn lane_width(detours: &[(Actor, Actor)], message_thickness: i32) -> i32 {
+pub fn detour_lane_width(detours: &[(Actor, Actor)], message_thickness: i32) -> i32 {
     match i32::try_from(detours.len()) {
-        Ok(count @ 1..) => message_thickness + 2 * CLEAR + LANE * (count - 1),
+        Ok(count @ 1..) => message_thickness + 2 * CLEARANCE + DETOUR_SPACING * (count - 1),
         _ => 0,
     }
 }
@@ -89,18 +92,18 @@ pub fn lane_width(detours: &[(Actor, Actor)], message_thickness: i32) -> i32 {
 ///
 /// Greedy interval colouring: shorter lines get the inner tracks, and lines share a track only if
 /// one ends before the other begins.
-pub fn tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
+pub fn assign_tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
     let column = Column {
         scene,
         role,
         is_tall,
     };
-    let length = |a: Actor, b: Actor| column.place(b) - column.place(a);
+    let length = |a: Actor, b: Actor| column.position_of(b) - column.position_of(a);
     let mut lines: Vec<(Actor, Actor)> = scene
         .connections
         .iter()
         .copied()
-        .filter(|(a, b)| column.is_passed(*a, *b))
+        .filter(|(a, b)| column.needs_track(*a, *b))
         .collect();
     lines.sort_by_key(|(a, b)| (length(*a, *b), *a, *b));
 
@@ -111,8 +114,8 @@ pub fn tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
             .filter(|((c, d), _)| length(*c, b) > 0 && length(a, *d) > 0);
         let taken: BTreeSet<Track> = alongside.map(|(_, track)| *track).collect();
 
-        let side = column.side(a, b);
-        let mut all = (0..).map(|index| Track { side, nth: index });
+        let side = column.track_side(a, b);
+        let mut all = (0..).map(|index| Track { side, index });
         let free = all.find(|track| !taken.contains(track));
         tracks.insert((a, b), free.expect("there is always another track"));
     }
@@ -128,7 +131,7 @@ struct Column<'a> {
 
 impl Column<'_> {
     /// Returns the position of an actor along the column. Other roles come before or after it.
-    fn place(&self, actor: Actor) -> i32 {
+    fn position_of(&self, actor: Actor) -> i32 {
         match actor.role.cmp(&self.role) {
             Ordering::Less => 0,
             Ordering::Equal => i32::from(actor.number),
@@ -137,15 +140,15 @@ impl Column<'_> {
     }
 
     /// Whether the line between two actors runs beside the column.
-    fn is_passed(&self, a: Actor, b: Actor) -> bool {
+    fn needs_track(&self, a: Actor, b: Actor) -> bool {
         let has_both_ends = a.role == self.role && b.role == self.role;
         let has_an_end = a.role == self.role || b.role == self.role;
         has_both_ends && !self.is_tall
-            || has_an_end && self.is_tall && self.place(b) - self.place(a) > 1
+            || has_an_end && self.is_tall && self.position_of(b) - self.position_of(a) > 1
     }
 
     /// Returns the side of the column on which that line runs: -1 is left, 1 is right.
-    fn side(&self, a: Actor, b: Actor) -> i32 {
+    fn track_side(&self, a: Actor, b: Actor) -> i32 {
         let roles = &self.scene.cast.roles;
         let other = if a.role == self.role { b } else { a };
         let is_right = if other.role == self.role {
@@ -162,31 +165,38 @@ impl Column<'_> {
 /// Returns the distance from one track to the next, and the width of all tracks on one side of a
 /// column. If there are few tracks, messages fit side by side on them. On a phone, messages rest in
 /// the gaps between the actors instead.
-pub fn width(tracks: &Tracks, message_width: i32, is_tall: bool) -> (i32, i32) {
+pub fn track_spacing_and_width(tracks: &Tracks, message_width: i32, is_tall: bool) -> (i32, i32) {
     let count = tracks
         .values()
-        .map(|track| track.nth + 1)
+        .map(|track| track.index + 1)
         .max()
         .unwrap_or(0);
     if is_tall {
-        return (TRACK, if count == 0 { 0 } else { CLEAR + TRACK * count });
+        return (
+            TRACK_SPACING,
+            if count == 0 {
+                0
+            } else {
+                CLEARANCE + TRACK_SPACING * count
+            },
+        );
     }
 
     // Many tracks move closer together, to span about one and a half messages.
     let step = (message_width + 4)
         .min(message_width * 3 / 2 / (count - 1).max(1))
-        .max(TRACK);
+        .max(TRACK_SPACING);
     (
         step,
-        2 * CLEAR + 2 + message_width + step * (count - 1).max(0),
+        2 * CLEARANCE + 2 + message_width + step * (count - 1).max(0),
     )
 }
 
 /// Breaks the text of a message into at most two lines, at the space nearest to its middle.
-pub fn lines(text: &str, lines_max: usize) -> Vec<String> {
+pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
     let spaces = text.match_indices(' ').map(|(offset, _)| offset);
     match spaces.min_by_key(|offset| (*offset).max(text.len() - offset - 1)) {
-        Some(offset) if lines_max > 1 && text.chars().count() >= LINE_MIN => {
+        Some(offset) if lines_max > 1 && text.chars().count() >= WRAP_CHARS_MIN => {
             // The second line may begin with a foreign word. If the text is in a right-to-left
             // script (U+0590 to U+08FF), a right-to-left mark keeps its direction.
             let first = text.chars().find(|character| character.is_alphabetic());
@@ -203,8 +213,8 @@ pub fn lines(text: &str, lines_max: usize) -> Vec<String> {
 
 /// Returns the size of a message with this text on up to `lines_max` lines; with 0 lines it is a
 /// dot. `web/player/draw/pill.js` measures the same.
-pub fn pill(text: &str, font: Letters, lines_max: usize) -> Size {
-    let font_size = font.name();
+pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> Size {
+    let font_size = font.label_size();
     if lines_max == 0 {
         return Size {
             width: font_size,
@@ -212,8 +222,10 @@ pub fn pill(text: &str, font: Letters, lines_max: usize) -> Size {
         };
     }
 
-    let lines = lines(text, lines_max);
-    let widths = lines.iter().map(|line| measure::bold(line, font_size));
+    let lines = wrap_message_text(text, lines_max);
+    let widths = lines
+        .iter()
+        .map(|line| measure::bold_text_width(line, font_size));
     let lines_max = i32::try_from(lines.len()).expect("one or two");
     Size {
         width: widths.max().unwrap_or(0) + font_size,
@@ -222,7 +234,7 @@ pub fn pill(text: &str, font: Letters, lines_max: usize) -> Size {
 }
 
 /// Whether every message is visible and passes behind no actor.
-pub fn are_clear(arrangement: &Arrangement) -> bool {
+pub fn are_connections_unobstructed(arrangement: &Arrangement) -> bool {
     arrangement
         .connections
         .iter()
@@ -230,19 +242,19 @@ pub fn are_clear(arrangement: &Arrangement) -> bool {
 }
 
 /// Routes the line between two actors, for messages of this size.
-pub fn between(
+pub fn route_connection(
     arrangement: &Arrangement,
     from: Actor,
     to: Actor,
     mut message_size: Size,
-    routing: &Lane<'_>,
+    routing: &Routing<'_>,
 ) -> Connection {
-    let a = arrangement.body(from);
-    let b = arrangement.body(to);
-    let detour_index = routing.around.iter().position(|line| *line == (from, to));
+    let a = arrangement.body_rect(from);
+    let b = arrangement.body_rect(to);
+    let detour_index = routing.detours.iter().position(|line| *line == (from, to));
     if detour_index.is_some() && routing.is_tall {
         // On a phone the lane is narrow, so messages in it are dots.
-        let dot = arrangement.letters.value / 2;
+        let dot = arrangement.font.value_size / 2;
         message_size = Size {
             width: dot,
             height: dot,
@@ -256,37 +268,40 @@ pub fn between(
     let beside = tracks.find_map(|all| Some((all, all.get(&(from, to))?)));
 
     let corners = if let Some(detour_index) = detour_index {
-        around(arrangement, a, b, message_size, routing, detour_index)
+        route_detour(arrangement, a, b, message_size, routing, detour_index)
     } else if let Some((all, track)) = beside {
-        let (step, _) = width(all, message_size.width, routing.is_tall);
+        let (step, _) = track_spacing_and_width(all, message_size.width, routing.is_tall);
         let mut first_offset = 1 + message_size.width / 2;
         if routing.is_tall {
             // Messages rest in the gaps between the actors.
-            first_offset = TRACK;
+            first_offset = TRACK_SPACING;
             message_size = Size {
                 width: 0,
                 height: 0,
             };
         }
-        beside_column(a, b, *track, CLEAR + first_offset + step * track.nth)
+        route_along_track(a, b, *track, CLEARANCE + first_offset + step * track.index)
     } else if from.role == to.role {
-        vec![edge(a, b), edge(b, a)]
+        vec![border_point_towards(a, b), border_point_towards(b, a)]
     } else {
-        vec![side(a, b, routing.is_tall), side(b, a, routing.is_tall)]
+        vec![
+            facing_edge_midpoint(a, b, routing.is_tall),
+            facing_edge_midpoint(b, a, routing.is_tall),
+        ]
     };
-    let (seen, is_clear) = seen(arrangement, from, to, &corners, message_size);
+    let (seen, is_clear) = find_visible_stretch(arrangement, from, to, &corners, message_size);
     Connection {
         from,
         to,
         corners,
-        seen,
+        visible_points: seen,
         is_clear,
     }
 }
 
 /// Returns the middle of the edge that faces the other card. If roles are arranged in columns, that
 /// is the left or the right edge, except within a column.
-fn side(card: Area, other: Area, is_tall: bool) -> Point {
+fn facing_edge_midpoint(card: Rect, other: Rect, is_tall: bool) -> Point {
     let is_beside = 2 * (card.x - other.x).abs() >= card.width + other.width;
     let is_above = 2 * (card.y - other.y).abs() >= card.height + other.height;
     let is_vertical = if is_tall { is_above } else { !is_beside };
@@ -301,7 +316,7 @@ fn side(card: Area, other: Area, is_tall: bool) -> Point {
 }
 
 /// Returns where the line between the centres of two cards leaves the first card.
-fn edge(card: Area, other: Area) -> Point {
+fn border_point_towards(card: Rect, other: Rect) -> Point {
     let dx = other.x - card.x;
     let dy = other.y - card.y;
     // Comparing slopes tells whether the line leaves through a vertical or a horizontal edge.
@@ -318,34 +333,35 @@ fn edge(card: Area, other: Area) -> Point {
 
 /// Returns the corners of a detour: out of one card, along the lane beyond all cards, and into the
 /// other.
-fn around(
+fn route_detour(
     arrangement: &Arrangement,
-    a: Area,
-    b: Area,
+    a: Rect,
+    b: Rect,
     message_size: Size,
-    routing: &Lane<'_>,
+    routing: &Routing<'_>,
     detour_index: usize,
 ) -> Vec<Point> {
     let bounds = arrangement
-        .at
+        .actor_rects
         .values()
         .copied()
-        .reduce(Area::union)
+        .reduce(Rect::union)
         .expect("a cast has an actor");
     let int = |number: usize| i32::try_from(number).expect("a cast has few lines");
-    let beyond = routing.thick / 2 + BEND + LANE * int(detour_index);
+    let beyond =
+        routing.message_thickness / 2 + BEND_CLEARANCE + DETOUR_SPACING * int(detour_index);
 
     // Lines that leave different actors of a role stay apart. Near their receivers, they join.
-    let role = routing.around[detour_index].0.role;
-    let later = routing.around[detour_index + 1..]
+    let role = routing.detours[detour_index].0.role;
+    let later = routing.detours[detour_index + 1..]
         .iter()
         .filter(|(from, _)| from.role == role);
-    let apart = BEND + LANE * int(later.count());
+    let apart = BEND_CLEARANCE + DETOUR_SPACING * int(later.count());
 
     if routing.is_tall {
         let x = bounds.right() + beyond;
         let y1 = a.bottom() + message_size.height / 2 + apart;
-        let y2 = b.top() - message_size.height / 2 - BEND;
+        let y2 = b.top() - message_size.height / 2 - BEND_CLEARANCE;
 
         return vec![
             point(a.x, a.bottom()),
@@ -359,7 +375,7 @@ fn around(
 
     let y = bounds.bottom() + beyond;
     let x1 = a.right() + message_size.width / 2 + apart;
-    let x2 = b.left() - message_size.width / 2 - BEND;
+    let x2 = b.left() - message_size.width / 2 - BEND_CLEARANCE;
 
     vec![
         point(a.right(), a.y),
@@ -373,15 +389,15 @@ fn around(
 
 /// Returns the corners of a line out of the side of one card, along a track at `distance` from the
 /// column, and into the side of the other.
-fn beside_column(a: Area, b: Area, track: Track, distance: i32) -> Vec<Point> {
-    let edge = |card: Area| card.x + track.side * card.width / 2;
+fn route_along_track(a: Rect, b: Rect, track: Track, distance: i32) -> Vec<Point> {
+    let edge = |card: Rect| card.x + track.side * card.width / 2;
     let x = match track.side {
         1 => edge(a).max(edge(b)) + distance,
         _ => edge(a).min(edge(b)) - distance,
     };
 
     // Outer tracks attach nearer to the middle of a card, so that the lines do not cross.
-    let port = |card: Area| card.height / 4 / (track.nth + 1);
+    let port = |card: Rect| card.height / 4 / (track.index + 1);
     let y1 = a.y + port(a);
     let y2 = b.y - port(b);
     vec![
@@ -394,7 +410,7 @@ fn beside_column(a: Area, b: Area, track: Track, distance: i32) -> Vec<Point> {
 
 /// Returns the longest run of sample points at which a message covers no card. Also returns whether
 /// it is the only such run and long enough, and the line passes behind no other actor.
-fn seen(
+fn find_visible_stretch(
     arrangement: &Arrangement,
     from: Actor,
     to: Actor,
@@ -403,33 +419,36 @@ fn seen(
 ) -> (Vec<Point>, bool) {
     let bounds = corners
         .iter()
-        .map(|corner| Area::around(*corner, message_size))
-        .reduce(Area::union)
+        .map(|corner| Rect::from_centre(*corner, message_size))
+        .reduce(Rect::union)
         .expect("a line has two ends");
 
     // Broad phase: most cards are nowhere near the line. The margin is one more than needed,
     // because the centre of a rectangle is rounded.
     let near = arrangement
-        .at
+        .actor_rects
         .iter()
-        .filter(|(_, card)| bounds.meets(**card, CLEAR + 1));
-    let near: Vec<(bool, Area)> = near
+        .filter(|(_, card)| bounds.overlaps(**card, CLEARANCE + 1));
+    let near: Vec<(bool, Rect)> = near
         .map(|(actor, card)| ([from, to].contains(actor), *card))
         .collect();
 
-    let points = points(corners);
+    let points = sample_polyline(corners);
     let dot = Size {
         width: 0,
         height: 0,
     };
     let mut others = near.iter().filter(|(is_own, _)| !is_own);
-    let is_free =
-        !others.any(|(_, card)| points.iter().any(|sample| covers(*card, *sample, dot, 4)));
+    let is_free = !others.any(|(_, card)| {
+        points
+            .iter()
+            .any(|sample| box_overlaps_card(*card, *sample, dot, 4))
+    });
 
     let pieces: Vec<&[Point]> = points
         .split(|sample| {
             near.iter()
-                .any(|(_, card)| covers(*card, *sample, message_size, CLEAR))
+                .any(|(_, card)| box_overlaps_card(*card, *sample, message_size, CLEARANCE))
         })
         .filter(|piece| !piece.is_empty())
         .collect();
@@ -440,7 +459,7 @@ fn seen(
 
     let is_long = match (longest.first(), longest.last()) {
         (Some(first), Some(last)) => {
-            (first.x - last.x).abs() + (first.y - last.y).abs() >= SEEN_MIN
+            (first.x - last.x).abs() + (first.y - last.y).abs() >= VISIBLE_LENGTH_MIN
         }
         _ => false,
     };
@@ -452,16 +471,16 @@ fn seen(
 
 /// Whether a box of this size centred on `point` comes within `margin` of a card.
 #[inline]
-fn covers(card: Area, point: Point, size: Size, margin: i32) -> bool {
-    Area::around(point, size).meets(card, margin)
+fn box_overlaps_card(card: Rect, point: Point, size: Size, margin: i32) -> bool {
+    Rect::from_centre(point, size).overlaps(card, margin)
 }
 
 /// Samples a line at evenly spaced points on each of its segments.
-fn points(corners: &[Point]) -> Vec<Point> {
-    let mut points = Vec::with_capacity(corners.len() * (POINTS as usize + 1));
+fn sample_polyline(corners: &[Point]) -> Vec<Point> {
+    let mut points = Vec::with_capacity(corners.len() * (SAMPLES_PER_SEGMENT as usize + 1));
     for ends in corners.windows(2) {
-        for index in 0..=POINTS {
-            let interpolate = |from: i32, to: i32| from + (to - from) * index / POINTS;
+        for index in 0..=SAMPLES_PER_SEGMENT {
+            let interpolate = |from: i32, to: i32| from + (to - from) * index / SAMPLES_PER_SEGMENT;
             points.push(point(
                 interpolate(ends[0].x, ends[1].x),
                 interpolate(ends[0].y, ends[1].y),
@@ -473,14 +492,14 @@ fn points(corners: &[Point]) -> Vec<Point> {
 }
 
 /// Formats a line as SVG path data, with rounded corners.
-pub fn path(corners: &[Point]) -> String {
+pub fn rounded_path_data(corners: &[Point]) -> String {
     let Point { x, y } = corners[0];
     let mut path = format!("M{x} {y}");
 
     for three in corners.windows(3) {
         let Point { x, y } = three[1];
-        let before = towards(three[1], three[0]);
-        let after = towards(three[1], three[2]);
+        let before = corner_tangent_point(three[1], three[0]);
+        let after = corner_tangent_point(three[1], three[2]);
         path.push_str(&format!(
             "L{} {}Q{x} {y} {} {}",
             before.x, before.y, after.x, after.y
@@ -493,9 +512,9 @@ pub fn path(corners: &[Point]) -> String {
 }
 
 /// Returns the point on the segment from `from` to `to` where the rounded corner at `from` begins.
-fn towards(from: Point, to: Point) -> Point {
+fn corner_tangent_point(from: Point, to: Point) -> Point {
     // Lines with corners have only horizontal and vertical segments. A corner takes at most half of
     // a segment, which leaves the rest for the next one.
-    let step = |distance: i32| distance.signum() * CORNER.min(distance.abs() / 2);
+    let step = |distance: i32| distance.signum() * CORNER_RADIUS.min(distance.abs() / 2);
     point(from.x + step(to.x - from.x), from.y + step(to.y - from.y))
 }

@@ -16,7 +16,7 @@ pub struct Rule<'a> {
 
 /// Parses a style sheet, or the block of a rule such as `@media`. Concatenating the `text` of the
 /// results gives the input.
-pub fn rules(css: &str) -> Vec<Rule<'_>> {
+pub fn parse_rules(css: &str) -> Vec<Rule<'_>> {
     let mut parser = Parser::new(css);
     let mut rules = Vec::new();
     loop {
@@ -27,9 +27,9 @@ pub fn rules(css: &str) -> Vec<Rule<'_>> {
         let (end, block) = loop {
             let end = parser.position();
             match parser.next().cloned() {
-                Ok(Token::CurlyBracketBlock) => break (end, Some(inside(&mut parser))),
+                Ok(Token::CurlyBracketBlock) => break (end, Some(consume_block(&mut parser))),
                 Ok(Token::Semicolon) => break (end, None),
-                Ok(token) if opens(&token) => drop(inside(&mut parser)),
+                Ok(token) if opens_block(&token) => drop(consume_block(&mut parser)),
                 Ok(_) => {}
                 Err(_) => {
                     let text = parser.slice_from(text_start);
@@ -53,8 +53,8 @@ pub fn rules(css: &str) -> Vec<Rule<'_>> {
 }
 
 /// Parses the declarations in a block into names and values. Nested rules are skipped.
-pub fn declarations(block: &str) -> Vec<(&str, &str)> {
-    let declarations = split(block, &Token::Semicolon)
+pub fn parse_declarations(block: &str) -> Vec<(&str, &str)> {
+    let declarations = split_top_level(block, &Token::Semicolon)
         .into_iter()
         .filter(|part| !part.contains('{'))
         .filter_map(|declaration| declaration.split_once(':'));
@@ -64,7 +64,7 @@ pub fn declarations(block: &str) -> Vec<(&str, &str)> {
 }
 
 /// Splits CSS at each `separator` that is not inside brackets, strings or comments.
-pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
+pub fn split_top_level<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
     let mut parser = Parser::new(text);
     let mut parts = Vec::new();
 
@@ -79,7 +79,7 @@ pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
                 parser.skip_whitespace();
                 start = parser.position();
             }
-            Ok(token) if opens(&token) => drop(inside(&mut parser)),
+            Ok(token) if opens_block(&token) => drop(consume_block(&mut parser)),
             Ok(_) => {}
             Err(_) => {
                 parts.push(parser.slice_from(start).trim_end());
@@ -91,7 +91,11 @@ pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
 
 /// Replaces each call of `function` in a value, innermost first, with the result of `replacement`
 /// for its arguments.
-pub fn replaced(value: &str, function: &str, replacement: fn(&[String]) -> String) -> String {
+pub fn replace_function_calls(
+    value: &str,
+    function: &str,
+    replacement: fn(&[String]) -> String,
+) -> String {
     if !value.to_ascii_lowercase().contains(function) {
         return value.to_string();
     }
@@ -106,18 +110,20 @@ pub fn replaced(value: &str, function: &str, replacement: fn(&[String]) -> Strin
         };
 
         let opening = parser.slice_from(start);
-        if !opens(&token) {
+        if !opens_block(&token) {
             text.push_str(opening);
             continue;
         }
 
-        let inner = inside(&mut parser);
+        let inner = consume_block(&mut parser);
         let all = parser.slice_from(start);
-        let recurse = |part| replaced(part, function, replacement);
+        let recurse = |part| replace_function_calls(part, function, replacement);
 
         match token {
             Token::Function(name) if name.eq_ignore_ascii_case(function) => {
-                let arguments = split(inner, &Token::Comma).into_iter().map(recurse);
+                let arguments = split_top_level(inner, &Token::Comma)
+                    .into_iter()
+                    .map(recurse);
                 text.push_str(&replacement(&arguments.collect::<Vec<_>>()));
             }
             _ => text.extend([
@@ -130,7 +136,7 @@ pub fn replaced(value: &str, function: &str, replacement: fn(&[String]) -> Strin
 }
 
 /// Whether a token opens a bracket or a function call.
-fn opens(token: &Token<'_>) -> bool {
+fn opens_block(token: &Token<'_>) -> bool {
     use Token::{CurlyBracketBlock, Function, ParenthesisBlock, SquareBracketBlock};
     matches!(
         token,
@@ -139,7 +145,7 @@ fn opens(token: &Token<'_>) -> bool {
 }
 
 /// Consumes the block that has just been opened, and returns the text inside it.
-fn inside<'a>(parser: &mut Parser<'a>) -> &'a str {
+fn consume_block<'a>(parser: &mut Parser<'a>) -> &'a str {
     let inner = parser.parse_nested_block(|inner| {
         let start = inner.position();
         while inner.next().is_ok() {}
@@ -150,12 +156,12 @@ fn inside<'a>(parser: &mut Parser<'a>) -> &'a str {
 
 #[cfg(test)]
 mod tests {
-    use super::{declarations, replaced, rules};
+    use super::{parse_declarations, parse_rules, replace_function_calls};
 
     #[test]
     fn a_style_is_split_where_a_browser_would() {
         let style = "/* a { */ b, c[d=\"}\"] { e: f(;) ; --g: '}' }\n@import 'h';\n@media i { j { k: l } } m";
-        let all = rules(style);
+        let all = parse_rules(style);
         assert_eq!(all.iter().map(|rule| rule.text).collect::<String>(), style);
         let parts: Vec<_> = all.iter().map(|rule| (rule.prelude, rule.block)).collect();
         let expected = [
@@ -166,12 +172,12 @@ mod tests {
         ];
         assert_eq!(parts, expected);
         let block = parts[0].1.expect("it has one");
-        assert_eq!(declarations(block), [("e", "f(;)"), ("--g", "'}'")]);
+        assert_eq!(parse_declarations(block), [("e", "f(;)"), ("--g", "'}'")]);
     }
 
     #[test]
     fn functions_are_replaced_wherever_they_stand() {
-        let second = |value| replaced(value, "pick", |parts| parts[1].clone());
+        let second = |value| replace_function_calls(value, "pick", |parts| parts[1].clone());
         for (value, expected) in [
             ("1px solid pick(red, blue)", "1px solid blue"),
             ("pick(rgb(0, 0, 0), rgb(1, 1, 1))", "rgb(1, 1, 1)"),

@@ -1,48 +1,62 @@
 //! Turns an actor into its figure: a badge with its initial, its registers, and a speech bubble.
 
-use crate::draw::area::{Area, Point, point};
-use crate::draw::card::{self, Card, Letters};
-use crate::draw::look::{self, Look};
+use crate::draw::area::{Point, Rect, point};
+use crate::draw::card::{self, Card, FontMetrics};
+use crate::draw::look::{self, RoleLook};
 use crate::draw::measure;
-use crate::draw::number::number;
-use crate::protocol::show::{self, with_dashes};
+use crate::draw::number::format_number;
+use crate::protocol::show::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
-use crate::scene::{Scene, ShownRegister, ValueForm, describe};
+use crate::scene::{DisplayRegister, Scene, ValueForm, describe};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
-const RADIUS: i32 = 30;
+const BADGE_RADIUS: i32 = 30;
 /// The distance between an actor and the ring around it.
-pub const RING: i32 = 5;
+pub const RING_GAP: i32 = 5;
 
 /// Draws the figure of an actor, centred on (0, 0).
-pub fn draw(scene: &Scene, actor: Actor, look: Look, card: &Card, font: Letters) -> Group {
-    let mut group = body(scene, actor, look, card, font);
+pub fn draw_actor(
+    scene: &Scene,
+    actor: Actor,
+    look: RoleLook,
+    card: &Card,
+    font: FontMetrics,
+) -> Group {
+    let mut group = draw_actor_body(scene, actor, look, card, font);
     let registers = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
 
     for (index, (register, _)) in registers.iter().zip(&card.slots).enumerate() {
-        let mut value = value(register, index, card);
+        let mut value = draw_register_value(register, index, card);
         if scene.still.changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
-        group = group.add(label(register, index, card)).add(value);
+        group = group
+            .add(draw_register_name(register, index, card))
+            .add(value);
     }
 
-    match scene.says.get(&actor) {
-        Some(says) => group.add(bubble(says, card, font)),
+    match scene.bubbles.get(&actor) {
+        Some(says) => group.add(draw_speech_bubble(says, card, font)),
         None => group,
     }
 }
 
 /// Draws the figure without registers and speech bubble.
-pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, font: Letters) -> Group {
-    let is_lit = scene.lit.contains(&actor);
+pub fn draw_actor_body(
+    scene: &Scene,
+    actor: Actor,
+    look: RoleLook,
+    card: &Card,
+    font: FontMetrics,
+) -> Group {
+    let is_lit = scene.highlighted.contains(&actor);
     let classes: Vec<&str> = [
         (look.class, true),
         ("dead", scene.dead.contains(&actor)),
         ("isolated", scene.isolated.contains(&actor)),
         ("lit", is_lit),
-        ("dim", !scene.lit.is_empty() && !is_lit),
+        ("dim", !scene.highlighted.is_empty() && !is_lit),
     ]
     .into_iter()
     .filter(|(_, applies)| *applies)
@@ -53,81 +67,82 @@ pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, font: Letters)
 
     // A scene that plays needs the ring even while it is hidden, because the player may show it.
     if scene.play.is_some() || scene.isolated.contains(&actor) {
-        group = group.add(rectangle("ring", card, RING, font));
+        group = group.add(draw_outline("ring", card, RING_GAP, font));
     }
 
     let registers = scene.registers.get(&actor);
     if registers.is_some_and(|registers| !registers.is_empty()) {
-        group = group.add(rectangle("panel", card, 0, font));
+        group = group.add(draw_outline("panel", card, 0, font));
     }
 
-    group.add(badge(scene, actor, look, card))
+    group.add(draw_badge(scene, actor, look, card))
 }
 
 /// Draws the name of the register at `index` on the card.
-pub fn label(register: &ShownRegister, index: usize, card: &Card) -> Text {
+pub fn draw_register_name(register: &DisplayRegister, index: usize, card: &Card) -> Text {
     let label = Text::new(register.name.as_str()).set("class", format!("label n{index}"));
     let position = card.slots[index].name;
     // `dy=".35em"` centres text vertically on its position, here and elsewhere.
     label
         .set("dy", ".35em")
-        .set("transform", position.translate())
+        .set("transform", position.to_svg_translate())
 }
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
-pub fn name(figure: Group, scene: &Scene, actor: Actor) -> Group {
+pub fn add_actor_attributes(figure: Group, scene: &Scene, actor: Actor) -> Group {
     let is_alive = !scene.dead.contains(&actor);
     figure
-        .set("data-actor", scene.cast.name(actor))
+        .set("data-actor", scene.cast.actor_name(actor))
         .set("data-role", scene.cast.role_name(actor))
         .set("data-alive", is_alive.to_string())
         .set("role", "img")
-        .set("aria-label", describe::label(scene, actor))
+        .set("aria-label", describe::describe_actor(scene, actor))
 }
 
 /// Returns the rectangle of an actor without its speech bubble, grown by `outset` on each side.
-pub fn outline(card: &Card, outset: i32) -> Area {
-    Area {
-        x: card.aside,
-        y: card.above / 2,
-        width: card.body + 2 * outset,
-        height: card.height - card.above + 2 * outset,
+pub fn outline_rect(card: &Card, outset: i32) -> Rect {
+    Rect {
+        x: card.body_offset_x,
+        y: card.bubble_height / 2,
+        width: card.body_width + 2 * outset,
+        height: card.height - card.bubble_height + 2 * outset,
     }
 }
 
 /// Returns the scale of the badge of a card, in percent.
-pub fn scale(card: &Card) -> i32 {
-    card.radius * 100 / RADIUS
+pub fn badge_scale_percent(card: &Card) -> i32 {
+    card.radius * 100 / BADGE_RADIUS
 }
 
 /// Returns the corner radius of an actor's outline. Around a bare badge, the outline is a circle.
-pub fn corner(card: &Card, area: Area, font: Letters) -> i32 {
+pub fn corner_radius(card: &Card, area: Rect, font: FontMetrics) -> i32 {
     if card.slots.is_empty() {
         area.height / 2
     } else {
-        font.part(50)
+        font.percent_of_value_size(50)
     }
 }
 
 /// Draws the outline of an actor, grown by `outset` on each side.
-pub fn rectangle(class: &str, card: &Card, outset: i32, font: Letters) -> Rectangle {
-    let area = outline(card, outset);
+pub fn draw_outline(class: &str, card: &Card, outset: i32, font: FontMetrics) -> Rectangle {
+    let area = outline_rect(card, outset);
     Rectangle::new()
         .set("class", class)
         .set("x", area.left())
         .set("y", area.top())
         .set("width", area.width)
         .set("height", area.height)
-        .set("rx", corner(card, area, font))
+        .set("rx", corner_radius(card, area, font))
 }
 
 /// Draws the shape of the role with its initial and the actor's number.
-fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
+fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group {
     let (role, n_actors) = &scene.cast.roles[actor.role];
-    let custom_names = scene.cast.called.get(role);
-    let custom_name = custom_names.and_then(|custom_names| custom_names.of(actor.number));
-    let mut initial =
-        show::first_letter(custom_name.unwrap_or(&describe::role_name(scene, role, 1)));
+    let custom_names = scene.cast.display_names.get(role);
+    let custom_name = custom_names.and_then(|custom_names| custom_names.actor_name(actor.number));
+    let mut initial = show::uppercase_initial(
+        custom_name.unwrap_or(&describe::role_display_name(scene, role, 1)),
+    );
     if *n_actors > 1 && custom_name.is_none() {
         initial.push_str(&actor.number.to_string());
     }
@@ -135,24 +150,25 @@ fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
     let name = scene.still.names.get(&actor);
     let initial = name.cloned().unwrap_or(initial);
 
-    let shift = look::initial_shift(look, RADIUS);
+    let shift = look::initial_letter_offset_y(look, BADGE_RADIUS);
     // A long name is scaled down to 85 % of the badge's diameter. `stage.css` sets it at 25px.
-    let fit_percent = 100 * (RADIUS * 17 / 10) / measure::bold(&initial, 25).max(1);
+    let fit_percent =
+        100 * (BADGE_RADIUS * 17 / 10) / measure::bold_text_width(&initial, 25).max(1);
     let mut text = Text::new(initial)
         .set("class", "initial")
         .set("y", shift)
         .set("dy", ".35em");
 
     if name.is_some() && fit_percent < 100 {
-        let scale = number(f64::from(fit_percent) / 100.0);
+        let scale = format_number(f64::from(fit_percent) / 100.0);
         text = text.set("transform", format!("scale({scale})"));
     }
 
-    let scale = number(f64::from(scale(card)) / 100.0);
+    let scale = format_number(f64::from(badge_scale_percent(card)) / 100.0);
     let shape = Group::new()
         .set("class", "shape")
-        .add(look::shape(look, RADIUS * 9 / 10));
-    let translation = card.badge.translate();
+        .add(look::draw_shape(look, BADGE_RADIUS * 9 / 10));
+    let translation = card.badge.to_svg_translate();
     Group::new()
         .set("class", "badge")
         .set("transform", format!("{translation} scale({scale})"))
@@ -161,44 +177,47 @@ fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
 }
 
 /// Draws the value of the register at `index` on the card.
-pub fn value(register: &ShownRegister, index: usize, card: &Card) -> Group {
+pub fn draw_register_value(register: &DisplayRegister, index: usize, card: &Card) -> Group {
     let group = Group::new();
 
     let (class, group) = match &register.form {
         ValueForm::Text(_) => {
-            let text = with_dashes(&register.value);
+            let text = replace_none_with_dash(&register.value);
             let class = if text == "–" { "nothing " } else { "" };
             (class, group.add(Text::new(text).set("dy", ".35em")))
         }
         ValueForm::Cells { items, widest, .. } => {
-            let count = card::cells(&register.form);
-            ("cells ", cells(group, items, card::cell(widest), count))
+            let count = card::visible_cell_count(&register.form);
+            (
+                "cells ",
+                draw_list_cells(group, items, card::cell_width(widest), count),
+            )
         }
         ValueForm::Dots {
             members,
             shows_majority: asks_majority,
-        } => ("dots ", dots(group, members, *asks_majority)),
+        } => ("dots ", draw_set_dots(group, members, *asks_majority)),
     };
 
     group
-        .set("transform", card.slots[index].value.translate())
+        .set("transform", card.slots[index].value.to_svg_translate())
         .set("class", format!("value {class}v{index}"))
         .set("data-register", register.register.as_str())
         .set("data-value", register.raw.as_str())
 }
 
 /// Formats a length in percent of the font size as `em`.
-fn em(percent: i32) -> String {
-    format!("{}em", number(f64::from(percent) / 100.0))
+fn format_em(percent: i32) -> String {
+    format!("{}em", format_number(f64::from(percent) / 100.0))
 }
 
-fn int(number: usize) -> i32 {
+fn count_to_i32(number: usize) -> i32 {
     i32::try_from(number).expect("a scene limits what it shows")
 }
 
 /// Draws the last entries of a list, one per cell, and empty cells for entries to come. If some are
 /// hidden, an overflow marker in front says how many. `cell_width` is in percent of the font size.
-fn cells(mut group: Group, items: &[String], cell_width: i32, n_cells: usize) -> Group {
+fn draw_list_cells(mut group: Group, items: &[String], cell_width: i32, n_cells: usize) -> Group {
     let overflows = items.len() > n_cells;
 
     // If there is only one cell, the marker stands beside it.
@@ -207,13 +226,13 @@ fn cells(mut group: Group, items: &[String], cell_width: i32, n_cells: usize) ->
 
     for index in 0..n_cells {
         // Values are right-aligned, so the cells extend to the left of the origin.
-        let left = (int(index) - int(n_cells)) * cell_width;
+        let left = (count_to_i32(index) - count_to_i32(n_cells)) * cell_width;
         let mut cell = Rectangle::new()
-            .set("x", em(left + 4))
-            .set("y", em(-68))
-            .set("width", em(cell_width - 8))
-            .set("height", em(136))
-            .set("rx", em(18));
+            .set("x", format_em(left + 4))
+            .set("y", format_em(-68))
+            .set("width", format_em(cell_width - 8))
+            .set("height", format_em(136))
+            .set("rx", format_em(18));
 
         // The marker takes the place of the first cell, which stays in the markup but is hidden.
         let item = if index < marker_cells {
@@ -227,15 +246,15 @@ fn cells(mut group: Group, items: &[String], cell_width: i32, n_cells: usize) ->
         }
 
         let text = Text::new(item.map(String::as_str).unwrap_or_default())
-            .set("x", em(left + cell_width / 2))
+            .set("x", format_em(left + cell_width / 2))
             .set("dy", ".35em");
         group = group.add(cell).add(text);
     }
 
     let x = if n_cells > 1 {
-        cell_width / 2 - int(n_cells) * cell_width
+        cell_width / 2 - count_to_i32(n_cells) * cell_width
     } else {
-        -cell_width - card::HIDDEN / 2
+        -cell_width - card::OVERFLOW_MARKER_WIDTH / 2
     };
     let marker = if overflows {
         format!("+{hidden}…")
@@ -245,20 +264,22 @@ fn cells(mut group: Group, items: &[String], cell_width: i32, n_cells: usize) ->
     // The marker is set at 0.75em, so its own `em` is smaller by that factor.
     let marker = Text::new(marker)
         .set("class", "more")
-        .set("x", em(x * 4 / 3))
+        .set("x", format_em(x * 4 / 3))
         .set("dy", ".35em");
     group.add(marker)
 }
 
 /// Draws one dot for each actor that can be in a set, and fills those that are. If the protocol
 /// asks for a majority, a line under the dots shows that there is one.
-fn dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
+fn draw_set_dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
     let n_members = members.len();
     // Each dot is centred in a slot of 0.95em, to the left of the origin.
-    let x = |index: usize| (int(index) - int(n_members)) * 95 + 48;
+    let x = |index: usize| (count_to_i32(index) - count_to_i32(n_members)) * 95 + 48;
 
     for (index, is_member) in members.iter().enumerate() {
-        let mut dot = Circle::new().set("cx", em(x(index))).set("r", em(34));
+        let mut dot = Circle::new()
+            .set("cx", format_em(x(index)))
+            .set("r", format_em(34));
         if *is_member {
             dot = dot.set("class", "filled");
         }
@@ -268,10 +289,10 @@ fn dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
     if asks_majority && n_members > 0 {
         let is_majority = members.iter().filter(|is_member| **is_member).count() > n_members / 2;
         let line = Line::new()
-            .set("x1", em(x(0) - 34))
-            .set("x2", em(x(n_members - 1) + 34))
-            .set("y1", em(55))
-            .set("y2", em(55))
+            .set("x1", format_em(x(0) - 34))
+            .set("x2", format_em(x(n_members - 1) + 34))
+            .set("y1", format_em(55))
+            .set("y2", format_em(55))
             .set("visibility", if is_majority { "visible" } else { "hidden" });
         group = group.add(line);
     }
@@ -280,26 +301,33 @@ fn dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
 
 /// Draws the speech bubble of an actor. All lengths are relative to the font size because each
 /// arrangement of a picture has its own.
-fn bubble(message: &str, card: &Card, font: Letters) -> Group {
-    let width = card::bubble(message);
-    let (position, tail_to) = bubble_at(message, card, font);
+fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
+    let width = card::speech_bubble_width(message);
+    let (position, tail_to) = bubble_and_tail_position(message, card, font);
 
     let panel = Rectangle::new()
-        .set("x", em(-width / 2))
-        .set("width", em(width))
-        .set("height", em(145))
-        .set("rx", em(50));
+        .set("x", format_em(-width / 2))
+        .set("width", format_em(width))
+        .set("height", format_em(145))
+        .set("rx", format_em(50));
 
-    let mut tail = Line::new().set("y1", em(145)).set("y2", em(175));
+    let mut tail = Line::new()
+        .set("y1", format_em(145))
+        .set("y2", format_em(175));
     if let Some(to) = tail_to {
-        tail = tail.set("transform", format!("{} rotate(-90)", to.translate()));
+        tail = tail.set(
+            "transform",
+            format!("{} rotate(-90)", to.to_svg_translate()),
+        );
     }
 
     // The text is set at 0.8em, so 0.91 of its own `em` is the middle of the 1.45em panel.
-    let text = Text::new(message).set("y", em(91)).set("dy", ".35em");
+    let text = Text::new(message)
+        .set("y", format_em(91))
+        .set("dy", ".35em");
     Group::new()
         .set("class", "bubble")
-        .set("transform", position.translate())
+        .set("transform", position.to_svg_translate())
         .add(tail)
         .add(panel)
         .add(text)
@@ -307,37 +335,41 @@ fn bubble(message: &str, card: &Card, font: Letters) -> Group {
 
 /// Returns the middle of the top edge of a speech bubble. If the bubble is beside its actor, also
 /// returns the translation of its tail, which is then rotated to be horizontal.
-pub fn bubble_at(text: &str, card: &Card, font: Letters) -> (Point, Option<Point>) {
-    if card.aside == 0 {
+pub fn bubble_and_tail_position(
+    text: &str,
+    card: &Card,
+    font: FontMetrics,
+) -> (Point, Option<Point>) {
+    if card.body_offset_x == 0 {
         return (point(0, -card.height / 2), None);
     }
 
-    let half = font.part(card::bubble(text)) / 2;
-    let from_actor = card.radius + font.part(card::TO_BUBBLE) + half;
-    let x = card.aside - card.aside.signum() * from_actor;
+    let half = font.percent_of_value_size(card::speech_bubble_width(text)) / 2;
+    let from_actor = card.radius + font.percent_of_value_size(card::BUBBLE_GAP) + half;
+    let x = card.body_offset_x - card.body_offset_x.signum() * from_actor;
 
     // The tail is drawn from 1.45em to 1.75em; this moves it to the edge that faces the actor.
-    let is_left = x < card.aside;
+    let is_left = x < card.body_offset_x;
     let tail = if is_left {
-        half - font.part(145)
+        half - font.percent_of_value_size(145)
     } else {
-        -half - font.part(175)
+        -half - font.percent_of_value_size(175)
     };
 
-    let middle = font.part(72);
+    let middle = font.percent_of_value_size(72);
     (point(x, -middle), Some(point(tail, middle)))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{cells, dots};
+    use super::{draw_list_cells, draw_set_dots};
     use svg::node::element::Group;
 
     #[test]
     fn a_list_says_how_many_entries_it_hides() {
         let items = ["deposit", "withdraw", "pay"].map(str::to_string);
         for (count, shown, hidden) in [(3, 3, ""), (2, 1, "+2…"), (1, 1, "+2…")] {
-            let drawn = cells(Group::new(), &items, 300, count).to_string();
+            let drawn = draw_list_cells(Group::new(), &items, 300, count).to_string();
             let is_shown = |item: &&String| drawn.contains(item.as_str());
             assert_eq!(items.iter().filter(is_shown).count(), shown, "{drawn}");
             assert!(drawn.contains("pay") && drawn.contains(hidden), "{drawn}");
@@ -347,7 +379,7 @@ mod tests {
 
     #[test]
     fn each_member_of_a_set_has_its_own_dot() {
-        let drawn = |members: &[bool]| dots(Group::new(), members, true).to_string();
+        let drawn = |members: &[bool]| draw_set_dots(Group::new(), members, true).to_string();
         assert_ne!(drawn(&[false, true, true]), drawn(&[true, true, false]));
         // The line under the dots says that these are a majority.
         assert!(drawn(&[false, true, true]).contains("\"visible\""));

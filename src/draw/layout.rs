@@ -15,14 +15,14 @@
 //! before anything is placed, so the search is branch and bound: it skips every candidate that
 //! cannot beat the best arrangement so far.
 
-use crate::draw::area::{Area, Point, Size, point};
+use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
-use crate::draw::card::{Card, Contents, FORMS, Form, Letters, card};
-use crate::draw::connection::{self, CLEAR, Lane, Tracks};
-use crate::draw::figure::RING;
+use crate::draw::card::{CARD_FORMS, Card, CardContents, CardForm, FontMetrics, lay_out_card};
+use crate::draw::connection::{self, CLEARANCE, Routing, Tracks};
+use crate::draw::figure::RING_GAP;
 use crate::draw::history;
 use crate::draw::measure;
-use crate::draw::room::{LETTERS_MIN, Room, TALL};
+use crate::draw::room::{LEGIBLE_FONT_PX, TALL, Viewport};
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::describe;
@@ -34,129 +34,135 @@ use std::rc::Rc;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 /// The margin at the edges of a picture, in units.
-const RIM: i32 = 9;
+const MARGIN: i32 = 9;
 /// The minimum distance between two cards, so that the rings around them do not touch.
-const AIR: i32 = 2 * RING + 2;
+const CARD_GAP_MIN: i32 = 2 * RING_GAP + 2;
 /// The maximum number of rows of messages for which a gap between rows of actors has room.
-const ROWS_MAX: i32 = 3;
+const MESSAGE_ROWS_MAX: i32 = 3;
 /// The distances that a message may travel in a gap, with their costs: a long way, enough to see it
 /// move, and the bare minimum.
-const TRAVELS: [(i32, i32); 3] = [(80, 0), (44, 8), (16, 26)];
+const TRAVEL_OPTIONS: [(i32, i32); 3] = [(80, 0), (44, 8), (16, 26)];
 /// The same between rows, which are closer together.
-const TRAVELS_TALL: [(i32, i32); 3] = [(44, 0), (24, 8), (12, 22)];
+const TRAVEL_OPTIONS_TALL: [(i32, i32); 3] = [(44, 0), (24, 8), (12, 22)];
 
 /// The options for the maximum number of lines in a message, with their costs. With 0 lines, a gap
 /// may be narrower than a text, and a message that does not fit there is drawn as a dot.
-const LINES: [(usize, i32); 3] = [(1, 0), (2, 8), (0, 60)];
+const MESSAGE_LINE_OPTIONS: [(usize, i32); 3] = [(1, 0), (2, 8), (0, 60)];
 
 /// The cost of peers that stand in a line with their messages beside it, instead of on an ellipse.
-const RAIL: i32 = 24;
+const RAIL_COST: i32 = 24;
 /// The cost of two roles in one column.
-const SHARED: i32 = 8;
+const SHARED_COLUMN_COST: i32 = 8;
 
 /// The number of font sizes in a row that may fail to fit before larger ones are skipped.
 const FAILURES_MAX: usize = 3;
 
 /// The cost of having any detours.
-const LANE: i32 = 10;
+const DETOUR_COST: i32 = 10;
 
 /// Two roles, in the order of the cast.
-type Pair = (usize, usize);
+type RolePair = (usize, usize);
 /// Pairs of roles.
-type Pairs = BTreeSet<Pair>;
+type RolePairs = BTreeSet<RolePair>;
 
 /// One point in the search space: every layout decision except the forms of the cards.
 #[derive(Clone, Copy, Debug)]
-struct Choice {
-    price: i32,
-    letters: Letters,
+struct LayoutChoice {
+    cost: i32,
+    font: FontMetrics,
     height: i32,
-    lines: usize,
+    message_lines: usize,
     travel: i32,
     /// Whether peers stand on an ellipse rather than in a line with their messages beside it.
-    are_around: bool,
+    peers_on_ellipse: bool,
     /// An index into [`LayoutSolver::assignments`].
-    seating: usize,
+    assignment_index: usize,
 }
 
-impl Choice {
+impl LayoutChoice {
     /// Returns the fields that determine how much space cards need. The height is not among them.
-    fn apart_from_height(&self) -> (i32, usize, i32, bool, usize) {
-        let Choice {
-            letters: font,
-            lines,
+    fn space_cache_key(&self) -> (i32, usize, i32, bool, usize) {
+        let LayoutChoice {
+            font,
+            message_lines: lines,
             travel,
-            are_around,
-            seating,
+            peers_on_ellipse: are_around,
+            assignment_index: seating,
             ..
         } = *self;
-        (font.value, lines, travel, are_around, seating)
+        (font.value_size, lines, travel, are_around, seating)
     }
 }
 
 /// The space that cards need, whatever the height of the picture. Most candidates are too large,
 /// and this rejects them once for all heights.
-struct Needs {
+struct SpaceRequirements {
     /// The space that messages need in each gap between columns.
-    ways: Vec<i32>,
+    message_gaps: Vec<i32>,
     /// The main size with the smallest card of each role, which is a lower bound.
-    least: i32,
+    main_size_min: i32,
     /// The main and cross size for each of the [`LayoutSolver::card_combinations`].
-    of_forms: Vec<OnceCell<(i32, i32)>>,
+    by_combination: Vec<OnceCell<(i32, i32)>>,
 }
 
-impl Needs {
+impl SpaceRequirements {
     /// Whether `cards`, the combination at `index`, fit into the picture without detours.
-    fn fit(&self, layout: &Layout<'_>, choice: &Choice, index: usize, cards: &Cards) -> bool {
-        let (main, cross) = layout.turned(layout.size(choice));
+    fn cards_fit(
+        &self,
+        layout: &LayoutSolver<'_>,
+        choice: &LayoutChoice,
+        index: usize,
+        cards: &Cards,
+    ) -> bool {
+        let (main, cross) = layout.to_main_and_cross(layout.picture_size(choice));
         // If the smallest cards are too large together, there is no need to measure all others.
-        if self.least > main {
+        if self.main_size_min > main {
             return false;
         }
-        let needed = || layout.needed(choice, cards, &self.ways);
-        let (needed_main, needed_cross) = *self.of_forms[index].get_or_init(needed);
+        let needed = || layout.required_main_and_cross(choice, cards, &self.message_gaps);
+        let (needed_main, needed_cross) = *self.by_combination[index].get_or_init(needed);
         needed_main <= main && needed_cross <= cross
     }
 }
 
 /// An assignment of roles to columns.
-struct Seating {
+struct ColumnAssignment {
     columns: Vec<Vec<usize>>,
     /// The column of each role.
     column_of: Vec<usize>,
 }
 
-impl Seating {
-    fn of(columns: Vec<Vec<usize>>) -> Seating {
+impl ColumnAssignment {
+    fn from_columns(columns: Vec<Vec<usize>>) -> ColumnAssignment {
         let mut column_of = vec![0; columns.iter().map(Vec::len).sum()];
         for (index, column) in columns.iter().enumerate() {
             for role in column {
                 column_of[*role] = index;
             }
         }
-        Seating { columns, column_of }
+        ColumnAssignment { columns, column_of }
     }
 }
 
 /// The arrangements so far, because a deck shows each of its casts many times. The key contains
 /// everything that an arrangement depends on.
-static KNOWN: Mutex<BTreeMap<String, Arc<OnceLock<Arrangement>>>> = Mutex::new(BTreeMap::new());
+static CACHE: Mutex<BTreeMap<String, Arc<OnceLock<Arrangement>>>> = Mutex::new(BTreeMap::new());
 /// The number of arrangements at which the cache is cleared.
-const KNOWN_MAX: usize = 1_000;
+const CACHE_CAPACITY: usize = 1_000;
 
 /// Returns the cached arrangement of a scene, or computes it with `compute`.
-fn remembered(
+fn cached_arrangement(
     scene: &Scene,
-    viewport: Room,
-    compute: fn(&Scene, Room) -> Arrangement,
+    viewport: Viewport,
+    compute: fn(&Scene, Viewport) -> Arrangement,
 ) -> Arrangement {
-    let Layout {
+    let LayoutSolver {
         contents, names, ..
-    } = Layout::new(scene, viewport);
+    } = LayoutSolver::new(scene, viewport);
     let sent = (
         &scene.connections,
         &scene.widest_messages,
-        &scene.soliloquists,
+        &scene.self_sending_roles,
     );
 
     let cluster = scene.cluster.as_ref();
@@ -166,14 +172,14 @@ fn remembered(
         names,
         &scene.cast.roles,
         sent,
-        &scene.says,
+        &scene.bubbles,
         cluster,
     );
 
     let key = format!("{} {} {inputs:?}", viewport.width, viewport.height);
 
-    let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    if cache.len() == KNOWN_MAX {
+    let mut cache = CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if cache.len() == CACHE_CAPACITY {
         cache.clear();
     }
     let arrangement = Arc::clone(cache.entry(key).or_default());
@@ -185,102 +191,103 @@ fn remembered(
 
 /// Arranges a scene for a portrait window: in rows, or in columns if that is cheaper.
 pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
-    if let Some(history) = &scene.history {
-        return history::arrange(scene, history, TALL);
+    if let Some(history) = &scene.sequence_diagram {
+        return history::arrange_lifelines(scene, history, TALL);
     }
-    remembered(scene, TALL, in_rows)
+    cached_arrangement(scene, TALL, arrange_preferring_rows)
 }
 
 /// Arranges a scene for a landscape viewport: in columns, or in a single row if there is only one
 /// role and it has no connections or at most two actors.
-pub fn arrange(scene: &Scene, viewport: Room) -> Arrangement {
-    if let Some(history) = &scene.history {
-        return history::arrange(scene, history, viewport);
+pub fn arrange_scene(scene: &Scene, viewport: Viewport) -> Arrangement {
+    if let Some(history) = &scene.sequence_diagram {
+        return history::arrange_lifelines(scene, history, viewport);
     }
-    remembered(scene, viewport, in_columns)
+    cached_arrangement(scene, viewport, arrange_preferring_columns)
 }
 
-fn in_rows(scene: &Scene, viewport: Room) -> Arrangement {
-    let columns = Room {
+fn arrange_preferring_rows(scene: &Scene, viewport: Viewport) -> Arrangement {
+    let columns = Viewport {
         is_tall: false,
         ..viewport
     };
-    cheapest(scene, &[viewport, columns])
+    cheapest_arrangement(scene, &[viewport, columns])
 }
 
-fn in_columns(scene: &Scene, viewport: Room) -> Arrangement {
+fn arrange_preferring_columns(scene: &Scene, viewport: Viewport) -> Arrangement {
     let [(_, count)] = scene.cast.roles[..] else {
-        return cheapest(scene, &[viewport]);
+        return cheapest_arrangement(scene, &[viewport]);
     };
     if viewport.is_tall || (count > 2 && !scene.connections.is_empty()) {
-        return cheapest(scene, &[viewport]);
+        return cheapest_arrangement(scene, &[viewport]);
     }
 
-    let row = Room {
+    let row = Viewport {
         is_tall: true,
         ..viewport
     };
-    cheapest(scene, &[row, viewport])
+    cheapest_arrangement(scene, &[row, viewport])
 }
 
 /// Returns the cheapest arrangement in any of these viewports; ties go to the earlier one. If
 /// nothing fits, the picture overflows the first.
-fn cheapest(scene: &Scene, viewports: &[Room]) -> Arrangement {
-    let best = viewports
-        .iter()
-        .fold(None, |best, viewport| place(scene, *viewport, best));
+fn cheapest_arrangement(scene: &Scene, viewports: &[Viewport]) -> Arrangement {
+    let best = viewports.iter().fold(None, |best, viewport| {
+        search_cheaper_arrangement(scene, *viewport, best)
+    });
     best.map_or_else(
-        || Layout::new(scene, viewports[0]).overflow(),
+        || LayoutSolver::new(scene, viewports[0]).arrange_oversized(),
         |(_, best)| best,
     )
 }
 
 /// An arrangement with its cost.
-type Priced = (i32, Arrangement);
+type CostedArrangement = (i32, Arrangement);
 
 /// Searches for an arrangement that fits into `viewport` and is cheaper than `best`. Returns `best`
 /// if there is none.
-fn place(scene: &Scene, viewport: Room, mut best: Option<Priced>) -> Option<Priced> {
-    let layout = Layout::new(scene, viewport);
+fn search_cheaper_arrangement(
+    scene: &Scene,
+    viewport: Viewport,
+    mut best: Option<CostedArrangement>,
+) -> Option<CostedArrangement> {
+    let layout = LayoutSolver::new(scene, viewport);
     let (mut combinations, mut needs) = (FxHashMap::default(), FxHashMap::default());
 
-    for plan in layout.plans() {
+    for plan in layout.choices_without_font() {
         // From small fonts to large ones: if the smallest that would be cheaper do not fit, larger
         // ones hardly ever do.
         let mut failures = 0;
-        for &(value, row, font_cost) in viewport.letters.iter().rev() {
-            let cost = plan.price + font_cost + layout.hidden(plan.height, value);
+        for &(value, row, font_cost) in viewport.fonts.iter().rev() {
+            let cost = plan.cost + font_cost + layout.scrolling_cost(plan.height, value);
             let is_cheaper =
                 |cost: i32| best.as_ref().is_none_or(|(best_cost, _)| cost < *best_cost);
             if !is_cheaper(cost) {
                 continue;
             }
 
-            let font = Letters {
-                value,
-                row: value * row / 100,
+            let font = FontMetrics {
+                value_size: value,
+                row_height: value * row / 100,
             };
-            let choice = Choice {
-                letters: font,
-                ..plan
-            };
+            let choice = LayoutChoice { font, ..plan };
 
             let combinations = &*combinations
                 .entry(value)
-                .or_insert_with(|| layout.forms(font));
+                .or_insert_with(|| layout.card_combinations(font));
             let needs = needs
-                .entry(choice.apart_from_height())
-                .or_insert_with(|| layout.needs(&choice, combinations));
+                .entry(choice.space_cache_key())
+                .or_insert_with(|| layout.space_requirements(&choice, combinations));
 
             let mut cheaper = combinations
                 .iter()
                 .enumerate()
                 .take_while(|(_, (cards_cost, _))| is_cheaper(cost + cards_cost));
             let found = cheaper.find_map(|(index, (cards_cost, cards))| {
-                if !needs.fit(&layout, &choice, index, cards) {
+                if !needs.cards_fit(&layout, &choice, index, cards) {
                     return None;
                 }
-                let (detour_cost, arrangement) = layout.place(&choice, cards)?;
+                let (detour_cost, arrangement) = layout.try_arrangement(&choice, cards)?;
                 let cost = cost + cards_cost + detour_cost;
                 is_cheaper(cost).then_some((cost, arrangement))
             });
@@ -302,39 +309,39 @@ type Cards = Vec<Rc<Card>>;
 struct Draft<'a> {
     arrangement: Arrangement,
     /// The routes of the lines that cannot go straight.
-    lane: Lane<'a>,
+    routing: Routing<'a>,
 }
 
 /// Lays out one scene in one viewport.
-struct Layout<'a> {
+struct LayoutSolver<'a> {
     scene: &'a Scene,
-    room: Room,
-    contents: Vec<Contents>,
+    viewport: Viewport,
+    contents: Vec<CardContents>,
     /// The number of actors of each role.
-    counts: Vec<i32>,
+    actor_counts: Vec<i32>,
     /// The pairs of roles that send to each other, each in the order of the cast.
-    pairs: Pairs,
+    pairs: RolePairs,
     /// The same pairs, each with its number of connections.
-    lines: Vec<(Pair, i32)>,
+    connection_counts: Vec<(RolePair, i32)>,
     /// The pairs that exchange messages, even if no connection is drawn.
-    talking: Vec<Pair>,
+    messaging_pairs: Vec<RolePair>,
     /// Whether the actors of each role send to each other.
     are_peers: Vec<bool>,
     /// The candidate assignments of roles to columns. In the first, no column is shared.
-    seatings: Vec<Seating>,
+    assignments: Vec<ColumnAssignment>,
     /// The lines beside the actors of each role of peers, if these do not stand on an ellipse.
     tracks: BTreeMap<usize, Tracks>,
     /// The names of the roles.
     names: Vec<String>,
     /// Cached measurements, because many candidates have the same parts.
-    measured: RefCell<Sizes>,
+    size_cache: RefCell<SizeCache>,
     /// The connection that made the last candidate fail.
-    last_covered: Cell<Option<(Actor, Actor)>>,
+    last_obstructed: Cell<Option<(Actor, Actor)>>,
 }
 
 /// The measurements of the parts of a picture.
 #[derive(Default)]
-struct Sizes {
+struct SizeCache {
     /// The card of a role.
     cards: FxHashMap<CardKey, Rc<Card>>,
     /// The width of the name of a role.
@@ -344,43 +351,43 @@ struct Sizes {
 }
 
 /// A role, the form of its card, the font size and the row height.
-type CardKey = (usize, Form, i32, i32);
+type CardKey = (usize, CardForm, i32, i32);
 /// Two roles, the font size and the number of lines.
-type MessageKey = (Pair, i32, usize);
+type MessageKey = (RolePair, i32, usize);
 
 /// The space that the actors of a role take up.
-struct Block {
+struct RoleBlock {
     card: Rc<Card>,
     /// The size of the whole block on the main axis.
-    depth: i32,
+    main_size: i32,
     /// The size of one actor on the cross axis.
-    length: i32,
-    shape: Shape,
+    actor_cross_size: i32,
+    formation: Formation,
     /// The distance from one actor to the next, if they stand in a line.
     pitch: i32,
     /// Where the block begins on the main axis.
-    start: i32,
+    main_start: i32,
     /// The interval that it may use on the cross axis.
-    across: Span,
+    cross_extent: CrossExtent,
 }
 
 /// An interval on the cross axis.
 #[derive(Clone, Copy)]
-struct Span {
+struct CrossExtent {
     middle: i32,
     length: i32,
 }
 
 /// The space that the box around a cluster needs: beside its roles, and above them for its title.
 #[derive(Clone, Copy, Default)]
-struct Frame {
+struct ClusterPadding {
     beside: i32,
     title: i32,
 }
 
 /// How the actors of a role are positioned.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Shape {
+enum Formation {
     /// A line along the cross axis.
     Line,
     /// A line of actors that send to each other beside it.
@@ -390,73 +397,74 @@ enum Shape {
     Ellipse,
 }
 
-impl Shape {
+impl Formation {
     /// Whether the actors stand in a line along the cross axis.
-    fn is_across(self) -> bool {
-        matches!(self, Shape::Line | Shape::Rail)
+    fn is_on_cross_axis(self) -> bool {
+        matches!(self, Formation::Line | Formation::Rail)
     }
 }
 
-impl<'a> Layout<'a> {
-    fn new(scene: &'a Scene, viewport: Room) -> Layout<'a> {
+impl<'a> LayoutSolver<'a> {
+    fn new(scene: &'a Scene, viewport: Viewport) -> LayoutSolver<'a> {
         let roles = &scene.cast.roles;
 
-        let mut lines: BTreeMap<Pair, i32> = BTreeMap::new();
+        let mut lines: BTreeMap<RolePair, i32> = BTreeMap::new();
         for (one, other) in &scene.connections {
             *lines.entry((one.role, other.role)).or_default() += 1;
         }
-        let pairs: Pairs = lines.keys().copied().collect();
+        let pairs: RolePairs = lines.keys().copied().collect();
         let are_peers = (0..roles.len()).map(|role| pairs.contains(&(role, role)));
 
         let peers = pairs.iter().filter(|(one, other)| one == other);
         let tracks = peers.map(|(role, _)| {
-            let tracks = connection::tracks(scene, *role, viewport.is_tall);
+            let tracks = connection::assign_tracks(scene, *role, viewport.is_tall);
             (*role, tracks)
         });
 
-        let contents = (0..roles.len()).map(|role| Contents::of(scene, role, viewport.is_tall));
+        let contents =
+            (0..roles.len()).map(|role| CardContents::measure(scene, role, viewport.is_tall));
         let names = roles
             .iter()
-            .map(|(name, count)| describe::role_name(scene, name, *count));
+            .map(|(name, count)| describe::role_display_name(scene, name, *count));
 
-        let mut layout = Layout {
+        let mut layout = LayoutSolver {
             scene,
-            room: viewport,
+            viewport,
             contents: contents.collect(),
-            counts: roles.iter().map(|(_, count)| i32::from(*count)).collect(),
+            actor_counts: roles.iter().map(|(_, count)| i32::from(*count)).collect(),
             tracks: tracks.collect(),
-            lines: lines.into_iter().collect(),
-            talking: scene.widest_messages.keys().copied().collect(),
+            connection_counts: lines.into_iter().collect(),
+            messaging_pairs: scene.widest_messages.keys().copied().collect(),
             are_peers: are_peers.collect(),
             pairs,
-            seatings: Vec::new(),
+            assignments: Vec::new(),
             names: names.collect(),
-            measured: RefCell::default(),
-            last_covered: Cell::new(None),
+            size_cache: RefCell::default(),
+            last_obstructed: Cell::new(None),
         };
-        layout.seatings = layout.seatings();
+        layout.assignments = layout.column_assignments();
         layout
     }
 
     /// Lists the assignments to try: one role per column, or the last role below the one before it,
     /// or below the first one, which closes a circle. No message may pass behind an actor of the
     /// same column.
-    fn seatings(&self) -> Vec<Seating> {
-        let last = self.counts.len() - 1;
+    fn column_assignments(&self) -> Vec<ColumnAssignment> {
+        let last = self.actor_counts.len() - 1;
         let alone: Vec<Vec<usize>> = (0..=last).map(|role| vec![role]).collect();
-        let mut all = vec![Seating::of(alone.clone())];
-        let has_bubble = self.scene.says.keys().any(|actor| actor.role == last);
-        if last < 2 || has_bubble || self.is_peer(last) || self.scene.cluster.is_some() {
+        let mut all = vec![ColumnAssignment::from_columns(alone.clone())];
+        let has_bubble = self.scene.bubbles.keys().any(|actor| actor.role == last);
+        if last < 2 || has_bubble || self.is_peer_role(last) || self.scene.cluster.is_some() {
             return all;
         }
 
         for role in [last - 1, 0] {
-            let are_single = self.counts[role] == 1 && self.counts[last] == 1;
-            if !self.is_peer(role) && (are_single || !self.do_talk((role, last))) {
+            let are_single = self.actor_counts[role] == 1 && self.actor_counts[last] == 1;
+            if !self.is_peer_role(role) && (are_single || !self.exchange_messages((role, last))) {
                 let mut columns = alone.clone();
                 columns.pop();
                 columns[role].push(last);
-                all.push(Seating::of(columns));
+                all.push(ColumnAssignment::from_columns(columns));
             }
         }
 
@@ -464,32 +472,36 @@ impl<'a> Layout<'a> {
     }
 
     /// Whether messages pass between two roles. The author may have left out the lines.
-    fn do_talk(&self, pair: Pair) -> bool {
-        self.pairs.contains(&pair) || self.talking.contains(&pair)
+    fn exchange_messages(&self, pair: RolePair) -> bool {
+        self.pairs.contains(&pair) || self.messaging_pairs.contains(&pair)
     }
 
     /// Whether the actors of a role send to each other.
-    fn is_peer(&self, role: usize) -> bool {
+    fn is_peer_role(&self, role: usize) -> bool {
         self.are_peers[role]
     }
 
     /// Returns all combinations of choices, cheapest first. Their font is still a placeholder.
-    fn plans(&self) -> Vec<Choice> {
-        let has_peers = (0..self.counts.len()).any(|role| self.is_peer(role));
+    fn choices_without_font(&self) -> Vec<LayoutChoice> {
+        let has_peers = (0..self.actor_counts.len()).any(|role| self.is_peer_role(role));
         let peer_options = if has_peers {
-            &[(true, 0), (false, RAIL)][..]
+            &[(true, 0), (false, RAIL_COST)][..]
         } else {
             &[(true, 0)][..]
         };
 
-        let is_tall = self.room.is_tall;
-        let travels = if is_tall { TRAVELS_TALL } else { TRAVELS };
+        let is_tall = self.viewport.is_tall;
+        let travels = if is_tall {
+            TRAVEL_OPTIONS_TALL
+        } else {
+            TRAVEL_OPTIONS
+        };
 
         // Messages that readers choose among must be legible.
         let play = self.scene.play.as_ref();
         let is_network = play.is_some_and(|play| play.drive.is_network());
         let mut plans = Vec::new();
-        for (lines, lines_cost) in LINES {
+        for (lines, lines_cost) in MESSAGE_LINE_OPTIONS {
             // Between rows, there is no room for a second line.
             if is_tall && lines > 1 {
                 continue;
@@ -503,21 +515,28 @@ impl<'a> Layout<'a> {
 
             for (travel, travel_cost) in travels {
                 for &(peers_on_ellipse, rail_cost) in peer_options {
-                    for assignment_index in 0..self.seatings.len() {
-                        let sharing_cost = if assignment_index > 0 { SHARED } else { 0 };
-                        plans.extend(self.room.heights.iter().map(|&(height, height_cost)| {
-                            Choice {
-                                price: lines_cost
+                    for assignment_index in 0..self.assignments.len() {
+                        let sharing_cost = if assignment_index > 0 {
+                            SHARED_COLUMN_COST
+                        } else {
+                            0
+                        };
+                        plans.extend(self.viewport.heights.iter().map(|&(height, height_cost)| {
+                            LayoutChoice {
+                                cost: lines_cost
                                     + travel_cost
                                     + rail_cost
                                     + sharing_cost
                                     + height_cost,
-                                letters: Letters { value: 0, row: 0 },
-                                height: self.room.height * height / 100,
-                                lines,
+                                font: FontMetrics {
+                                    value_size: 0,
+                                    row_height: 0,
+                                },
+                                height: self.viewport.height * height / 100,
+                                message_lines: lines,
                                 travel,
-                                are_around: peers_on_ellipse,
-                                seating: assignment_index,
+                                peers_on_ellipse,
+                                assignment_index,
                             }
                         }));
                     }
@@ -525,28 +544,28 @@ impl<'a> Layout<'a> {
             }
         }
 
-        plans.sort_by_key(|plan| plan.price);
+        plans.sort_by_key(|plan| plan.cost);
         plans
     }
 
     /// Returns the cost of a picture that needs scrolling even when it is scaled down to the
     /// smallest legible text: 1 for every two hidden pixels.
-    fn hidden(&self, height: i32, font_size: i32) -> i32 {
-        let font = Letters {
-            value: font_size,
-            row: 0,
+    fn scrolling_cost(&self, height: i32, font_size: i32) -> i32 {
+        let font = FontMetrics {
+            value_size: font_size,
+            row_height: 0,
         };
-        let height_min = height * LETTERS_MIN / font.name();
-        self.room
-            .seen
+        let height_min = height * LEGIBLE_FONT_PX / font.label_size();
+        self.viewport
+            .visible_height
             .map_or(0, |visible| (height_min - visible).max(0) / 2)
     }
 
     /// Returns the cheapest combinations of cards, one card per role, sorted by cost.
-    fn forms(&self, font: Letters) -> Vec<(i32, Cards)> {
-        let mut all: Vec<(i32, Vec<Form>)> = vec![(0, Vec::new())];
+    fn card_combinations(&self, font: FontMetrics) -> Vec<(i32, Cards)> {
+        let mut all: Vec<(i32, Vec<CardForm>)> = vec![(0, Vec::new())];
         for role in 0..self.contents.len() {
-            let useful = self.useful_forms(role, font);
+            let useful = self.viable_card_forms(role, font);
             let mut extended = Vec::new();
             for (cost, forms) in &all {
                 for (form, form_cost) in &useful {
@@ -565,7 +584,7 @@ impl<'a> Layout<'a> {
         all.into_iter()
             .map(|(cost, forms)| {
                 let forms = forms.into_iter().enumerate();
-                let cards = forms.map(|(role, form)| self.card(role, form, font));
+                let cards = forms.map(|(role, form)| self.cached_card(role, form, font));
                 (cost, cards.collect())
             })
             .collect()
@@ -574,14 +593,14 @@ impl<'a> Layout<'a> {
     /// Returns the forms worth trying for the cards of a role, with their costs. A form is left out
     /// if the actors do not all fit on the cross axis, or if another form is both smaller and
     /// cheaper. If no form fits, the shortest one is kept, for a picture that overflows.
-    fn useful_forms(&self, role: usize, font: Letters) -> Vec<(Form, i32)> {
-        let (_, cross) = self.turned(self.room.size());
-        let count = self.counts[role];
-        let may_be_ellipse = self.is_peer(role) && count > 2;
-        let length = |card: &Card| self.turned(card.size()).1;
-        let fits = |card: &Card| may_be_ellipse || length(card) * count <= cross - 2 * RIM;
+    fn viable_card_forms(&self, role: usize, font: FontMetrics) -> Vec<(CardForm, i32)> {
+        let (_, cross) = self.to_main_and_cross(self.viewport.size());
+        let count = self.actor_counts[role];
+        let may_be_ellipse = self.is_peer_role(role) && count > 2;
+        let length = |card: &Card| self.to_main_and_cross(card.size()).1;
+        let fits = |card: &Card| may_be_ellipse || length(card) * count <= cross - 2 * MARGIN;
 
-        let sized = FORMS.map(|(form, cost)| (form, cost, self.card(role, form, font)));
+        let sized = CARD_FORMS.map(|(form, cost)| (form, cost, self.cached_card(role, form, font)));
         let mut useful = Vec::new();
 
         for (index, (form, cost, card)) in sized.iter().enumerate() {
@@ -602,43 +621,45 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the card of each role that is smallest on the main axis.
-    fn least(&self, combinations: &[(i32, Cards)]) -> Cards {
+    fn smallest_cards(&self, combinations: &[(i32, Cards)]) -> Cards {
         let mut smallest = Vec::new();
-        for role in 0..self.counts.len() {
+        for role in 0..self.actor_counts.len() {
             let cards = combinations.iter().map(|(_, cards)| &cards[role]);
-            let flattest = cards.min_by_key(|card| self.turned(card.size()).0);
+            let flattest = cards.min_by_key(|card| self.to_main_and_cross(card.size()).0);
             smallest.extend(flattest.map(Rc::clone));
         }
         smallest
     }
 
     /// Returns the size of the widest message between two roles, or zero if there is none.
-    fn message(&self, pair: Pair, choice: &Choice) -> Size {
+    fn widest_message_size(&self, pair: RolePair, choice: &LayoutChoice) -> Size {
         let measured = || match self.scene.widest_messages.get(&pair) {
-            Some(text) if !text.is_empty() => connection::pill(text, choice.letters, choice.lines),
+            Some(text) if !text.is_empty() => {
+                connection::measure_message_pill(text, choice.font, choice.message_lines)
+            }
             _ => Size {
                 width: 0,
                 height: 0,
             },
         };
 
-        let key = (pair, choice.letters.value, choice.lines);
-        let messages = &mut self.measured.borrow_mut().messages;
+        let key = (pair, choice.font.value_size, choice.message_lines);
+        let messages = &mut self.size_cache.borrow_mut().messages;
         *messages.entry(key).or_insert_with(measured)
     }
 
     /// Returns the card of a role in this form and font.
-    fn card(&self, role: usize, form: Form, font: Letters) -> Rc<Card> {
-        let key = (role, form, font.value, font.row);
-        let cards = &mut self.measured.borrow_mut().cards;
-        let made = || Rc::new(card(&self.contents[role], form, font));
+    fn cached_card(&self, role: usize, form: CardForm, font: FontMetrics) -> Rc<Card> {
+        let key = (role, form, font.value_size, font.row_height);
+        let cards = &mut self.size_cache.borrow_mut().cards;
+        let made = || Rc::new(lay_out_card(&self.contents[role], form, font));
         Rc::clone(cards.entry(key).or_insert_with(made))
     }
 
     /// Converts a size to its extents on the main and the cross axis.
     #[inline]
-    fn turned(&self, Size { width, height }: Size) -> (i32, i32) {
-        if self.room.is_tall {
+    fn to_main_and_cross(&self, Size { width, height }: Size) -> (i32, i32) {
+        if self.viewport.is_tall {
             (height, width)
         } else {
             (width, height)
@@ -646,103 +667,104 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the height reserved for role names. A single role has no name.
-    fn name(&self, choice: &Choice) -> i32 {
-        if self.counts.len() > 1 {
-            choice.letters.value + RING + 3
+    fn role_name_height(&self, choice: &LayoutChoice) -> i32 {
+        if self.actor_counts.len() > 1 {
+            choice.font.value_size + RING_GAP + 3
         } else {
             0
         }
     }
 
     /// Returns the width of a role's name, which `stage.css` sets at 0.9em.
-    fn name_width(&self, role: usize, font: Letters) -> i32 {
-        let names = &mut self.measured.borrow_mut().names;
-        *names
-            .entry((role, font.value))
-            .or_insert_with(|| measure::bold(&self.names[role], font.part(90)))
+    fn role_name_width(&self, role: usize, font: FontMetrics) -> i32 {
+        let names = &mut self.size_cache.borrow_mut().names;
+        *names.entry((role, font.value_size)).or_insert_with(|| {
+            measure::bold_text_width(&self.names[role], font.percent_of_value_size(90))
+        })
     }
 
     /// Returns how far the name of a role extends beyond its actors on each side; negative if it is
     /// narrower.
-    fn overhang(&self, role: usize, card: &Card, choice: &Choice) -> i32 {
-        (self.name_width(role, choice.letters) - card.width) / 2 + card.aside.abs()
+    fn role_name_overhang(&self, role: usize, card: &Card, choice: &LayoutChoice) -> i32 {
+        (self.role_name_width(role, choice.font) - card.width) / 2 + card.body_offset_x.abs()
     }
 
     /// Returns the padding for the box around a cluster; zero if there is none.
-    fn frame(&self, blocks: &[Block], choice: &Choice) -> Frame {
+    fn cluster_padding(&self, blocks: &[RoleBlock], choice: &LayoutChoice) -> ClusterPadding {
         let Some(cluster) = &self.scene.cluster else {
-            return Frame::default();
+            return ClusterPadding::default();
         };
 
         let overhang = cluster
             .roles
             .iter()
-            .map(|role| self.overhang(*role, &blocks[*role].card, choice))
+            .map(|role| self.role_name_overhang(*role, &blocks[*role].card, choice))
             .max()
             .unwrap_or(0)
-            + choice.letters.part(40);
+            + choice.font.percent_of_value_size(40);
 
-        Frame {
-            beside: choice.letters.value.max(overhang),
-            title: choice.letters.part(200),
+        ClusterPadding {
+            beside: choice.font.value_size.max(overhang),
+            title: choice.font.percent_of_value_size(200),
         }
     }
 
-    fn blocks(&self, choice: &Choice, cards: &Cards) -> Vec<Block> {
+    fn measure_blocks(&self, choice: &LayoutChoice, cards: &Cards) -> Vec<RoleBlock> {
         cards
             .iter()
             .enumerate()
-            .map(|(role, card)| self.block(role, card, choice))
+            .map(|(role, card)| self.measure_block(role, card, choice))
             .collect()
     }
 
     /// Picks the formation of a role and measures it. The block is not positioned yet.
-    fn block(&self, role: usize, card: &Rc<Card>, choice: &Choice) -> Block {
-        let count = self.counts[role];
-        let is_tall = self.room.is_tall;
-        let (depth, length) = self.turned(card.size());
-        let is_peer = self.is_peer(role) && count > 1;
+    fn measure_block(&self, role: usize, card: &Rc<Card>, choice: &LayoutChoice) -> RoleBlock {
+        let count = self.actor_counts[role];
+        let is_tall = self.viewport.is_tall;
+        let (depth, length) = self.to_main_and_cross(card.size());
+        let is_peer = self.is_peer_role(role) && count > 1;
 
-        let formation = match (is_peer && count > 2, choice.are_around) {
-            (true, true) => Shape::Ellipse,
-            (true, false) if is_tall => Shape::Chain,
-            (true, false) => Shape::Rail,
-            _ => Shape::Line,
+        let formation = match (is_peer && count > 2, choice.peers_on_ellipse) {
+            (true, true) => Formation::Ellipse,
+            (true, false) if is_tall => Formation::Chain,
+            (true, false) => Formation::Rail,
+            _ => Formation::Line,
         };
 
-        let message = self.turned(self.message((role, role), choice));
-        let tracks_width = || connection::width(&self.tracks[&role], message.0, is_tall).1;
+        let message = self.to_main_and_cross(self.widest_message_size((role, role), choice));
+        let tracks_width =
+            || connection::track_spacing_and_width(&self.tracks[&role], message.0, is_tall).1;
         let gap = if is_tall {
-            AIR
+            CARD_GAP_MIN
         } else {
-            choice.letters.part(50).max(AIR)
+            choice.font.percent_of_value_size(50).max(CARD_GAP_MIN)
         };
         let pitch = match formation {
-            Shape::Line if is_peer => length + message.1 + choice.travel,
-            Shape::Chain => {
+            Formation::Line if is_peer => length + message.1 + choice.travel,
+            Formation::Chain => {
                 // Neighbours may send to each other and to themselves at the same time.
-                let is_alone = !self.scene.soliloquists.contains(&role);
+                let is_alone = !self.scene.self_sending_roles.contains(&role);
                 let rows = if is_alone { 2 } else { 3 };
-                depth + rows * (choice.letters.name() * 17 / 10 + CLEAR) + CLEAR
+                depth + rows * (choice.font.label_size() * 17 / 10 + CLEARANCE) + CLEARANCE
             }
             _ => length + gap,
         };
 
         let (depth, length) = match formation {
-            Shape::Line => (depth, length),
-            Shape::Rail => (depth + tracks_width(), length),
-            Shape::Chain => (pitch * (count - 1) + depth, length + 2 * tracks_width()),
-            Shape::Ellipse => (2 * depth + message.0 + choice.travel, length),
+            Formation::Line => (depth, length),
+            Formation::Rail => (depth + tracks_width(), length),
+            Formation::Chain => (pitch * (count - 1) + depth, length + 2 * tracks_width()),
+            Formation::Ellipse => (2 * depth + message.0 + choice.travel, length),
         };
 
-        Block {
+        RoleBlock {
             card: Rc::clone(card),
-            depth,
-            length,
-            shape: formation,
+            main_size: depth,
+            actor_cross_size: length,
+            formation,
             pitch,
-            start: 0,
-            across: Span {
+            main_start: 0,
+            cross_extent: CrossExtent {
                 middle: 0,
                 length: 0,
             },
@@ -750,246 +772,296 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the cross size of all actors of a role, unless they stand on an ellipse.
-    fn length(&self, blocks: &[Block], role: usize) -> i32 {
-        let Block {
-            shape,
+    fn role_cross_size(&self, blocks: &[RoleBlock], role: usize) -> i32 {
+        let RoleBlock {
+            formation: shape,
             pitch,
-            length,
+            actor_cross_size: length,
             ..
         } = blocks[role];
-        if shape == Shape::Chain {
+        if shape == Formation::Chain {
             length
         } else {
-            pitch * (self.counts[role] - 1) + length
+            pitch * (self.actor_counts[role] - 1) + length
         }
     }
 
     /// Returns the gap between two roles in the same column, and the space that the name of the
     /// second needs below it. That name is above its actors, unless messages pass there.
-    fn between(
+    fn spacing_in_shared_column(
         &self,
         first: usize,
         second: usize,
-        blocks: &[Block],
-        choice: &Choice,
+        blocks: &[RoleBlock],
+        choice: &LayoutChoice,
     ) -> (i32, i32) {
-        let font = choice.letters;
-        let message = self.turned(self.message((first, second), choice)).1;
-        let is_crossed = self.do_talk((first, second));
+        let font = choice.font;
+        let message = self
+            .to_main_and_cross(self.widest_message_size((first, second), choice))
+            .1;
+        let is_crossed = self.exchange_messages((first, second));
         let message_gap = if is_crossed {
-            message + 2 * CLEAR + choice.travel
+            message + 2 * CLEARANCE + choice.travel
         } else {
             0
         };
 
-        if self.room.is_tall {
-            let overhang = self.name_width(first, font) - self.length(blocks, first);
-            return (message_gap.max(overhang + font.part(50)).max(2 * AIR), 0);
+        if self.viewport.is_tall {
+            let overhang = self.role_name_width(first, font) - self.role_cross_size(blocks, first);
+            return (
+                message_gap
+                    .max(overhang + font.percent_of_value_size(50))
+                    .max(2 * CARD_GAP_MIN),
+                0,
+            );
         }
 
-        let name = self.name(choice);
+        let name = self.role_name_height(choice);
         if is_crossed {
             (message_gap, name)
         } else {
-            (name + font.part(60), 0)
+            (name + font.percent_of_value_size(60), 0)
         }
     }
 
     /// Returns the minimum cross size of a column.
-    fn breadth(&self, column: &[usize], blocks: &[Block], choice: &Choice) -> i32 {
+    fn column_cross_size(
+        &self,
+        column: &[usize],
+        blocks: &[RoleBlock],
+        choice: &LayoutChoice,
+    ) -> i32 {
         match *column {
             [first, second] => {
-                let (between, name) = self.between(first, second, blocks, choice);
-                self.length(blocks, first) + between + name + self.length(blocks, second)
+                let (between, name) = self.spacing_in_shared_column(first, second, blocks, choice);
+                self.role_cross_size(blocks, first)
+                    + between
+                    + name
+                    + self.role_cross_size(blocks, second)
             }
             // An ellipse can be as flat as it has to be.
-            _ if blocks[column[0]].shape == Shape::Ellipse => 0,
-            _ => self.length(blocks, column[0]),
+            _ if blocks[column[0]].formation == Formation::Ellipse => 0,
+            _ => self.role_cross_size(blocks, column[0]),
         }
     }
 
     /// Gives each block its interval on the cross axis. Returns whether all columns fit.
-    fn share(&self, blocks: &mut [Block], available: Span, choice: &Choice) -> bool {
-        self.seatings[choice.seating].columns.iter().all(|column| {
-            let &[first, second] = column.as_slice() else {
-                blocks[column[0]].across = available;
-                return self.breadth(column, blocks, choice) <= available.length;
-            };
-
-            let (between, name) = self.between(first, second, blocks, choice);
-            let lengths = [first, second].map(|role| self.length(blocks, role));
-            let spare = available.length - self.breadth(column, blocks, choice);
-
-            // Some of the spare space goes between them.
-            let between = between + spare.min(choice.letters.part(200)).max(0);
-            let top = available.middle - (lengths[0] + between + lengths[1] + name) / 2;
-            let tops = [top, top + lengths[0] + between];
-            for (role, (top, length)) in [first, second]
-                .into_iter()
-                .zip(tops.into_iter().zip(lengths))
-            {
-                blocks[role].across = Span {
-                    middle: top + length / 2,
-                    length,
+    fn allocate_cross_axis(
+        &self,
+        blocks: &mut [RoleBlock],
+        available: CrossExtent,
+        choice: &LayoutChoice,
+    ) -> bool {
+        self.assignments[choice.assignment_index]
+            .columns
+            .iter()
+            .all(|column| {
+                let &[first, second] = column.as_slice() else {
+                    blocks[column[0]].cross_extent = available;
+                    return self.column_cross_size(column, blocks, choice) <= available.length;
                 };
-            }
-            spare >= 0
-        })
+
+                let (between, name) = self.spacing_in_shared_column(first, second, blocks, choice);
+                let lengths = [first, second].map(|role| self.role_cross_size(blocks, role));
+                let spare = available.length - self.column_cross_size(column, blocks, choice);
+
+                // Some of the spare space goes between them.
+                let between = between + spare.min(choice.font.percent_of_value_size(200)).max(0);
+                let top = available.middle - (lengths[0] + between + lengths[1] + name) / 2;
+                let tops = [top, top + lengths[0] + between];
+                for (role, (top, length)) in [first, second]
+                    .into_iter()
+                    .zip(tops.into_iter().zip(lengths))
+                {
+                    blocks[role].cross_extent = CrossExtent {
+                        middle: top + length / 2,
+                        length,
+                    };
+                }
+                spare >= 0
+            })
     }
 
     /// Gives cards the same height in roles with the same number of actors, so that rows align.
     /// Also spreads actors as far apart as possible, all at the same distance if that works.
-    fn align(&self, blocks: &mut [Block], available: i32, choice: &Choice) {
-        let columns = &self.seatings[choice.seating].columns;
+    fn equalize_and_space_cards(
+        &self,
+        blocks: &mut [RoleBlock],
+        available: i32,
+        choice: &LayoutChoice,
+    ) {
+        let columns = &self.assignments[choice.assignment_index].columns;
         let mut roles: Vec<usize> = (0..blocks.len()).collect();
         roles.retain(|role| {
             let is_alone = columns.iter().any(|column| column[..] == [*role]);
-            is_alone && blocks[*role].shape.is_across()
+            is_alone && blocks[*role].formation.is_on_cross_axis()
         });
 
-        let cards = roles.iter().filter(|role| !self.contents[**role].is_bare());
+        let cards = roles
+            .iter()
+            .filter(|role| !self.contents[**role].has_no_registers());
         for role in cards.clone().copied() {
             // In rows, this would only make a card that is alone in its row wider.
-            let count = self.counts[role];
-            if self.room.is_tall && count == 1 {
+            let count = self.actor_counts[role];
+            if self.viewport.is_tall && count == 1 {
                 continue;
             }
 
-            let alike = cards.clone().filter(|other| self.counts[**other] == count);
-            let target = alike.map(|other| blocks[*other].length).max().unwrap_or(0);
+            let alike = cards
+                .clone()
+                .filter(|other| self.actor_counts[**other] == count);
+            let target = alike
+                .map(|other| blocks[*other].actor_cross_size)
+                .max()
+                .unwrap_or(0);
             let block = &mut blocks[role];
-            let grown = target - block.length;
+            let grown = target - block.actor_cross_size;
             let fits = (block.pitch + grown) * (count - 1) + target <= available;
 
             // A card grows only by less than two fifths of its new size.
             if 5 * grown < 2 * target && fits {
-                block.length = target;
+                block.actor_cross_size = target;
                 block.pitch += grown;
                 let card = Rc::make_mut(&mut block.card);
-                if self.room.is_tall {
+                if self.viewport.is_tall {
                     card.width = target;
-                    card.body += grown;
+                    card.body_width += grown;
                 } else {
                     card.height = target;
                 }
             }
         }
 
-        roles.retain(|role| self.counts[*role] > 1);
+        roles.retain(|role| self.actor_counts[*role] > 1);
         let all = roles.iter().map(|role| (*role, &blocks[*role]));
         let longest = all
             .clone()
-            .map(|(_, block)| block.length)
+            .map(|(_, block)| block.actor_cross_size)
             .max()
             .unwrap_or(0);
 
-        let gap_max_percent = if self.room.is_tall { 300 } else { 250 };
+        let gap_max_percent = if self.viewport.is_tall { 300 } else { 250 };
         let common = all
-            .map(|(role, block)| self.pitch_max(role, block, available))
+            .map(|(role, block)| self.max_pitch(role, block, available))
             .min()
             .unwrap_or(0)
-            .min(longest + choice.letters.part(gap_max_percent));
+            .min(longest + choice.font.percent_of_value_size(gap_max_percent));
 
         for role in roles {
             let block = &mut blocks[role];
             block.pitch = block
                 .pitch
                 .max(common)
-                .min(self.pitch_max(role, block, available));
+                .min(self.max_pitch(role, block, available));
         }
     }
 
     /// Returns the largest pitch at which the actors of a role fit into `available`.
-    fn pitch_max(&self, role: usize, block: &Block, available: i32) -> i32 {
-        (available - block.length) / (self.counts[role] - 1)
+    fn max_pitch(&self, role: usize, block: &RoleBlock, available: i32) -> i32 {
+        (available - block.actor_cross_size) / (self.actor_counts[role] - 1)
     }
 
     /// Returns the gaps that the messages between two roles cross. Gap `i` follows column `i`.
-    fn columns_of(&self, (one, other): Pair, choice: &Choice) -> Range<usize> {
-        let column_of = &self.seatings[choice.seating].column_of;
+    fn gaps_between_roles(&self, (one, other): RolePair, choice: &LayoutChoice) -> Range<usize> {
+        let column_of = &self.assignments[choice.assignment_index].column_of;
         let (one, other) = (column_of[one], column_of[other]);
         one.min(other)..one.max(other)
     }
 
     /// Returns the pairs of connected roles that have other columns between them.
-    fn distant(&self, choice: &Choice) -> Pairs {
+    fn non_adjacent_pairs(&self, choice: &LayoutChoice) -> RolePairs {
         let pairs = self.pairs.iter().copied();
         pairs
-            .filter(|pair| self.columns_of(*pair, choice).len() > 1)
+            .filter(|pair| self.gaps_between_roles(*pair, choice).len() > 1)
             .collect()
     }
 
     /// Whether messages cross a gap in a straight line.
-    fn is_crossed(&self, gap_index: usize, choice: &Choice, detours: &Pairs) -> bool {
-        self.talking.iter().any(|pair| {
-            self.columns_of(*pair, choice).contains(&gap_index) && !detours.contains(pair)
+    fn is_gap_crossed(&self, gap_index: usize, choice: &LayoutChoice, detours: &RolePairs) -> bool {
+        self.messaging_pairs.iter().any(|pair| {
+            self.gaps_between_roles(*pair, choice).contains(&gap_index) && !detours.contains(pair)
         })
     }
 
     /// Returns the size of the gap after each column except the last, given the space that messages
     /// need in each.
-    fn gaps(&self, blocks: &[Block], choice: &Choice, message_gaps: &[i32]) -> Vec<i32> {
-        let padding = self.frame(blocks, choice);
+    fn gap_sizes(
+        &self,
+        blocks: &[RoleBlock],
+        choice: &LayoutChoice,
+        message_gaps: &[i32],
+    ) -> Vec<i32> {
+        let padding = self.cluster_padding(blocks, choice);
         message_gaps
             .iter()
             .enumerate()
             .map(|(gap_index, message_gap)| {
-                self.gap(gap_index, blocks, choice, *message_gap, padding)
+                self.gap_size(gap_index, blocks, choice, *message_gap, padding)
             })
             .collect()
     }
 
     /// Returns the space that messages need in each gap, if the pairs in `detours` take a detour.
-    fn ways(&self, choice: &Choice, detours: &Pairs) -> Vec<i32> {
-        let columns = self.seatings[choice.seating].columns.len();
+    fn message_space_per_gap(&self, choice: &LayoutChoice, detours: &RolePairs) -> Vec<i32> {
+        let columns = self.assignments[choice.assignment_index].columns.len();
         (0..columns - 1)
-            .map(|gap_index| self.way(gap_index, choice, detours))
+            .map(|gap_index| self.message_space_in_gap(gap_index, choice, detours))
             .collect()
     }
 
     /// Returns the space that messages need in one gap. A message that crosses several gaps counts
     /// only in its first and its last.
-    fn way(&self, gap_index: usize, choice: &Choice, detours: &Pairs) -> i32 {
-        let is_tall = self.room.is_tall;
-        let crossing = self.talking.iter().filter(|pair| {
-            let gaps = self.columns_of(**pair, choice);
+    fn message_space_in_gap(
+        &self,
+        gap_index: usize,
+        choice: &LayoutChoice,
+        detours: &RolePairs,
+    ) -> i32 {
+        let is_tall = self.viewport.is_tall;
+        let crossing = self.messaging_pairs.iter().filter(|pair| {
+            let gaps = self.gaps_between_roles(**pair, choice);
             // In rows, messages on a detour are dots.
             let is_dot = is_tall && detours.contains(*pair);
             let ends_here = gaps.start == gap_index || gaps.end == gap_index + 1;
             !is_dot && ends_here && gaps.contains(&gap_index)
         });
         crossing
-            .map(|pair| self.turned(self.message(*pair, choice)).0)
+            .map(|pair| {
+                self.to_main_and_cross(self.widest_message_size(*pair, choice))
+                    .0
+            })
             .max()
             .map_or(0, |widest| {
-                widest * self.rows(gap_index, choice, detours) + 2 * CLEAR + choice.travel
+                widest * self.message_rows_in_gap(gap_index, choice, detours)
+                    + 2 * CLEARANCE
+                    + choice.travel
             })
     }
 
     /// Returns the size of one gap, with room for its messages, for role names, and for the edge of
     /// a cluster.
-    fn gap(
+    fn gap_size(
         &self,
         gap_index: usize,
-        blocks: &[Block],
-        choice: &Choice,
+        blocks: &[RoleBlock],
+        choice: &LayoutChoice,
         message_gap: i32,
-        padding: Frame,
+        padding: ClusterPadding,
     ) -> i32 {
-        let is_tall = self.room.is_tall;
+        let is_tall = self.viewport.is_tall;
         let minimum = if is_tall {
-            choice.letters.part(90)
+            choice.font.percent_of_value_size(90)
         } else {
-            let names =
-                [gap_index, gap_index + 1].map(|column| self.name_over(column, blocks, choice));
-            let names = names[0] + names[1] + choice.letters.part(50);
-            names.max(choice.letters.part(160))
+            let names = [gap_index, gap_index + 1]
+                .map(|column| self.column_name_overhang(column, blocks, choice));
+            let names = names[0] + names[1] + choice.font.percent_of_value_size(50);
+            names.max(choice.font.percent_of_value_size(160))
         };
         let mut gap = message_gap.max(minimum);
 
         // Names and titles are above rows.
         if is_tall {
-            gap += self.name(choice);
+            gap += self.role_name_height(choice);
         }
 
         let is_edge = self.scene.cluster.as_ref().is_some_and(|cluster| {
@@ -1003,13 +1075,18 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns how far the names of the roles in a column extend beyond it on each side.
-    fn name_over(&self, column: usize, blocks: &[Block], choice: &Choice) -> i32 {
-        let column = &self.seatings[choice.seating].columns[column];
+    fn column_name_overhang(
+        &self,
+        column: usize,
+        blocks: &[RoleBlock],
+        choice: &LayoutChoice,
+    ) -> i32 {
+        let column = &self.assignments[choice.assignment_index].columns[column];
         column
             .iter()
             .map(|role| {
-                let narrower = self.depth(column, blocks) - blocks[*role].depth;
-                self.overhang(*role, &blocks[*role].card, choice) - narrower / 2
+                let narrower = self.column_main_size(column, blocks) - blocks[*role].main_size;
+                self.role_name_overhang(*role, &blocks[*role].card, choice) - narrower / 2
             })
             .max()
             .unwrap_or(0)
@@ -1018,26 +1095,37 @@ impl<'a> Layout<'a> {
 
     /// Returns how many rows of messages a gap between rows of actors needs if one message rests on
     /// each connection. Between columns, it is 1.
-    fn rows(&self, gap_index: usize, choice: &Choice, detours: &Pairs) -> i32 {
-        if !self.room.is_tall {
+    fn message_rows_in_gap(
+        &self,
+        gap_index: usize,
+        choice: &LayoutChoice,
+        detours: &RolePairs,
+    ) -> i32 {
+        if !self.viewport.is_tall {
             return 1;
         }
 
-        let crossing = self.lines.iter().filter(|(pair, _)| {
-            self.columns_of(*pair, choice).contains(&gap_index) && !detours.contains(pair)
+        let crossing = self.connection_counts.iter().filter(|(pair, _)| {
+            self.gaps_between_roles(*pair, choice).contains(&gap_index) && !detours.contains(pair)
         });
         let widths: i32 = crossing
-            .map(|(pair, count)| count * self.message(*pair, choice).width)
+            .map(|(pair, count)| count * self.widest_message_size(*pair, choice).width)
             .sum();
         // The total width divided by that of the viewport, rounded to the nearest integer.
-        ((2 * widths + self.room.width) / (2 * self.room.width)).clamp(1, ROWS_MAX)
+        ((2 * widths + self.viewport.width) / (2 * self.viewport.width)).clamp(1, MESSAGE_ROWS_MAX)
     }
 
     /// Distributes spare space among the gaps that messages cross, or among all gaps if no messages
     /// cross any. Returns how much it used.
-    fn widen(&self, gaps: &mut [i32], spare: i32, choice: &Choice, detours: &Pairs) -> i32 {
+    fn widen_gaps(
+        &self,
+        gaps: &mut [i32],
+        spare: i32,
+        choice: &LayoutChoice,
+        detours: &RolePairs,
+    ) -> i32 {
         let mut wider: Vec<usize> = (0..gaps.len()).collect();
-        wider.retain(|gap_index| self.is_crossed(*gap_index, choice, detours));
+        wider.retain(|gap_index| self.is_gap_crossed(*gap_index, choice, detours));
         if wider.is_empty() {
             wider = (0..gaps.len()).collect();
         }
@@ -1047,7 +1135,7 @@ impl<'a> Layout<'a> {
 
         for gap_index in wider {
             let gap = &mut gaps[gap_index];
-            let limit = if self.room.is_tall {
+            let limit = if self.viewport.is_tall {
                 *gap * 2
             } else {
                 (*gap * 5 / 2).clamp(260, 480).max(*gap)
@@ -1063,16 +1151,16 @@ impl<'a> Layout<'a> {
 
     /// Places all actors and routes their connections, if everything fits. Also returns the cost of
     /// the detours.
-    fn place(&self, choice: &Choice, cards: &Cards) -> Option<(i32, Arrangement)> {
-        let size = self.size(choice);
+    fn try_arrangement(&self, choice: &LayoutChoice, cards: &Cards) -> Option<(i32, Arrangement)> {
+        let size = self.picture_size(choice);
 
         // Obstructed lines take a detour. That moves the actors and may obstruct other lines, so
         // this repeats until there are no new ones.
-        let mut straight = self.distant(choice);
-        let mut detours = Pairs::new();
+        let mut straight = self.non_adjacent_pairs(choice);
+        let mut detours = RolePairs::new();
         let draft = loop {
-            let draft = self.place_with(choice, cards, size, &detours)?;
-            let obstructed = self.covered(&straight, &draft, choice);
+            let draft = self.place_actors(choice, cards, size, &detours)?;
+            let obstructed = self.obstructed_pairs(&straight, &draft, choice);
             if obstructed.is_empty() {
                 break draft;
             }
@@ -1080,12 +1168,14 @@ impl<'a> Layout<'a> {
             detours.extend(obstructed);
         };
 
-        if cards_meet(&draft.arrangement) || self.box_touches_others(&draft.arrangement) {
+        if any_cards_touch(&draft.arrangement)
+            || self.cluster_box_touches_outsider(&draft.arrangement)
+        {
             return None;
         }
 
-        let connections = self.clear_lines(&draft, choice)?;
-        let detour_cost = if detours.is_empty() { 0 } else { LANE };
+        let connections = self.route_all_if_unobstructed(&draft, choice)?;
+        let detour_cost = if detours.is_empty() { 0 } else { DETOUR_COST };
         let arrangement = Arrangement {
             connections,
             ..draft.arrangement
@@ -1094,13 +1184,20 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns those of `pairs` that have an obstructed connection.
-    fn covered(&self, pairs: &Pairs, draft: &Draft<'_>, choice: &Choice) -> Pairs {
-        let mut obstructed = Pairs::new();
+    fn obstructed_pairs(
+        &self,
+        pairs: &RolePairs,
+        draft: &Draft<'_>,
+        choice: &LayoutChoice,
+    ) -> RolePairs {
+        let mut obstructed = RolePairs::new();
         for &(one, other) in &self.scene.connections {
             let pair = (one.role, other.role);
             if pairs.contains(&pair)
                 && !obstructed.contains(&pair)
-                && !self.line(one, other, draft, choice).is_clear
+                && !self
+                    .route_between_actors(one, other, draft, choice)
+                    .is_clear
             {
                 obstructed.insert(pair);
             }
@@ -1109,20 +1206,26 @@ impl<'a> Layout<'a> {
     }
 
     /// Routes all connections, or returns `None` as soon as one is obstructed.
-    fn clear_lines(&self, draft: &Draft<'_>, choice: &Choice) -> Option<Vec<Connection>> {
+    fn route_all_if_unobstructed(
+        &self,
+        draft: &Draft<'_>,
+        choice: &LayoutChoice,
+    ) -> Option<Vec<Connection>> {
         // Most candidates fail because of a single line, usually the same one, so that is tried
         // first.
-        if let Some((one, other)) = self.last_covered.get()
-            && !self.line(one, other, draft, choice).is_clear
+        if let Some((one, other)) = self.last_obstructed.get()
+            && !self
+                .route_between_actors(one, other, draft, choice)
+                .is_clear
         {
             return None;
         }
 
         let mut lines = Vec::new();
         for &(one, other) in &self.scene.connections {
-            let line = self.line(one, other, draft, choice);
+            let line = self.route_between_actors(one, other, draft, choice);
             if !line.is_clear {
-                self.last_covered.set(Some((one, other)));
+                self.last_obstructed.set(Some((one, other)));
                 return None;
             }
             lines.push(line);
@@ -1131,131 +1234,160 @@ impl<'a> Layout<'a> {
     }
 
     /// Routes all connections, obstructed or not.
-    fn lines(&self, draft: &Draft<'_>, choice: &Choice) -> impl Iterator<Item = Connection> {
+    fn route_all_connections(
+        &self,
+        draft: &Draft<'_>,
+        choice: &LayoutChoice,
+    ) -> impl Iterator<Item = Connection> {
         self.scene
             .connections
             .iter()
-            .map(|(one, other)| self.line(*one, *other, draft, choice))
+            .map(|(one, other)| self.route_between_actors(*one, *other, draft, choice))
     }
 
     /// Routes the connection between two actors.
-    fn line(&self, one: Actor, other: Actor, draft: &Draft<'_>, choice: &Choice) -> Connection {
-        let message = self.message((one.role, other.role), choice);
-        connection::between(&draft.arrangement, one, other, message, &draft.lane)
+    fn route_between_actors(
+        &self,
+        one: Actor,
+        other: Actor,
+        draft: &Draft<'_>,
+        choice: &LayoutChoice,
+    ) -> Connection {
+        let message = self.widest_message_size((one.role, other.role), choice);
+        connection::route_connection(&draft.arrangement, one, other, message, &draft.routing)
     }
 
-    fn size(&self, choice: &Choice) -> Size {
+    fn picture_size(&self, choice: &LayoutChoice) -> Size {
         Size {
-            width: self.room.width,
+            width: self.viewport.width,
             height: choice.height,
         }
     }
 
     /// Prepares the space requirements of these combinations, which are then measured on demand.
-    fn needs(&self, choice: &Choice, combinations: &[(i32, Cards)]) -> Needs {
-        let message_gaps = self.ways(choice, &Pairs::new());
-        Needs {
-            least: self
-                .needed(choice, &self.least(combinations), &message_gaps)
+    fn space_requirements(
+        &self,
+        choice: &LayoutChoice,
+        combinations: &[(i32, Cards)],
+    ) -> SpaceRequirements {
+        let message_gaps = self.message_space_per_gap(choice, &RolePairs::new());
+        SpaceRequirements {
+            main_size_min: self
+                .required_main_and_cross(choice, &self.smallest_cards(combinations), &message_gaps)
                 .0,
-            ways: message_gaps,
-            of_forms: vec![OnceCell::new(); combinations.len()],
+            message_gaps,
+            by_combination: vec![OnceCell::new(); combinations.len()],
         }
     }
 
     /// Returns the main and the cross size that these cards need.
-    fn needed(&self, choice: &Choice, cards: &Cards, message_gaps: &[i32]) -> (i32, i32) {
-        let blocks = self.blocks(choice, cards);
-        let gaps = self.gaps(&blocks, choice, message_gaps);
+    fn required_main_and_cross(
+        &self,
+        choice: &LayoutChoice,
+        cards: &Cards,
+        message_gaps: &[i32],
+    ) -> (i32, i32) {
+        let blocks = self.measure_blocks(choice, cards);
+        let gaps = self.gap_sizes(&blocks, choice, message_gaps);
 
         // In a picture of size 0, the spare space is the negative of what is needed.
-        let (_, main_spare) = self.lengthwise(0, choice, &blocks, &gaps);
-        let cross_spare = self.crosswise(0, choice, &blocks, 0).length;
+        let (_, main_spare) = self.main_start_and_spare(0, choice, &blocks, &gaps);
+        let cross_spare = self.available_cross_extent(0, choice, &blocks, 0).length;
 
-        let widest_column = self.seatings[choice.seating]
+        let widest_column = self.assignments[choice.assignment_index]
             .columns
             .iter()
-            .map(|column| self.breadth(column, &blocks, choice))
+            .map(|column| self.column_cross_size(column, &blocks, choice))
             .max();
         (-main_spare, widest_column.unwrap_or(0) - cross_spare)
     }
 
     /// Returns the size of a column on the main axis.
-    fn depth(&self, column: &[usize], blocks: &[Block]) -> i32 {
+    fn column_main_size(&self, column: &[usize], blocks: &[RoleBlock]) -> i32 {
         column
             .iter()
-            .map(|role| blocks[*role].depth)
+            .map(|role| blocks[*role].main_size)
             .max()
             .unwrap_or(0)
     }
 
     /// Returns where the first column begins, and the spare space on the main axis, which is
     /// negative if the columns do not fit.
-    fn lengthwise(
+    fn main_start_and_spare(
         &self,
         main_size: i32,
-        choice: &Choice,
-        blocks: &[Block],
+        choice: &LayoutChoice,
+        blocks: &[RoleBlock],
         gaps: &[i32],
     ) -> (i32, i32) {
-        let Frame { beside, title } = self.frame(blocks, choice);
-        let (end, top) = if !self.room.is_tall {
+        let ClusterPadding { beside, title } = self.cluster_padding(blocks, choice);
+        let (end, top) = if !self.viewport.is_tall {
             (beside, 0)
         } else if title > 0 {
-            (choice.letters.value, self.name(choice) + title)
+            (
+                choice.font.value_size,
+                self.role_name_height(choice) + title,
+            )
         } else {
-            (0, self.name(choice))
+            (0, self.role_name_height(choice))
         };
 
-        let columns_size: i32 = self.seatings[choice.seating]
+        let columns_size: i32 = self.assignments[choice.assignment_index]
             .columns
             .iter()
-            .map(|column| self.depth(column, blocks))
+            .map(|column| self.column_main_size(column, blocks))
             .sum();
         let gaps: i32 = gaps.iter().sum();
-        let spare = main_size - 2 * RIM - top - 2 * end - gaps - columns_size;
-        (RIM + top + end, spare)
+        let spare = main_size - 2 * MARGIN - top - 2 * end - gaps - columns_size;
+        (MARGIN + top + end, spare)
     }
 
     /// Returns the interval of the cross axis that is left for columns after margins, names, the
     /// cluster's box and the lane for detours.
-    fn crosswise(
+    fn available_cross_extent(
         &self,
         cross_size: i32,
-        choice: &Choice,
-        blocks: &[Block],
+        choice: &LayoutChoice,
+        blocks: &[RoleBlock],
         lane_width: i32,
-    ) -> Span {
-        let Frame { beside, title } = self.frame(blocks, choice);
-        let (before, after) = if self.room.is_tall {
+    ) -> CrossExtent {
+        let ClusterPadding { beside, title } = self.cluster_padding(blocks, choice);
+        let (before, after) = if self.viewport.is_tall {
             (beside, beside)
         } else if title > 0 {
-            (self.name(choice) + title, choice.letters.value)
+            (
+                self.role_name_height(choice) + title,
+                choice.font.value_size,
+            )
         } else {
-            (self.name(choice), 0)
+            (self.role_name_height(choice), 0)
         };
-        let free = cross_size - 2 * RIM - before - after - lane_width;
-        Span {
-            middle: RIM + before + free / 2 - cross_size / 2,
+        let free = cross_size - 2 * MARGIN - before - after - lane_width;
+        CrossExtent {
+            middle: MARGIN + before + free / 2 - cross_size / 2,
             length: free,
         }
     }
 
     /// Places all actors in a picture of this size, with a lane for the pairs in `detours`. `None`
     /// if they do not fit.
-    fn place_with(
+    fn place_actors(
         &self,
-        choice: &Choice,
+        choice: &LayoutChoice,
         cards: &Cards,
         size: Size,
-        detours: &Pairs,
+        detours: &RolePairs,
     ) -> Option<Draft<'_>> {
-        let (main_size, cross_size) = self.turned(size);
-        let is_tall = self.room.is_tall;
+        let (main_size, cross_size) = self.to_main_and_cross(size);
+        let is_tall = self.viewport.is_tall;
 
-        let mut blocks = self.blocks(choice, cards);
-        let mut gaps = self.gaps(&blocks, choice, &self.ways(choice, detours));
-        let (start, mut spare) = self.lengthwise(main_size, choice, &blocks, &gaps);
+        let mut blocks = self.measure_blocks(choice, cards);
+        let mut gaps = self.gap_sizes(
+            &blocks,
+            choice,
+            &self.message_space_per_gap(choice, detours),
+        );
+        let (start, mut spare) = self.main_start_and_spare(main_size, choice, &blocks, &gaps);
         if spare < 0 {
             return None;
         }
@@ -1264,22 +1396,22 @@ impl<'a> Layout<'a> {
             .iter()
             .map(|pair| {
                 if is_tall {
-                    choice.letters.value
+                    choice.font.value_size
                 } else {
-                    self.message(*pair, choice).height.max(1)
+                    self.widest_message_size(*pair, choice).height.max(1)
                 }
             })
             .max()
             .unwrap_or(0);
 
-        let detour_lines = connection::around_all(self.scene, detours);
-        let lane_width = connection::lane_width(&detour_lines, message_thickness);
-        let free = self.crosswise(cross_size, choice, &blocks, lane_width);
+        let detour_lines = connection::ordered_detours(self.scene, detours);
+        let lane_width = connection::detour_lane_width(&detour_lines, message_thickness);
+        let free = self.available_cross_extent(cross_size, choice, &blocks, lane_width);
 
-        if !self.share(&mut blocks, free, choice) {
+        if !self.allocate_cross_axis(&mut blocks, free, choice) {
             return None;
         }
-        self.align(&mut blocks, free.length, choice);
+        self.equalize_and_space_cards(&mut blocks, free.length, choice);
 
         // Spare space goes to peers first, to make their connections long, and then to the gaps.
         let deepest = if is_tall {
@@ -1287,11 +1419,11 @@ impl<'a> Layout<'a> {
         } else {
             free.length * 9 / 4
         };
-        spare -= self.spread(&mut blocks, spare, deepest);
-        spare -= self.widen(&mut gaps, spare, choice, detours);
+        spare -= self.stretch_ellipses(&mut blocks, spare, deepest);
+        spare -= self.widen_gaps(&mut gaps, spare, choice, detours);
 
         // On a slide that scrolls, a picture is no taller than it needs to be.
-        let may_shrink = is_tall && self.room.heights.len() > 1;
+        let may_shrink = is_tall && self.viewport.heights.len() > 1;
         let size = Size {
             height: if may_shrink {
                 main_size - spare
@@ -1303,22 +1435,27 @@ impl<'a> Layout<'a> {
 
         let mut position = start + spare / 2 - main_size / 2;
 
-        for (index, column) in self.seatings[choice.seating].columns.iter().enumerate() {
-            let column_size = self.depth(column, &blocks);
+        for (index, column) in self.assignments[choice.assignment_index]
+            .columns
+            .iter()
+            .enumerate()
+        {
+            let column_size = self.column_main_size(column, &blocks);
             for role in column {
-                blocks[*role].start = position + (column_size - blocks[*role].depth) / 2;
+                blocks[*role].main_start = position + (column_size - blocks[*role].main_size) / 2;
             }
             position += column_size + gaps.get(index).unwrap_or(&0);
         }
 
         let tracks = self.tracks.iter();
-        let tracks =
-            tracks.filter(|(role, _)| matches!(blocks[**role].shape, Shape::Rail | Shape::Chain));
+        let tracks = tracks.filter(|(role, _)| {
+            matches!(blocks[**role].formation, Formation::Rail | Formation::Chain)
+        });
         Some(Draft {
-            arrangement: self.finished(choice, &blocks, size),
-            lane: Lane {
-                around: detour_lines,
-                thick: message_thickness,
+            arrangement: self.build_arrangement(choice, &blocks, size),
+            routing: Routing {
+                detours: detour_lines,
+                message_thickness,
                 tracks: tracks.map(|(role, tracks)| (*role, tracks)).collect(),
                 is_tall,
             },
@@ -1327,11 +1464,11 @@ impl<'a> Layout<'a> {
 
     /// Stretches ellipses along the main axis, each up to `size_max`. Returns how much space that
     /// takes.
-    fn spread(&self, blocks: &mut [Block], spare: i32, size_max: i32) -> i32 {
+    fn stretch_ellipses(&self, blocks: &mut [RoleBlock], spare: i32, size_max: i32) -> i32 {
         let is_alone = blocks.len() == 1;
-        let ellipses: Vec<&mut Block> = blocks
+        let ellipses: Vec<&mut RoleBlock> = blocks
             .iter_mut()
-            .filter(|block| block.shape == Shape::Ellipse)
+            .filter(|block| block.formation == Formation::Ellipse)
             .collect();
 
         let count = i32::try_from(ellipses.len()).expect("a cast has few roles");
@@ -1344,64 +1481,77 @@ impl<'a> Layout<'a> {
 
         let mut given = 0;
         for block in ellipses {
-            let more = share.min((size_max - block.depth).max(0));
-            block.depth += more;
+            let more = share.min((size_max - block.main_size).max(0));
+            block.main_size += more;
             given += more;
         }
         given
     }
 
     /// Turns positioned blocks into an arrangement, still without connections.
-    fn finished(&self, choice: &Choice, blocks: &[Block], size: Size) -> Arrangement {
+    fn build_arrangement(
+        &self,
+        choice: &LayoutChoice,
+        blocks: &[RoleBlock],
+        size: Size,
+    ) -> Arrangement {
         let mut actor_rects = BTreeMap::new();
         for (role, block) in blocks.iter().enumerate() {
-            let actors = self.scene.cast.actors_of(role);
-            for (actor, centre) in actors.zip(self.spots(role, block)) {
-                actor_rects.insert(actor, Area::around(centre, block.card.size()));
+            let actors = self.scene.cast.actors_of_role(role);
+            for (actor, centre) in actors.zip(self.actor_positions(role, block)) {
+                actor_rects.insert(actor, Rect::from_centre(centre, block.card.size()));
             }
         }
 
         let cards = blocks.iter().map(|block| Card::clone(&block.card));
         let mut arrangement = Arrangement {
-            letters: choice.letters,
+            font: choice.font,
             cards: cards.collect(),
-            at: actor_rects,
+            actor_rects,
             connections: Vec::new(),
-            names: Vec::new(),
+            name_positions: Vec::new(),
             cluster: None,
-            lines: if choice.lines == 0 { 2 } else { choice.lines },
+            message_lines_max: if choice.message_lines == 0 {
+                2
+            } else {
+                choice.message_lines
+            },
             size,
-            is_tall: self.room.is_tall,
+            is_tall: self.viewport.is_tall,
         };
 
-        self.add_names(&mut arrangement, choice);
-        self.add_frame(&mut arrangement, blocks, choice);
+        self.place_role_names(&mut arrangement, choice);
+        self.place_cluster_box(&mut arrangement, blocks, choice);
         arrangement
     }
 
     /// Returns the centres of a role's actors.
-    fn spots(&self, role: usize, block: &Block) -> Vec<Point> {
-        let Span { middle, length } = block.across;
-        let count = self.counts[role];
-        let (depth, _) = self.turned(block.card.size());
+    fn actor_positions(&self, role: usize, block: &RoleBlock) -> Vec<Point> {
+        let CrossExtent { middle, length } = block.cross_extent;
+        let count = self.actor_counts[role];
+        let (depth, _) = self.to_main_and_cross(block.card.size());
 
         // Coordinates on the main and the cross axis.
-        let positions: Vec<(i32, i32)> = match block.shape {
-            Shape::Ellipse => {
-                let first = match (self.room.is_tall, self.counts.len()) {
+        let positions: Vec<(i32, i32)> = match block.formation {
+            Formation::Ellipse => {
+                let first = match (self.viewport.is_tall, self.actor_counts.len()) {
                     // In a narrow picture, pairs of actors need the fewest rows.
-                    (true, _) if count % 2 == 0 => First::TopLeft,
-                    (true, _) | (_, 1) => First::Top,
-                    _ => First::Left,
+                    (true, _) if count % 2 == 0 => EllipseStart::TopLeft,
+                    (true, _) | (_, 1) => EllipseStart::Top,
+                    _ => EllipseStart::Left,
                 };
 
-                let centre = block.start + block.depth / 2;
-                let main_radius = (block.depth - depth) / 2;
-                let cross_radius = (length - block.length) / 2;
+                let centre = block.main_start + block.main_size / 2;
+                let main_radius = (block.main_size - depth) / 2;
+                let cross_radius = (length - block.actor_cross_size) / 2;
 
-                let unit_points = ellipse(count, first)
-                    .into_iter()
-                    .map(|(x, y)| if self.room.is_tall { (y, x) } else { (x, y) });
+                let unit_points = points_on_ellipse(count, first).into_iter().map(|(x, y)| {
+                    if self.viewport.is_tall {
+                        (y, x)
+                    } else {
+                        (x, y)
+                    }
+                });
                 unit_points
                     .map(|(main, cross)| {
                         (
@@ -1411,23 +1561,27 @@ impl<'a> Layout<'a> {
                     })
                     .collect()
             }
-            Shape::Chain => (0..count)
-                .map(|index| (block.start + depth / 2 + index * block.pitch, middle))
+            Formation::Chain => (0..count)
+                .map(|index| (block.main_start + depth / 2 + index * block.pitch, middle))
                 .collect(),
             _ => {
                 // The tracks of a rail lie after the actors, except for the first of several roles.
-                let is_before = role == 0 && self.counts.len() > 1;
-                let before = if is_before { block.depth - depth } else { 0 };
-                let main = block.start + before + depth / 2;
+                let is_before = role == 0 && self.actor_counts.len() > 1;
+                let before = if is_before {
+                    block.main_size - depth
+                } else {
+                    0
+                };
+                let main = block.main_start + before + depth / 2;
 
                 // Actors with a speech bubble above them stay level with the other roles if
                 // there is room.
-                let above = if self.room.is_tall {
+                let above = if self.viewport.is_tall {
                     0
                 } else {
-                    block.card.above / 2
+                    block.card.bubble_height / 2
                 };
-                let highest = middle - (length - block.length) / 2;
+                let highest = middle - (length - block.actor_cross_size) / 2;
                 let first = (middle - block.pitch * (count - 1) / 2 - above).max(highest);
                 (0..count)
                     .map(|index| (main, first + index * block.pitch))
@@ -1435,7 +1589,7 @@ impl<'a> Layout<'a> {
             }
         };
 
-        let is_tall = self.room.is_tall;
+        let is_tall = self.viewport.is_tall;
         positions
             .into_iter()
             .map(|(main, cross)| {
@@ -1449,56 +1603,65 @@ impl<'a> Layout<'a> {
     }
 
     /// Adds the names of the roles.
-    fn add_names(&self, arrangement: &mut Arrangement, choice: &Choice) {
-        let font = arrangement.letters;
-        let offset = font.part(55) + RING + 3;
+    fn place_role_names(&self, arrangement: &mut Arrangement, choice: &LayoutChoice) {
+        let font = arrangement.font;
+        let offset = font.percent_of_value_size(55) + RING_GAP + 3;
         let edge = arrangement.size.width / 2;
-        for role in 0..self.counts.len() {
-            let actors = self.scene.cast.actors_of(role);
+        for role in 0..self.actor_counts.len() {
+            let actors = self.scene.cast.actors_of_role(role);
             let bounds = actors
-                .map(|actor| arrangement.at[&actor])
-                .reduce(Area::union)
+                .map(|actor| arrangement.actor_rects[&actor])
+                .reduce(Rect::union)
                 .expect("a role has an actor");
 
             // Messages pass between two roles in one column, so the second name is below.
-            let is_crossed = self.seatings[choice.seating].columns.iter().any(|column| {
-                column[0] != role
-                    && column.contains(&role)
-                    && self.pairs.contains(&(column[0], role))
-            });
-            let y = if is_crossed && !self.room.is_tall {
+            let is_crossed = self.assignments[choice.assignment_index]
+                .columns
+                .iter()
+                .any(|column| {
+                    column[0] != role
+                        && column.contains(&role)
+                        && self.pairs.contains(&(column[0], role))
+                });
+            let y = if is_crossed && !self.viewport.is_tall {
                 bounds.bottom() + offset
             } else {
                 bounds.top() - offset
             };
 
-            let width = self.name_width(role, font);
-            let x = if self.room.is_tall {
+            let width = self.role_name_width(role, font);
+            let x = if self.viewport.is_tall {
                 // Above a row, a name begins where the first actor does.
                 bounds.left().min(edge - width).max(-edge)
             } else {
                 let x_max = (edge - width / 2).abs();
-                (bounds.x + arrangement.cards[role].aside).clamp(-x_max, x_max)
+                (bounds.x + arrangement.cards[role].body_offset_x).clamp(-x_max, x_max)
             };
-            arrangement.names.push(point(x, y));
+            arrangement.name_positions.push(point(x, y));
         }
     }
 
     /// Adds the box around the roles of a cluster, with space for its title.
-    fn add_frame(&self, arrangement: &mut Arrangement, blocks: &[Block], choice: &Choice) {
+    fn place_cluster_box(
+        &self,
+        arrangement: &mut Arrangement,
+        blocks: &[RoleBlock],
+        choice: &LayoutChoice,
+    ) {
         let Some(cluster) = &self.scene.cluster else {
             return;
         };
         let inside = arrangement
-            .at
+            .actor_rects
             .iter()
             .filter(|(actor, _)| cluster.roles.contains(&actor.role));
-        let Some(bounds) = inside.map(|(_, area)| *area).reduce(Area::union) else {
+        let Some(bounds) = inside.map(|(_, area)| *area).reduce(Rect::union) else {
             return;
         };
 
-        let Frame { beside, title } = self.frame(blocks, choice);
-        let width = measure::bold(&cluster.title, choice.letters.value) + choice.letters.value;
+        let ClusterPadding { beside, title } = self.cluster_padding(blocks, choice);
+        let width = measure::bold_text_width(&cluster.title, choice.font.value_size)
+            + choice.font.value_size;
         let wider = (width - bounds.width - 2 * beside).max(0) / 2;
         let left = bounds.left() - beside - wider;
         let right = bounds.right() + beside + wider;
@@ -1507,9 +1670,9 @@ impl<'a> Layout<'a> {
         let edge = arrangement.size.width / 2 - 2;
         let (left, right) = (left - (right - edge).max(0), right + (-edge - left).max(0));
 
-        let top = bounds.top() - self.name(choice) - title;
-        let bottom = bounds.bottom() + choice.letters.part(75);
-        arrangement.cluster = Some(Area::between(
+        let top = bounds.top() - self.role_name_height(choice) - title;
+        let bottom = bounds.bottom() + choice.font.percent_of_value_size(75);
+        arrangement.cluster = Some(Rect::from_corners(
             point(left.max(-edge), top),
             point(right.min(edge), bottom),
         ));
@@ -1517,62 +1680,63 @@ impl<'a> Layout<'a> {
 
     /// Whether the box around a cluster touches an actor of a role before or after it, which can
     /// happen if its title is long.
-    fn box_touches_others(&self, arrangement: &Arrangement) -> bool {
+    fn cluster_box_touches_outsider(&self, arrangement: &Arrangement) -> bool {
         let cluster = self.scene.cluster.as_ref().zip(arrangement.cluster);
         cluster.is_some_and(|(cluster, area)| {
             let [first, last] = [cluster.roles.first(), cluster.roles.last()];
             let is_outside = |role| Some(role) < first || Some(role) > last;
             arrangement
-                .at
+                .actor_rects
                 .iter()
-                .any(|(actor, rect)| is_outside(&actor.role) && area.meets(*rect, 2))
+                .any(|(actor, rect)| is_outside(&actor.role) && area.overlaps(*rect, 2))
         })
     }
 
     /// Arranges a cast that does not fit, in a picture larger than the viewport, which is then
     /// scaled down. No card covers another, and no message covers a card unless avoiding that would
     /// make the text tiny.
-    fn overflow(&self) -> Arrangement {
-        let &(value, row, _) = self.room.letters.last().expect("there are letters");
-        let font = Letters {
-            value,
-            row: value * row / 100,
+    fn arrange_oversized(&self) -> Arrangement {
+        let &(value, row, _) = self.viewport.fonts.last().expect("there are letters");
+        let font = FontMetrics {
+            value_size: value,
+            row_height: value * row / 100,
         };
 
-        let smallest = &Choice {
-            letters: font,
-            ..self.plans()[0]
+        let smallest = &LayoutChoice {
+            font,
+            ..self.choices_without_font()[0]
         };
-        let combinations = self.forms(font);
+        let combinations = self.card_combinations(font);
         let (_, cards) = combinations.first().expect("there is a form for each role");
-        let detours = self.distant(smallest);
+        let detours = self.non_adjacent_pairs(smallest);
 
-        let sizes = std::iter::successors(larger(&self.room.size()), larger);
+        let sizes =
+            std::iter::successors(next_larger_size(&self.viewport.size()), next_larger_size);
         let mut candidates = sizes
-            .filter_map(|size| self.place_with(smallest, cards, size, &detours))
-            .filter(|draft| !cards_meet(&draft.arrangement))
+            .filter_map(|size| self.place_actors(smallest, cards, size, &detours))
+            .filter(|draft| !any_cards_touch(&draft.arrangement))
             .map(|draft| Arrangement {
-                connections: self.lines(&draft, smallest).collect(),
+                connections: self.route_all_connections(&draft, smallest).collect(),
                 ..draft.arrangement
             });
         let first = candidates
             .next()
             .expect("in a large picture, everybody has a place");
 
-        if connection::are_clear(&first) {
+        if connection::are_connections_unobstructed(&first) {
             return first;
         }
         // Three more sizes nearly double the picture, which halves its text.
         candidates
             .take(3)
-            .find(connection::are_clear)
+            .find(connection::are_connections_unobstructed)
             .unwrap_or(first)
     }
 }
 
 /// Returns the next size to try for a picture that overflows. Never `None`; the `Option` is for
 /// `iter::successors`.
-fn larger(size: &Size) -> Option<Size> {
+fn next_larger_size(size: &Size) -> Option<Size> {
     Some(Size {
         width: size.width * 5 / 4,
         height: size.height * 5 / 4,
@@ -1580,17 +1744,18 @@ fn larger(size: &Size) -> Option<Size> {
 }
 
 /// Whether any two cards touch, which can happen with many peers on an ellipse.
-fn cards_meet(arrangement: &Arrangement) -> bool {
-    let cards: Vec<Area> = arrangement.at.values().copied().collect();
-    cards
-        .iter()
-        .enumerate()
-        .any(|(index, card)| cards[..index].iter().any(|earlier| earlier.meets(*card, 2)))
+fn any_cards_touch(arrangement: &Arrangement) -> bool {
+    let cards: Vec<Rect> = arrangement.actor_rects.values().copied().collect();
+    cards.iter().enumerate().any(|(index, card)| {
+        cards[..index]
+            .iter()
+            .any(|earlier| earlier.overlaps(*card, 2))
+    })
 }
 
 /// The position of the first point on an ellipse.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum First {
+enum EllipseStart {
     Left,
     Top,
     /// Beside the last point.
@@ -1598,23 +1763,25 @@ enum First {
 }
 
 /// Places `count` points on an ellipse stretched to fill the square from −1000 to 1000, clockwise.
-fn ellipse(count: i32, first: First) -> Vec<(i32, i32)> {
+fn points_on_ellipse(count: i32, first: EllipseStart) -> Vec<(i32, i32)> {
     let turn = std::f64::consts::TAU / f64::from(count);
     let start = match first {
-        First::Left => 0.5 * std::f64::consts::TAU,
-        First::Top => -0.25 * std::f64::consts::TAU,
-        First::TopLeft => -0.25 * std::f64::consts::TAU - turn / 2.0,
+        EllipseStart::Left => 0.5 * std::f64::consts::TAU,
+        EllipseStart::Top => -0.25 * std::f64::consts::TAU,
+        EllipseStart::TopLeft => -0.25 * std::f64::consts::TAU - turn / 2.0,
     };
 
     let points = (0..count).map(|index| (start + turn * f64::from(index)).sin_cos());
     let x: Vec<f64> = points.clone().map(|(_, x)| x).collect();
     let y: Vec<f64> = points.map(|(y, _)| y).collect();
-    stretched(&x).zip(stretched(&y)).collect()
+    normalize_to_thousandths(&x)
+        .zip(normalize_to_thousandths(&y))
+        .collect()
 }
 
 /// Scales numbers to fill the range from −1000 to 1000. The last digits of a sine differ between
 /// machines, and rounding removes them.
-fn stretched(values: &[f64]) -> impl Iterator<Item = i32> {
+fn normalize_to_thousandths(values: &[f64]) -> impl Iterator<Item = i32> {
     let min = values.iter().copied().fold(f64::MAX, f64::min);
     let max = values.iter().copied().fold(f64::MIN, f64::max);
     values

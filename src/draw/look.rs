@@ -10,13 +10,13 @@ use crate::deck::settings::RoleSettings;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::draw::theme;
 use crate::scene::cast::{Actor, Cast};
-use crate::table::keyed::Placed;
+use crate::table::keyed::Spanned;
 use std::collections::BTreeMap;
 use svg::node::element::{Circle, Element, Group, Path, Polygon, Rectangle};
 
 /// The colour and the shape of a role's actors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Look {
+pub struct RoleLook {
     /// The class that carries the role's colour in pictures and captions.
     pub class: &'static str,
     shape: Shape,
@@ -37,32 +37,32 @@ pub enum Shape {
 
 /// The available looks. A role named like one of these classes gets that look; roles with other
 /// names take the remaining ones in this order.
-const LOOKS: [Look; 7] = [
-    Look {
+const DEFAULT_LOOKS: [RoleLook; 7] = [
+    RoleLook {
         class: "server",
         shape: Shape::Square,
     },
-    Look {
+    RoleLook {
         class: "replica",
         shape: Shape::Drum,
     },
-    Look {
+    RoleLook {
         class: "proposer",
         shape: Shape::Arrow,
     },
-    Look {
+    RoleLook {
         class: "acceptor",
         shape: Shape::Hexagon,
     },
-    Look {
+    RoleLook {
         class: "learner",
         shape: Shape::Diamond,
     },
-    Look {
+    RoleLook {
         class: "primary",
         shape: Shape::Frame,
     },
-    Look {
+    RoleLook {
         class: "client",
         shape: Shape::Disc,
     },
@@ -86,79 +86,79 @@ pub const SHAPES: [(&str, Shape); 7] = [
 
 /// The colour and the shape that `deck.toml` sets for a role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Wish {
+struct LookOverride {
     class: Option<&'static str>,
     shape: Option<Shape>,
 }
 
 /// The looks of all roles of a deck.
 #[derive(Clone, Debug, Default)]
-pub struct Looks {
-    by_role: BTreeMap<String, Look>,
+pub struct RoleLooks {
+    by_role: BTreeMap<String, RoleLook>,
     /// The colours of individual actors, by role and in the order of their numbers.
-    of_actors: BTreeMap<String, Vec<&'static str>>,
+    actor_colours: BTreeMap<String, Vec<&'static str>>,
     /// The colours of the theme in light mode, by name.
-    light: BTreeMap<String, String>,
+    light_colours: BTreeMap<String, String>,
 }
 
-impl Looks {
+impl RoleLooks {
     /// Assigns each role a look: the one in `settings`, or else the default for its name, or else
     /// an unused one. Adds problems with the settings to `diagnostics`. A setting for a role that
     /// is not in `roles` is reported only if `is_complete`.
-    pub fn of(
+    pub fn assign(
         roles: &[String],
         is_complete: bool,
         settings: &[RoleSettings],
         diagnostics: &mut Diagnostics,
-    ) -> Looks {
-        let mut overrides: BTreeMap<&str, Wish> = BTreeMap::new();
+    ) -> RoleLooks {
+        let mut overrides: BTreeMap<&str, LookOverride> = BTreeMap::new();
         for role in settings {
             let name = role.role.value.as_str();
             if is_complete && !roles.iter().any(|known| known == name) {
-                let span = role.role.place.clone();
+                let span = role.role.span.clone();
                 let message = format!("no role of this deck is called `{name}`");
-                let remedy = suggest::remedy(name, roles.iter().map(String::as_str));
-                diagnostics.push(Diagnostic::mistake(span, message).help(remedy));
+                let remedy = suggest::unknown_name_help(name, roles.iter().map(String::as_str));
+                diagnostics.push(Diagnostic::error(span, message).help(remedy));
             }
 
             let colour = role.colour.as_ref();
             let shape = role.shape.as_ref();
-            let requested = Wish {
-                class: colour.and_then(|colour| colour_named(colour, diagnostics)),
-                shape: shape.and_then(|shape| shape_named(shape, diagnostics)),
+            let requested = LookOverride {
+                class: colour.and_then(|colour| parse_colour_name(colour, diagnostics)),
+                shape: shape.and_then(|shape| parse_shape_name(shape, diagnostics)),
             };
             overrides.insert(name, requested);
         }
 
-        let mut by_role: BTreeMap<String, Look> = BTreeMap::new();
+        let mut by_role: BTreeMap<String, RoleLook> = BTreeMap::new();
         let requested = |role: &str| overrides.get(role).copied().unwrap_or_default();
 
         // Roles whose look is fully determined come first, so that no other role takes it.
 
         for role in roles {
-            let Wish { class, shape } = requested(role);
-            let known = LOOKS.iter().find(|look| look.class == role);
+            let LookOverride { class, shape } = requested(role);
+            let known = DEFAULT_LOOKS.iter().find(|look| look.class == role);
             let class = class.or(known.map(|look| look.class));
             let shape = shape.or(known.map(|look| look.shape));
 
             if let (Some(class), Some(shape)) = (class, shape) {
-                by_role.insert(role.clone(), Look { class, shape });
+                by_role.insert(role.clone(), RoleLook { class, shape });
             }
         }
 
         // Then come those with a partial override, and each group is sorted by name. The order of
         // scenes must not matter, or a new one would swap the colours of roles on other slides.
         let mut others: Vec<&String> = roles.iter().collect();
-        others.sort_by_key(|role| (requested(role) == Wish::default(), *role));
+        others.sort_by_key(|role| (requested(role) == LookOverride::default(), *role));
 
         for role in others {
             if !by_role.contains_key(role) {
-                let look = free(requested(role), &by_role);
+                let look = pick_unused_look(requested(role), &by_role);
                 by_role.insert(role.clone(), look);
             }
         }
 
-        warn_if_alike(settings, &by_role, diagnostics);
+        warn_about_identical_looks(settings, &by_role, diagnostics);
 
         let mut of_actors = BTreeMap::new();
 
@@ -166,60 +166,62 @@ impl Looks {
             let colours = role
                 .colours
                 .iter()
-                .filter_map(|colour| colour_named(colour, diagnostics));
+                .filter_map(|colour| parse_colour_name(colour, diagnostics));
             of_actors.insert(role.role.value.clone(), colours.collect());
         }
 
-        Looks {
+        RoleLooks {
             by_role,
-            of_actors,
-            light: BTreeMap::new(),
+            actor_colours: of_actors,
+            light_colours: BTreeMap::new(),
         }
     }
 
     /// Records the light colours of the theme, which become attributes for hosts that block CSS.
-    pub fn in_theme(self, theme_css: &str) -> Looks {
-        let light = theme::colours(theme_css)
+    pub fn with_theme_colours(self, theme_css: &str) -> RoleLooks {
+        let light = theme::parse_theme_colours(theme_css)
             .into_iter()
             .map(|(name, colour)| (name.to_string(), colour.modes[0].clone()));
-        Looks {
-            light: light.collect(),
+        RoleLooks {
+            light_colours: light.collect(),
             ..self
         }
     }
 
     /// Looks up a colour of the theme in light mode.
-    pub fn light(&self, name: &str) -> Option<&str> {
-        self.light.get(name).map(String::as_str)
+    pub fn light_colour(&self, name: &str) -> Option<&str> {
+        self.light_colours.get(name).map(String::as_str)
     }
 
     /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
-    pub fn accent(&self, class: &str) -> Option<&str> {
+    pub fn accent_colour(&self, class: &str) -> Option<&str> {
         let colour = if class == "primary" { "server" } else { class };
-        COLOURS.contains(&colour).then(|| self.light(colour))?
+        COLOURS
+            .contains(&colour)
+            .then(|| self.light_colour(colour))?
     }
 
     /// Returns the look of a role, or the first default if the role is unknown.
-    pub fn get(&self, role: &str) -> Look {
-        self.by_role.get(role).copied().unwrap_or(LOOKS[0])
+    pub fn look_of_role(&self, role: &str) -> RoleLook {
+        self.by_role.get(role).copied().unwrap_or(DEFAULT_LOOKS[0])
     }
 
     /// Returns the look of an actor: that of its role, in its individual colour if it has one.
-    pub fn of_actor(&self, cast: &Cast, actor: Actor) -> Look {
+    pub fn look_of_actor(&self, cast: &Cast, actor: Actor) -> RoleLook {
         let role = cast.role_name(actor);
         let own = self
-            .of_actors
+            .actor_colours
             .get(role)
             .and_then(|all| all.get(usize::from(actor.number) - 1));
-        let look = self.get(role);
-        Look {
+        let look = self.look_of_role(role);
+        RoleLook {
             class: own.copied().unwrap_or(look.class),
             ..look
         }
     }
 
     /// Returns the colour class of each role, for highlighting role names in captions.
-    pub fn in_captions(&self, is_complete: bool) -> CaptionRoles {
+    pub fn to_caption_roles(&self, is_complete: bool) -> CaptionRoles {
         let mut roles = CaptionRoles {
             is_complete,
             ..CaptionRoles::default()
@@ -235,13 +237,13 @@ impl Looks {
 
 /// Picks a look that no role has yet and that satisfies `requested`: preferably one whose colour
 /// and shape are both unused, then one whose shape is unused, then any unused combination.
-fn free(requested: Wish, taken: &BTreeMap<String, Look>) -> Look {
+fn pick_unused_look(requested: LookOverride, taken: &BTreeMap<String, RoleLook>) -> RoleLook {
     // All combinations, those of `DEFAULT_LOOKS` first.
-    let mut pairs: Vec<Look> = (0..LOOKS.len())
+    let mut pairs: Vec<RoleLook> = (0..DEFAULT_LOOKS.len())
         .flat_map(|shift| {
-            (0..LOOKS.len()).map(move |index| Look {
-                class: LOOKS[(index + shift) % LOOKS.len()].class,
-                shape: LOOKS[index].shape,
+            (0..DEFAULT_LOOKS.len()).map(move |index| RoleLook {
+                class: DEFAULT_LOOKS[(index + shift) % DEFAULT_LOOKS.len()].class,
+                shape: DEFAULT_LOOKS[index].shape,
             })
         })
         .collect();
@@ -266,9 +268,9 @@ fn free(requested: Wish, taken: &BTreeMap<String, Look>) -> Look {
 }
 
 /// Warns if the settings make a role look like another.
-fn warn_if_alike(
+fn warn_about_identical_looks(
     settings: &[RoleSettings],
-    looks: &BTreeMap<String, Look>,
+    looks: &BTreeMap<String, RoleLook>,
     diagnostics: &mut Diagnostics,
 ) {
     for (index, role) in settings.iter().enumerate() {
@@ -290,12 +292,15 @@ fn warn_if_alike(
         if let Some((other, _)) = others.find(|(other, _)| !is_earlier(other)) {
             let message = format!("`{name}` and `{other}` look the same");
             let help = "give one of them another colour or another shape";
-            diagnostics.push(Diagnostic::warning(role.role.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::warning(role.role.span.clone(), message).help(help));
         }
     }
 }
 
-fn colour_named(colour: &Placed<String>, diagnostics: &mut Diagnostics) -> Option<&'static str> {
+fn parse_colour_name(
+    colour: &Spanned<String>,
+    diagnostics: &mut Diagnostics,
+) -> Option<&'static str> {
     let known = COLOURS.into_iter().find(|known| *known == colour.value);
 
     if known.is_none() {
@@ -304,23 +309,23 @@ fn colour_named(colour: &Placed<String>, diagnostics: &mut Diagnostics) -> Optio
             "use one of the theme's colours, which are named after roles: {}",
             COLOURS.map(|colour| format!("`{colour}`")).join(", ")
         );
-        diagnostics.push(Diagnostic::mistake(colour.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::error(colour.span.clone(), message).help(help));
     }
     known
 }
 
-fn shape_named(shape: &Placed<String>, diagnostics: &mut Diagnostics) -> Option<Shape> {
+fn parse_shape_name(shape: &Spanned<String>, diagnostics: &mut Diagnostics) -> Option<Shape> {
     let known = SHAPES.iter().find(|(name, _)| *name == shape.value);
     if known.is_none() {
         let message = format!("unknown shape `{}`", shape.value);
-        let remedy = suggest::remedy(&shape.value, SHAPES.map(|(name, _)| name));
-        diagnostics.push(Diagnostic::mistake(shape.place.clone(), message).help(remedy));
+        let remedy = suggest::unknown_name_help(&shape.value, SHAPES.map(|(name, _)| name));
+        diagnostics.push(Diagnostic::error(shape.span.clone(), message).help(remedy));
     }
     known.map(|(_, shape)| *shape)
 }
 
 /// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
-pub fn initial_shift(look: Look, radius: i32) -> i32 {
+pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
     match look.shape {
         Shape::Drum => radius * 22 / 100,
         _ => 0,
@@ -328,17 +333,17 @@ pub fn initial_shift(look: Look, radius: i32) -> i32 {
 }
 
 /// Draws the shape of a look, centred on (0, 0).
-pub fn shape(look: Look, radius: i32) -> Element {
+pub fn draw_shape(look: RoleLook, radius: i32) -> Element {
     // The corners of polygons are in percent of the radius.
     let points: &[(i32, i32)] = match look.shape {
         Shape::Disc => return Circle::new().set("r", radius).into(),
-        Shape::Square => return square(radius * 88 / 100, radius / 6).into(),
+        Shape::Square => return draw_rounded_square(radius * 88 / 100, radius / 6).into(),
         Shape::Frame => {
-            let inner = square(radius * 72 / 100, radius / 10).set("class", "inset");
-            let outer = square(radius * 94 / 100, radius / 6);
+            let inner = draw_rounded_square(radius * 72 / 100, radius / 10).set("class", "inset");
+            let outer = draw_rounded_square(radius * 94 / 100, radius / 6);
             return Group::new().add(outer).add(inner).into();
         }
-        Shape::Drum => return drum(radius).into(),
+        Shape::Drum => return draw_drum(radius).into(),
         Shape::Arrow => &[(-90, -84), (40, -84), (104, 0), (40, 84), (-90, 84)],
         Shape::Hexagon => &[
             (-54, -94),
@@ -359,7 +364,7 @@ pub fn shape(look: Look, radius: i32) -> Element {
     Polygon::new().set("points", points).into()
 }
 
-fn square(half_side: i32, corner_radius: i32) -> Rectangle {
+fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
     Rectangle::new()
         .set("x", -half_side)
         .set("y", -half_side)
@@ -369,7 +374,7 @@ fn square(half_side: i32, corner_radius: i32) -> Rectangle {
 }
 
 /// Draws a cylinder, the usual symbol for storage.
-fn drum(radius: i32) -> Group {
+fn draw_drum(radius: i32) -> Group {
     let (w, top, lid) = (radius * 88 / 100, radius * 66 / 100, radius * 26 / 100);
     let (left, wide) = (-w, 2 * w);
     let ring = format!("M{left} {}a{w} {lid} 0 0 0 {wide} 0", -top);
@@ -387,19 +392,25 @@ fn drum(radius: i32) -> Group {
 
 #[cfg(test)]
 mod tests {
-    use super::{COLOURS, LOOKS, Looks};
+    use super::{COLOURS, DEFAULT_LOOKS, RoleLooks};
     use crate::deck::ROLES;
 
-    fn looks(roles: &[&str]) -> Looks {
+    fn default_looks_for(roles: &[&str]) -> RoleLooks {
         let roles: Vec<String> = roles.iter().map(ToString::to_string).collect();
-        Looks::of(&roles, true, &[], &mut Vec::new())
+        RoleLooks::assign(&roles, true, &[], &mut Vec::new())
     }
 
     #[test]
     fn every_role_that_a_caption_can_colour_has_a_look() {
         for role in ROLES {
-            assert!(LOOKS.iter().any(|look| look.class == role), "{role}");
-            assert_eq!(looks(&["voter", role]).get(role).class, role);
+            assert!(
+                DEFAULT_LOOKS.iter().any(|look| look.class == role),
+                "{role}"
+            );
+            assert_eq!(
+                default_looks_for(&["voter", role]).look_of_role(role).class,
+                role
+            );
         }
         assert!(COLOURS.iter().all(|colour| ROLES.contains(colour)));
     }
@@ -422,22 +433,25 @@ mod tests {
             "learner",
             "tail",
         ];
-        let all = looks(&names);
+        let all = default_looks_for(&names);
         for (index, name) in names.iter().enumerate() {
-            let look = all.get(name);
+            let look = all.look_of_role(name);
             assert!(
-                names[..index].iter().all(|other| all.get(other) != look),
+                names[..index]
+                    .iter()
+                    .all(|other| all.look_of_role(other) != look),
                 "{name}: {look:?}"
             );
         }
-        assert_eq!(all.get("acceptor").class, "acceptor");
+        assert_eq!(all.look_of_role("acceptor").class, "acceptor");
     }
 
     #[test]
     fn roles_keep_their_looks_when_scenes_name_them_in_another_order() {
-        let [one, other] = [["boss", "node"], ["node", "boss"]].map(|names| looks(&names));
-        assert_eq!(one.get("boss"), other.get("boss"));
-        assert_eq!(one.get("node"), other.get("node"));
+        let [one, other] =
+            [["boss", "node"], ["node", "boss"]].map(|names| default_looks_for(&names));
+        assert_eq!(one.look_of_role("boss"), other.look_of_role("boss"));
+        assert_eq!(one.look_of_role("node"), other.look_of_role("node"));
     }
 
     #[test]
@@ -450,10 +464,10 @@ mod tests {
             "witness",
             "judge",
         ];
-        let all = looks(&names);
+        let all = default_looks_for(&names);
         for (index, name) in names.iter().enumerate() {
             for other in &names[..index] {
-                let (one, other) = (all.get(name), all.get(other));
+                let (one, other) = (all.look_of_role(name), all.look_of_role(other));
                 assert!(
                     one.class != other.class && one.shape != other.shape,
                     "{one:?} {other:?}"

@@ -5,54 +5,54 @@
 
 /// The width of a bold text, in percent of the font size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Width(i64);
+pub struct TextWidth(i64);
 
-impl Width {
+impl TextWidth {
     /// Measures a text.
-    pub fn of(text: &str) -> Width {
-        Width(text.chars().map(advance).sum())
+    pub fn measure(text: &str) -> TextWidth {
+        TextWidth(text.chars().map(advance_width).sum())
     }
 
     /// Returns the width in units when set in bold.
-    pub fn bold(self, font_size: i32) -> i32 {
-        part(self.0, font_size)
+    pub fn bold_at_size(self, font_size: i32) -> i32 {
+        percent_rounded_up(self.0, font_size)
     }
 
     /// Returns the width in units when set in regular weight, estimated as 89 % of bold.
-    pub fn regular(self, font_size: i32) -> i32 {
-        part(self.bold(font_size).into(), 89)
+    pub fn regular_at_size(self, font_size: i32) -> i32 {
+        percent_rounded_up(self.bold_at_size(font_size).into(), 89)
     }
 }
 
 /// Returns `percent` of a length, rounded up so that text never gets less space than it needs.
-fn part(length: i64, percent: i32) -> i32 {
+fn percent_rounded_up(length: i64, percent: i32) -> i32 {
     i32::try_from((length * i64::from(percent) + 99) / 100).unwrap_or(i32::MAX)
 }
 
 /// The widths of the words of a text, from which its line breaks follow at any font size.
 #[derive(Debug, PartialEq, Eq)]
-pub struct WordWidths(Vec<Width>);
+pub struct WordWidths(Vec<TextWidth>);
 
 impl WordWidths {
     /// Measures each word of a text.
-    pub fn of(text: &str) -> WordWidths {
-        WordWidths(text.split_whitespace().map(Width::of).collect())
+    pub fn measure(text: &str) -> WordWidths {
+        WordWidths(text.split_whitespace().map(TextWidth::measure).collect())
     }
 
     /// Returns the number of lines that [`wrap_text`] would produce.
-    pub fn n_lines(&self, font_size: i32, width_max: i32) -> usize {
-        self.breaks(font_size, width_max)
+    pub fn count_wrapped_lines(&self, font_size: i32, width_max: i32) -> usize {
+        self.line_starts(font_size, width_max)
             .filter(|starts_line| *starts_line)
             .count()
     }
 
     /// Wraps greedily, and yields for each word whether it begins a line.
-    fn breaks(&self, font_size: i32, width_max: i32) -> impl Iterator<Item = bool> {
-        let mut line: Option<Width> = None;
+    fn line_starts(&self, font_size: i32, width_max: i32) -> impl Iterator<Item = bool> {
+        let mut line: Option<TextWidth> = None;
 
         self.0.iter().map(move |word| {
-            let longer = line.map(|line| Width(line.0 + advance(' ') + word.0));
-            let longer = longer.filter(|line| line.bold(font_size) <= width_max);
+            let longer = line.map(|line| TextWidth(line.0 + advance_width(' ') + word.0));
+            let longer = longer.filter(|line| line.bold_at_size(font_size) <= width_max);
             line = longer.or(Some(*word));
             longer.is_none()
         })
@@ -60,23 +60,23 @@ impl WordWidths {
 }
 
 /// Returns the width of `text` in units when set in bold.
-pub fn bold(text: &str, font_size: i32) -> i32 {
-    Width::of(text).bold(font_size)
+pub fn bold_text_width(text: &str, font_size: i32) -> i32 {
+    TextWidth::measure(text).bold_at_size(font_size)
 }
 
 /// Returns the width of `text` in units when set in regular weight.
-pub fn regular(text: &str, font_size: i32) -> i32 {
-    Width::of(text).regular(font_size)
+pub fn regular_text_width(text: &str, font_size: i32) -> i32 {
+    TextWidth::measure(text).regular_at_size(font_size)
 }
 
 /// Breaks `text` at spaces into lines no wider than `width_max`. A longer word gets its own line.
-pub fn wrap(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
-    let widths = WordWidths::of(text);
+pub fn wrap_text(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
+    let widths = WordWidths::measure(text);
     let mut lines: Vec<String> = Vec::new();
 
     for (word, breaks) in text
         .split_whitespace()
-        .zip(widths.breaks(font_size, width_max))
+        .zip(widths.line_starts(font_size, width_max))
     {
         match lines.last_mut() {
             Some(line) if !breaks => line.extend([" ", word]),
@@ -89,7 +89,7 @@ pub fn wrap(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
 
 /// Estimates the advance width of a character, in percent of the font size.
 #[inline]
-fn advance(character: char) -> i64 {
+fn advance_width(character: char) -> i64 {
     match character {
         // Accents, vowel signs, and marks that only change the direction of a text.
         '\u{300}'..='\u{36F}'
@@ -110,39 +110,45 @@ fn advance(character: char) -> i64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{WordWidths, bold, regular, wrap};
+    use super::{WordWidths, bold_text_width, regular_text_width, wrap_text};
 
     #[test]
     fn width_grows_with_text_size_and_weight() {
-        assert_eq!(bold("", 32), 0);
-        assert_eq!(bold("o", 100), 72);
-        assert!(regular("prepared", 32) < bold("prepared", 32));
-        assert!(bold("漢字", 32) > bold("ab", 32));
+        assert_eq!(bold_text_width("", 32), 0);
+        assert_eq!(bold_text_width("o", 100), 72);
+        assert!(regular_text_width("prepared", 32) < bold_text_width("prepared", 32));
+        assert!(bold_text_width("漢字", 32) > bold_text_width("ab", 32));
     }
 
     #[test]
     fn text_wraps_between_words_only() {
         assert_eq!(
-            wrap("one cluster, one request", 30, 260),
+            wrap_text("one cluster, one request", 30, 260),
             ["one cluster,", "one request"]
         );
-        assert_eq!(wrap("indivisible", 30, 10), ["indivisible"]);
-        assert!(wrap("  ", 30, 100).is_empty());
+        assert_eq!(wrap_text("indivisible", 30, 10), ["indivisible"]);
+        assert!(wrap_text("  ", 30, 100).is_empty());
     }
 
     #[test]
     fn a_word_joins_a_line_exactly_if_the_whole_line_fits() {
         let text = "one cluster, one request";
-        let widths = WordWidths::of(text);
+        let widths = WordWidths::measure(text);
         for size in [7, 30, 1_602] {
-            assert_eq!(widths.n_lines(size, bold(text, size)), 1);
-            assert_eq!(widths.n_lines(size, bold(text, size) - 1), 2);
+            assert_eq!(
+                widths.count_wrapped_lines(size, bold_text_width(text, size)),
+                1
+            );
+            assert_eq!(
+                widths.count_wrapped_lines(size, bold_text_width(text, size) - 1),
+                2
+            );
         }
     }
 
     #[test]
     fn no_word_is_too_long_to_be_measured() {
         let text = format!("a {}", "w".repeat(65_000));
-        assert_eq!(wrap(&text, 1_602, 118_400).len(), 2);
+        assert_eq!(wrap_text(&text, 1_602, 118_400).len(), 2);
     }
 }

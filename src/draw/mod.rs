@@ -1,7 +1,7 @@
 //! Turns a scene into SVG.
 //!
 //! Lengths are integers in SVG user units, so the same scene gives the same bytes on every machine.
-//! [`markup::serialize_svg`] escapes all text in a picture, and [`number::format_number`] formats
+//! [`serialize_svg::serialize_svg`] escapes all text in a picture, and [`number::format_number`] formats
 //! the few fractions.
 
 pub mod animation;
@@ -24,11 +24,11 @@ pub mod stage;
 pub mod theme;
 mod unstyled;
 
-use crate::draw::look::Looks;
+use crate::draw::look::RoleLooks;
 use svg::node::element::Element;
 
 /// Serializes an SVG element for inlining in HTML, where it needs no XML namespace.
-fn in_html(mut svg: Element, looks: &Looks) -> String {
+fn to_inline_svg(mut svg: Element, looks: &RoleLooks) -> String {
     svg.get_attributes_mut().remove("xmlns");
-    unstyled::markup(&svg, looks)
+    unstyled::serialize_svg(&svg, looks)
 }

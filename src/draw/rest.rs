@@ -6,99 +6,102 @@
 //! others, until nothing changes. `web/player/draw/rest.js` follows the same rule while a page
 //! plays.
 
-use crate::draw::area::{Area, Point, Size, point};
+use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::Arrangement;
-use crate::draw::connection::CLEAR;
+use crate::draw::connection::CLEARANCE;
 use crate::scene::cast::Actor;
 use std::ops::Range;
 
 /// The offsets from its line at which a message still touches it, in halves of its size.
-const ASIDE: [(i32, i32); 5] = [(0, 0), (0, -1), (0, 1), (-1, 0), (1, 0)];
+const SIDE_OFFSETS: [(i32, i32); 5] = [(0, 0), (0, -1), (0, 1), (-1, 0), (1, 0)];
 /// The scales to try for messages, in percent. A smaller one is used if more messages then fit.
 const SCALES: [i32; 3] = [100, 85, 70];
 /// The width and height of a message that shows only one letter, in percent of the font size.
-const SHORT: i32 = 140;
+const ABBREVIATED_SIZE: i32 = 140;
 /// The number of intervals between the candidate positions on a line.
-const STEPS: i32 = 32;
+const SAMPLES_PER_LINE: i32 = 32;
 /// The maximum number of passes of the local search.
-const PASSES: usize = 6;
+const PASSES_MAX: usize = 6;
 /// The distance that messages keep from each other and from the names of roles.
-const AIR: i32 = 2;
+const MESSAGE_GAP: i32 = 2;
 /// The costs of covering another message, and of overtaking one on the same line.
-const COVERS: f64 = 20.0;
-const OVERTAKES: f64 = 20.0;
+const OVERLAP_COST: f64 = 20.0;
+const OVERTAKE_COST: f64 = 20.0;
 /// The cost of being nearer to another line than to its own, by more than the tolerance in units.
-const STRAYS: f64 = 50.0;
-const STRAYS_FROM: f64 = 2.0;
+const STRAY_COST: f64 = 50.0;
+const STRAY_TOLERANCE: f64 = 2.0;
 
 /// The corners of a line, including both ends.
-pub type Line = Vec<Point>;
+pub type Polyline = Vec<Point>;
 
 /// A message that needs a resting position.
 #[derive(Debug)]
-pub struct Message {
+pub struct MessageToPlace {
     /// The sender and the receiver.
     pub ends: (Actor, Actor),
     /// Its line, from the sender to the receiver.
-    pub line: Line,
+    pub line: Polyline,
     /// The size of its pill.
     pub size: Size,
     /// The fraction of the free part of its line at which it would rest if it were alone.
-    pub wish: f64,
+    pub preferred_fraction: f64,
     /// When it rests. It keeps away only from those that rest at the same time.
     pub time: Range<u32>,
 }
 
 /// The area in which messages are placed, with its obstacles.
 #[derive(Debug)]
-pub struct Space<'a> {
+pub struct PlacementArea<'a> {
     /// Where the actors and the lines between them are.
     pub arrangement: &'a Arrangement,
     /// The bounding boxes of the actors.
-    pub actors: Vec<Area>,
+    pub actors: Vec<Rect>,
     /// The bounding boxes of the names of the roles.
-    pub names: Vec<Area>,
+    pub names: Vec<Rect>,
     /// The bounds that messages stay within.
-    pub frame: Area,
+    pub bounds: Rect,
 }
 
 /// A resting position of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct Placement {
     /// The rectangle that it covers.
-    pub area: Area,
+    pub rect: Rect,
     /// How far along its line it is, from 0 to 1.
-    pub part: f64,
+    pub fraction: f64,
     /// The fractions between which the message can move along the line without covering anything.
-    pub open: (f64, f64),
+    pub free_range: (f64, f64),
     /// Whether there is only room for the first letter of its text.
-    pub is_short: bool,
+    pub is_abbreviated: bool,
     /// Its projection on the direction of the line, unnormalized, to order the messages on it.
-    ahead: f64,
+    progress: f64,
     /// The cost of this position, regardless of other messages.
     cost: f64,
 }
 
-impl Place {
+impl Placement {
     /// Returns `text`, or only its first letter if there is no room for more.
-    pub fn label(&self, text: &str) -> String {
+    pub fn abbreviate_if_needed(&self, text: &str) -> String {
         let chars = text.chars();
-        let count = if self.is_short { 1 } else { usize::MAX };
+        let count = if self.is_abbreviated { 1 } else { usize::MAX };
         chars.take(count).collect()
     }
 }
 
 /// Places messages, which are given in the order of sending. Also returns their scale in percent.
-pub fn places(messages: &[Message], space: &Space<'_>) -> (Vec<Place>, i32) {
-    let mut best: Option<(usize, Vec<Place>, i32)> = None;
+pub fn place_messages(
+    messages: &[MessageToPlace],
+    space: &PlacementArea<'_>,
+) -> (Vec<Placement>, i32) {
+    let mut best: Option<(usize, Vec<Placement>, i32)> = None;
     for scale in SCALES {
         let choices: Vec<_> = messages
             .iter()
-            .map(|message| choices(message, space, scale))
+            .map(|message| candidate_placements(message, space, scale))
             .collect();
 
         for is_reversed in [false, true] {
-            let (n_misfits, placements) = placed(messages, &choices, is_reversed);
+            let (n_misfits, placements) = optimize_placements(messages, &choices, is_reversed);
             if n_misfits == 0 {
                 return (placements, scale);
             }
@@ -116,15 +119,15 @@ pub fn places(messages: &[Message], space: &Space<'_>) -> (Vec<Place>, i32) {
 /// Moves each message to its cheapest position given the others, in the order of sending or the
 /// reverse, until nothing changes. Also returns how many overlap, are out of order or are
 /// abbreviated.
-fn placed(
-    messages: &[Message],
-    candidates: &[Vec<Place>],
+fn optimize_placements(
+    messages: &[MessageToPlace],
+    candidates: &[Vec<Placement>],
     is_reversed: bool,
-) -> (usize, Vec<Place>) {
-    let mut placements: Vec<Option<Place>> = vec![None; messages.len()];
+) -> (usize, Vec<Placement>) {
+    let mut placements: Vec<Option<Placement>> = vec![None; messages.len()];
 
     let mut n_misfits = 0;
-    for _ in 0..PASSES {
+    for _ in 0..PASSES_MAX {
         let before = placements.clone();
         n_misfits = 0;
 
@@ -143,13 +146,13 @@ fn placed(
                 if candidate.cost >= best_cost {
                     break;
                 }
-                let cost = cost_among(messages, &placements, index, candidate, best_cost);
+                let cost = cost_among_others(messages, &placements, index, candidate, best_cost);
                 if cost < best_cost {
                     (best_cost, best) = (cost, *candidate);
                 }
             }
 
-            n_misfits += usize::from(best_cost >= COVERS || best.is_short);
+            n_misfits += usize::from(best_cost >= OVERLAP_COST || best.is_abbreviated);
             placements[index] = Some(best);
         }
 
@@ -162,19 +165,23 @@ fn placed(
 
 /// Returns all candidate positions of a message, cheapest first. It is abbreviated only if its full
 /// size fits nowhere.
-fn choices(message: &Message, space: &Space<'_>, scale_percent: i32) -> Vec<Place> {
+fn candidate_placements(
+    message: &MessageToPlace,
+    space: &PlacementArea<'_>,
+    scale_percent: i32,
+) -> Vec<Placement> {
     let size = Size {
         width: message.size.width * scale_percent / 100,
         height: message.size.height * scale_percent / 100,
     };
-    let abbreviated = space.arrangement.letters.name() * SHORT / 100;
+    let abbreviated = space.arrangement.font.label_size() * ABBREVIATED_SIZE / 100;
     let abbreviated = Size {
         width: abbreviated,
         height: abbreviated,
     };
 
     for (size, is_abbreviated) in [(size, false), (abbreviated, true)] {
-        let mut free = free_places(message, space, size, is_abbreviated);
+        let mut free = unobstructed_placements(message, space, size, is_abbreviated);
         if !free.is_empty() {
             free.sort_by(|a, b| a.cost.total_cmp(&b.cost));
             return free;
@@ -182,38 +189,39 @@ fn choices(message: &Message, space: &Space<'_>, scale_percent: i32) -> Vec<Plac
     }
 
     // Nothing fits anywhere.
-    let area = Area::around(along(&message.line, 0.5), abbreviated);
-    vec![Place {
-        area,
-        part: 0.5,
-        open: (0.5, 0.5),
-        is_short: true,
-        ahead: 0.0,
-        cost: COVERS,
+    let area = Rect::from_centre(point_at_fraction(&message.line, 0.5), abbreviated);
+    vec![Placement {
+        rect: area,
+        fraction: 0.5,
+        free_range: (0.5, 0.5),
+        is_abbreviated: true,
+        progress: 0.0,
+        cost: OVERLAP_COST,
     }]
 }
 
 /// Returns the positions on and beside the line of a message at which it covers no actor and no
 /// name, each with its cost.
-fn free_places(
-    message: &Message,
-    space: &Space<'_>,
+fn unobstructed_placements(
+    message: &MessageToPlace,
+    space: &PlacementArea<'_>,
     size: Size,
     is_abbreviated: bool,
-) -> Vec<Place> {
-    let fractions = (0..=STEPS).map(|index| f64::from(index) / f64::from(STEPS));
+) -> Vec<Placement> {
+    let fractions =
+        (0..=SAMPLES_PER_LINE).map(|index| f64::from(index) / f64::from(SAMPLES_PER_LINE));
     let points: Vec<(f64, Point)> = fractions
-        .map(|fraction| (fraction, along(&message.line, fraction)))
+        .map(|fraction| (fraction, point_at_fraction(&message.line, fraction)))
         .collect();
 
-    let pieces = points.split(|(_, point)| !space.is_free(Area::around(*point, size)));
+    let pieces = points.split(|(_, point)| !space.is_unobstructed(Rect::from_centre(*point, size)));
     let longest = pieces.max_by_key(|piece| piece.len()).unwrap_or_default();
     let free_range = match longest {
         [] => (0.5, 0.5),
         [(first, _), ..] => (*first, longest[longest.len() - 1].0),
     };
 
-    let preferred = free_range.0 + (free_range.1 - free_range.0) * message.wish;
+    let preferred = free_range.0 + (free_range.1 - free_range.0) * message.preferred_fraction;
 
     let (from, to) = message.ends;
     let ends = (from.min(to), from.max(to));
@@ -230,20 +238,20 @@ fn free_places(
 
     let mut placements = Vec::new();
     for (fraction, Point { x, y }) in points {
-        for (right, down) in ASIDE {
+        for (right, down) in SIDE_OFFSETS {
             let centre = point(x + right * size.width / 2, y + down * size.height / 2);
-            let area = Area::around(centre, size);
-            if !space.is_free(area) {
+            let area = Rect::from_centre(centre, size);
+            if !space.is_unobstructed(area) {
                 continue;
             }
 
             // It must be clear to which line the message belongs.
-            let own = distance(&own, area);
-            let other = distance(&others, area);
-            let ambiguity = if other < own - STRAYS_FROM {
-                STRAYS
+            let own = distance_to_segments(&own, area);
+            let other = distance_to_segments(&others, area);
+            let ambiguity = if other < own - STRAY_TOLERANCE {
+                STRAY_COST
             } else {
-                (1.0 - other / f64::from(space.arrangement.letters.name())).max(0.0)
+                (1.0 - other / f64::from(space.arrangement.font.label_size())).max(0.0)
             };
 
             // Leaving the line costs as much as being off by three quarters of its length.
@@ -251,12 +259,12 @@ fn free_places(
             let cost = 2.0 * (fraction - preferred).abs() + aside + ambiguity;
             let progress =
                 (area.x - start.x) * (end.x - start.x) + (area.y - start.y) * (end.y - start.y);
-            placements.push(Place {
-                area,
-                part: fraction,
-                open: free_range,
-                is_short: is_abbreviated,
-                ahead: f64::from(progress),
+            placements.push(Placement {
+                rect: area,
+                fraction,
+                free_range,
+                is_abbreviated,
+                progress: f64::from(progress),
                 cost,
             });
         }
@@ -264,20 +272,20 @@ fn free_places(
     placements
 }
 
-impl Space<'_> {
+impl PlacementArea<'_> {
     /// Whether a message with this rectangle is within the bounds and covers no actor or name.
-    pub fn is_free(&self, rect: Area) -> bool {
+    pub fn is_unobstructed(&self, rect: Rect) -> bool {
         let mut actors = self.actors.iter();
         let mut names = self.names.iter();
-        self.frame.contains(rect)
-            && !actors.any(|actor| rect.meets(*actor, CLEAR - 1))
-            && !names.any(|name| rect.meets(*name, AIR))
+        self.bounds.contains(rect)
+            && !actors.any(|actor| rect.overlaps(*actor, CLEARANCE - 1))
+            && !names.any(|name| rect.overlaps(*name, MESSAGE_GAP))
     }
 
     /// Returns the line from one actor to another, and whether the picture always shows it. Authors
     /// may leave out lines, and the loop of an actor that sends to itself is only shown while it
     /// does.
-    pub fn line(&self, from: Actor, to: Actor, message_width: i32) -> (Line, bool) {
+    pub fn line_between(&self, from: Actor, to: Actor, message_width: i32) -> (Polyline, bool) {
         let ends = (from.min(to), from.max(to));
         let mut lines = self.arrangement.connections.iter();
 
@@ -289,20 +297,20 @@ impl Space<'_> {
             return (corners, true);
         }
 
-        let a = self.arrangement.body(from);
-        let b = self.arrangement.body(to);
+        let a = self.arrangement.body_rect(from);
+        let b = self.arrangement.body_rect(to);
         if from == to {
-            return (self.own_loop(a, message_width), false);
+            return (self.route_self_loop(a, message_width), false);
         }
         (vec![a.centre(), b.centre()], false)
     }
 
     /// Routes the loop for messages from an actor to itself. It prefers the outer side, even if the
     /// loop is then only just long enough for the message.
-    fn own_loop(&self, body: Area, message_width: i32) -> Line {
-        let font_size = self.arrangement.letters.name();
+    fn route_self_loop(&self, body: Rect, message_width: i32) -> Polyline {
+        let font_size = self.arrangement.font.label_size();
         let outwards = if body.x < 0 { -1 } else { 1 };
-        let length_min = CLEAR + message_width / 2;
+        let length_min = CLEARANCE + message_width / 2;
 
         // The candidates: a direction, the length of the loop, and the width that must be free at
         // its far end.
@@ -314,11 +322,11 @@ impl Space<'_> {
             ]
         });
 
-        let loops: Vec<(Point, Point, Area)> = sides
+        let loops: Vec<(Point, Point, Rect)> = sides
             .map(|(side, loop_length, free_width)| {
                 let x = body.x + side.x * body.width / 2;
                 let y = body.y + side.y * body.height / 2;
-                let far = Area {
+                let far = Rect {
                     x: x + side.x * loop_length,
                     y: y + side.y * loop_length,
                     width: free_width,
@@ -327,7 +335,7 @@ impl Space<'_> {
                 (side, point(x, y), far)
             })
             .collect();
-        let free = loops.iter().find(|(.., far)| self.is_free(*far));
+        let free = loops.iter().find(|(.., far)| self.is_unobstructed(*far));
         let (side, edge, far) = *free.unwrap_or(&loops[0]);
 
         let shifted = |from: Point, sign: i32| {
@@ -350,14 +358,14 @@ impl Space<'_> {
 
 /// Returns the cost of `candidate` for the message at `index`, given where the others are. Stops
 /// adding once it reaches `cutoff`.
-fn cost_among(
-    messages: &[Message],
-    placements: &[Option<Place>],
+fn cost_among_others(
+    messages: &[MessageToPlace],
+    placements: &[Option<Placement>],
     index: usize,
-    candidate: &Place,
+    candidate: &Placement,
     cutoff: f64,
 ) -> f64 {
-    let Message { ends, time, .. } = &messages[index];
+    let MessageToPlace { ends, time, .. } = &messages[index];
     let mut cost = candidate.cost;
 
     for (other, theirs) in placements.iter().enumerate() {
@@ -372,33 +380,33 @@ fn cost_among(
             continue;
         }
 
-        let (a, b) = (candidate.area, theirs.area);
-        if a.meets(b, AIR) {
+        let (a, b) = (candidate.rect, theirs.rect);
+        if a.overlaps(b, MESSAGE_GAP) {
             // Larger overlaps cost up to three times as much, so that a crowd still spreads out.
-            let across = (a.width + b.width) / 2 + AIR - (a.x - b.x).abs();
-            let down = (a.height + b.height) / 2 + AIR - (a.y - b.y).abs();
+            let across = (a.width + b.width) / 2 + MESSAGE_GAP - (a.x - b.x).abs();
+            let down = (a.height + b.height) / 2 + MESSAGE_GAP - (a.y - b.y).abs();
             let ratio = |overlap: i32, whole: i32| (f64::from(overlap) / f64::from(whole)).min(1.0);
-            cost += COVERS * (1.0 + 2.0 * ratio(across, a.width) * ratio(down, a.height));
+            cost += OVERLAP_COST * (1.0 + 2.0 * ratio(across, a.width) * ratio(down, a.height));
         }
 
         let overtakes = if other < index {
-            theirs.ahead <= candidate.ahead
+            theirs.progress <= candidate.progress
         } else {
-            theirs.ahead >= candidate.ahead
+            theirs.progress >= candidate.progress
         };
         if message.ends == *ends && overtakes {
-            cost += OVERTAKES;
+            cost += OVERTAKE_COST;
         }
     }
     cost
 }
 
 /// Returns the point at a fraction (0 to 1) of the length of a line.
-pub fn along(line: &[Point], fraction: f64) -> Point {
-    let mut remaining = fraction * length(line);
+pub fn point_at_fraction(line: &[Point], fraction: f64) -> Point {
+    let mut remaining = fraction * polyline_length(line);
 
     for ends in line.windows(2) {
-        let segment_length = length(ends);
+        let segment_length = polyline_length(ends);
         if remaining <= segment_length && segment_length > 0.0 {
             let interpolate = |from: i32, to: i32| {
                 from + (f64::from(to - from) * remaining / segment_length).round() as i32
@@ -414,7 +422,7 @@ pub fn along(line: &[Point], fraction: f64) -> Point {
     line[line.len() - 1]
 }
 
-fn length(line: &[Point]) -> f64 {
+fn polyline_length(line: &[Point]) -> f64 {
     line.windows(2)
         .map(|ends| {
             let right = f64::from(ends[1].x - ends[0].x);
@@ -425,22 +433,22 @@ fn length(line: &[Point]) -> f64 {
 }
 
 /// Returns the start of a line, up to a fraction (0 to 1) of its length.
-pub fn until(line: &[Point], fraction: f64) -> Line {
+pub fn truncate_polyline(line: &[Point], fraction: f64) -> Polyline {
     let mut corners = Vec::new();
 
     for (index, corner) in line.iter().enumerate() {
-        if length(&line[..=index]) >= fraction * length(line) {
+        if polyline_length(&line[..=index]) >= fraction * polyline_length(line) {
             break;
         }
         corners.push(*corner);
     }
 
-    corners.push(along(line, fraction));
+    corners.push(point_at_fraction(line, fraction));
     corners
 }
 
 /// Returns the distance from the centre of `rect` to the nearest of these segments.
-fn distance(segments: &[&[Point]], rect: Area) -> f64 {
+fn distance_to_segments(segments: &[&[Point]], rect: Rect) -> f64 {
     let squares = segments.iter().map(|ends| {
         let dx = f64::from(ends[1].x - ends[0].x);
         let dy = f64::from(ends[1].y - ends[0].y);

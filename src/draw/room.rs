@@ -4,12 +4,12 @@ use crate::draw::area::Size;
 
 /// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
 /// scrolls instead.
-pub const LETTERS_MIN: i32 = 12;
+pub const LEGIBLE_FONT_PX: i32 = 12;
 
 /// The space for a picture: its size, the direction in which roles are placed, and the options that
 /// the layout tries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Room {
+pub struct Viewport {
     /// The width in units. A picture is scaled to its space and keeps these proportions.
     pub width: i32,
     /// The height in units.
@@ -21,12 +21,12 @@ pub struct Room {
     pub heights: &'static [(i32, i32)],
     /// The fonts to try, largest first: the font size of values, the row height in percent of it,
     /// and the cost.
-    pub letters: &'static [(i32, i32, i32)],
+    pub fonts: &'static [(i32, i32, i32)],
     /// The height in pixels that is visible without scrolling, if taller pictures scroll.
-    pub seen: Option<i32>,
+    pub visible_height: Option<i32>,
 }
 
-impl Room {
+impl Viewport {
     /// Its size.
     pub fn size(&self) -> Size {
         Size {
@@ -37,12 +37,12 @@ impl Room {
 }
 
 /// A slide of 1280 by 720 pixels, where a unit is a pixel.
-pub const WIDE: Room = Room {
+pub const WIDE: Viewport = Viewport {
     width: 1184,
     height: 440,
     is_tall: false,
     heights: &[(100, 0)],
-    letters: &[
+    fonts: &[
         (44, 170, 0),
         (40, 170, 5),
         (37, 170, 10),
@@ -59,16 +59,16 @@ pub const WIDE: Room = Room {
         (14, 120, 200),
         (11, 120, 400),
     ],
-    seen: None,
+    visible_height: None,
 };
 
 /// A slide with a panel open beside the picture, and windows that are neither wide nor portrait.
-pub const BESIDE: Room = Room {
+pub const BESIDE_PANEL: Viewport = Viewport {
     width: 726,
     height: 440,
     is_tall: false,
     heights: &[(100, 0)],
-    letters: &[
+    fonts: &[
         (36, 160, 0),
         (33, 160, 6),
         (30, 155, 13),
@@ -84,11 +84,11 @@ pub const BESIDE: Room = Room {
         (13, 120, 120),
         (10, 120, 400),
     ],
-    seen: None,
+    visible_height: None,
 };
 
 /// A portrait window. On a phone, a unit is about a pixel.
-pub const TALL: Room = Room {
+pub const TALL: Viewport = Viewport {
     width: 353,
     height: 370,
     is_tall: true,
@@ -106,7 +106,7 @@ pub const TALL: Room = Room {
         (230, 77),
         (280, 97),
     ],
-    letters: &[
+    fonts: &[
         (28, 150, 0),
         (25, 150, 8),
         (23, 145, 15),
@@ -120,16 +120,16 @@ pub const TALL: Room = Room {
         (13, 120, 150),
         (11, 120, 400),
     ],
-    seen: Some(440),
+    visible_height: Some(440),
 };
 
 /// A quarter of a sheet of paper of 1280 by 900 pixels, where a unit is a pixel.
-pub const FRAME: Room = Room {
+pub const PRINT_FRAME: Viewport = Viewport {
     width: 585,
     height: 320,
     is_tall: false,
     heights: &[(100, 0)],
-    letters: &[
+    fonts: &[
         (18, 150, 0),
         (17, 145, 9),
         (16, 140, 18),
@@ -139,5 +139,5 @@ pub const FRAME: Room = Room {
         (12, 120, 52),
         (10, 120, 400),
     ],
-    seen: None,
+    visible_height: None,
 };

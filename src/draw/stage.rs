@@ -4,40 +4,42 @@
 //! One set of figures serves all screens: its attributes position everything for a wide screen, and
 //! the CSS rules in [`Picture`] move it on a phone and beside an open panel.
 
-use crate::draw::area::{Area, Point, Size, point};
+use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
-use crate::draw::card::{Card, Letters};
+use crate::draw::card::{Card, FontMetrics};
 use crate::draw::connection;
 use crate::draw::figure;
 use crate::draw::history;
-use crate::draw::in_html;
 use crate::draw::layout;
-use crate::draw::look::Looks;
+use crate::draw::look::RoleLooks;
 use crate::draw::measure;
-use crate::draw::number::number;
-use crate::draw::rest::{self, Message, Space, along, until};
-use crate::draw::room::{BESIDE, FRAME, LETTERS_MIN, WIDE};
+use crate::draw::number::format_number;
+use crate::draw::rest::{
+    self, MessageToPlace, PlacementArea, point_at_fraction, truncate_polyline,
+};
+use crate::draw::room::{BESIDE_PANEL, LEGIBLE_FONT_PX, PRINT_FRAME, WIDE};
+use crate::draw::to_inline_svg;
 use crate::draw::unstyled;
 use crate::scene::cast::Actor;
 use crate::scene::describe;
-use crate::scene::flight::{Fate, Flight};
+use crate::scene::flight::{Flight, FlightStatus};
 use crate::scene::frames::KeyFrame;
-use crate::scene::history::History;
-use crate::scene::{Scene, ShownRegister};
+use crate::scene::history::SequenceDiagram;
+use crate::scene::{DisplayRegister, Scene};
 use std::collections::BTreeMap;
 use svg::node::Blob;
 use svg::node::element::{Group, Path, Rectangle, SVG, Text};
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
 /// of the available space, and what lies outside the square is still visible.
-const SQUARE: i32 = WIDE.height;
+const VIEW_BOX_SIDE: i32 = WIDE.height;
 
 /// The height of a slide's picture if the page's CSS is blocked. At this height, the picture is
 /// about as wide as the window.
-const UNSTYLED_HEIGHT: &str = "33vw";
+const FALLBACK_HEIGHT: &str = "33vw";
 /// The widths of thumbnails, and of all other pictures, if the CSS is blocked.
-const UNSTYLED_SMALL: i32 = 320;
-pub(super) const UNSTYLED_WIDTH: &str = "80vmin";
+const FALLBACK_THUMBNAIL_WIDTH: i32 = 320;
+pub(super) const FALLBACK_WIDTH: &str = "80vmin";
 
 /// The picture of a slide.
 #[derive(Debug)]
@@ -62,46 +64,46 @@ pub struct ArrangementStyle {
 }
 
 /// Draws the picture of a slide. `described_by` is the id of the element that describes it.
-pub fn draw(scene: &Scene, looks: &Looks, described_by: &str) -> Picture {
-    let wide = layout::arrange(scene, WIDE);
+pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) -> Picture {
+    let wide = layout::arrange_scene(scene, WIDE);
     let tall = layout::arrange_on_phone(scene);
-    let beside = layout::arrange(scene, BESIDE);
+    let beside = layout::arrange_scene(scene, BESIDE_PANEL);
 
-    let mut world = world(&wide, WIDE.width);
+    let mut world = scaled_root_group(&wide, WIDE.width);
 
     for (class, arrangement) in [("wide", &wide), ("beside", &beside), ("tall", &tall)] {
-        let background = background(scene, arrangement).set("class", class);
-        world = world.add(background.set("data-lines", arrangement.lines));
+        let background = draw_background(scene, arrangement).set("class", class);
+        world = world.add(background.set("data-lines", arrangement.message_lines_max));
 
-        if let Some(history) = &scene.history {
-            let history = history::draw(scene, history, looks, arrangement);
+        if let Some(history) = &scene.sequence_diagram {
+            let history = history::draw_sequence_diagram(scene, history, looks, arrangement);
             world = world.add(history.set("class", format!("history {class}")));
         }
 
         if !scene.still.flights.is_empty() {
-            let messages =
-                messages(scene, looks, &scene.still.flights, arrangement).set("stroke", "none");
+            let messages = draw_messages(scene, looks, &scene.still.flights, arrangement)
+                .set("stroke", "none");
             world = world.add(Group::new().set("class", class).add(messages));
         }
     }
-    world = world.add(names(scene, looks, &wide));
+    world = world.add(draw_role_names(scene, looks, &wide));
 
     for actor in scene.cast.actors() {
-        let figure = placed(scene, looks, &wide, actor);
-        world = world.add(figure::name(figure, scene, actor));
+        let figure = draw_positioned_actor(scene, looks, &wide, actor);
+        world = world.add(figure::add_actor_attributes(figure, scene, actor));
     }
-    let square = Area {
+    let square = Rect {
         x: 0,
         y: 0,
-        width: SQUARE,
-        height: SQUARE,
+        width: VIEW_BOX_SIDE,
+        height: VIEW_BOX_SIDE,
     };
 
     let svg = SVG::new()
         .set("class", "stage")
-        .set("viewBox", square.view_box())
+        .set("viewBox", square.to_view_box())
         .set("width", "100%")
-        .set("height", UNSTYLED_HEIGHT)
+        .set("height", FALLBACK_HEIGHT)
         .set("role", "group")
         .set("aria-label", "Picture")
         .set("aria-describedby", described_by)
@@ -109,57 +111,57 @@ pub fn draw(scene: &Scene, looks: &Looks, described_by: &str) -> Picture {
         .set("data-time", 0)
         .add(world);
     Picture {
-        svg: in_html(svg.into(), looks),
+        svg: to_inline_svg(svg.into(), looks),
         wide: ArrangementStyle {
-            style: size(&wide),
-            width_min: least(&wide).width,
+            style: picture_size_css(&wide),
+            width_min: min_legible_size(&wide).width,
         },
         beside: ArrangementStyle {
-            style: style(scene, &beside),
-            width_min: least(&beside).width,
+            style: arrangement_css(scene, &beside),
+            width_min: min_legible_size(&beside).width,
         },
         tall: ArrangementStyle {
-            style: style(scene, &tall),
-            width_min: least(&tall).width,
+            style: arrangement_css(scene, &tall),
+            width_min: min_legible_size(&tall).width,
         },
     }
 }
 
 /// Draws a small, purely visual copy of a slide's picture: nothing in it is labelled or focusable.
-pub fn thumbnail(scene: &Scene, looks: &Looks) -> String {
-    let wide = layout::arrange(scene, WIDE);
-    let used = used(&wide);
+pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
+    let wide = layout::arrange_scene(scene, WIDE);
+    let used = content_bounds(&wide);
 
     // Thumbnails are 16:9, and the minimum width keeps a small cast from being blown up.
     let width = used.width.max(used.height * 16 / 9).max(WIDE.width * 3 / 5);
 
-    let view = Area {
+    let view = Rect {
         width,
         height: width * 9 / 16,
         ..used
     };
 
-    let backdrop = &mut Backdrop::of(scene, looks, &wide, view);
-    let history = scene.history.as_ref();
-    let svg = still(scene, looks, backdrop, &scene.still.flights, history);
-    in_html(svg.set("width", UNSTYLED_SMALL).into(), looks)
+    let backdrop = &mut Backdrop::new(scene, looks, &wide, view);
+    let history = scene.sequence_diagram.as_ref();
+    let svg = draw_still_picture(scene, looks, backdrop, &scene.still.flights, history);
+    to_inline_svg(svg.set("width", FALLBACK_THUMBNAIL_WIDTH).into(), looks)
 }
 
 /// Draws the initial picture for print, cropped to its contents.
-pub fn on_paper(scene: &Scene, looks: &Looks) -> String {
-    let wide = layout::arrange(scene, WIDE);
-    let backdrop = &mut Backdrop::of(scene, looks, &wide, used(&wide));
+pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
+    let wide = layout::arrange_scene(scene, WIDE);
+    let backdrop = &mut Backdrop::new(scene, looks, &wide, content_bounds(&wide));
 
-    let history = scene.history.clone();
-    let history = history.map(|history| History { now: 0, ..history });
+    let history = scene.sequence_diagram.clone();
+    let history = history.map(|history| SequenceDiagram { now: 0, ..history });
     let flights = &scene.still.flights;
 
-    let svg = still(scene, looks, backdrop, flights, history.as_ref());
-    in_html(svg.set("width", UNSTYLED_WIDTH).into(), looks)
+    let svg = draw_still_picture(scene, looks, backdrop, flights, history.as_ref());
+    to_inline_svg(svg.set("width", FALLBACK_WIDTH).into(), looks)
 }
 
 /// Draws the beats of a scene for print, each with the messages that travelled in it.
-pub fn frames(scene: &Scene, looks: &Looks, frames: &[KeyFrame]) -> Vec<String> {
+pub fn draw_key_frames(scene: &Scene, looks: &RoleLooks, frames: &[KeyFrame]) -> Vec<String> {
     // All frames share one arrangement, which has room for everything shown later, so actors stay
     // in place from one frame to the next.
     let Some(first) = frames.first() else {
@@ -167,58 +169,69 @@ pub fn frames(scene: &Scene, looks: &Looks, frames: &[KeyFrame]) -> Vec<String> 
     };
 
     // A single frame is printed below the picture of its slide, and so has the same layout.
-    let viewport = if frames.len() == 1 { WIDE } else { FRAME };
-    let arrangement = layout::arrange(&first.scene, viewport);
-    let backdrop = &mut Backdrop::of(scene, looks, &arrangement, used(&arrangement));
+    let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
+    let arrangement = layout::arrange_scene(&first.scene, viewport);
+    let backdrop = &mut Backdrop::new(scene, looks, &arrangement, content_bounds(&arrangement));
 
     frames
         .iter()
         .map(|KeyFrame { scene, flights }| {
-            let svg = still(scene, looks, backdrop, flights, scene.history.as_ref());
-            in_html(svg.set("width", UNSTYLED_WIDTH).into(), looks)
+            let svg = draw_still_picture(
+                scene,
+                looks,
+                backdrop,
+                flights,
+                scene.sequence_diagram.as_ref(),
+            );
+            to_inline_svg(svg.set("width", FALLBACK_WIDTH).into(), looks)
         })
         .collect()
 }
 
 /// Returns the font size of values on a 1280 by 720 screen, in pixels.
-pub fn letters(scene: &Scene) -> i32 {
-    let wide = layout::arrange(scene, WIDE);
-    wide.letters.value * WIDE.width / wide.size.width
+pub fn value_font_size_px(scene: &Scene) -> i32 {
+    let wide = layout::arrange_scene(scene, WIDE);
+    wide.font.value_size * WIDE.width / wide.size.width
 }
 
 /// The parts that the still pictures of a scene have in common.
 struct Backdrop<'a> {
     arrangement: &'a Arrangement,
     /// The visible rectangle.
-    view: Area,
+    view: Rect,
     /// The names of the roles.
     names: Group,
     /// The markup of each actor in the previous picture, cached because most do not change.
-    figures: BTreeMap<Actor, (Pose, Blob)>,
+    figures: BTreeMap<Actor, (ActorAppearance, Blob)>,
 }
 
 /// The state of an actor that can differ between the pictures of one scene.
 #[derive(PartialEq)]
-struct Pose {
+struct ActorAppearance {
     is_dead: bool,
     is_isolated: bool,
-    registers: Option<Vec<ShownRegister>>,
+    registers: Option<Vec<DisplayRegister>>,
 }
 
 impl<'a> Backdrop<'a> {
     /// Creates the backdrop for pictures that show the part `view` of an arrangement.
-    fn of(scene: &Scene, looks: &Looks, arrangement: &'a Arrangement, view: Area) -> Backdrop<'a> {
+    fn new(
+        scene: &Scene,
+        looks: &RoleLooks,
+        arrangement: &'a Arrangement,
+        view: Rect,
+    ) -> Backdrop<'a> {
         Backdrop {
             arrangement,
             view,
-            names: names(scene, looks, arrangement),
+            names: draw_role_names(scene, looks, arrangement),
             figures: BTreeMap::new(),
         }
     }
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.
-    fn figure(&mut self, scene: &Scene, looks: &Looks, actor: Actor) -> Blob {
-        let appearance = Pose {
+    fn draw_actor_cached(&mut self, scene: &Scene, looks: &RoleLooks, actor: Actor) -> Blob {
+        let appearance = ActorAppearance {
             is_dead: scene.dead.contains(&actor),
             is_isolated: scene.isolated.contains(&actor),
             registers: scene.registers.get(&actor).cloned(),
@@ -231,77 +244,85 @@ impl<'a> Backdrop<'a> {
             return figure.clone();
         }
 
-        let figure = placed(scene, looks, self.arrangement, actor);
-        let figure = Blob::new(unstyled::markup(&figure, looks));
+        let figure = draw_positioned_actor(scene, looks, self.arrangement, actor);
+        let figure = Blob::new(unstyled::serialize_svg(&figure, looks));
         self.figures.insert(actor, (appearance, figure.clone()));
         figure
     }
 }
 
 /// Draws a static picture with these messages, or with a sequence diagram.
-fn still(
+fn draw_still_picture(
     scene: &Scene,
-    looks: &Looks,
+    looks: &RoleLooks,
     backdrop: &mut Backdrop<'_>,
     flights: &[Flight],
-    history: Option<&History>,
+    history: Option<&SequenceDiagram>,
 ) -> SVG {
     let arrangement = backdrop.arrangement;
-    let mut world = world(arrangement, arrangement.size.width).add(background(scene, arrangement));
+    let mut world = scaled_root_group(arrangement, arrangement.size.width)
+        .add(draw_background(scene, arrangement));
 
     match history {
-        Some(history) => world = world.add(history::draw(scene, history, looks, arrangement)),
+        Some(history) => {
+            world = world.add(history::draw_sequence_diagram(
+                scene,
+                history,
+                looks,
+                arrangement,
+            ))
+        }
         None if flights.is_empty() => {}
-        None => world = world.add(messages(scene, looks, flights, arrangement)),
+        None => world = world.add(draw_messages(scene, looks, flights, arrangement)),
     }
 
     for actor in scene.cast.actors() {
-        world = world.add(backdrop.figure(scene, looks, actor));
+        world = world.add(backdrop.draw_actor_cached(scene, looks, actor));
     }
 
     // Names go on top because the ring around an isolated actor would cross the name of its role.
     world = world.add(backdrop.names.clone());
     SVG::new()
         .set("class", "stage")
-        .set("viewBox", backdrop.view.view_box())
+        .set("viewBox", backdrop.view.to_view_box())
         .set("aria-hidden", "true")
         .add(world)
 }
 
 /// Returns the bounding box of everything in a picture, with a small margin.
-pub(super) fn used(arrangement: &Arrangement) -> Area {
-    let font = arrangement.letters;
+pub(super) fn content_bounds(arrangement: &Arrangement) -> Rect {
+    let font = arrangement.font;
     let size = Size {
-        width: font.value,
-        height: font.value,
+        width: font.value_size,
+        height: font.value_size,
     };
 
     let corners = arrangement
         .connections
         .iter()
         .flat_map(|connection| &connection.corners)
-        .map(|corner| Area::around(*corner, size));
+        .map(|corner| Rect::from_centre(*corner, size));
 
-    let actors = arrangement.at.values().copied();
+    let actors = arrangement.actor_rects.values().copied();
     let all = actors
         .chain(corners)
         .chain(arrangement.cluster)
-        .reduce(Area::union)
+        .reduce(Rect::union)
         .expect("a cast has an actor");
 
     // A single role has no name.
     let mut top = all.top();
     let mut bottom = all.bottom();
 
-    if arrangement.names.len() > 1 {
-        for name in &arrangement.names {
-            top = top.min(name.y - font.part(60));
-            bottom = bottom.max(name.y + font.part(60));
+    if arrangement.name_positions.len() > 1 {
+        for name in &arrangement.name_positions {
+            top = top.min(name.y - font.percent_of_value_size(60));
+            bottom = bottom.max(name.y + font.percent_of_value_size(60));
         }
     }
 
-    let margin = font.part(40);
-    Area::between(
+    let margin = font.percent_of_value_size(40);
+    Rect::from_corners(
         point(all.left() - margin, top - margin),
         point(all.right() + margin, bottom + margin),
     )
@@ -309,11 +330,11 @@ pub(super) fn used(arrangement: &Arrangement) -> Area {
 
 /// Creates the empty group that will contain everything, scaled from the size of its arrangement to
 /// `width`.
-pub(super) fn world(arrangement: &Arrangement, width: i32) -> Group {
+pub(super) fn scaled_root_group(arrangement: &Arrangement, width: i32) -> Group {
     let group = Group::new()
         .set("class", "world")
-        .set("font-size", arrangement.letters.value);
-    let scale = number(f64::from(width) / f64::from(arrangement.size.width));
+        .set("font-size", arrangement.font.value_size);
+    let scale = format_number(f64::from(width) / f64::from(arrangement.size.width));
     if scale == "1" {
         group
     } else {
@@ -322,7 +343,7 @@ pub(super) fn world(arrangement: &Arrangement, width: i32) -> Group {
 }
 
 /// Draws the box around a cluster, and the lines along which messages travel.
-pub(super) fn background(scene: &Scene, arrangement: &Arrangement) -> Group {
+pub(super) fn draw_background(scene: &Scene, arrangement: &Arrangement) -> Group {
     let mut group = Group::new().set("class", "wide");
     let cluster = arrangement.cluster.zip(scene.cluster.as_ref());
 
@@ -333,7 +354,7 @@ pub(super) fn background(scene: &Scene, arrangement: &Arrangement) -> Group {
             .set("y", area.top())
             .set("width", area.width)
             .set("height", area.height)
-            .set("rx", arrangement.letters.value);
+            .set("rx", arrangement.font.value_size);
         group = group.add(boundary);
     }
 
@@ -341,7 +362,7 @@ pub(super) fn background(scene: &Scene, arrangement: &Arrangement) -> Group {
         from, to, corners, ..
     } in &arrangement.connections
     {
-        let is_cut = scene.cut.contains(&(*from, *to));
+        let is_cut = scene.blocked_connections.contains(&(*from, *to));
         let class = if is_cut {
             "connection cut"
         } else {
@@ -350,10 +371,14 @@ pub(super) fn background(scene: &Scene, arrangement: &Arrangement) -> Group {
 
         let mut line = Path::new()
             .set("class", class)
-            .set("d", connection::path(corners));
+            .set("d", connection::rounded_path_data(corners));
 
         if scene.play.is_some() {
-            let ends = format!("{}, {}", scene.cast.name(*from), scene.cast.name(*to));
+            let ends = format!(
+                "{}, {}",
+                scene.cast.actor_name(*from),
+                scene.cast.actor_name(*to)
+            );
             line = line.set("data-between", ends);
         }
 
@@ -365,29 +390,33 @@ pub(super) fn background(scene: &Scene, arrangement: &Arrangement) -> Group {
         let title = Text::new(cluster.title.as_str())
             .set("class", "title")
             .set("x", area.x)
-            .set("y", area.top() + arrangement.letters.part(140));
+            .set(
+                "y",
+                area.top() + arrangement.font.percent_of_value_size(140),
+            );
         group = group.add(title);
     }
     group
 }
 
 /// Returns the bounding boxes of the role names.
-fn places_of_names(scene: &Scene, arrangement: &Arrangement) -> Vec<Area> {
-    if arrangement.names.len() < 2 {
+fn role_name_rects(scene: &Scene, arrangement: &Arrangement) -> Vec<Rect> {
+    if arrangement.name_positions.len() < 2 {
         return Vec::new();
     }
-    let size = arrangement.letters.name();
+    let size = arrangement.font.label_size();
 
     let mut rects = Vec::new();
-    for ((role, n_actors), name) in scene.cast.roles.iter().zip(&arrangement.names) {
-        let width = measure::bold(&describe::role_name(scene, role, *n_actors), size);
+    for ((role, n_actors), name) in scene.cast.roles.iter().zip(&arrangement.name_positions) {
+        let width =
+            measure::bold_text_width(&describe::role_display_name(scene, role, *n_actors), size);
         // With roles in rows, this is where the name begins.
         let x = if arrangement.is_tall {
             name.x + width / 2
         } else {
             name.x
         };
-        rects.push(Area {
+        rects.push(Rect {
             x,
             y: name.y,
             width,
@@ -398,18 +427,22 @@ fn places_of_names(scene: &Scene, arrangement: &Arrangement) -> Vec<Area> {
 }
 
 /// Draws the name of each role once, above its actors.
-pub(super) fn names(scene: &Scene, looks: &Looks, arrangement: &Arrangement) -> Group {
+pub(super) fn draw_role_names(
+    scene: &Scene,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+) -> Group {
     let mut group = Group::new()
         .set("class", "roles")
         .set("aria-hidden", "true");
-    if arrangement.names.len() < 2 {
+    if arrangement.name_positions.len() < 2 {
         return group;
     }
 
-    for ((role, n_actors), position) in scene.cast.roles.iter().zip(&arrangement.names) {
-        let text = Text::new(describe::role_name(scene, role, *n_actors))
-            .set("class", looks.get(role).class)
-            .set("transform", position.translate())
+    for ((role, n_actors), position) in scene.cast.roles.iter().zip(&arrangement.name_positions) {
+        let text = Text::new(describe::role_display_name(scene, role, *n_actors))
+            .set("class", looks.look_of_role(role).class)
+            .set("transform", position.to_svg_translate())
             .set("dy", ".35em");
         group = group.add(text);
     }
@@ -417,66 +450,90 @@ pub(super) fn names(scene: &Scene, looks: &Looks, arrangement: &Arrangement) -> 
 }
 
 /// Draws an actor at its position.
-fn placed(scene: &Scene, looks: &Looks, arrangement: &Arrangement, actor: Actor) -> Group {
-    let look = looks.of_actor(&scene.cast, actor);
+fn draw_positioned_actor(
+    scene: &Scene,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+    actor: Actor,
+) -> Group {
+    let look = looks.look_of_actor(&scene.cast, actor);
     let card = &arrangement.cards[actor.role];
-    let figure = figure::draw(scene, actor, look, card, arrangement.letters);
-    figure.set("transform", arrangement.at[&actor].centre().translate())
+    let figure = figure::draw_actor(scene, actor, look, card, arrangement.font);
+    figure.set(
+        "transform",
+        arrangement.actor_rects[&actor].centre().to_svg_translate(),
+    )
 }
 
 /// Collects the bounds and the obstacles for placing messages.
-pub(super) fn space<'a>(scene: &Scene, arrangement: &'a Arrangement) -> Space<'a> {
-    Space {
+pub(super) fn message_placement_area<'a>(
+    scene: &Scene,
+    arrangement: &'a Arrangement,
+) -> PlacementArea<'a> {
+    PlacementArea {
         arrangement,
-        actors: arrangement.at.values().copied().collect(),
-        names: places_of_names(scene, arrangement),
-        frame: used(arrangement),
+        actors: arrangement.actor_rects.values().copied().collect(),
+        names: role_name_rects(scene, arrangement),
+        bounds: content_bounds(arrangement),
     }
 }
 
 /// Draws the messages of a beat: each as an arrow that reaches as far as the message has travelled,
 /// with its text where it covers nothing.
-fn messages(scene: &Scene, looks: &Looks, flights: &[Flight], arrangement: &Arrangement) -> Group {
-    let space = space(scene, arrangement);
+fn draw_messages(
+    scene: &Scene,
+    looks: &RoleLooks,
+    flights: &[Flight],
+    arrangement: &Arrangement,
+) -> Group {
+    let space = message_placement_area(scene, arrangement);
 
     // Messages that have not arrived are placed first, because their position shows how far they
     // have come.
     let (arrived, others): (Vec<&Flight>, Vec<&Flight>) = flights
         .iter()
-        .partition(|flight| flight.fate == Fate::Arrived);
-    let resting: Vec<Message> = others
+        .partition(|flight| flight.status == FlightStatus::Arrived);
+    let resting: Vec<MessageToPlace> = others
         .iter()
-        .map(|flight| message(flight, &space))
+        .map(|flight| message_to_place(flight, &space))
         .collect();
-    let (placements, scale) = rest::places(&resting, &space);
+    let (placements, scale) = rest::place_messages(&resting, &space);
 
     let mut arrows = Group::new();
     let mut pills = Group::new();
-    for ((flight, Message { line, .. }), place) in others.iter().zip(&resting).zip(&placements) {
-        let class = looks.of_actor(&scene.cast, flight.from).class;
-        let travelled = until(line, place.part);
-        arrows = arrows.add(arrow(&format!("{class} arrow short"), &travelled));
+    for ((flight, MessageToPlace { line, .. }), place) in
+        others.iter().zip(&resting).zip(&placements)
+    {
+        let class = looks.look_of_actor(&scene.cast, flight.from).class;
+        let travelled = truncate_polyline(line, place.fraction);
+        arrows = arrows.add(draw_arrow(&format!("{class} arrow short"), &travelled));
 
-        let label = place.label(&label(flight));
-        let state = if flight.fate == Fate::Lost {
+        let label = place.abbreviate_if_needed(&flight_label(flight));
+        let state = if flight.status == FlightStatus::Lost {
             "lost"
         } else {
             "moves"
         };
-        let pill = pill(&label, class, place.area, scale, arrangement);
+        let pill = draw_message_pill(&label, class, place.rect, scale, arrangement);
         pills = pills.add(pill.set("data-state", state));
     }
 
-    let mut taken: Vec<Area> = placements.iter().map(|place| place.area).collect();
+    let mut taken: Vec<Rect> = placements.iter().map(|place| place.rect).collect();
 
     for flight in arrived {
-        let class = looks.of_actor(&scene.cast, flight.from).class;
-        let Message { line, size, .. } = message(flight, &space);
-        arrows = arrows.add(arrow(&format!("{class} arrow"), &line));
+        let class = looks.look_of_actor(&scene.cast, flight.from).class;
+        let MessageToPlace { line, size, .. } = message_to_place(flight, &space);
+        arrows = arrows.add(draw_arrow(&format!("{class} arrow"), &line));
 
-        if let Some(place) = free_place(&line, size, &space, &taken) {
+        if let Some(place) = find_free_label_rect(&line, size, &space, &taken) {
             taken.push(place);
-            pills = pills.add(pill(&flight.label, class, place, 100, arrangement));
+            pills = pills.add(draw_message_pill(
+                &flight.label,
+                class,
+                place,
+                100,
+                arrangement,
+            ));
         }
     }
 
@@ -484,44 +541,55 @@ fn messages(scene: &Scene, looks: &Looks, flights: &[Flight], arrangement: &Arra
 }
 
 /// Describes a message for placement. It prefers the middle of its line.
-fn message(flight: &Flight, space: &Space<'_>) -> Message {
+fn message_to_place(flight: &Flight, space: &PlacementArea<'_>) -> MessageToPlace {
     let Arrangement {
-        letters: font,
-        lines,
+        font,
+        message_lines_max: lines,
         ..
     } = *space.arrangement;
-    let size = connection::pill(&label(flight), font, lines);
-    Message {
+    let size = connection::measure_message_pill(&flight_label(flight), font, lines);
+    MessageToPlace {
         ends: (flight.from, flight.to),
-        line: space.line(flight.from, flight.to, size.width).0,
+        line: space.line_between(flight.from, flight.to, size.width).0,
         size,
-        wish: 0.5,
+        preferred_fraction: 0.5,
         time: 0..0,
     }
 }
 
 /// Returns the text of a message, with a cross if it was lost.
-fn label(Flight { label, fate, .. }: &Flight) -> String {
+fn flight_label(
+    Flight {
+        label,
+        status: fate,
+        ..
+    }: &Flight,
+) -> String {
     match fate {
-        Fate::Lost => format!("✕\u{a0}{label}"),
+        FlightStatus::Lost => format!("✕\u{a0}{label}"),
         _ => label.clone(),
     }
 }
 
-fn arrow(class: &str, line: &[Point]) -> Path {
+fn draw_arrow(class: &str, line: &[Point]) -> Path {
     Path::new()
         .set("class", class)
-        .set("d", connection::path(line))
+        .set("d", connection::rounded_path_data(line))
 }
 
 /// Finds a position for the label of a message that has arrived: near the middle of its line, or
 /// above or below it, where it covers nothing.
-fn free_place(line: &[Point], size: Size, space: &Space<'_>, taken: &[Area]) -> Option<Area> {
+fn find_free_label_rect(
+    line: &[Point],
+    size: Size,
+    space: &PlacementArea<'_>,
+    taken: &[Rect],
+) -> Option<Rect> {
     for row_offset in [0, -1, 1, -2, 2] {
         for fraction in [0.4, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.0, 0.9] {
-            let Point { x, y } = along(line, fraction);
-            let rect = Area::around(point(x, y + row_offset * size.height * 3 / 4), size);
-            if space.is_free(rect) && !taken.iter().any(|other| rect.meets(*other, 2)) {
+            let Point { x, y } = point_at_fraction(line, fraction);
+            let rect = Rect::from_centre(point(x, y + row_offset * size.height * 3 / 4), size);
+            if space.is_unobstructed(rect) && !taken.iter().any(|other| rect.overlaps(*other, 2)) {
                 return Some(rect);
             }
         }
@@ -531,10 +599,10 @@ fn free_place(line: &[Point], size: Size, space: &Space<'_>, taken: &[Area]) -> 
 }
 
 /// Draws a message as a pill with its text inside.
-pub(super) fn pill(
+pub(super) fn draw_message_pill(
     label: &str,
     class: &str,
-    rect: Area,
+    rect: Rect,
     scale: i32,
     arrangement: &Arrangement,
 ) -> Group {
@@ -543,22 +611,22 @@ pub(super) fn pill(
         .set("y", -rect.height / 2)
         .set("width", rect.width)
         .set("height", rect.height)
-        .set("rx", arrangement.letters.part(75));
+        .set("rx", arrangement.font.percent_of_value_size(75));
     let mut group = Group::new()
         .set("class", format!("{class} pill"))
         .set("data-message", "")
-        .set("transform", rect.centre().translate())
+        .set("transform", rect.centre().to_svg_translate())
         .add(panel);
 
-    let lines = connection::lines(label, arrangement.lines);
-    let step = arrangement.letters.name() * 6 / 5;
+    let lines = connection::wrap_message_text(label, arrangement.message_lines_max);
+    let step = arrangement.font.label_size() * 6 / 5;
     let count = i32::try_from(lines.len()).expect("one or two");
     for (index, line) in (0..).zip(lines) {
         let y = (2 * index + 1 - count) * step / 2;
         let mut text = Text::new(line).set("y", y).set("dy", ".35em");
         // Only the text is scaled, to `scale` percent, because `rect` already has the scaled size.
         if scale != 100 {
-            let scale = number(f64::from(scale) / 100.0);
+            let scale = format_number(f64::from(scale) / 100.0);
             text = text.set("transform", format!("scale({scale})"));
         }
         group = group.add(text);
@@ -567,12 +635,12 @@ pub(super) fn pill(
 }
 
 /// Returns the smallest size in pixels at which all text of a picture is legible.
-fn least(arrangement: &Arrangement) -> Size {
+fn min_legible_size(arrangement: &Arrangement) -> Size {
     // The initial has a font size of 25 in a badge of radius 30, and is scaled with it.
     let badges = arrangement.cards.iter().map(|card| card.radius * 25 / 30);
-    let smallest = badges.fold(arrangement.letters.name(), i32::min).max(1);
+    let smallest = badges.fold(arrangement.font.label_size(), i32::min).max(1);
 
-    let scale_up = |size: i32| (size * LETTERS_MIN + smallest - 1) / smallest;
+    let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
     Size {
         width: scale_up(arrangement.size.width),
         height: scale_up(arrangement.size.height),
@@ -580,23 +648,23 @@ fn least(arrangement: &Arrangement) -> Size {
 }
 
 /// Returns the CSS rule with the aspect ratio and the minimum height of a picture.
-fn size(arrangement: &Arrangement) -> String {
+fn picture_size_css(arrangement: &Arrangement) -> String {
     let Size { width, height } = arrangement.size;
-    let least = least(arrangement).height;
+    let least = min_legible_size(arrangement).height;
     format!(".stage{{--ratio:{width}/{height};--least:{least}px}}")
 }
 
 /// Returns the CSS rules that move everything to its position in this arrangement.
-fn style(scene: &Scene, arrangement: &Arrangement) -> String {
+fn arrangement_css(scene: &Scene, arrangement: &Arrangement) -> String {
     // A browser fits the square view box to the shorter side of the available space.
     let Size { width, height } = arrangement.size;
-    let zoom = number(f64::from(SQUARE) / f64::from(width.min(height)));
-    let font = arrangement.letters;
+    let zoom = format_number(f64::from(VIEW_BOX_SIDE) / f64::from(width.min(height)));
+    let font = arrangement.font;
     let mut style = format!(
         "{}.world{{--name:{}px;font-size:{}px;transform:scale({zoom})}}",
-        size(arrangement),
-        font.name(),
-        font.value
+        picture_size_css(arrangement),
+        font.label_size(),
+        font.value_size
     );
 
     let anchor = if arrangement.is_tall {
@@ -606,7 +674,7 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
     };
     style.push_str(&format!(".roles text{{text-anchor:{anchor}}}"));
 
-    for (index, name) in (1..).zip(&arrangement.names) {
+    for (index, name) in (1..).zip(&arrangement.name_positions) {
         let translation = css_translate(*name);
         style.push_str(&format!(
             ".roles :nth-child({index}){{transform:{translation}}}"
@@ -615,23 +683,24 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
 
     for (role, card) in arrangement.cards.iter().enumerate() {
         let name = &scene.cast.roles[role].0;
-        for (selector, declarations) in card_rules(card, font) {
+        for (selector, declarations) in card_css_rules(card, font) {
             style.push_str(&format!("[data-role={name}] {selector}{{{declarations}}}"));
         }
     }
 
-    for (actor, area) in &arrangement.at {
-        let name = scene.cast.name(*actor);
+    for (actor, area) in &arrangement.actor_rects {
+        let name = scene.cast.actor_name(*actor);
         let translation = css_translate(area.centre());
         style.push_str(&format!(
             "[data-actor=\"{name}\"]{{transform:{translation}}}"
         ));
 
-        let Some(says) = scene.says.get(actor) else {
+        let Some(says) = scene.bubbles.get(actor) else {
             continue;
         };
 
-        let (bubble, tail) = figure::bubble_at(says, &arrangement.cards[actor.role], font);
+        let (bubble, tail) =
+            figure::bubble_and_tail_position(says, &arrangement.cards[actor.role], font);
         let bubble = css_translate(bubble);
         let tail = tail
             .map(|to| format!("{} rotate(-90deg)", css_translate(to)))
@@ -646,18 +715,18 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
 }
 
 /// Returns a selector and its CSS declarations for each part of a card.
-fn card_rules(card: &Card, font: Letters) -> Vec<(String, String)> {
+fn card_css_rules(card: &Card, font: FontMetrics) -> Vec<(String, String)> {
     let mut rules = Vec::new();
-    for (selector, outset) in [(".panel", 0), (".ring", figure::RING)] {
-        let area = figure::outline(card, outset);
+    for (selector, outset) in [(".panel", 0), (".ring", figure::RING_GAP)] {
+        let area = figure::outline_rect(card, outset);
         let (x, y, width, height) = (area.left(), area.top(), area.width, area.height);
-        let corner = figure::corner(card, area, font);
+        let corner = figure::corner_radius(card, area, font);
         let declarations =
             format!("x:{x}px;y:{y}px;width:{width}px;height:{height}px;rx:{corner}px");
         rules.push((selector.to_string(), declarations));
     }
 
-    let scale = number(f64::from(figure::scale(card)) / 100.0);
+    let scale = format_number(f64::from(figure::badge_scale_percent(card)) / 100.0);
     let badge = format!("transform:{} scale({scale})", css_translate(card.badge));
     rules.push((".badge".to_string(), badge));
 

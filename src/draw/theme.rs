@@ -6,18 +6,21 @@ use std::ops::Range;
 
 /// A colour of a theme.
 #[derive(Debug)]
-pub struct Colour {
+pub struct ThemeColour {
     /// Its CSS value in light and in dark mode.
     pub modes: [String; 2],
     /// The byte range of its declaration in the theme.
-    pub at: Range<usize>,
+    pub range: Range<usize>,
 }
 
 /// Parses the custom properties of a theme, by name without the `--`.
-pub fn colours(css: &str) -> BTreeMap<&str, Colour> {
+pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
     let mut colours = BTreeMap::new();
-    for block in css::rules(css).into_iter().filter_map(|rule| rule.block) {
-        for (name, value) in css::declarations(block) {
+    for block in css::parse_rules(css)
+        .into_iter()
+        .filter_map(|rule| rule.block)
+    {
+        for (name, value) in css::parse_declarations(block) {
             let Some(bare_name) = name.strip_prefix("--") else {
                 continue;
             };
@@ -25,9 +28,9 @@ pub fn colours(css: &str) -> BTreeMap<&str, Colour> {
             // Both are slices of the theme, so the pointers give their offsets.
             let start = name.as_ptr() as usize - css.as_ptr() as usize;
             let end = value.as_ptr() as usize + value.len() - css.as_ptr() as usize;
-            let colour = Colour {
-                modes: modes(value),
-                at: start..end,
+            let colour = ThemeColour {
+                modes: resolve_light_dark(value),
+                range: start..end,
             };
             colours.insert(bare_name, colour);
         }
@@ -36,8 +39,9 @@ pub fn colours(css: &str) -> BTreeMap<&str, Colour> {
 }
 
 /// Resolves `light-dark()` in a CSS value, for light and for dark mode.
-pub fn modes(value: &str) -> [String; 2] {
-    let mode = |pick: fn(&[String]) -> String| css::replaced(value, "light-dark", pick);
+pub fn resolve_light_dark(value: &str) -> [String; 2] {
+    let mode =
+        |pick: fn(&[String]) -> String| css::replace_function_calls(value, "light-dark", pick);
     [
         mode(|arguments| arguments[0].clone()),
         mode(|arguments| arguments[arguments.len() - 1].clone()),
@@ -46,16 +50,16 @@ pub fn modes(value: &str) -> [String; 2] {
 
 #[cfg(test)]
 mod tests {
-    use super::colours;
+    use super::parse_theme_colours;
 
     #[test]
     fn a_colour_may_have_brackets_and_comments_around_it() {
         let theme = "/* --ink: red; */ :root { /* text: */ --ink: light-dark(rgb(0, 0, 0), #eee); \
                      --paper: white }";
-        let colours = colours(theme);
+        let colours = parse_theme_colours(theme);
         assert_eq!(colours["ink"].modes, ["rgb(0, 0, 0)", "#eee"]);
         assert_eq!(colours["paper"].modes, ["white", "white"]);
-        let at = colours["ink"].at.clone();
+        let at = colours["ink"].range.clone();
         assert_eq!(&theme[at], "--ink: light-dark(rgb(0, 0, 0), #eee)");
     }
 }

@@ -2,7 +2,7 @@
 //! hosts whose security policy blocks the CSS of the page, and in programs such as PowerPoint,
 //! which do not support CSS variables. Where the CSS applies, it overrides all of them.
 
-use crate::draw::look::Looks;
+use crate::draw::look::RoleLooks;
 use rustc_hash::FxHashMap;
 use std::fmt::Write;
 use std::sync::LazyLock;
@@ -14,7 +14,7 @@ type Attributes = &'static [(&'static str, &'static str)];
 /// A tiny style sheet. Each entry has the class that the parent must have (or `""`), the class or
 /// tag name to match, and the attributes to set. Later entries override earlier ones. `--ink` and
 /// the like are colours of the theme, and `--accent` is that of the role.
-const ATTRIBUTES: &[(&str, &str, Attributes)] = &[
+const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     (
         "",
         "stage",
@@ -137,38 +137,38 @@ const ATTRIBUTES: &[(&str, &str, Attributes)] = &[
 
 /// Serializes a picture, without line breaks around text, which some browser engines render as
 /// spaces.
-pub fn markup(picture: &dyn Node, looks: &Looks) -> String {
-    let root = Around {
+pub fn serialize_svg(picture: &dyn Node, looks: &RoleLooks) -> String {
+    let root = ParentContext {
         classes: &[],
         accent: None,
         is_hidden: false,
     };
-    let mut writer = Markup {
+    let mut writer = SvgWriter {
         looks,
-        text: String::new(),
+        output: String::new(),
     };
-    writer.add(picture, &root);
-    writer.text
+    writer.write_node(picture, &root);
+    writer.output
 }
 
 /// The state that an element inherits from its parent.
-struct Around<'a> {
+struct ParentContext<'a> {
     classes: &'a [&'a str],
     /// The colour of its role.
     accent: Option<&'a str>,
     is_hidden: bool,
 }
 
-struct Markup<'a> {
-    looks: &'a Looks,
-    text: String,
+struct SvgWriter<'a> {
+    looks: &'a RoleLooks,
+    output: String,
 }
 
-impl Markup<'_> {
+impl SvgWriter<'_> {
     /// Writes an element or a text node.
-    fn add(&mut self, element: &dyn Node, parent: &Around<'_>) {
+    fn write_node(&mut self, element: &dyn Node, parent: &ParentContext<'_>) {
         let Some(own) = element.get_attributes() else {
-            return write!(self.text, "{element}").expect("writing to memory cannot fail");
+            return write!(self.output, "{element}").expect("writing to memory cannot fail");
         };
 
         // Reserves room for the few attributes that its classes add.
@@ -182,20 +182,20 @@ impl Markup<'_> {
 
         let looks = self.looks;
         let accent = if classes.contains(&"dead") {
-            looks.light("muted")
+            looks.light_colour("muted")
         } else {
             classes
                 .iter()
-                .find_map(|class| looks.accent(class))
+                .find_map(|class| looks.accent_colour(class))
                 .or(parent.accent)
         };
 
         // The contents of a hidden element need no fallback attributes.
         if !parent.is_hidden {
-            for (name, value) in painted(name, &classes, parent.classes) {
+            for (name, value) in matching_fallback_attributes(name, &classes, parent.classes) {
                 let value = match value.strip_prefix("--") {
                     Some("accent") => accent,
-                    Some(colour) => looks.light(colour),
+                    Some(colour) => looks.light_colour(colour),
                     None => Some(value),
                 };
                 // A custom theme may lack a colour.
@@ -207,49 +207,49 @@ impl Markup<'_> {
         // The `svg` crate keeps attributes in a hash map, so they are sorted for stable output.
         attributes.sort_unstable_by_key(|(name, _)| *name);
 
-        self.text.extend(["<", name]);
+        self.output.extend(["<", name]);
         for (name, value) in &attributes {
-            self.text.extend([" ", name, "=\""]);
-            self.escape(value);
-            self.text.push('"');
+            self.output.extend([" ", name, "=\""]);
+            self.write_escaped(value);
+            self.output.push('"');
         }
 
         let is_hidden = attributes.iter().any(|(name, _)| *name == "display");
-        let context = Around {
+        let context = ParentContext {
             classes: &classes,
             accent,
             is_hidden: parent.is_hidden || is_hidden,
         };
-        self.add_all(element, &context);
+        self.write_children_and_close(element, &context);
     }
 
     /// Finishes the start tag of an element, and writes its children and its end tag.
-    fn add_all(&mut self, element: &dyn Node, context: &Around<'_>) {
+    fn write_children_and_close(&mut self, element: &dyn Node, context: &ParentContext<'_>) {
         let name = element.get_name();
         let children = element.get_children().map_or(&[][..], Vec::as_slice);
         if children.is_empty() {
-            return self.text.push_str("/>");
+            return self.output.push_str("/>");
         }
 
-        self.text.push('>');
+        self.output.push('>');
         let mut has_lines = false;
         for child in children {
             // A blob is an element that has already been turned into markup.
             let is_element = child.get_attributes().is_some() || child.get_name() == "blob";
             has_lines = is_element || name == "style";
             if has_lines {
-                self.text.push('\n');
+                self.output.push('\n');
             }
-            self.add(&**child, context);
+            self.write_node(&**child, context);
         }
         if has_lines {
-            self.text.push('\n');
+            self.output.push('\n');
         }
-        self.text.extend(["</", name, ">"]);
+        self.output.extend(["</", name, ">"]);
     }
 
     /// Writes an attribute value, escaped.
-    fn escape(&mut self, value: &str) {
+    fn write_escaped(&mut self, value: &str) {
         let mut from = 0;
         for (offset, byte) in value.bytes().enumerate() {
             let escaped = match byte {
@@ -260,15 +260,15 @@ impl Markup<'_> {
                 b'\'' => "&apos;",
                 _ => continue,
             };
-            self.text.extend([&value[from..offset], escaped]);
+            self.output.extend([&value[from..offset], escaped]);
             from = offset + 1;
         }
-        self.text.push_str(&value[from..]);
+        self.output.push_str(&value[from..]);
     }
 }
 
 /// Returns the fallback attributes for an element with this tag name and these classes.
-fn painted(
+fn matching_fallback_attributes(
     tag_name: &str,
     classes: &[&str],
     parent_classes: &[&str],
@@ -276,7 +276,7 @@ fn painted(
     /// The indices of the entries for each class or tag name.
     static ENTRIES: LazyLock<FxHashMap<&str, Vec<usize>>> = LazyLock::new(|| {
         let mut entries = FxHashMap::<_, Vec<_>>::default();
-        for (index, (_, selector, _)) in ATTRIBUTES.iter().enumerate() {
+        for (index, (_, selector, _)) in FALLBACK_ATTRIBUTES.iter().enumerate() {
             entries.entry(*selector).or_default().push(index);
         }
         entries
@@ -285,7 +285,7 @@ fn painted(
     let mut found = Vec::new();
     for selector in classes.iter().chain([&tag_name]) {
         for &index in ENTRIES.get(selector).map_or(&[][..], Vec::as_slice) {
-            let (parent, ..) = ATTRIBUTES[index];
+            let (parent, ..) = FALLBACK_ATTRIBUTES[index];
             if parent_classes.contains(&parent) || parent.is_empty() && classes.contains(selector) {
                 found.push(index);
             }
@@ -295,21 +295,21 @@ fn painted(
     found.sort_unstable();
     found
         .into_iter()
-        .flat_map(|index| ATTRIBUTES[index].2)
+        .flat_map(|index| FALLBACK_ATTRIBUTES[index].2)
         .copied()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::markup;
-    use crate::draw::look::Looks;
+    use super::serialize_svg;
+    use crate::draw::look::RoleLooks;
     use svg::node::element::{Group, Rectangle, Text};
 
     #[test]
     fn a_picture_has_the_light_colours_of_its_theme() {
         let theme =
             ":root { --surface: light-dark(#fff, #000); --client: #1f5fbf; --muted: grey; }";
-        let looks = Looks::default().in_theme(theme);
+        let looks = RoleLooks::default().with_theme_colours(theme);
         for (class, stroke) in [
             ("client", "#1f5fbf"),
             ("client dead", "grey"),
@@ -318,7 +318,7 @@ mod tests {
             let panel = Rectangle::new().set("class", "panel");
             let initial = Text::new("C").set("class", "initial");
             let figure = Group::new().set("class", class).add(panel).add(initial);
-            let svg = markup(&figure, &looks);
+            let svg = serialize_svg(&figure, &looks);
             assert!(svg.contains("class=\"panel\" fill=\"#fff\""), "{svg}");
             assert_eq!(
                 svg.contains("stroke-dasharray"),

@@ -11,7 +11,7 @@ use std::sync::{Arc, LazyLock};
 pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
 
 /// The prefix of the paths of built-in templates in messages.
-pub const PATH: &str = "(built-in) ";
+pub const PATH_PREFIX: &str = "(built-in) ";
 
 static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/templates");
 
@@ -49,13 +49,13 @@ static SCRIPTS: [(&str, &str); 7] = [
 ];
 
 /// Returns all built-in templates.
-pub fn sources() -> TemplateFiles {
-    static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(read);
+pub fn template_files() -> TemplateFiles {
+    static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(load_template_files);
     SOURCES.clone()
 }
 
-fn read() -> TemplateFiles {
-    let scripts = SCRIPTS.map(|(path, text)| (path.to_string(), source(path, text)));
+fn load_template_files() -> TemplateFiles {
+    let scripts = SCRIPTS.map(|(path, text)| (path.to_string(), normalized_source(path, text)));
     let mut sources = TemplateFiles::from(scripts);
     let mut folders = vec![&TEMPLATES];
 
@@ -64,7 +64,7 @@ fn read() -> TemplateFiles {
         for file in folder.files() {
             let path = file.path().to_string_lossy().replace('\\', "/");
             let text = file.contents_utf8().expect("templates are text");
-            let source = source(&path, text);
+            let source = normalized_source(&path, text);
             sources.insert(path, source);
         }
     }
@@ -74,49 +74,60 @@ fn read() -> TemplateFiles {
 
 /// Creates the source of a built-in file. Its text has CRLF if the program was compiled from such a
 /// checkout, and pages must not depend on that.
-fn source(path: &str, text: &str) -> Arc<Source> {
-    Source::new(format!("{PATH}{path}"), text.replace("\r\n", "\n"))
+fn normalized_source(path: &str, text: &str) -> Arc<Source> {
+    Source::new(format!("{PATH_PREFIX}{path}"), text.replace("\r\n", "\n"))
 }
 
 /// Returns whether a template belongs to the program and not to the deck.
-pub fn is_ours(file: &Source) -> bool {
-    file.path.starts_with(PATH)
+pub fn is_built_in(file: &Source) -> bool {
+    file.path.starts_with(PATH_PREFIX)
 }
 
 /// Returns the name of a language in that language, such as `Deutsch`, or its tag if we have no
 /// words in it.
 pub fn language_name(language: &str, files: &TemplateFiles) -> String {
     let name = |language| {
-        let words = words(language, files, &mut Diagnostics::new());
-        words.of("this_language").to_string()
+        let words = load_words(language, files, &mut Diagnostics::new());
+        words.text("this_language").to_string()
     };
     // For an unknown language, the lookup falls back to English, and would call it "English".
-    let is_spoken = words::spoken(language, &[words::LANGUAGE]).is_some();
-    let name = Some(name(language)).filter(|own| is_spoken || *own != name(words::LANGUAGE));
+    let is_spoken = words::best_language_match(language, &[words::DEFAULT_LANGUAGE]).is_some();
+    let name =
+        Some(name(language)).filter(|own| is_spoken || *own != name(words::DEFAULT_LANGUAGE));
     name.unwrap_or_else(|| language.to_string())
 }
 
 /// Loads the words of `language`, or the English ones if there is no file for it. Adds problems
 /// with them to `diagnostics`.
-pub fn words(language: &str, files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Words {
-    let languages = words::languages(files.keys());
-    let spoken = words::spoken(language, &languages).unwrap_or(words::LANGUAGE);
+pub fn load_words(language: &str, files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Words {
+    let languages = words::available_languages(files.keys());
+    let spoken =
+        words::best_language_match(language, &languages).unwrap_or(words::DEFAULT_LANGUAGE);
 
     // A deck may bring its own English words. Which words must exist is still decided by the
     // built-in file.
-    let english = &sources()[&words::file(words::LANGUAGE)];
-    let source = files.get(&words::file(spoken)).unwrap_or(english);
+    let english = &template_files()[&words::language_file_path(words::DEFAULT_LANGUAGE)];
+    let source = files
+        .get(&words::language_file_path(spoken))
+        .unwrap_or(english);
 
-    let words = Words::read(spoken, source, english, diagnostics);
+    let words = Words::parse(spoken, source, english, diagnostics);
     // English words in a right-to-left page need bidirectional isolation.
     let is_foreign = words::is_right_to_left(language) && !words::is_right_to_left(spoken);
-    if is_foreign { words.isolated() } else { words }
+    if is_foreign {
+        words.with_bidi_isolates()
+    } else {
+        words
+    }
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
     fn a_checkout_with_crlf_has_the_same_templates() {
-        assert_eq!(super::source("a.css", "a {\r\n}\r\n").text, "a {\n}\n");
+        assert_eq!(
+            super::normalized_source("a.css", "a {\r\n}\r\n").text,
+            "a {\n}\n"
+        );
     }
 }

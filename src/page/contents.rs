@@ -6,38 +6,38 @@ use std::io::{self, Write};
 use tera::Value;
 
 /// The minimum length of a shared chunk, in bytes. Shorter strings are copied.
-const SHARED_MIN: usize = 1 << 10;
+const SHARED_BYTES_MIN: usize = 1 << 10;
 
 /// The contents of a file.
 #[derive(Clone, Debug, Default)]
-pub struct Contents(Vec<Piece>);
+pub struct Contents(Vec<Chunk>);
 
 #[derive(Clone, Debug)]
-enum Piece {
-    Own(Vec<u8>),
+enum Chunk {
+    Owned(Vec<u8>),
     /// A string that other files contain, too. Clones of a `Value` share its allocation.
     Shared(Value),
 }
 
-impl Piece {
-    fn bytes(&self) -> &[u8] {
+impl Chunk {
+    fn as_bytes(&self) -> &[u8] {
         match self {
-            Piece::Own(bytes) => bytes,
-            Piece::Shared(text) => text_of(text).as_bytes(),
+            Chunk::Owned(bytes) => bytes,
+            Chunk::Shared(text) => value_as_str(text).as_bytes(),
         }
     }
 
     /// Returns the chunk as a string. Only for pages: other files may be binary.
-    fn text(&self) -> &str {
+    fn as_str(&self) -> &str {
         match self {
-            Piece::Own(bytes) => str::from_utf8(bytes).expect("templates and words are text"),
-            Piece::Shared(text) => text_of(text),
+            Chunk::Owned(bytes) => str::from_utf8(bytes).expect("templates and words are text"),
+            Chunk::Shared(text) => value_as_str(text),
         }
     }
 }
 
 /// Returns the string in a value, or `""` if it holds another type.
-pub fn text_of(value: &Value) -> &str {
+pub fn value_as_str(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
@@ -45,9 +45,9 @@ impl Contents {
     /// Returns the contents as bytes, which are copied only if there are several chunks.
     pub fn bytes(&self) -> Cow<'_, [u8]> {
         match self.0.as_slice() {
-            [chunk] => chunk.bytes().into(),
+            [chunk] => chunk.as_bytes().into(),
             chunks => {
-                let chunks: Vec<&[u8]> = chunks.iter().map(Piece::bytes).collect();
+                let chunks: Vec<&[u8]> = chunks.iter().map(Chunk::as_bytes).collect();
                 chunks.concat().into()
             }
         }
@@ -59,20 +59,23 @@ impl Contents {
     }
 
     /// Returns the chunks of a page, in order.
-    pub(super) fn pieces(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(Piece::text)
+    pub(super) fn chunks(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(Chunk::as_str)
     }
 
     /// Returns the chunks that no other page shares.
-    pub(super) fn own(&self) -> impl Iterator<Item = &str> {
-        let owned = self.0.iter().filter(|chunk| matches!(chunk, Piece::Own(_)));
-        owned.map(Piece::text)
+    pub(super) fn owned_chunks(&self) -> impl Iterator<Item = &str> {
+        let owned = self
+            .0
+            .iter()
+            .filter(|chunk| matches!(chunk, Chunk::Owned(_)));
+        owned.map(Chunk::as_str)
     }
 
     /// Replaces the first occurrence of `pattern`. Shared chunks are not searched.
-    pub(super) fn replace(&mut self, pattern: &str, replacement: &str) {
+    pub(super) fn replace_first(&mut self, pattern: &str, replacement: &str) {
         for chunk in &mut self.0 {
-            if let Piece::Own(bytes) = chunk
+            if let Chunk::Owned(bytes) = chunk
                 && let Some(offset) = memchr::memmem::find(bytes, pattern.as_bytes())
             {
                 *bytes = [
@@ -89,56 +92,56 @@ impl Contents {
 
 impl From<Vec<u8>> for Contents {
     fn from(bytes: Vec<u8>) -> Contents {
-        Contents(vec![Piece::Own(bytes)])
+        Contents(vec![Chunk::Owned(bytes)])
     }
 }
 
 impl PartialEq for Contents {
     /// Equal pages are usually split into the same chunks, which then need not be concatenated.
     fn eq(&self, other: &Contents) -> bool {
-        let [these, those] = [self, other].map(|contents| contents.0.iter().map(Piece::bytes));
+        let [these, those] = [self, other].map(|contents| contents.0.iter().map(Chunk::as_bytes));
         these.eq(those) || self.bytes() == other.bytes()
     }
 }
 
 /// A writer that collects the output of a template into [`Contents`].
-pub(super) struct Written<'v> {
+pub(super) struct ChunkWriter<'v> {
     /// The template variables whose values many pages have in common.
     shared: Vec<&'v Value>,
-    pieces: Vec<Piece>,
+    chunks: Vec<Chunk>,
     /// The output since the last chunk.
-    rest: Vec<u8>,
+    buffer: Vec<u8>,
 }
 
-impl<'v> Written<'v> {
+impl<'v> ChunkWriter<'v> {
     /// Creates an empty writer. A write that equals one of `shared_values` becomes a shared chunk.
-    pub fn sharing(shared_values: impl Iterator<Item = &'v Value>) -> Written<'v> {
-        Written {
+    pub fn with_shared_values(shared_values: impl Iterator<Item = &'v Value>) -> ChunkWriter<'v> {
+        ChunkWriter {
             shared: shared_values.collect(),
-            pieces: Vec::new(),
-            rest: Vec::with_capacity(4 * SHARED_MIN),
+            chunks: Vec::new(),
+            buffer: Vec::with_capacity(4 * SHARED_BYTES_MIN),
         }
     }
 
     /// Returns everything that the template has written.
-    pub fn finish(mut self) -> Contents {
-        self.pieces.push(Piece::Own(self.rest.clone()));
-        Contents(self.pieces)
+    pub fn into_contents(mut self) -> Contents {
+        self.chunks.push(Chunk::Owned(self.buffer.clone()));
+        Contents(self.chunks)
     }
 }
 
-impl Write for Written<'_> {
+impl Write for ChunkWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let is_same = |value: &&&Value| text_of(value).as_bytes() == bytes;
-        if bytes.len() >= SHARED_MIN
+        let is_same = |value: &&&Value| value_as_str(value).as_bytes() == bytes;
+        if bytes.len() >= SHARED_BYTES_MIN
             && let Some(&value) = self.shared.iter().find(is_same)
         {
             // Cloning the buffer, unlike taking it, leaves no spare capacity in the chunk.
-            let owned = Piece::Own(self.rest.clone());
-            self.pieces.extend([owned, Piece::Shared(value.clone())]);
-            self.rest.clear();
+            let owned = Chunk::Owned(self.buffer.clone());
+            self.chunks.extend([owned, Chunk::Shared(value.clone())]);
+            self.buffer.clear();
         } else {
-            self.rest.extend_from_slice(bytes);
+            self.buffer.extend_from_slice(bytes);
         }
         Ok(bytes.len())
     }
@@ -150,21 +153,21 @@ impl Write for Written<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Contents, SHARED_MIN, Written};
+    use super::{ChunkWriter, Contents, SHARED_BYTES_MIN};
     use std::io::Write;
     use tera::Value;
 
     #[test]
-    fn pages_share_long_words_and_nobody_can_tell() {
-        let [script, other] = ["a", "b"].map(|letter| letter.repeat(SHARED_MIN));
+    fn sharing_long_values_does_not_change_the_contents() {
+        let [script, other] = ["a", "b"].map(|letter| letter.repeat(SHARED_BYTES_MIN));
         let value = Value::safe_string(&script);
-        let mut writer = Written::sharing([&value].into_iter());
+        let mut writer = ChunkWriter::with_shared_values([&value].into_iter());
         for text in ["<", "p", &script, &other, ">"] {
             writer.write_all(text.as_bytes()).expect("there is room");
         }
 
-        let contents = writer.finish();
-        assert!(contents.own().eq(["<p", &format!("{other}>")]));
+        let contents = writer.into_contents();
+        assert!(contents.owned_chunks().eq(["<p", &format!("{other}>")]));
         assert_eq!(contents.text(), format!("<p{script}{other}>"));
         assert!(contents == Contents::from(contents.text().into_bytes()));
         assert!(contents != Contents::from(b"<p>".to_vec()));

@@ -4,8 +4,8 @@
 //! Styles and scripts are the larger part of most pages. Each is a [`Value`] that many pages share,
 //! so that it is copied only into the finished page.
 
-use crate::draw::animation::Said;
-use crate::table::keyed::Placed;
+use crate::draw::animation::Subtitle;
+use crate::table::keyed::Spanned;
 use crate::words;
 use serde::Serialize;
 use std::borrow::Cow;
@@ -26,12 +26,12 @@ pub struct PageHead<'a> {
     /// For the `<script>` that runs before the first paint, if the page has one.
     pub first: Value,
     /// The link preview, if the URL of the deck is known.
-    pub preview: Option<Preview>,
+    pub preview: Option<LinkPreview>,
 }
 
 /// The metadata that chats and social networks show beside a link to a page.
 #[derive(Debug, Serialize)]
-pub struct Preview {
+pub struct LinkPreview {
     /// The absolute URL of the page.
     pub address: String,
     /// The question of the slide, or else its headline.
@@ -55,14 +55,14 @@ pub struct SlidePage<'a> {
     /// For the `<script>` at the end of the page, after all its text.
     pub script: Value,
     /// This slide.
-    pub slide: SlideWords<'a>,
+    pub slide: SlideContext<'a>,
     /// The print version of the slide, if it has a scene. Other slides are printed as displayed.
     pub sheet: Option<Sheet<'a>>,
 }
 
 /// The data for `moved.html`, which redirects to the page of a slide.
 #[derive(Debug, Serialize)]
-pub struct MovedPage<'a> {
+pub struct RedirectPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -81,7 +81,7 @@ pub struct OverviewPage<'a> {
     /// For the `<script>` at the end.
     pub script: Value,
     /// All slides in order.
-    pub slides: Vec<SmallSlide>,
+    pub slides: Vec<OverviewEntry>,
 }
 
 /// The data for `front.html`.
@@ -93,20 +93,20 @@ pub struct FrontPage<'a> {
     /// The URL of the studio, where readers can write lessons, or empty.
     pub studio: String,
     /// The decks in order.
-    pub decks: Vec<FrontDeck<'a>>,
+    pub decks: Vec<FrontPageEntry<'a>>,
 }
 
 /// A deck as listed on the front page.
 #[derive(Debug, Serialize)]
-pub struct FrontDeck<'a> {
+pub struct FrontPageEntry<'a> {
     /// Its number, from 1.
     pub number: usize,
     /// The URL of its first page.
     pub page: String,
     /// The decks to read before this one.
-    pub needs: Vec<NeededDeck<'a>>,
+    pub needs: Vec<Prerequisite<'a>>,
     /// Its writing direction.
-    pub direction: Direction,
+    pub direction: TextDirection,
     /// Its summary.
     #[serde(flatten)]
     pub card: &'a Card,
@@ -114,7 +114,7 @@ pub struct FrontDeck<'a> {
 
 /// A deck on the front page that another one builds on.
 #[derive(Debug, Serialize)]
-pub struct NeededDeck<'a> {
+pub struct Prerequisite<'a> {
     /// Its title.
     pub title: &'a str,
     /// Its language tag.
@@ -141,7 +141,7 @@ pub struct Card {
     pub needs_heading: String,
     /// The folder names of the decks to read first.
     #[serde(skip)]
-    pub needs: Vec<Placed<String>>,
+    pub needs: Vec<Spanned<String>>,
     /// The language tag.
     pub language: String,
     /// The estimated reading time, as text.
@@ -149,7 +149,7 @@ pub struct Card {
     /// An SVG picture, if the deck has a scene. It may be an animation of a story.
     pub picture: Option<String>,
     /// The subtitles of the animation.
-    pub said: Vec<Said>,
+    pub said: Vec<Subtitle>,
     /// The CSS of the animation.
     #[serde(skip)]
     pub style: String,
@@ -163,7 +163,7 @@ pub struct Card {
 
 /// The data for `print.html`.
 #[derive(Debug, Serialize)]
-pub struct PaperPage<'a> {
+pub struct PrintPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
@@ -202,9 +202,9 @@ pub struct Sheet<'a> {
     pub state: u32,
     /// The headings above the picture.
     #[serde(flatten)]
-    pub headings: HeadingWords<'a>,
+    pub headings: HeadingContext<'a>,
     /// The answers from which readers choose.
-    pub answers: Vec<AnswerWords>,
+    pub answers: Vec<AnswerContext>,
     /// Whether it is the first slide and has no title.
     pub cover: bool,
     /// Sanitized HTML, or empty.
@@ -220,35 +220,35 @@ pub struct Sheet<'a> {
     /// The same notes as sanitized HTML.
     pub notes_html: String,
     /// Its story and demo, if the scene plays.
-    pub play: Option<SheetPlay>,
+    pub play: Option<PrintedStory>,
 }
 
 /// The print version of a scene, cached for all pages that contain it.
 #[derive(Clone, Default)]
-pub struct Printed {
+pub struct PrintedScene {
     /// Its initial state, as SVG.
     pub picture: Option<String>,
     /// A description of the picture in words.
-    pub described: String,
+    pub description: String,
     /// Its story and demo, if it plays.
-    pub play: Option<SheetPlay>,
+    pub play: Option<PrintedStory>,
 }
 
 /// The print version of a scene's story and demo.
 #[derive(Clone, Debug, Serialize)]
-pub struct SheetPlay {
+pub struct PrintedStory {
     /// The beat that is printed on the same sheet as its slide, if there is only one.
-    pub only: Option<SheetFrame>,
+    pub only: Option<PrintedFrame>,
     /// The beats of each sheet, if there are several.
-    pub frames: Vec<Vec<SheetFrame>>,
+    pub frames: Vec<Vec<PrintedFrame>>,
     /// The demo as a space-time diagram with its sentences, one part per sheet. Only in the
     /// document with all slides.
-    pub parts: Vec<SheetPart>,
+    pub parts: Vec<DiagramPart>,
 }
 
 /// The part of a space-time diagram that fits on one sheet.
 #[derive(Clone, Debug, Serialize)]
-pub struct SheetPart {
+pub struct DiagramPart {
     /// The diagram as SVG.
     pub lanes: String,
     /// The number of the first of its sentences.
@@ -259,7 +259,7 @@ pub struct SheetPart {
 
 /// The print version of a beat.
 #[derive(Clone, Debug, Serialize)]
-pub struct SheetFrame {
+pub struct PrintedFrame {
     /// Its number, from 1.
     pub number: usize,
     /// Its sentence as sanitized HTML.
@@ -270,7 +270,7 @@ pub struct SheetFrame {
 
 /// The writing direction of a language.
 #[derive(Debug, Serialize)]
-pub struct Direction {
+pub struct TextDirection {
     /// The value of `dir`: `ltr` or `rtl`.
     pub dir: &'static str,
     /// The arrow that points to the previous slide.
@@ -279,17 +279,17 @@ pub struct Direction {
     pub on: char,
 }
 
-impl Direction {
+impl TextDirection {
     /// Returns the writing direction for a language tag.
-    pub fn of(language: &str) -> Direction {
+    pub fn for_language(language: &str) -> TextDirection {
         if words::is_right_to_left(language) {
-            Direction {
+            TextDirection {
                 dir: "rtl",
                 back: '→',
                 on: '←',
             }
         } else {
-            Direction {
+            TextDirection {
                 dir: "ltr",
                 back: '←',
                 on: '→',
@@ -298,15 +298,15 @@ impl Direction {
     }
 }
 
-impl Default for Direction {
-    fn default() -> Direction {
-        Direction::of(words::LANGUAGE)
+impl Default for TextDirection {
+    fn default() -> TextDirection {
+        TextDirection::for_language(words::DEFAULT_LANGUAGE)
     }
 }
 
 /// The information about the deck that every page needs.
 #[derive(Debug, Default, Serialize)]
-pub struct DeckWords {
+pub struct DeckContext {
     /// Its title.
     pub title: String,
     /// One or two sentences, or empty.
@@ -316,7 +316,7 @@ pub struct DeckWords {
     /// The language tag.
     pub language: String,
     /// Its writing direction.
-    pub direction: Direction,
+    pub direction: TextDirection,
     /// The states of all slides in order, as ranges: `0-23`, `0-3,7,4`, `10-90/10`.
     pub states: String,
     /// The file names of their pages without the extension, separated by spaces. Empty if all but
@@ -349,7 +349,7 @@ pub struct OtherLanguage {
 
 /// A link out of the deck.
 #[derive(Debug, Serialize)]
-pub struct Onward {
+pub struct ExitLink {
     /// The URL of the target.
     pub page: String,
     /// The text of the link.
@@ -358,14 +358,14 @@ pub struct Onward {
 
 /// The data of one slide, for its page.
 #[derive(Debug, Serialize)]
-pub struct SlideWords<'a> {
+pub struct SlideContext<'a> {
     /// Its position in the deck, as readers see it.
     pub state: u32,
     /// The file name of its page.
     pub page: &'a str,
     /// The headings above the picture.
     #[serde(flatten)]
-    pub headings: HeadingWords<'a>,
+    pub headings: HeadingContext<'a>,
     /// Whether it is the last slide of a deck in which readers can guess.
     pub score: bool,
     /// Whether it is the first slide and has no title.
@@ -393,7 +393,7 @@ pub struct SlideWords<'a> {
     /// Whether it is the first slide.
     pub first: bool,
     /// On the last slide of a deck in a series, where to go next.
-    pub onward: Option<Onward>,
+    pub onward: Option<ExitLink>,
     /// Whether the picture may be reset.
     pub reset: bool,
     /// Whether it shows the legend for animated pictures, as the first slide with one does.
@@ -403,12 +403,12 @@ pub struct SlideWords<'a> {
     /// A description of the picture in words.
     pub described: String,
     /// Its story and demo, if the scene plays.
-    pub play: Option<PlayWords>,
+    pub play: Option<PlayContext>,
 }
 
 /// The headings above the picture of a slide, as plain text and as sanitized HTML.
 #[derive(Debug, Serialize)]
-pub struct HeadingWords<'a> {
+pub struct HeadingContext<'a> {
     /// The section that the slide belongs to, or empty.
     pub section: &'a str,
     /// `section` as HTML.
@@ -425,7 +425,7 @@ pub struct HeadingWords<'a> {
 
 /// The texts of a challenge to the reader.
 #[derive(Debug, Serialize)]
-pub struct DareWords {
+pub struct DareContext {
     /// The fewest moves, if it is possible: `possible in 4`.
     pub least: String,
     /// The message for readers who find out that it is impossible, as sanitized HTML.
@@ -434,9 +434,9 @@ pub struct DareWords {
 
 /// The story and demo of a scene, for its page.
 #[derive(Debug, Serialize)]
-pub struct PlayWords {
+pub struct PlayContext {
     /// The answers from which readers choose before the story.
-    pub answers: Vec<AnswerWords>,
+    pub answers: Vec<AnswerContext>,
     /// The texts of the controls under the name of their key, such as `buttons`, as sanitized HTML.
     #[serde(flatten)]
     pub controls: BTreeMap<&'static str, Vec<String>>,
@@ -445,7 +445,7 @@ pub struct PlayWords {
     /// Whether readers decide which message arrives next.
     pub network: bool,
     /// The challenge to the reader, if there is one.
-    pub dare: Option<DareWords>,
+    pub dare: Option<DareContext>,
     /// The verdicts in the initial state, as the protocol words them.
     pub judged: Vec<String>,
     /// The demo as a space-time diagram in SVG.
@@ -459,13 +459,13 @@ pub struct PlayWords {
     /// The protocol as HTML.
     pub listing: String,
     /// The possible outcomes of runs, if the slide lists them.
-    pub endings: Vec<EndingWords>,
+    pub endings: Vec<EndingContext>,
     /// The initial value of the register that readers may guess and then reveal, if there is one.
     pub reveal: Option<String>,
     /// The numbers that readers may change.
-    pub numbers: Vec<NumberWords>,
+    pub numbers: Vec<NumberContext>,
     /// The pictures for the other casts that readers may choose.
-    pub casts: Vec<OtherCast>,
+    pub casts: Vec<CastVariant>,
     /// The number of seeds.
     pub seeds: usize,
     /// The wire form of the scene, as JSON.
@@ -474,7 +474,7 @@ pub struct PlayWords {
 
 /// A number that readers may change.
 #[derive(Debug, Serialize)]
-pub struct NumberWords {
+pub struct NumberContext {
     /// What it counts: `replicas`.
     pub name: String,
     /// The values from which readers choose.
@@ -485,7 +485,7 @@ pub struct NumberWords {
 
 /// The picture of a scene with another cast.
 #[derive(Debug, Serialize)]
-pub struct OtherCast {
+pub struct CastVariant {
     /// The number of actors of each role, as the player writes it: `1,5`.
     pub cast: String,
     /// The picture as SVG, with its style.
@@ -496,7 +496,7 @@ pub struct OtherCast {
 
 /// One possible outcome of a run.
 #[derive(Debug, Serialize)]
-pub struct EndingWords {
+pub struct EndingContext {
     /// The outcome: `1`.
     pub outcome: String,
     /// Its label: `elected 1`.
@@ -507,7 +507,7 @@ pub struct EndingWords {
 
 /// One slide in the overview.
 #[derive(Debug, Serialize)]
-pub struct SmallSlide {
+pub struct OverviewEntry {
     /// Its position in the deck, as readers see it.
     pub state: u32,
     /// Its number in the table, if no slide is shown with that number. Texts may link to it.
@@ -524,7 +524,7 @@ pub struct SmallSlide {
 
 /// An answer from which readers choose.
 #[derive(Debug, Serialize)]
-pub struct AnswerWords {
+pub struct AnswerContext {
     /// The answer as sanitized HTML.
     pub say: String,
     /// Whether it is correct. False for all answers until the search that decides it has run.

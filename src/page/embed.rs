@@ -4,7 +4,7 @@ use serde_json::Value;
 
 /// Serializes a value with every `<` escaped, so that no `</script>` in a string closes the element
 /// and no `<!--` changes how the rest of the page is parsed.
-pub fn json(value: &Value) -> String {
+pub fn to_script_safe_json(value: &Value) -> String {
     let json = serde_json::to_string(value).expect("it is JSON");
     // In JSON, `<` only occurs inside strings.
     json.replace('<', "\\u003c")
@@ -12,11 +12,11 @@ pub fn json(value: &Value) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::json;
+    use super::to_script_safe_json;
     use serde_json::{Value, json as value};
 
     #[test]
-    fn no_text_can_leave_its_script() {
+    fn no_string_can_close_the_script_element() {
         for text in [
             "</script>",
             "<!-- <script>",
@@ -26,7 +26,7 @@ mod tests {
             "\\u003c",
             "\\<",
         ] {
-            let embedded = json(&value!({ text: [text] }));
+            let embedded = to_script_safe_json(&value!({ text: [text] }));
             assert!(!embedded.contains('<'), "{embedded}");
             let read: Value = serde_json::from_str(&embedded).expect("it is JSON");
             assert_eq!(read, value!({ text: [text] }));

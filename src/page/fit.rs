@@ -4,49 +4,53 @@
 //! The numbers match `slide.css`, `plain.css` and `text.css` in `templates/style/`. On slides
 //! without a drawn picture, the browser measures the text and picks its size.
 
-use crate::draw::measure::{Width, WordWidths};
+use crate::draw::measure::{TextWidth, WordWidths};
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
-pub const UNIT: i32 = 16;
+pub const UNIT_PX: i32 = 16;
 
 /// The line height, in percent of the font size.
-const LINE: i32 = 132;
+const LINE_HEIGHT_PERCENT: i32 = 132;
 
 /// The width and height of a text box, in pixels.
-type Place = (i32, i32);
+type BoxSize = (i32, i32);
 /// The box below the headline: the width of the screen without two margins of 3 units.
-const BELOW: Place = (1184, 540);
+const FULL_BOX: BoxSize = (1184, 540);
 /// The box beside images.
-const BESIDE: Place = (520, 540);
+const BOX_BESIDE_IMAGES: BoxSize = (520, 540);
 /// The largest box below a drawn picture, which shrinks to make room for it.
-const UNDER: Place = (1184, 170);
+const CAPTION_BOX: BoxSize = (1184, 170);
 
 /// The smallest font size, in pixels.
-const LEAST: i32 = 18;
+const FONT_SIZE_MIN: i32 = 18;
 /// HTML with fewer bytes is assumed to fit. Most captions are that short, so few are measured.
-const SHORT: usize = 500;
+const ALWAYS_FITS_BYTES: usize = 500;
 
 /// Whether a text fits below the headline without scrolling, alone or beside images.
-pub fn is_whole(html: &str, has_images: bool) -> bool {
+pub fn fits_below_headline(html: &str, has_images: bool) -> bool {
     // Even a short code block can be too wide.
-    if html.len() < SHORT && !html.contains("<pre") {
+    if html.len() < ALWAYS_FITS_BYTES && !html.contains("<pre") {
         return true;
     }
 
-    let (width, height) = if has_images { BESIDE } else { BELOW };
-    let blocks = blocks(html);
+    let (width, height) = if has_images {
+        BOX_BESIDE_IMAGES
+    } else {
+        FULL_BOX
+    };
+    let blocks = parse_blocks(html);
     // Without images, tables or code, a long text has two columns.
     let needs_full_width = |block: &Block| matches!(block, Block::Table(_) | Block::Code(_));
     let has_columns = !has_images && !blocks.iter().any(needs_full_width);
 
-    height_of(&blocks, width, LEAST).is_some_and(|needed| needed <= height)
+    total_height(&blocks, width, FONT_SIZE_MIN).is_some_and(|needed| needed <= height)
         || has_columns
-            && height_of(&blocks, width / 2 - LEAST, LEAST)
-                .is_some_and(|needed| needed + LEAST <= 2 * height)
+            && total_height(&blocks, width / 2 - FONT_SIZE_MIN, FONT_SIZE_MIN)
+                .is_some_and(|needed| needed + FONT_SIZE_MIN <= 2 * height)
 }
 
 /// Returns the total height of the blocks, or `None` if one of them is too wide.
-fn height_of<'b>(
+fn total_height<'b>(
     blocks: impl IntoIterator<Item = &'b Block>,
     width: i32,
     font_size: i32,
@@ -59,17 +63,17 @@ fn height_of<'b>(
 
 /// The default font size of sentences below a picture, and the largest that a theme may ask for, in
 /// pixels.
-const SENTENCE: (i32, i32) = (32, 42);
+const SENTENCE_FONT_SIZES: (i32, i32) = (32, 42);
 /// The default and the largest font size of headlines, in pixels.
-const HEADLINE: (i32, i32) = (38, 46);
+const HEADLINE_FONT_SIZES: (i32, i32) = (38, 46);
 
 /// Returns the largest font size at which a headline fits on one line, or else the default size, so
 /// that larger text takes no space from the picture.
-pub fn headline(text: &str) -> i32 {
-    let (normal, largest) = HEADLINE;
-    let width = Width::of(text);
+pub fn headline_font_size(text: &str) -> i32 {
+    let (normal, largest) = HEADLINE_FONT_SIZES;
+    let width = TextWidth::measure(text);
     // Headlines have a negative `letter-spacing`, which makes them about 3 % narrower.
-    let fits_on_one_line = |size: &i32| width.bold(*size) <= UNDER.0 * 100 / 97;
+    let fits_on_one_line = |size: &i32| width.bold_at_size(*size) <= CAPTION_BOX.0 * 100 / 97;
     (normal..=largest)
         .rev()
         .find(fits_on_one_line)
@@ -79,18 +83,18 @@ pub fn headline(text: &str) -> i32 {
 /// Returns the largest font size at which no sentence is taller than two lines of the default size,
 /// so that the picture has the same position on every slide. It is at most 4 pixels below the
 /// default. Long captions have font sizes of their own.
-pub fn sentences<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
-    let mut sentences: Vec<Vec<Block>> = sentences.map(blocks).collect();
+pub fn sentence_font_size<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
+    let mut sentences: Vec<Vec<Block>> = sentences.map(parse_blocks).collect();
     for blocks in &mut sentences {
         blocks.retain(|block| *block != Block::Gap);
     }
 
-    let (normal, largest) = SENTENCE;
-    let height_max = 2 * (normal * LINE / 100);
+    let (normal, largest) = SENTENCE_FONT_SIZES;
+    let height_max = 2 * (normal * LINE_HEIGHT_PERCENT / 100);
     let fits = |size: &i32| {
         let mut heights = sentences
             .iter()
-            .map(|blocks| height_of(blocks, UNDER.0, *size));
+            .map(|blocks| total_height(blocks, CAPTION_BOX.0, *size));
         heights.all(|heights| heights.is_some_and(|height| height <= height_max))
     };
     (normal - 4..=largest)
@@ -100,12 +104,12 @@ pub fn sentences<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
 }
 
 /// Whether a caption of this length class fits below a picture without scrolling.
-pub fn is_whole_under_picture(html: &str, length_class: usize) -> bool {
+pub fn fits_below_picture(html: &str, length_class: usize) -> bool {
     // As `[data-length]` in `slide.css`, where columns are 3rem apart.
     let (size, columns) = [(32, 1), (26, 1), (22, 1), (18, 2)][length_class.clamp(1, 4) - 1];
-    let width = (UNDER.0 - 48 * (columns - 1)) / columns;
-    let height = height_of(&blocks(html), width, size);
-    height.is_some_and(|height| height / columns <= UNDER.1)
+    let width = (CAPTION_BOX.0 - 48 * (columns - 1)) / columns;
+    let height = total_height(&parse_blocks(html), width, size);
+    height.is_some_and(|height| height / columns <= CAPTION_BOX.1)
 }
 
 /// A block of text, measured once for all font sizes.
@@ -114,7 +118,7 @@ enum Block {
     /// A line or a paragraph, with its nesting depth in lists and quotes.
     Text(WordWidths, i32),
     /// The cells of a table, row by row.
-    Table(Vec<Vec<Width>>),
+    Table(Vec<Vec<TextWidth>>),
     /// A line of code, with its number of characters.
     Code(usize),
     /// A display formula.
@@ -126,11 +130,11 @@ enum Block {
 impl Block {
     /// Returns the height of the block, or `None` if it is too wide.
     fn height(&self, width: i32, font_size: i32) -> Option<i32> {
-        let line_height = font_size * LINE / 100;
+        let line_height = font_size * LINE_HEIGHT_PERCENT / 100;
         match self {
             Block::Text(text, depth) => {
                 // Each level of nesting indents by about 1.25em.
-                Some(line_height * n_lines(text, width - depth * font_size * 5 / 4, font_size))
+                Some(line_height * count_lines(text, width - depth * font_size * 5 / 4, font_size))
             }
             Block::Table(rows) => table_height(rows, width, font_size),
             Block::Code(n_chars) => {
@@ -147,19 +151,19 @@ impl Block {
 }
 
 /// Returns the number of lines after wrapping.
-fn n_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
+fn count_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
     // Widths are estimated for bold text, and regular text takes 89 % of that. Both arguments are
     // in hundredths of a pixel.
-    let lines = text.n_lines(font_size * 89, width * 100);
+    let lines = text.count_wrapped_lines(font_size * 89, width * 100);
     // The fallback leaves room to multiply by a line height without overflow.
     i32::try_from(lines.max(1)).unwrap_or(i32::MAX / 10_000)
 }
 
 /// Returns the height of a table, or `None` if it is too wide. Cells may wrap only in a box with
 /// the full width of the slide.
-fn table_height(rows: &[Vec<Width>], width: i32, font_size: i32) -> Option<i32> {
+fn table_height(rows: &[Vec<TextWidth>], width: i32, font_size: i32) -> Option<i32> {
     // Cells have a padding of 0.9em at each side, and of 0.25em above and below.
-    let cell_width = |cell: &Width| cell.regular(font_size) + font_size * 9 / 5;
+    let cell_width = |cell: &TextWidth| cell.regular_at_size(font_size) + font_size * 9 / 5;
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let total_width: i32 = (0..columns)
         .filter_map(|column| {
@@ -171,7 +175,7 @@ fn table_height(rows: &[Vec<Width>], width: i32, font_size: i32) -> Option<i32> 
         .sum();
 
     // Long cells wrap, but rows of more than three lines are hard to read.
-    let lines = if width > BESIDE.0 {
+    let lines = if width > BOX_BESIDE_IMAGES.0 {
         (total_width + width - 1) / width.max(1)
     } else {
         1
@@ -181,16 +185,16 @@ fn table_height(rows: &[Vec<Width>], width: i32, font_size: i32) -> Option<i32> 
     }
 
     let count = i32::try_from(rows.len()).unwrap_or(i32::MAX / 10_000);
-    Some(count * (font_size * LINE / 100 * lines.max(1) + font_size / 2))
+    Some(count * (font_size * LINE_HEIGHT_PERCENT / 100 * lines.max(1) + font_size / 2))
 }
 
 /// Splits a caption into blocks. It is sanitized HTML, so every `<` begins a tag.
-fn blocks(html: &str) -> Vec<Block> {
-    let mut parser = Reader::default();
+fn parse_blocks(html: &str) -> Vec<Block> {
+    let mut parser = BlockParser::default();
 
     for part in html.split('<') {
         let (tag, after) = part.split_once('>').unwrap_or(("", part));
-        parser.tag(tag);
+        parser.handle_tag(tag);
         let text = if parser.is_code {
             after.to_string()
         } else {
@@ -199,36 +203,36 @@ fn blocks(html: &str) -> Vec<Block> {
         parser.text.push_str(&text);
     }
 
-    parser.end_line();
+    parser.flush_line();
     parser.blocks
 }
 
 /// Collects blocks from the tags and text of a caption.
 #[derive(Default)]
-struct Reader {
+struct BlockParser {
     blocks: Vec<Block>,
     text: String,
-    cells: Vec<Width>,
-    rows: Vec<Vec<Width>>,
+    cells: Vec<TextWidth>,
+    rows: Vec<Vec<TextWidth>>,
     depth: i32,
     is_code: bool,
 }
 
-impl Reader {
-    fn tag(&mut self, tag: &str) {
+impl BlockParser {
+    fn handle_tag(&mut self, tag: &str) {
         match tag.split(' ').next().unwrap_or_default() {
-            "p" | "li" | "br" | "table" | "/p" | "/li" => self.end_line(),
+            "p" | "li" | "br" | "table" | "/p" | "/li" => self.flush_line(),
             "ul" | "ol" | "blockquote" => {
-                self.end_line();
+                self.flush_line();
                 self.depth += 1;
             }
             "/ul" | "/ol" | "/blockquote" => {
-                self.end_line();
+                self.flush_line();
                 self.depth -= 1;
             }
             "/td" | "/th" => {
                 let cell = std::mem::take(&mut self.text);
-                self.cells.push(Width::of(cell.trim()));
+                self.cells.push(TextWidth::measure(cell.trim()));
             }
             "/tr" => self.rows.push(std::mem::take(&mut self.cells)),
             "/table" => {
@@ -252,11 +256,11 @@ impl Reader {
         }
     }
 
-    fn end_line(&mut self) {
+    fn flush_line(&mut self) {
         let line = std::mem::take(&mut self.text);
         if !line.trim().is_empty() {
             self.blocks
-                .push(Block::Text(WordWidths::of(&line), self.depth));
+                .push(Block::Text(WordWidths::measure(&line), self.depth));
         }
     }
 }
@@ -266,8 +270,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_read_in_lines_rows_and_paragraphs() {
-        let text = |words: &str, depth| Block::Text(WordWidths::of(words), depth);
+    fn html_is_split_into_lines_rows_and_paragraphs() {
+        let text = |words: &str, depth| Block::Text(WordWidths::measure(words), depth);
         let html = "<p>One <b>two</b><br>three</p>\n<ul>\n<li>four</li>\n</ul>";
         let expected = [
             text("One two", 0),
@@ -276,20 +280,27 @@ mod tests {
             text("four", 1),
             Block::Gap,
         ];
-        assert_eq!(blocks(html), expected);
+        assert_eq!(parse_blocks(html), expected);
         let html = "<table><tr><td>a</td><td>b</td></tr></table><pre><code>c\n  d</code></pre>";
-        let table = Block::Table(vec![vec![Width::of("a"), Width::of("b")]]);
+        let table = Block::Table(vec![vec![TextWidth::measure("a"), TextWidth::measure("b")]]);
         let [c, d] = [1, 3].map(Block::Code);
-        assert_eq!(blocks(html), [table, Block::Gap, c, d, Block::Gap]);
+        assert_eq!(parse_blocks(html), [table, Block::Gap, c, d, Block::Gap]);
     }
 
     #[test]
     fn only_very_long_texts_do_not_fit() {
         let words = "Twelve words make a sentence that is as long as this one. ";
-        let is_whole = |count: usize| is_whole(&format!("<p>{}</p>", words.repeat(count)), false);
+        let is_whole =
+            |count: usize| fits_below_headline(&format!("<p>{}</p>", words.repeat(count)), false);
         assert!(is_whole(2) && is_whole(40) && !is_whole(80));
         let points = |count: usize| format!("<ul>{}</ul>", "<li>Point</li>".repeat(count));
-        assert!(super::is_whole(&points(36), false) && !super::is_whole(&points(60), false));
-        assert!(super::is_whole(&points(18), true) && !super::is_whole(&points(36), true));
+        assert!(
+            super::fits_below_headline(&points(36), false)
+                && !super::fits_below_headline(&points(60), false)
+        );
+        assert!(
+            super::fits_below_headline(&points(18), true)
+                && !super::fits_below_headline(&points(36), true)
+        );
     }
 }

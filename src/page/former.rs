@@ -7,14 +7,16 @@ use crate::words::Words;
 use std::sync::Arc;
 
 /// Returns the files that the deck adds or overrides.
-fn own(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {
-    files.iter().filter(|(_, file)| !built_in::is_ours(file))
+fn custom_files(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {
+    files
+        .iter()
+        .filter(|(_, file)| !built_in::is_built_in(file))
 }
 
 /// Whether custom templates or scripts assume that pages are named by number, as they all were in
 /// earlier versions.
-pub fn knows_only_numbers(files: &TemplateFiles) -> bool {
-    own(files).any(|(path, file)| match path.as_str() {
+pub fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
+    custom_files(files).any(|(path, file)| match path.as_str() {
         "page.html" | "overview.html" => !file.text.contains("deck.pages"),
         "bundles/reader.js" | "bundles/player.js" => !file.text.contains("dataset.pages"),
         _ => false,
@@ -22,19 +24,24 @@ pub fn knows_only_numbers(files: &TemplateFiles) -> bool {
 }
 
 /// The style sheets that were split off `style/slide.css`.
-pub const PARTS_OF_SLIDE_STYLE: [&str; 6] =
+pub const SPLIT_OFF_STYLES: [&str; 6] =
     ["cover", "explore", "footer", "parts", "pictured", "playing"];
 
 /// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
 /// sheets itself. The current file names them in a comment, which its copies are recognized by.
-pub fn has_whole_slide_style(files: &TemplateFiles) -> bool {
-    own(files).any(|(path, file)| path == "style/slide.css" && !file.text.contains("cover.css"))
+pub fn has_unsplit_slide_css(files: &TemplateFiles) -> bool {
+    custom_files(files)
+        .any(|(path, file)| path == "style/slide.css" && !file.text.contains("cover.css"))
 }
 
 /// Warns about each `words.NAME` in a custom template that is not defined.
-pub fn warn(files: &TemplateFiles, words: &Words, diagnostics: &mut Diagnostics) {
-    let known = words.all();
-    let templates = own(files).filter(|(path, _)| path.ends_with(".html"));
+pub fn warn_about_unknown_words(
+    files: &TemplateFiles,
+    words: &Words,
+    diagnostics: &mut Diagnostics,
+) {
+    let known = words.to_json();
+    let templates = custom_files(files).filter(|(path, _)| path.ends_with(".html"));
     let references = templates.flat_map(|(_, file)| {
         let found = file.text.match_indices("words.");
         found.map(move |(offset, name_start)| (file, offset, offset + name_start.len()))
@@ -56,7 +63,7 @@ pub fn warn(files: &TemplateFiles, words: &Words, diagnostics: &mut Diagnostics)
                 "write the text here, or add `{name} = \"…\"` to a file of your own in \
                  `templates/words`"
             );
-            let span = source.place(offset..name_start + name.len());
+            let span = source.span(offset..name_start + name.len());
             diagnostics.push(Diagnostic::warning(span, message).help(help));
         }
     }

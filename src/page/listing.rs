@@ -5,8 +5,8 @@
 //! readers may toggle carry their label: `<code data-line='adopt'>`. Lines that are `off` are
 //! omitted, unless the scene enables them or lets readers do so.
 
-use crate::deck::code::coloured;
-use crate::draw::look::Looks;
+use crate::deck::code::highlight_protocol_line;
+use crate::draw::look::RoleLooks;
 use crate::protocol::program::{LabelId, Program, Rule, Statement};
 use crate::protocol::visit;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,11 +15,11 @@ use std::ops::RangeInclusive;
 
 /// Renders the roles of `program` as HTML. Lines with a label in `disabled` are struck out, and
 /// readers can toggle those with a label in `switches`.
-pub fn listing(
+pub fn render_listing(
     program: &Program,
     disabled: &[LabelId],
     switches: &[LabelId],
-    looks: &Looks,
+    looks: &RoleLooks,
 ) -> String {
     let text = &program.source.text;
     let line_ends: Vec<usize> = text
@@ -35,13 +35,14 @@ pub fn listing(
             .roles
             .iter()
             .find(|role| role.name == word || role.plural == word)?;
-        Some(looks.get(&role.name).class)
+        Some(looks.look_of_role(&role.name).class)
     };
 
-    let Lines { ends, mut labels } = Lines::of(program, &line_of, text.lines().count());
+    let LineInfo { ends, mut labels } =
+        LineInfo::from_program(program, &line_of, text.lines().count());
     let order_line = program.order.as_ref().map(|span| line_of(span.range.start));
     let is_absent = |label: &LabelId| {
-        program.off.contains(label) && disabled.contains(label) && !switches.contains(label)
+        program.off_labels.contains(label) && disabled.contains(label) && !switches.contains(label)
     };
 
     let mut html = String::new();
@@ -72,8 +73,10 @@ pub fn listing(
         // The blank line below an omitted rule is omitted with it.
         let is_omitted = is_absent || is_after_absent && line.trim().is_empty();
         if !is_omitted {
-            let coloured = coloured(&program.source, range, class_of);
-            html.push_str(&shown(program, &coloured, &labels, disabled, switches));
+            let coloured = highlight_protocol_line(&program.source, range, class_of);
+            html.push_str(&render_line(
+                program, &coloured, &labels, disabled, switches,
+            ));
         }
 
         is_after_absent = is_absent && rule_end.is_none_or(|last| last == index);
@@ -91,7 +94,7 @@ pub fn listing(
 
 /// Renders one highlighted line, struck out if it is disabled, and with its labels if readers can
 /// toggle it.
-fn shown(
+fn render_line(
     program: &Program,
     highlighted: &str,
     labels: &BTreeSet<LabelId>,
@@ -122,17 +125,21 @@ fn shown(
 }
 
 /// The extent of each rule and the labels of each line, by line number.
-struct Lines {
+struct LineInfo {
     /// For each line on which a rule begins, the last line of that rule; otherwise 0.
     ends: Vec<usize>,
     /// The labels of each line.
     labels: BTreeMap<usize, BTreeSet<LabelId>>,
 }
 
-impl Lines {
+impl LineInfo {
     /// Collects the information for a program of `n_lines` lines. `line_of` maps a byte offset to
     /// its line.
-    fn of(program: &Program, line_of: &dyn Fn(usize) -> usize, n_lines: usize) -> Lines {
+    fn from_program(
+        program: &Program,
+        line_of: &dyn Fn(usize) -> usize,
+        n_lines: usize,
+    ) -> LineInfo {
         let mut ends = vec![0; n_lines + 1];
         let mut labels: BTreeMap<usize, BTreeSet<LabelId>> = BTreeMap::new();
         let mut label = |lines: RangeInclusive<usize>, label: Option<LabelId>| {
@@ -152,8 +159,15 @@ impl Lines {
                 label(line..=line, register.label);
             }
 
-            for rule in role.rules.iter().filter(|rule| rule.begins().is_none()) {
-                let (first, last) = (line_of(rule.range.start), line_of(last(rule)));
+            for rule in role
+                .rules
+                .iter()
+                .filter(|rule| rule.initialized_register().is_none())
+            {
+                let (first, last) = (
+                    line_of(rule.range.start),
+                    line_of(last_offset_in_rule(rule)),
+                );
                 label(first..=last, rule.label);
                 ends[first] = last;
                 for guard in &rule.guards {
@@ -161,29 +175,32 @@ impl Lines {
                     label(line..=line, guard.label);
                 }
 
-                visit::statements(&rule.body, &mut |statement| {
-                    let (first, last) = (line_of(statement.range.start), line_of(end(statement)));
+                visit::walk_statements(&rule.body, &mut |statement| {
+                    let (first, last) = (
+                        line_of(statement.range.start),
+                        line_of(last_offset_in_statement(statement)),
+                    );
                     label(first..=last, statement.label);
                 });
             }
         }
 
-        Lines { ends, labels }
+        LineInfo { ends, labels }
     }
 }
 
 /// Returns the offset at which the last guard or statement of a rule starts.
-fn last(rule: &Rule) -> usize {
+fn last_offset_in_rule(rule: &Rule) -> usize {
     let guards = rule.guards.iter().map(|guard| guard.range.start);
-    let body = rule.body.iter().map(end);
+    let body = rule.body.iter().map(last_offset_in_statement);
     let last = guards.chain(body).max().unwrap_or_default();
     last.max(rule.range.start)
 }
 
 /// Returns the offset at which the last nested statement starts, or else the statement itself.
-fn end(statement: &Statement) -> usize {
+fn last_offset_in_statement(statement: &Statement) -> usize {
     let mut last = 0;
-    visit::statements(std::slice::from_ref(statement), &mut |inner| {
+    visit::walk_statements(std::slice::from_ref(statement), &mut |inner| {
         last = last.max(inner.range.start);
     });
     last

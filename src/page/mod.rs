@@ -29,14 +29,16 @@ pub mod wire;
 /// The media query for portrait, narrow or short windows, where the roles of a picture are laid out
 /// in rows. `style/slide.css` has the same breakpoints. None of these queries uses `or` or `not`,
 /// which browsers from 2021 do not support.
-pub const UPRIGHT: &str = "(max-aspect-ratio: 19/20), (max-width: 39.99rem), (max-height: 30rem)";
+pub const MEDIA_PORTRAIT: &str =
+    "(max-aspect-ratio: 19/20), (max-width: 39.99rem), (max-height: 30rem)";
 /// The media query for windows that are not [`MEDIA_PORTRAIT`]. Its user adds an upper bound on the
 /// aspect ratio to exclude [`MEDIA_WIDE`].
-pub const SQUARE: &str =
+pub const MEDIA_SQUARE: &str =
     "(min-aspect-ratio: 19/20) and (min-width: 40rem) and (min-height: 30.01rem)";
 /// The media query for wide windows, such as projectors and laptops.
-pub const WIDE: &str = "(min-aspect-ratio: 29/20) and (min-height: 30.01rem)";
+pub const MEDIA_WIDE: &str = "(min-aspect-ratio: 29/20) and (min-height: 30.01rem)";
 /// The media query for short landscape windows, where the text is beside the picture.
-pub const LOW: &str = "(max-height: 30rem) and (min-aspect-ratio: 4/3)";
+pub const MEDIA_SHORT: &str = "(max-height: 30rem) and (min-aspect-ratio: 4/3)";
 /// The media query for windows in which the Explore panel is beside the picture.
-pub const ROOMY: &str = "(min-aspect-ratio: 5/4) and (min-width: 48rem) and (min-height: 30.01rem)";
+pub const MEDIA_SIDE_PANEL: &str =
+    "(min-aspect-ratio: 5/4) and (min-width: 48rem) and (min-height: 30.01rem)";

@@ -18,14 +18,16 @@ type Feature = (&'static str, fn(&str, &str) -> Option<String>);
 const FEATURES: [Feature; 6] = [
     // Chrome 123, Firefox 120, Safari 17.5. See `color_scheme_fallback`.
     ("color:light-dark(red,red)", |name, value| {
-        let [light, dark] = value.contains("light-dark(").then(|| theme::modes(value))?;
+        let [light, dark] = value
+            .contains("light-dark(")
+            .then(|| theme::resolve_light_dark(value))?;
         Some(format!(
             "{name}:var(--if-light,{light}) var(--if-dark,{dark})"
         ))
     }),
     // Chrome 111, Firefox 113, Safari 16.2.
     ("color:color-mix(in srgb,red,red)", |name, value| {
-        let plain = css::replaced(value, "color-mix", main_colour);
+        let plain = css::replace_function_calls(value, "color-mix", dominant_colour);
         (plain != value).then(|| format!("{name}:{plain}"))
     }),
     // Chrome 108, Firefox 101, Safari 15.4.
@@ -35,7 +37,7 @@ const FEATURES: [Feature; 6] = [
     }),
     // Chrome 77, Firefox 128, Safari 17.4.
     ("content:\"\"/\"\"", |name, value| {
-        let parts = (name == "content").then(|| css::split(value, &Token::Delim('/')))?;
+        let parts = (name == "content").then(|| css::split_top_level(value, &Token::Delim('/')))?;
         (parts.len() > 1).then(|| format!("content:{}", parts[0]))
     }),
     // Chrome 104, Firefox 72, Safari 14.1.
@@ -52,7 +54,7 @@ const FEATURES: [Feature; 6] = [
 
 /// Selectors that a browser may not support. It then drops the whole rule, even for the other
 /// selectors in the list.
-const SELECTORS: [&str; 6] = [
+const NEW_SELECTORS: [&str; 6] = [
     ":has(",          // Chrome 105, Firefox 121, Safari 15.4
     ":dir(",          // Chrome 120, Safari 16.4
     ":focus-visible", // Safari 15.4
@@ -62,34 +64,38 @@ const SELECTORS: [&str; 6] = [
 ];
 
 /// The at-rules that contain rules.
-const GROUPS: [&str; 5] = ["@media", "@supports", "@container", "@layer", "@scope"];
+const GROUPING_RULES: [&str; 5] = ["@media", "@supports", "@container", "@layer", "@scope"];
 
 /// Returns the style sheet with fallback rules for browsers that lack a feature it uses.
-pub fn with_fallbacks(style: &str) -> String {
+pub fn add_css_fallbacks(style: &str) -> String {
     let mut output = String::with_capacity(style.len() * 5 / 4);
 
     for Rule {
         text,
         prelude,
         block,
-    } in css::rules(style)
+    } in css::parse_rules(style)
     {
         match block {
-            Some(block) if GROUPS.iter().any(|group| prelude.starts_with(group)) => {
+            Some(block)
+                if GROUPING_RULES
+                    .iter()
+                    .any(|group| prelude.starts_with(group)) =>
+            {
                 // `block` is a slice of `text`, so the pointers give its offset.
                 let start = block.as_ptr() as usize - text.as_ptr() as usize;
                 let end = start + block.len();
-                output.extend([&text[..start], &with_fallbacks(block), &text[end..]]);
+                output.extend([&text[..start], &add_css_fallbacks(block), &text[end..]]);
             }
             Some(block) if !prelude.starts_with('@') => {
-                let lists = separated(prelude);
+                let lists = isolate_new_selectors(prelude);
                 if lists.len() == 1 {
                     output.push_str(text);
-                    fall_back(prelude, block, &mut output);
+                    write_fallbacks(prelude, block, &mut output);
                 }
                 for selectors in lists.iter().filter(|_| lists.len() > 1) {
                     let _ = write!(output, "{selectors}{{{block}}}");
-                    fall_back(selectors, block, &mut output);
+                    write_fallbacks(selectors, block, &mut output);
                 }
             }
             _ => output.push_str(text),
@@ -100,13 +106,13 @@ pub fn with_fallbacks(style: &str) -> String {
 }
 
 /// Splits a selector list so that each selector that may be unsupported gets a rule of its own.
-fn separated(selectors: &str) -> Vec<String> {
-    let is_newer = |selector: &&str| SELECTORS.iter().any(|newer| selector.contains(newer));
+fn isolate_new_selectors(selectors: &str) -> Vec<String> {
+    let is_newer = |selector: &&str| NEW_SELECTORS.iter().any(|newer| selector.contains(newer));
     if !is_newer(&selectors) {
         return vec![selectors.to_string()];
     }
 
-    let all = css::split(selectors, &Token::Comma);
+    let all = css::split_top_level(selectors, &Token::Comma);
     let (newer, known): (Vec<&str>, Vec<&str>) = all.into_iter().partition(is_newer);
 
     let known = Some(known.join(",")).filter(|known| !known.is_empty());
@@ -115,8 +121,8 @@ fn separated(selectors: &str) -> Vec<String> {
 }
 
 /// Appends the fallbacks for one rule to `output`.
-fn fall_back(selectors: &str, block: &str, output: &mut String) {
-    let declarations = css::declarations(block);
+fn write_fallbacks(selectors: &str, block: &str, output: &mut String) {
+    let declarations = css::parse_declarations(block);
 
     for (condition, fallback) in FEATURES {
         let fallback: Vec<String> = declarations
@@ -144,7 +150,7 @@ fn fall_back(selectors: &str, block: &str, output: &mut String) {
             output,
             "@supports not ({}){{{}}}",
             FEATURES[0].0,
-            scheme(selectors, schemes)
+            color_scheme_fallback(selectors, schemes)
         );
     }
 }
@@ -152,7 +158,7 @@ fn fall_back(selectors: &str, block: &str, output: &mut String) {
 /// Returns rules that emulate `color-scheme` in browsers without `light-dark()`. The variable for
 /// the inactive scheme is empty. The one for the active scheme is `initial`, which counts as unset,
 /// so that in dark mode `var(--if-light, A) var(--if-dark, B)` is `B`.
-fn scheme(selectors: &str, schemes: &str) -> String {
+fn color_scheme_fallback(selectors: &str, schemes: &str) -> String {
     let [light, dark] = [
         "--if-light:initial;--if-dark: ",
         "--if-light: ;--if-dark:initial",
@@ -168,11 +174,11 @@ fn scheme(selectors: &str, schemes: &str) -> String {
 
 /// Returns the colour with the larger share, given the arguments of a `color-mix()` such as
 /// `in srgb, red 10%, blue`.
-fn main_colour(arguments: &[String]) -> String {
+fn dominant_colour(arguments: &[String]) -> String {
     let colours: Vec<(String, Option<f64>)> = arguments
         .iter()
         .skip(1)
-        .map(|part| with_share(part))
+        .map(|part| parse_colour_and_percentage(part))
         .collect();
 
     match &colours[..] {
@@ -190,7 +196,7 @@ fn main_colour(arguments: &[String]) -> String {
 
 /// Splits an argument of `color-mix()` into its colour and its percentage, which may come in either
 /// order.
-fn with_share(argument: &str) -> (String, Option<f64>) {
+fn parse_colour_and_percentage(argument: &str) -> (String, Option<f64>) {
     let share = |word: &str| word.strip_suffix('%')?.parse::<f64>().ok();
     match (argument.rsplit_once(' '), argument.split_once(' ')) {
         (Some((colour, last)), _) if share(last).is_some() => (colour.to_string(), share(last)),
@@ -201,10 +207,10 @@ fn with_share(argument: &str) -> (String, Option<f64>) {
 
 #[cfg(test)]
 mod tests {
-    use super::with_fallbacks;
+    use super::add_css_fallbacks;
 
     #[test]
-    fn a_rule_is_followed_by_what_it_means_in_older_words() {
+    fn a_rule_is_followed_by_its_fallback() {
         for (rule, fallback) in [
             ("a{color:var(--b)}", ""),
             (
@@ -243,9 +249,9 @@ mod tests {
             ),
             ("@font-face{height:1dvh}", ""),
         ] {
-            assert_eq!(with_fallbacks(rule), format!("{rule}{fallback}"));
+            assert_eq!(add_css_fallbacks(rule), format!("{rule}{fallback}"));
             assert_eq!(
-                with_fallbacks(&format!("b{{}}\n@media print{{{rule} }}")),
+                add_css_fallbacks(&format!("b{{}}\n@media print{{{rule} }}")),
                 format!("b{{}}\n@media print{{{rule}{fallback} }}")
             );
         }
@@ -261,7 +267,7 @@ mod tests {
                 "a,e :is(f, g){h:i}b:has(c, d){h:i}",
             ),
         ] {
-            assert_eq!(with_fallbacks(style), expected);
+            assert_eq!(add_css_fallbacks(style), expected);
         }
     }
 
@@ -279,7 +285,7 @@ mod tests {
         ] {
             let rule = format!("a{{color-scheme:{schemes}}}");
             let expected = format!("{rule}@supports not (color:light-dark(red,red)){{{older}}}");
-            assert_eq!(with_fallbacks(&rule), expected);
+            assert_eq!(add_css_fallbacks(&rule), expected);
         }
     }
 }

@@ -7,11 +7,11 @@
 use crate::deck::slides::Slide;
 
 /// The minimum number of slides in a run that is worth compressing.
-const REGULAR_MIN: usize = 4;
+const RUN_LENGTH_MIN: usize = 4;
 
 /// The encoding of the lists.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Form {
+pub enum ListEncoding {
     /// Ranges may have a step, and runs of pages named after their states are just counted.
     Short,
     /// Uses neither, because a deck's custom templates and scripts may not understand them.
@@ -19,14 +19,14 @@ pub enum Form {
 }
 
 /// Encodes the states of the slides in order, as ranges with an optional step: `0-3,7,4,10-90/10`.
-pub fn states(slides: &[Slide], encoding: Form) -> String {
+pub fn encode_states(slides: &[Slide], encoding: ListEncoding) -> String {
     let states: Vec<u32> = slides.iter().map(|slide| slide.state).collect();
     let mut ranges = Vec::new();
 
     let mut rest = states.as_slice();
     while let [first, more @ ..] = rest {
         let step = more.first().map_or(0, |next| next.saturating_sub(*first));
-        let may_step = step == 1 || encoding == Form::Short;
+        let may_step = step == 1 || encoding == ListEncoding::Short;
         let steps = rest.windows(2);
         let count = 1 + steps
             .take_while(|pair| may_step && pair[0] + step == pair[1])
@@ -35,7 +35,7 @@ pub fn states(slides: &[Slide], encoding: Form) -> String {
         let last = rest[count - 1];
         let (range, count) = match step {
             1 => (format!("{first}-{last}"), count),
-            2.. if count >= REGULAR_MIN => (format!("{first}-{last}/{step}"), count),
+            2.. if count >= RUN_LENGTH_MIN => (format!("{first}-{last}/{step}"), count),
             _ => (first.to_string(), 1),
         };
         ranges.push(range);
@@ -47,7 +47,7 @@ pub fn states(slides: &[Slide], encoding: Form) -> String {
 
 /// Encodes the file names of all pages without the extension. `+20` stands for twenty pages named
 /// after their states. Empty if all but the first are named that way.
-pub fn names(slides: &[Slide], encoding: Form) -> String {
+pub fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> String {
     let has_no_name = |slide: &Slide| slide.former_page.is_none();
     if slides.iter().all(has_no_name) {
         return String::new();
@@ -55,7 +55,7 @@ pub fn names(slides: &[Slide], encoding: Form) -> String {
 
     let mut names = Vec::new();
     for run in slides.chunk_by(|previous, next| has_no_name(previous) && has_no_name(next)) {
-        if run.len() >= REGULAR_MIN && encoding == Form::Short {
+        if run.len() >= RUN_LENGTH_MIN && encoding == ListEncoding::Short {
             names.push(format!("+{}", run.len()));
         } else {
             let pages = run.iter().map(|it| it.page.trim_end_matches(".html"));

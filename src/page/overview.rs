@@ -4,29 +4,34 @@ use crate::deck::columns::SlideColumn;
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
-use crate::page::context::{OverviewPage, SmallSlide};
-use crate::page::policy::{Sealed, seal_around};
-use crate::page::slide::{Pages, text_style};
+use crate::page::context::{OverviewEntry, OverviewPage};
+use crate::page::policy::{FinishedPage, insert_policy_with_frames};
+use crate::page::slide::{PageRenderer, rich_text_stylesheet_for};
 use crate::scene::Scene;
 use tera::Value;
 
 /// Renders the overview. `scenes` has one entry per slide.
-pub fn overview(
-    pages: &Pages<'_>,
+pub fn render_overview(
+    pages: &PageRenderer<'_>,
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
-) -> Option<Sealed> {
+) -> Option<FinishedPage> {
     let (deck, templates) = (pages.deck, pages.templates);
     let images = deck.slides.iter().map(|it| it.caption.images.as_str());
-    let text = text_style(images);
+    let text = rich_text_stylesheet_for(images);
     let style = templates
         .styles
-        .with(&["stage", "history", text, "overview"]);
+        .concat_with_common(&["stage", "history", text, "overview"]);
 
-    let title = format!("{} · {}", templates.words.of("overview"), pages.words.title);
-    let small = |(slide, scene): (&Slide, &Option<&Scene>)| small(pages, slide, *scene);
+    let title = format!(
+        "{} · {}",
+        templates.words.text("overview"),
+        pages.deck_context.title
+    );
+    let small =
+        |(slide, scene): (&Slide, &Option<&Scene>)| build_overview_entry(pages, slide, *scene);
     let page = OverviewPage {
-        head: pages.head(
+        head: pages.build_page_head(
             title,
             Value::safe_string(&style),
             templates.scripts.get("first"),
@@ -35,29 +40,33 @@ pub fn overview(
         slides: deck.slides.iter().zip(scenes).map(small).collect(),
     };
 
-    let page = templates.fill("overview.html", &page, diagnostics)?;
-    Some(seal_around(page, &[]))
+    let page = templates.render("overview.html", &page, diagnostics)?;
+    Some(insert_policy_with_frames(page, &[]))
 }
 
-fn small(pages: &Pages<'_>, slide: &Slide, scene: Option<&Scene>) -> SmallSlide {
+fn build_overview_entry(
+    pages: &PageRenderer<'_>,
+    slide: &Slide,
+    scene: Option<&Scene>,
+) -> OverviewEntry {
     let images = &slide.caption.images;
     let images = (!images.is_empty())
         .then(|| format!("<div class=\"stage images\" aria-hidden=\"true\">{images}</div>"));
-    let picture = scene.map(|scene| stage::thumbnail(scene, pages.looks));
+    let picture = scene.map(|scene| stage::draw_thumbnail(scene, pages.looks));
 
-    SmallSlide {
+    OverviewEntry {
         state: slide.number,
         // A state above the last slide's number cannot be confused with any displayed number.
-        row: Some(slide.state).filter(|state| *state > pages.words.last),
+        row: Some(slide.state).filter(|state| *state > pages.deck_context.last),
         page: slide.page.clone(),
-        heading: pages.heading(slide).to_string(),
+        heading: pages.heading_text(slide).to_string(),
         picture: picture.or(images),
-        words: words(slide, scene),
+        words: searchable_text(slide, scene),
     }
 }
 
 /// Returns all text of a slide except its heading, starting with what is visible at once.
-fn words(slide: &Slide, scene: Option<&Scene>) -> String {
+fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
     let is_visible = slide.opacity > 0.0;
     let caption = is_visible.then_some(slide.caption.text.as_str());
     let more = slide.texts_where(SlideColumn::is_template_text);

@@ -7,25 +7,25 @@
 use crate::scene::Scene;
 
 /// The names of all program nodes that need `lists.js`, as they are serialized.
-const LISTS: [&str; 19] = [
+const LIST_NODE_NAMES: [&str; 19] = [
     "Agree", "Append", "Carried", "Cut", "Field", "First", "From", "IsIn", "Item", "Join", "Last",
     "List", "Put", "Range", "Record", "Rest", "Table", "UnderWay", "Ways",
 ];
 
 /// Returns the name of the smallest bundle that can play a slide. `scene_json` is the wire form of
 /// its scene, if that plays.
-pub fn script(scene: Option<&Scene>, scene_json: Option<&str>) -> &'static str {
+pub fn select_script_bundle(scene: Option<&Scene>, scene_json: Option<&str>) -> &'static str {
     let Some(scene_json) = scene_json else {
         return "reader";
     };
 
     // A string may happen to equal one of these names. The page then just gets a larger bundle.
     let has_lists = || {
-        LISTS
+        LIST_NODE_NAMES
             .iter()
             .any(|name| scene_json.contains(&format!("\"{name}\"")))
     };
-    if scene.is_some_and(has_any) {
+    if scene.is_some_and(needs_full_player) {
         "player"
     } else if has_lists() {
         "lists"
@@ -35,12 +35,12 @@ pub fn script(scene: Option<&Scene>, scene_json: Option<&str>) -> &'static str {
 }
 
 /// Whether a scene needs any of the parts in `web/player/parts.js`, except for lists.
-pub fn has_any(scene: &Scene) -> bool {
+pub fn needs_full_player(scene: &Scene) -> bool {
     let Some(play) = &scene.play else {
         return false;
     };
 
-    scene.history.is_some()
+    scene.sequence_diagram.is_some()
         || play.drive.is_network()
         || play.findings.dare.is_some()
         || play.endings.is_some() && !play.findings.endings.is_empty()
@@ -50,7 +50,7 @@ pub fn has_any(scene: &Scene) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::LISTS;
+    use super::LIST_NODE_NAMES;
 
     #[test]
     fn everything_that_the_module_for_lists_computes_is_known() {
@@ -64,6 +64,6 @@ mod tests {
         // A list can also be a constant, of which the picture may show the entries.
         let mut names: Vec<&str> = names.chain(["List"]).collect();
         names.sort_unstable();
-        assert_eq!(names, LISTS);
+        assert_eq!(names, LIST_NODE_NAMES);
     }
 }

@@ -2,28 +2,28 @@
 
 use crate::deck::Deck;
 use crate::deck::slides::Slide;
-use crate::draw::animation::{self, About};
-use crate::draw::look::Looks;
+use crate::draw::animation::{self, SvgMetadata};
+use crate::draw::look::RoleLooks;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
 use crate::scene::play::Play;
 
 /// Renders a scene's story as an animated SVG in the colours of the deck. Its title is that of the
 /// first slide with the scene.
-pub fn picture(
+pub fn render_animated_svg(
     deck: &Deck,
     scene: &Scene,
     play: &Play,
-    looks: &Looks,
+    looks: &RoleLooks,
     templates: &Templates,
 ) -> String {
     let has_scene = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
     let slide = deck.slides.iter().find(has_scene);
-    let title = slide.map_or("", |slide| slide.name());
+    let title = slide.map_or("", |slide| slide.heading_text());
 
     let stylesheets = ["theme", "roles", "stage", "history", "moving", "picture"];
     let style = stylesheets.map(|name| templates.styles.get(name)).concat();
-    let metadata = About {
+    let metadata = SvgMetadata {
         title: if title.is_empty() {
             &deck.settings.title
         } else {
@@ -32,5 +32,5 @@ pub fn picture(
         language: &deck.settings.language,
         style: &style,
     };
-    animation::draw(scene, play, looks, metadata)
+    animation::draw_animated_svg(scene, play, looks, metadata)
 }

@@ -5,7 +5,7 @@
 //! text of each script and style. The contents of the built-in templates are known. With custom
 //! templates, the page has to be parsed to find them.
 
-use crate::page::contents::{Contents, text_of};
+use crate::page::contents::{Contents, value_as_str};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
@@ -23,55 +23,67 @@ use tera::Value;
 /// The placeholder that templates write into the policy's `<meta>`, and that [`insert_policy`]
 /// replaces. It begins with a control character, which is not allowed in the files of a deck, so no
 /// text by an author can be mistaken for it.
-pub const PLACEHOLDER: &str = "\u{1}policy";
+pub const POLICY_PLACEHOLDER: &str = "\u{1}policy";
 
 /// Whether the first placeholder in a page, or in a chunk of it, is inside the policy's `<meta>`.
-pub fn has_place(html: &str) -> bool {
-    let before = html.split_once(PLACEHOLDER);
+pub fn has_policy_meta_tag(html: &str) -> bool {
+    let before = html.split_once(POLICY_PLACEHOLDER);
     let before = before.map_or("", |(before, _)| before);
     let tag = before.rsplit('<').next().unwrap_or_default().to_lowercase();
     tag.starts_with("meta") && tag.contains("content-security-policy")
 }
 
 /// A rendered page that still has the placeholder for its policy.
-pub struct Unsealed {
+pub struct PageWithoutPolicy {
     /// The page.
     pub html: Contents,
     /// The scripts and styles that its policy has to allow.
-    pub code: Code,
+    pub resources: PageResources,
 }
 
 /// A finished page.
-pub struct Sealed {
+pub struct FinishedPage {
     /// The page.
     pub html: Contents,
     /// The scripts and styles that its policy allows. A page that embeds it has to allow them, too.
-    code: Code,
+    resources: PageResources,
 }
 
 /// Replaces the placeholder in a page with its policy.
-pub fn seal(page: Unsealed) -> Sealed {
-    let policy = policy([&page.code].into_iter());
-    filled(page, &policy)
+pub fn insert_policy(page: PageWithoutPolicy) -> FinishedPage {
+    let policy = build_policy([&page.resources].into_iter());
+    replace_policy_placeholder(page, &policy)
 }
 
 /// Like [`insert_policy`], for a page that shows other pages in frames: either pages from its own
 /// folder, or `embedded`. It contains those as text, and their frames inherit its policy, so it
 /// must allow their styles and scripts too.
-pub fn seal_around(page: Unsealed, embedded: &[&Sealed]) -> Sealed {
-    let embedded = embedded.iter().map(|page| &page.code);
-    let policy = policy([&page.code].into_iter().chain(embedded)) + "; frame-src 'self'";
-    filled(page, &policy)
+pub fn insert_policy_with_frames(
+    page: PageWithoutPolicy,
+    embedded: &[&FinishedPage],
+) -> FinishedPage {
+    let embedded = embedded.iter().map(|page| &page.resources);
+    let policy = build_policy([&page.resources].into_iter().chain(embedded)) + "; frame-src 'self'";
+    replace_policy_placeholder(page, &policy)
 }
 
-fn filled(Unsealed { mut html, code }: Unsealed, policy: &str) -> Sealed {
-    html.replace(PLACEHOLDER, policy);
-    Sealed { html, code }
+fn replace_policy_placeholder(
+    PageWithoutPolicy {
+        mut html,
+        resources: code,
+    }: PageWithoutPolicy,
+    policy: &str,
+) -> FinishedPage {
+    html.replace_first(POLICY_PLACEHOLDER, policy);
+    FinishedPage {
+        html,
+        resources: code,
+    }
 }
 
-fn policy<'c>(pages: impl Iterator<Item = &'c Code> + Clone) -> String {
-    let scripts = sources(pages.clone().map(|code| (&code.scripts, &code.handlers)));
-    let styles = sources(pages.map(|code| (&code.styles, &code.attributes)));
+fn build_policy<'c>(pages: impl Iterator<Item = &'c PageResources> + Clone) -> String {
+    let scripts = format_source_list(pages.clone().map(|code| (&code.scripts, &code.handlers)));
+    let styles = format_source_list(pages.map(|code| (&code.styles, &code.style_attributes)));
     format!(
         "default-src 'none'; script-src {scripts}; style-src {styles}; img-src data:; \
          font-src data:; base-uri 'none'; form-action 'none'"
@@ -79,7 +91,7 @@ fn policy<'c>(pages: impl Iterator<Item = &'c Code> + Clone) -> String {
 }
 
 /// Returns the CSP hash source that allows an inline script or style with this content.
-pub fn source(content: &str) -> String {
+pub fn csp_hash(content: &str) -> String {
     // A browser turns every line ending into a line feed before it computes the hash.
     let content = content.replace("\r\n", "\n").replace('\r', "\n");
     format!(
@@ -89,27 +101,28 @@ pub fn source(content: &str) -> String {
 }
 
 /// The capacity of a [`HashCache`].
-const KNOWN_MAX: usize = 64;
+const HASH_CACHE_CAPACITY: usize = 64;
 
 /// An LRU cache of the hashes of scripts and styles, most of which are on many pages.
 #[derive(Default)]
-pub struct KnownSources(Mutex<Vec<(Value, String)>>);
+pub struct HashCache(Mutex<Vec<(Value, String)>>);
 
-impl KnownSources {
+impl HashCache {
     /// Returns [`csp_hash`] of `content`. Entries are compared by pointer, which is sound because
     /// the cache keeps their strings alive.
-    pub fn source(&self, content: &Value) -> String {
+    pub fn get_or_compute(&self, content: &Value) -> String {
         let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_same = |(text, _): &(Value, String)| std::ptr::eq(text_of(text), text_of(content));
+        let is_same =
+            |(text, _): &(Value, String)| std::ptr::eq(value_as_str(text), value_as_str(content));
         let entry = match entries.iter().rposition(is_same) {
             Some(index) => entries.remove(index),
-            None => (content.clone(), source(text_of(content))),
+            None => (content.clone(), csp_hash(value_as_str(content))),
         };
         let source = entry.1.clone();
 
         // The most recently used entry is at the end, and is evicted last.
         entries.push(entry);
-        if entries.len() > KNOWN_MAX {
+        if entries.len() > HASH_CACHE_CAPACITY {
             entries.remove(0);
         }
         source
@@ -118,7 +131,9 @@ impl KnownSources {
 
 /// Formats a CSP source list from the hashes of each page's elements and attributes, without
 /// duplicates. An empty list is `'none'`.
-fn sources<'c>(hashes: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + Clone) -> String {
+fn format_source_list<'c>(
+    hashes: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + Clone,
+) -> String {
     let mut sources: Vec<&str> = Vec::new();
     // Without this keyword, hashes apply only to elements.
     if hashes.clone().any(|(_, attributes)| !attributes.is_empty()) {
@@ -138,7 +153,7 @@ fn sources<'c>(hashes: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> 
 
 /// The scripts and styles in a page, each as its [`csp_hash`], and its external resources.
 #[derive(Default)]
-pub struct Code {
+pub struct PageResources {
     /// `<script>` elements.
     pub scripts: Vec<String>,
     /// Event handler attributes, such as `onclick`.
@@ -146,16 +161,16 @@ pub struct Code {
     /// `<style>` elements.
     pub styles: Vec<String>,
     /// `style` attributes.
-    pub attributes: Vec<String>,
+    pub style_attributes: Vec<String>,
     /// The URLs of the scripts, styles and media that the page tries to load. Its policy blocks
     /// them.
-    pub addresses: Vec<String>,
+    pub external_urls: Vec<String>,
 }
 
-impl Code {
+impl PageResources {
     /// Adds the `style` attributes of the formulas in `html`. Of all texts in a deck, only formulas
     /// may have any, so the rest need not be parsed.
-    pub fn add_formulas(&mut self, html: &str) {
+    pub fn add_formula_styles(&mut self, html: &str) {
         let end = "</math>";
         let ends = memmem::find_iter(html.as_bytes(), end).map(|offset| offset + end.len());
 
@@ -163,21 +178,22 @@ impl Code {
         for end in ends {
             let text = &html[from..end];
             let formula = text.rfind("<math").map_or("", |start| &text[start..]);
-            self.attributes.extend(Code::of(formula).attributes);
+            self.style_attributes
+                .extend(PageResources::from_html(formula).style_attributes);
             from = end;
         }
     }
 
     /// Collects the resources of a page with a browser's HTML tokenizer.
-    pub fn of(html: &str) -> Code {
+    pub fn from_html(html: &str) -> PageResources {
         let input = BufferQueue::default();
         input.push_back(StrTendril::from_slice(html));
-        let tokenizer = Tokenizer::new(Reader::default(), TokenizerOpts::default());
+        let tokenizer = Tokenizer::new(ResourceCollector::default(), TokenizerOpts::default());
 
         // The sink never suspends the tokenizer, so one call consumes all input.
         let _ = tokenizer.feed(&input);
         tokenizer.end();
-        tokenizer.sink.code.into_inner()
+        tokenizer.sink.resources.into_inner()
     }
 
     fn add_attributes(&mut self, tag: &Tag) {
@@ -189,9 +205,9 @@ impl Code {
         for attribute in &tag.attrs {
             let value = || attribute.value.to_string();
             match (&*tag.name, &*attribute.name.local) {
-                (_, "style") => self.attributes.push(source(&attribute.value)),
+                (_, "style") => self.style_attributes.push(csp_hash(&attribute.value)),
                 (_, name) if name.starts_with("on") => {
-                    self.handlers.push(source(&attribute.value));
+                    self.handlers.push(csp_hash(&attribute.value));
                 }
                 // Frames are not listed: only the presenter window has any, and its policy allows
                 // them.
@@ -199,10 +215,10 @@ impl Code {
                 | ("object", "data")
                     if !attribute.value.starts_with("data:") =>
                 {
-                    self.addresses.push(value());
+                    self.external_urls.push(value());
                 }
                 ("link", "href") if is_loaded && !attribute.value.starts_with("data:") => {
-                    self.addresses.push(value());
+                    self.external_urls.push(value());
                 }
                 _ => {}
             }
@@ -212,17 +228,17 @@ impl Code {
 
 /// Collects the scripts and styles of a page.
 #[derive(Default)]
-struct Reader {
-    code: RefCell<Code>,
+struct ResourceCollector {
+    resources: RefCell<PageResources>,
     /// The text so far of the open script or style, if it needs a hash.
-    open: RefCell<Option<String>>,
+    open_text: RefCell<Option<String>>,
 }
 
-impl TokenSink for Reader {
+impl TokenSink for ResourceCollector {
     type Handle = ();
 
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
-        let (mut code, mut open) = (self.code.borrow_mut(), self.open.borrow_mut());
+        let (mut code, mut open) = (self.resources.borrow_mut(), self.open_text.borrow_mut());
         match token {
             Token::CharacterTokens(text) => {
                 if let Some(open) = &mut *open {
@@ -239,13 +255,13 @@ impl TokenSink for Reader {
                     _ => return TokenSinkResult::Continue,
                 };
 
-                let needs_hash = kind != RawKind::Rcdata && !is_data(&tag);
+                let needs_hash = kind != RawKind::Rcdata && !is_data_block(&tag);
                 *open = needs_hash.then(String::new);
                 return TokenSinkResult::RawData(kind);
             }
             Token::TagToken(tag) => match (open.take(), &*tag.name) {
-                (Some(text), "script") => code.scripts.push(source(&text)),
-                (Some(text), "style") => code.styles.push(source(&text)),
+                (Some(text), "script") => code.scripts.push(csp_hash(&text)),
+                (Some(text), "style") => code.styles.push(csp_hash(&text)),
                 _ => {}
             },
             _ => {}
@@ -256,7 +272,7 @@ impl TokenSink for Reader {
 }
 
 /// Whether a script is data, such as JSON, and never runs.
-fn is_data(tag: &Tag) -> bool {
+fn is_data_block(tag: &Tag) -> bool {
     let kind = tag
         .attrs
         .iter()
@@ -266,24 +282,32 @@ fn is_data(tag: &Tag) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Code, PLACEHOLDER, Unsealed, has_place, source};
+    use super::{
+        POLICY_PLACEHOLDER, PageResources, PageWithoutPolicy, csp_hash, has_policy_meta_tag,
+    };
 
-    fn seal(page: &str) -> String {
+    fn with_policy(page: &str) -> String {
         let html = page.as_bytes().to_vec().into();
-        let code = Code::of(page);
-        super::seal(Unsealed { html, code }).html.text()
+        let code = PageResources::from_html(page);
+        super::insert_policy(PageWithoutPolicy {
+            html,
+            resources: code,
+        })
+        .html
+        .text()
     }
 
     #[test]
     fn a_script_with_crlf_has_the_hash_that_a_browser_computes() {
-        assert_eq!(super::source("a;\r\nb;\r"), super::source("a;\nb;\n"));
+        assert_eq!(super::csp_hash("a;\r\nb;\r"), super::csp_hash("a;\nb;\n"));
     }
 
     #[test]
     fn a_page_allows_its_own_styles_and_scripts_and_nothing_else() {
-        let page =
-            format!("<meta content=\"{PLACEHOLDER}\"><style></style><script>alert(1)</script>");
-        let sealed = seal(&page);
+        let page = format!(
+            "<meta content=\"{POLICY_PLACEHOLDER}\"><style></style><script>alert(1)</script>"
+        );
+        let sealed = with_policy(&page);
         // The hash of the empty string, and the hash that the CSP specification gives for
         // `alert(1)`.
         assert!(
@@ -299,30 +323,31 @@ mod tests {
 
     #[test]
     fn what_a_template_puts_into_a_page_is_allowed_however_it_is_written() {
-        let sealed = |html: &str| seal(&format!("<meta content=\"{PLACEHOLDER}\">{html}"));
+        let sealed =
+            |html: &str| with_policy(&format!("<meta content=\"{POLICY_PLACEHOLDER}\">{html}"));
         for (html, policy) in [
             (
                 "<script defer>a()</script>",
-                format!("script-src {};", source("a()")),
+                format!("script-src {};", csp_hash("a()")),
             ),
             (
                 "<SCRIPT\ntype=\"module\">a()</SCRIPT >",
-                format!("script-src {};", source("a()")),
+                format!("script-src {};", csp_hash("a()")),
             ),
             (
                 "<style media=\"screen\">a{}</style>",
-                format!("style-src {};", source("a{}")),
+                format!("style-src {};", csp_hash("a{}")),
             ),
             (
                 "<p style=\"color: red; content: &quot;a&quot;\">",
                 format!(
                     "style-src 'unsafe-hashes' {};",
-                    source("color: red; content: \"a\"")
+                    csp_hash("color: red; content: \"a\"")
                 ),
             ),
             (
                 "<p onclick=\"a()\">",
-                format!("script-src 'unsafe-hashes' {};", source("a()")),
+                format!("script-src 'unsafe-hashes' {};", csp_hash("a()")),
             ),
             (
                 "<script type=\"application/json\">[1]</script>",
@@ -338,28 +363,34 @@ mod tests {
     }
 
     #[test]
-    fn what_a_page_would_load_is_named() {
+    fn external_urls_are_collected() {
         let page = "<script src=a.js></script><link rel=stylesheet href=b.css><img src='c.png'>\
                     <img src=\"data:d\"><a href=e.html>f</a><link rel=license href=h><iframe name=g></iframe>";
-        assert_eq!(Code::of(page).addresses, ["a.js", "b.css", "c.png"]);
+        assert_eq!(
+            PageResources::from_html(page).external_urls,
+            ["a.js", "b.css", "c.png"]
+        );
     }
 
     #[test]
-    fn a_policy_has_a_place_in_its_meta_and_nowhere_else() {
-        let meta = format!("<META http-equiv='Content-Security-Policy' content='{PLACEHOLDER}'>");
-        assert!(has_place(&format!("<head>{meta}")));
+    fn the_placeholder_counts_only_inside_the_meta_tag() {
+        let meta =
+            format!("<META http-equiv='Content-Security-Policy' content='{POLICY_PLACEHOLDER}'>");
+        assert!(has_policy_meta_tag(&format!("<head>{meta}")));
         for page in [
             "",
-            PLACEHOLDER,
+            POLICY_PLACEHOLDER,
             "<meta http-equiv='Content-Security-Policy' content=''>",
         ] {
-            assert!(!has_place(page), "{page}");
+            assert!(!has_policy_meta_tag(page), "{page}");
         }
-        assert!(!has_place(&format!("<title>{PLACEHOLDER}</title>{meta}")));
+        assert!(!has_policy_meta_tag(&format!(
+            "<title>{POLICY_PLACEHOLDER}</title>{meta}"
+        )));
     }
 
     #[test]
     fn a_page_without_script_allows_none() {
-        assert!(seal(PLACEHOLDER).contains("script-src 'none'; style-src 'none';"));
+        assert!(with_policy(POLICY_PLACEHOLDER).contains("script-src 'none'; style-src 'none';"));
     }
 }

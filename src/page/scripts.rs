@@ -15,10 +15,10 @@ use tera::Value;
 
 /// Sequences that close a script early or hide its end tag, even inside a string, each with a safe
 /// equivalent.
-const ENDS: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
+const UNSAFE_SEQUENCES: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
 
 /// The scripts that use translations.
-const WITH_WORDS: [&str; 5] = ["reader", "basic", "lists", "player", "present"];
+const LOCALIZED_SCRIPTS: [&str; 5] = ["reader", "basic", "lists", "player", "present"];
 
 /// The scripts by name: `reader` is `bundles/reader.js`. Each is prepared when the first page uses
 /// it.
@@ -42,15 +42,15 @@ impl Scripts {
                 continue;
             };
 
-            if !built_in::is_ours(file) {
-                find_ends(file, diagnostics);
+            if !built_in::is_built_in(file) {
+                check_unsafe_sequences(file, diagnostics);
             }
             scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
         }
 
         // A custom player also replaces the smaller players, so that it is on every page that
         // plays.
-        let custom = |path: &str| files.get(path).filter(|file| !built_in::is_ours(file));
+        let custom = |path: &str| files.get(path).filter(|file| !built_in::is_built_in(file));
         for part in ["basic", "lists"] {
             let is_custom = custom(&format!("bundles/{part}.js")).is_some();
             if let Some(player) = custom("bundles/player.js").filter(|_| !is_custom) {
@@ -68,8 +68,8 @@ impl Scripts {
     pub fn get(&self, name: &str) -> Value {
         let (file, script) = &self.files[name];
         let script = script.get_or_init(|| {
-            if WITH_WORDS.contains(&name) {
-                Value::safe_string(&with_words(&file.text, &self.words))
+            if LOCALIZED_SCRIPTS.contains(&name) {
+                Value::safe_string(&prepend_translations(&file.text, &self.words))
             } else {
                 Value::safe_string(&file.text)
             }
@@ -79,8 +79,8 @@ impl Scripts {
 }
 
 /// Prefixes a script with the translations whose keys occur in it.
-fn with_words(script: &str, words: &Words) -> String {
-    let mut words = words.all();
+fn prepend_translations(script: &str, words: &Words) -> String {
+    let mut words = words.to_json();
 
     // Most identifiers in a minified script are shorter than any key, and need not be hashed.
     let shortest = words.keys().map(String::len).min().unwrap_or(0);
@@ -89,17 +89,20 @@ fn with_words(script: &str, words: &Words) -> String {
     let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
 
     words.retain(|name, _| mentioned.contains(name.as_bytes()));
-    format!("globalThis.words={};{script}", embed::json(&words.into()))
+    format!(
+        "globalThis.words={};{script}",
+        embed::to_script_safe_json(&words.into())
+    )
 }
 
 /// Reports [`UNSAFE_SEQUENCES`] in a script.
-fn find_ends(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
+fn check_unsafe_sequences(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = source.text.to_ascii_lowercase();
-    for (sequence, replacement) in ENDS {
+    for (sequence, replacement) in UNSAFE_SEQUENCES {
         if let Some(offset) = text.find(sequence) {
-            let span = source.place(offset..offset + sequence.len());
+            let span = source.span(offset..offset + sequence.len());
             let message = format!("browsers end a script at `{sequence}`, even inside a string");
-            let error = Diagnostic::mistake(span, message);
+            let error = Diagnostic::error(span, message);
             diagnostics.push(error.help(format!("write `{replacement}`")));
         }
     }
@@ -107,12 +110,12 @@ fn find_ends(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
 
 #[cfg(test)]
 mod tests {
-    use super::find_ends;
+    use super::check_unsafe_sequences;
     use crate::diagnostic::Source;
     use crate::page::built_in;
 
     #[test]
-    fn what_ends_a_script_is_a_mistake_with_a_place() {
+    fn an_unsafe_sequence_is_an_error_with_a_span() {
         for (text, positions) in [
             ("let a = '</script>';", vec![(1, 10)]),
             ("\n  a('</SCRIPT x <!-- <script>')", vec![(2, 6), (2, 17)]),
@@ -120,7 +123,7 @@ mod tests {
         ] {
             let source = Source::new("a", text);
             let mut diagnostics = Vec::new();
-            find_ends(&source, &mut diagnostics);
+            check_unsafe_sequences(&source, &mut diagnostics);
             let diagnostics = diagnostics
                 .iter()
                 .map(|diagnostic| diagnostic.place.line_and_column());
@@ -129,11 +132,11 @@ mod tests {
     }
 
     #[test]
-    fn our_own_scripts_end_where_they_should() {
+    fn built_in_scripts_have_no_unsafe_sequences() {
         let mut diagnostics = Vec::new();
-        for (_, source) in built_in::sources() {
+        for (_, source) in built_in::template_files() {
             if source.path.ends_with(".js") {
-                find_ends(&source, &mut diagnostics);
+                check_unsafe_sequences(&source, &mut diagnostics);
             }
         }
         assert_eq!(diagnostics, []);

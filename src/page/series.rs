@@ -16,35 +16,38 @@ pub struct Series {
 }
 
 /// The folder of the studio, next to those of the decks.
-pub const STUDIO: &str = "studio";
+pub const STUDIO_FOLDER: &str = "studio";
 /// The archive with the source files of an editable deck, next to its pages.
-pub const SOURCES: &str = "lesson.zip";
+pub const SOURCE_ARCHIVE: &str = "lesson.zip";
 
 /// Returns the URL that opens a copy of the deck in `folder` in the studio. The caller appends a
 /// page name.
-pub fn copied(folder: &str) -> String {
-    format!("../{STUDIO}/index.html#copy=../{}/", encoded(folder))
+pub fn studio_copy_url(folder: &str) -> String {
+    format!(
+        "../{STUDIO_FOLDER}/index.html#copy=../{}/",
+        encode_path_segment(folder)
+    )
 }
 
 /// Everything except the unreserved characters of URLs.
-const OTHERS: &AsciiSet = &NON_ALPHANUMERIC
+const ESCAPED_IN_URL: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
     .remove(b'.')
     .remove(b'~');
 
 /// Percent-encodes the name of a folder for use in a URL.
-pub(super) fn encoded(name: &str) -> String {
-    utf8_percent_encode(name, OTHERS).to_string()
+pub(super) fn encode_path_segment(name: &str) -> String {
+    utf8_percent_encode(name, ESCAPED_IN_URL).to_string()
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
     fn a_folder_may_have_any_name() {
-        assert_eq!(super::encoded("two-phase_1.0"), "two-phase_1.0");
+        assert_eq!(super::encode_path_segment("two-phase_1.0"), "two-phase_1.0");
         assert_eq!(
-            super::encoded("zwei Phasen: ä?"),
+            super::encode_path_segment("zwei Phasen: ä?"),
             "zwei%20Phasen%3A%20%C3%A4%3F"
         );
     }

@@ -7,10 +7,10 @@ use serde_json::Value;
 use std::cmp::Reverse;
 
 /// The start of an image's data URL, with the opening quote of its attribute.
-const IMAGE: &str = "\"data:";
+const DATA_URL_PREFIX: &str = "\"data:";
 
 /// A table of the strings that pages may share.
-pub struct SharedTexts<'t> {
+pub struct SharedStrings<'t> {
     /// Scripts and styles.
     code: Vec<Finder<'t>>,
     /// The data URLs of images. There are too many to search every page for each of them.
@@ -18,59 +18,61 @@ pub struct SharedTexts<'t> {
     /// The shared strings found so far, in order of first use.
     used: Vec<&'t str>,
     /// The index of each string in `used`.
-    positions: FxHashMap<&'t str, usize>,
+    indices: FxHashMap<&'t str, usize>,
     /// The cached result for each chunk so far. The large chunks are on many pages.
-    parts: FxHashMap<&'t str, Vec<Value>>,
+    split_chunks: FxHashMap<&'t str, Vec<Value>>,
 }
 
-impl<'t> SharedTexts<'t> {
+impl<'t> SharedStrings<'t> {
     /// Creates a table of the scripts and styles in `code`, and of the images in
     /// `html_with_images`.
     pub fn new(
         code: impl Iterator<Item = &'t str>,
         html_with_images: impl Iterator<Item = &'t str>,
-    ) -> SharedTexts<'t> {
+    ) -> SharedStrings<'t> {
         let code = code.filter(|text| !text.is_empty());
-        let images = html_with_images.flat_map(images).map(|(_, image)| image);
-        SharedTexts {
+        let images = html_with_images
+            .flat_map(find_data_urls)
+            .map(|(_, image)| image);
+        SharedStrings {
             code: code.map(Finder::new).collect(),
             images: images.collect(),
             used: Vec::new(),
-            positions: FxHashMap::default(),
-            parts: FxHashMap::default(),
+            indices: FxHashMap::default(),
+            split_chunks: FxHashMap::default(),
         }
     }
 
     /// Splits a page into a JSON array of literal strings and of indices into
     /// [`SharedStrings::used_strings`].
-    pub fn split(&mut self, chunks: impl Iterator<Item = &'t str>) -> Value {
+    pub fn split_page(&mut self, chunks: impl Iterator<Item = &'t str>) -> Value {
         let mut output = Vec::new();
         for chunk in chunks {
-            if !self.parts.contains_key(chunk) {
-                let parts = self.parts_of(chunk);
-                self.parts.insert(chunk, parts);
+            if !self.split_chunks.contains_key(chunk) {
+                let parts = self.split_chunk(chunk);
+                self.split_chunks.insert(chunk, parts);
             }
-            output.extend_from_slice(&self.parts[chunk]);
+            output.extend_from_slice(&self.split_chunks[chunk]);
         }
         output.into()
     }
 
     /// Returns the shared strings of the pages that have been split.
-    pub fn used(&self) -> &[&'t str] {
+    pub fn used_strings(&self) -> &[&'t str] {
         &self.used
     }
 
-    fn parts_of(&mut self, text: &'t str) -> Vec<Value> {
+    fn split_chunk(&mut self, text: &'t str) -> Vec<Value> {
         let mut parts: Vec<Value> = Vec::new();
         let mut end = 0;
 
-        for (offset, shared) in self.find(text) {
+        for (offset, shared) in self.find_occurrences(text) {
             // A short style can occur inside a longer one that has already matched.
             if offset < end {
                 continue;
             }
 
-            let index = *self.positions.entry(shared).or_insert_with(|| {
+            let index = *self.indices.entry(shared).or_insert_with(|| {
                 self.used.push(shared);
                 self.used.len() - 1
             });
@@ -84,8 +86,8 @@ impl<'t> SharedTexts<'t> {
     }
 
     /// Finds all shared strings in `text`, sorted by offset and then longest first.
-    fn find(&self, text: &'t str) -> Vec<(usize, &'t str)> {
-        let mut found: Vec<(usize, &str)> = images(text).collect();
+    fn find_occurrences(&self, text: &'t str) -> Vec<(usize, &'t str)> {
+        let mut found: Vec<(usize, &str)> = find_data_urls(text).collect();
         found.retain(|(_, image)| self.images.contains(image));
 
         for finder in &self.code {
@@ -101,23 +103,24 @@ impl<'t> SharedTexts<'t> {
 }
 
 /// Finds the data URLs in `html`, each with its offset.
-fn images(html: &str) -> impl Iterator<Item = (usize, &str)> {
-    html.match_indices(IMAGE).filter_map(|(quote, _)| {
-        let (url, _) = html[quote + 1..].split_once('"')?;
-        Some((quote + 1, url))
-    })
+fn find_data_urls(html: &str) -> impl Iterator<Item = (usize, &str)> {
+    html.match_indices(DATA_URL_PREFIX)
+        .filter_map(|(quote, _)| {
+            let (url, _) = html[quote + 1..].split_once('"')?;
+            Some((quote + 1, url))
+        })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::SharedTexts;
+    use super::SharedStrings;
     use serde_json::json;
 
     #[test]
-    fn what_pages_share_is_named_by_its_position() {
+    fn shared_strings_are_replaced_by_their_index() {
         let code = ["long script", "", "style", "long", "unused"];
         let images = ["<img src=\"data:a\">"];
-        let mut shared = SharedTexts::new(code.into_iter(), images.into_iter());
+        let mut shared = SharedStrings::new(code.into_iter(), images.into_iter());
 
         for (page, expected) in [
             ("<style></style>", json!(["<", 0, "></", 0, ">"])),
@@ -126,8 +129,8 @@ mod tests {
             ("\"data:b\" \"data:a\"", json!(["\"data:b\" \"", 2, "\""])),
             ("long script", json!([1])),
         ] {
-            assert_eq!(shared.split([page].into_iter()), expected);
+            assert_eq!(shared.split_page([page].into_iter()), expected);
         }
-        assert_eq!(shared.used(), ["style", "long script", "data:a"]);
+        assert_eq!(shared.used_strings(), ["style", "long script", "data:a"]);
     }
 }

@@ -2,27 +2,32 @@
 
 use crate::deck::Deck;
 use crate::deck::caption::Caption;
-use crate::deck::code::escaped;
+use crate::deck::code::escape_html;
 use crate::deck::columns::SlideColumn;
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::lanes;
-use crate::draw::look::Looks;
-use crate::draw::number::number;
+use crate::draw::look::RoleLooks;
+use crate::draw::number::format_number;
 use crate::draw::stage::{self, Picture};
 use crate::page::context::{
-    AnswerWords, DareWords, DeckWords, Direction, EndingWords, HeadingWords, MovedPage,
-    NumberWords, Onward, OtherCast, OtherLanguage, PageHead, PlayWords, Printed, SlidePage,
-    SlideWords,
+    AnswerContext, CastVariant, DareContext, DeckContext, EndingContext, ExitLink, HeadingContext,
+    NumberContext, OtherLanguage, PageHead, PlayContext, PrintedScene, RedirectPage, SlideContext,
+    SlidePage, TextDirection,
 };
-use crate::page::fit::{self, UNIT};
-use crate::page::policy::{self, PLACEHOLDER, Sealed, seal, seal_around};
-use crate::page::series::{Series, encoded};
+use crate::page::fit::{self, UNIT_PX};
+use crate::page::policy::{
+    self, FinishedPage, POLICY_PLACEHOLDER, insert_policy, insert_policy_with_frames,
+};
+use crate::page::series::{Series, encode_path_segment};
 use crate::page::templates::Templates;
-use crate::page::{LOW, ROOMY, SQUARE, UPRIGHT, WIDE, embed, listing, order, parts, wire};
+use crate::page::{
+    MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, embed, listing, order,
+    parts, wire,
+};
 use crate::protocol::program::{Claim, LabelId};
 use crate::protocol::show;
-use crate::scene::play::{Dare, Play};
+use crate::scene::play::{DareSolution, Play};
 use crate::scene::{Scene, describe, link};
 use crate::simulation::claims;
 use crate::story::Beat;
@@ -33,18 +38,18 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 use tera::Value;
 
 /// Renders the pages of one deck.
-pub struct Pages<'a> {
+pub struct PageRenderer<'a> {
     pub(super) deck: &'a Deck,
-    pub(super) looks: &'a Looks,
-    pub(super) words: DeckWords,
+    pub(super) looks: &'a RoleLooks,
+    pub(super) deck_context: DeckContext,
     /// `deck_context`, serialized once for all pages.
-    filled: Value,
+    deck_value: Value,
     pub(super) templates: &'a Templates,
     pub(super) series: Option<&'a Series>,
     /// The print version of each slide's scene, drawn on first use.
-    pub(super) printed: Vec<OnceLock<Printed>>,
+    pub(super) print_cache: Vec<OnceLock<PrintedScene>>,
     /// The CSS of the slides so far. Many slides have the same.
-    styles: Mutex<BTreeMap<SlideStyle, Value>>,
+    css_cache: Mutex<BTreeMap<SlideStyle, Value>>,
     scene_mode: wire::SceneMode,
 }
 
@@ -52,86 +57,90 @@ pub struct Pages<'a> {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct SlideStyle {
     /// The names of the style sheets that it needs.
-    parts: Vec<&'static str>,
+    stylesheets: Vec<&'static str>,
     /// The generated rules for its texts.
-    of_texts: String,
+    text_css: String,
     /// The generated rules for its picture.
-    of_picture: String,
+    picture_css: String,
 }
 
-impl<'a> Pages<'a> {
+impl<'a> PageRenderer<'a> {
     /// Creates a renderer for `deck`. `series` is its position if it is one of several decks, and
     /// `languages` are its translations.
     pub fn new(
         deck: &'a Deck,
-        looks: &'a Looks,
+        looks: &'a RoleLooks,
         templates: &'a Templates,
         series: Option<&'a Series>,
         languages: Vec<OtherLanguage>,
-    ) -> Pages<'a> {
+    ) -> PageRenderer<'a> {
         let settings = &deck.settings;
-        let encoding = if templates.has_own_code {
-            order::Form::Long
+        let encoding = if templates.has_custom_code {
+            order::ListEncoding::Long
         } else {
-            order::Form::Short
+            order::ListEncoding::Short
         };
-        let context = DeckWords {
+        let context = DeckContext {
             title: settings.title.clone(),
             description: settings.description.clone(),
             author: settings.author.clone(),
             language: settings.language.clone(),
-            direction: Direction::of(&settings.language),
-            states: order::states(&deck.slides, encoding),
-            pages: order::names(&deck.slides, encoding),
+            direction: TextDirection::for_language(&settings.language),
+            states: order::encode_states(&deck.slides, encoding),
+            pages: order::encode_page_names(&deck.slides, encoding),
             last: deck.slides.last().map_or(0, |slide| slide.number),
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
             above: series.is_some(),
             studio: series
-                .filter(|_| settings.change)
+                .filter(|_| settings.is_editable)
                 .map(|series| series.studio.clone())
                 .unwrap_or_default(),
             languages,
         };
-        Pages {
+        PageRenderer {
             deck,
             looks,
-            filled: Value::from_serializable(&context),
-            words: context,
+            deck_value: Value::from_serializable(&context),
+            deck_context: context,
             templates,
             series,
-            printed: deck.slides.iter().map(|_| OnceLock::new()).collect(),
-            styles: Mutex::default(),
+            print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
+            css_cache: Mutex::default(),
             scene_mode: wire::SceneMode::Playing,
         }
     }
 
     /// Sets how the scenes of slides are played.
-    pub fn with_scene_mode(self, scene_mode: wire::SceneMode) -> Pages<'a> {
-        Pages { scene_mode, ..self }
+    pub fn with_scene_mode(self, scene_mode: wire::SceneMode) -> PageRenderer<'a> {
+        PageRenderer { scene_mode, ..self }
     }
 
     /// Renders the page of the slide at `index`.
-    pub fn slide(
+    pub fn render_slide(
         &self,
         index: usize,
         scenes: &[Option<&Scene>],
         diagnostics: &mut Diagnostics,
-    ) -> Option<Sealed> {
+    ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
-        let context = self.slide_page(index, scenes, &mut style_hashes);
-        let mut page = self.templates.fill("page.html", &context, diagnostics)?;
-        page.code.styles.append(&mut style_hashes);
+        let context = self.build_slide_page(index, scenes, &mut style_hashes);
+        let mut page = self.templates.render("page.html", &context, diagnostics)?;
+        page.resources.styles.append(&mut style_hashes);
 
         // In full screen, a page shows the next slides in a frame.
-        Some(seal_around(page, &[]))
+        Some(insert_policy_with_frames(page, &[]))
     }
 
     /// Renders the page under the name that an earlier version gave to a slide. It redirects to the
     /// current page, and keeps the query and the fragment, which describe the run.
-    pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<Sealed> {
-        let head = self.head(self.title(slide), "".into(), "".into());
-        let context = MovedPage {
+    pub fn render_redirect(
+        &self,
+        slide: &Slide,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<FinishedPage> {
+        let head = self.build_page_head(self.window_title(slide), "".into(), "".into());
+        let context = RedirectPage {
             head,
             page: &slide.page,
             script: format!(
@@ -140,13 +149,13 @@ impl<'a> Pages<'a> {
             ),
         };
 
-        let page = self.templates.fill("moved.html", &context, diagnostics)?;
-        Some(seal(page))
+        let page = self.templates.render("moved.html", &context, diagnostics)?;
+        Some(insert_policy(page))
     }
 
     /// Builds the template variables for the slide at `index`. If its pictures contain `<style>`
     /// elements, their hashes are added to `style_hashes`.
-    fn slide_page(
+    fn build_slide_page(
         &self,
         index: usize,
         scenes: &[Option<&Scene>],
@@ -155,51 +164,54 @@ impl<'a> Pages<'a> {
         let slides = &self.deck.slides;
         let (slide, scene) = (&slides[index], scenes[index]);
         let scripts = &self.templates.scripts;
-        let (caption, images) = shown(slide, scene);
+        let (caption, images) = caption_and_images_html(slide, scene);
         let is_cover = self.is_cover(index);
 
-        let previous = index.checked_sub(1).filter(|_| slide.ways.back);
-        let previous = previous.map(|previous| end_of(&slides[previous], scenes[previous]));
-        let following = slides.get(index + 1).filter(|_| slide.ways.on);
+        let previous = index.checked_sub(1).filter(|_| slide.navigation.back);
+        let previous = previous.map(|previous| last_step_url(&slides[previous], scenes[previous]));
+        let following = slides.get(index + 1).filter(|_| slide.navigation.next);
         let following = following.map(|following| following.page.clone());
         let is_last = index + 1 == slides.len();
-        let next_deck = self.next_deck().filter(|_| is_last);
+        let next_deck = self.next_deck_link().filter(|_| is_last);
 
-        let casts = scene.map_or(Vec::new(), |scene| self.other_casts(scene, style_hashes));
-        let mut picture = scene.map(|scene| stage::draw(scene, self.looks, "picture"));
+        let casts = scene.map_or(Vec::new(), |scene| {
+            self.draw_cast_variants(scene, style_hashes)
+        });
+        let mut picture =
+            scene.map(|scene| stage::draw_slide_picture(scene, self.looks, "picture"));
         let is_plain = scene.is_none() && !is_cover;
         let is_opening =
-            is_plain && images.is_none() && opens(index, &caption, &slide.caption.text);
+            is_plain && images.is_none() && is_title_slide(index, &caption, &slide.caption.text);
         let mut picture_css = picture
             .as_ref()
-            .map(|picture| arrangements(picture, is_cover));
+            .map(|picture| responsive_layout_css(picture, is_cover));
         if let Some(picture) = picture.as_mut().filter(|_| !casts.is_empty()) {
             // The player may swap the picture for that of another cast, so its CSS must go with it.
             let style = picture_css.take().unwrap_or_default();
-            picture.svg = with_style(&picture.svg, &style, style_hashes);
+            picture.svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
         }
-        let sizes = sizes(self.heading(slide), &caption, scene);
-        let style = self.style_of(index, scenes, sizes, picture_css.unwrap_or_default());
+        let sizes = font_size_css(self.heading_text(slide), &caption, scene);
+        let style = self.slide_css(index, scenes, sizes, picture_css.unwrap_or_default());
 
         let play = scene.and_then(|scene| scene.play.as_ref());
-        let play = play.map(|play| play_words(play, casts, self.looks, self.scene_mode));
+        let play = play.map(|play| build_play_context(play, casts, self.looks, self.scene_mode));
         let json = play.as_ref().map(|play| play.scene.as_str());
 
         SlidePage {
             head: PageHead {
-                preview: self.preview(slide),
-                ..self.head(self.title(slide), style, scripts.get("first"))
+                preview: self.build_link_preview(slide),
+                ..self.build_page_head(self.window_title(slide), style, scripts.get("first"))
             },
-            script: scripts.get(parts::script(scene, json)),
-            slide: SlideWords {
+            script: scripts.get(parts::select_script_bundle(scene, json)),
+            slide: SlideContext {
                 state: slide.number,
                 page: &slide.page,
-                headings: self.headings(slide),
-                score: is_last && scenes.iter().flatten().any(|scene| scene.can_be_guessed()),
+                headings: self.build_heading_context(slide),
+                score: is_last && scenes.iter().flatten().any(|scene| scene.has_answers()),
                 cover: is_cover,
                 caption,
-                points: points(slide, scene),
-                length: length(&slide.caption.text),
+                points: count_incremental_items(slide, scene),
+                length: length_class(&slide.caption.text),
                 plain: is_plain,
                 opens: is_opening,
                 beside: false,
@@ -207,38 +219,50 @@ impl<'a> Pages<'a> {
                 prev: previous,
                 next: following.or_else(|| next_deck.as_ref().map(|link| link.page.clone())),
                 first: index == 0,
-                onward: next_deck.or_else(|| self.all_decks().filter(|_| is_last)),
-                reset: slide.ways.reset,
-                hint: self.has_hint(index, scenes),
+                onward: next_deck.or_else(|| self.front_page_link().filter(|_| is_last)),
+                reset: slide.navigation.reset,
+                hint: self.shows_legend(index, scenes),
                 stage: picture.map(|picture| picture.svg).or(images),
-                described: scene.map(describe::describe).unwrap_or_default(),
+                described: scene.map(describe::describe_scene).unwrap_or_default(),
                 play,
             },
-            sheet: scene.map(|scene| self.styled_sheet(index, scene)),
+            sheet: scene.map(|scene| self.build_compact_sheet(index, scene)),
         }
     }
 
     /// Draws the scene with each other cast that readers may choose.
-    fn other_casts(&self, scene: &Scene, style_hashes: &mut Vec<String>) -> Vec<OtherCast> {
-        let drawn = scene.other_casts().into_iter().filter_map(|index| {
-            let variant = &scene.play.as_ref()?.turned[index];
-            let play = variant.play.as_ref()?;
-            let counts = play.program.role_ids();
-            let counts = counts.map(|role| play.cluster.of(role).count().to_string());
+    fn draw_cast_variants(
+        &self,
+        scene: &Scene,
+        style_hashes: &mut Vec<String>,
+    ) -> Vec<CastVariant> {
+        let drawn = scene
+            .variants_with_other_casts()
+            .into_iter()
+            .filter_map(|index| {
+                let variant = &scene.play.as_ref()?.number_variants[index];
+                let play = variant.play.as_ref()?;
+                let counts = play.program.role_ids();
+                let counts =
+                    counts.map(|role| play.cluster.actors_of_role(role).count().to_string());
 
-            let picture = stage::draw(variant, self.looks, "picture");
-            Some(OtherCast {
-                cast: counts.collect::<Vec<_>>().join(","),
-                picture: with_style(&picture.svg, &arrangements(&picture, false), style_hashes),
-                described: describe::describe(variant),
-            })
-        });
+                let picture = stage::draw_slide_picture(variant, self.looks, "picture");
+                Some(CastVariant {
+                    cast: counts.collect::<Vec<_>>().join(","),
+                    picture: embed_style_in_svg(
+                        &picture.svg,
+                        &responsive_layout_css(&picture, false),
+                        style_hashes,
+                    ),
+                    described: describe::describe_scene(variant),
+                })
+            });
         drawn.collect()
     }
 
     /// Returns the CSS of a slide: the style sheets that it needs, and the generated rules for its
     /// texts and its picture.
-    fn style_of(
+    fn slide_css(
         &self,
         index: usize,
         scenes: &[Option<&Scene>],
@@ -257,17 +281,20 @@ impl<'a> Pages<'a> {
             ("explore", plays || !slide.more.html.is_empty()),
             ("footer", !self.deck.footer.html.is_empty()),
             ("pictured", is_drawn || is_cover),
-            ("parts", scene.is_some_and(parts::has_any)),
+            ("parts", scene.is_some_and(parts::needs_full_player)),
             ("playing", plays),
             ("plain", !is_drawn),
-            (text_style(texts(slide, scene)), true),
+            (
+                rich_text_stylesheet_for(slide_html_texts(slide, scene)),
+                true,
+            ),
             ("stage", is_drawn),
             (
                 "history",
-                scene.is_some_and(|scene| scene.history.is_some()),
+                scene.is_some_and(|scene| scene.sequence_diagram.is_some()),
             ),
             ("player", plays),
-            ("hint", self.has_hint(index, scenes)),
+            ("hint", self.shows_legend(index, scenes)),
             ("paper", is_drawn),
             ("cover-sheet", is_drawn && is_cover),
         ]
@@ -277,22 +304,25 @@ impl<'a> Pages<'a> {
         .collect();
 
         if slide.opacity < 1.0 {
-            let opacity = number(slide.opacity);
+            let opacity = format_number(slide.opacity);
             text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
         }
-        self.written(SlideStyle {
-            parts,
-            of_texts: text_css,
-            of_picture: picture_css,
+        self.cached_css(SlideStyle {
+            stylesheets: parts,
+            text_css,
+            picture_css,
         })
     }
 
     /// Concatenates the CSS for `style` once, so that all slides with this style share one string.
-    fn written(&self, style: SlideStyle) -> Value {
-        let mut cache = self.styles.lock().unwrap_or_else(PoisonError::into_inner);
+    fn cached_css(&self, style: SlideStyle) -> Value {
+        let mut cache = self
+            .css_cache
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
         let text = cache.entry(style).or_insert_with_key(|style| {
-            let parts = self.templates.styles.with(&style.parts);
-            Value::safe_string(&(parts + &style.of_texts + &self.deck.logo + &style.of_picture))
+            let parts = self.templates.styles.concat_with_common(&style.stylesheets);
+            Value::safe_string(&(parts + &style.text_css + &self.deck.logo + &style.picture_css))
         });
         text.clone()
     }
@@ -303,7 +333,7 @@ impl<'a> Pages<'a> {
 
     /// Whether a slide shows the legend for its picture: the first one that plays does, not
     /// counting the cover.
-    fn has_hint(&self, index: usize, scenes: &[Option<&Scene>]) -> bool {
+    fn shows_legend(&self, index: usize, scenes: &[Option<&Scene>]) -> bool {
         let plays = |index| {
             !self.is_cover(index) && scenes[index].is_some_and(|scene| scene.play.is_some())
         };
@@ -311,29 +341,34 @@ impl<'a> Pages<'a> {
     }
 
     /// Returns the link to the start of the next deck, if there is one.
-    fn next_deck(&self) -> Option<Onward> {
+    fn next_deck_link(&self) -> Option<ExitLink> {
         let (folder, title) = self.series?.next.as_ref()?;
         let words = &self.templates.words;
-        Some(Onward {
-            page: format!("../{}/index.html", encoded(folder)),
-            words: words.with("next_lesson", &[("title", title)]),
+        Some(ExitLink {
+            page: format!("../{}/index.html", encode_path_segment(folder)),
+            words: words.format_text("next_lesson", &[("title", title)]),
         })
     }
 
     /// Returns the link to the front page, if there is one.
-    fn all_decks(&self) -> Option<Onward> {
-        let words = self.templates.words.of("all_lessons").to_string();
-        self.series.map(|_| Onward {
+    fn front_page_link(&self) -> Option<ExitLink> {
+        let words = self.templates.words.text("all_lessons").to_string();
+        self.series.map(|_| ExitLink {
             page: "../index.html".to_string(),
             words,
         })
     }
 
-    pub(super) fn head(&self, title: String, style: Value, early_script: Value) -> PageHead<'_> {
+    pub(super) fn build_page_head(
+        &self,
+        title: String,
+        style: Value,
+        early_script: Value,
+    ) -> PageHead<'_> {
         PageHead {
-            deck: &self.filled,
+            deck: &self.deck_value,
             title,
-            policy: PLACEHOLDER,
+            policy: POLICY_PLACEHOLDER,
             style,
             first: early_script,
             preview: None,
@@ -341,23 +376,23 @@ impl<'a> Pages<'a> {
     }
 
     /// Returns the heading of a slide as plain text, or the deck's title if it has none.
-    pub(super) fn heading<'s>(&'s self, slide: &'s Slide) -> &'s str {
-        if slide.name().is_empty() {
-            &self.words.title
+    pub(super) fn heading_text<'s>(&'s self, slide: &'s Slide) -> &'s str {
+        if slide.heading_text().is_empty() {
+            &self.deck_context.title
         } else {
-            slide.name()
+            slide.heading_text()
         }
     }
 
     /// Like [`PageRenderer::heading_text`], as HTML.
     fn heading_html<'s>(&'s self, slide: &'s Slide) -> Cow<'s, str> {
-        match slide.name() {
-            "" => escaped(&self.words.title).into(),
+        match slide.heading_text() {
+            "" => escape_html(&self.deck_context.title).into(),
             _ => slide.heading().html.as_str().into(),
         }
     }
 
-    pub(super) fn headings<'s>(&'s self, slide: &'s Slide) -> HeadingWords<'s> {
+    pub(super) fn build_heading_context<'s>(&'s self, slide: &'s Slide) -> HeadingContext<'s> {
         // With a headline, the title names the section. Without one, the title is the heading, and
         // the empty headline stands for no section.
         let is_section = !slide.headline.text.is_empty();
@@ -366,31 +401,31 @@ impl<'a> Pages<'a> {
         } else {
             &slide.headline
         };
-        HeadingWords {
+        HeadingContext {
             section: &section.text,
             section_html: &section.html,
-            heading: self.heading(slide),
+            heading: self.heading_text(slide),
             heading_html: self.heading_html(slide),
             question: &slide.question.text,
             question_html: &slide.question.html,
         }
     }
 
-    pub(super) fn title(&self, slide: &Slide) -> String {
+    pub(super) fn window_title(&self, slide: &Slide) -> String {
         // The title of a window must not give the answer away.
         let question = slide.question.text.as_str();
         let name = if question.is_empty() {
-            slide.name()
+            slide.heading_text()
         } else {
             question
         };
 
         match name {
-            "" => self.words.title.clone(),
+            "" => self.deck_context.title.clone(),
             title => {
                 format!(
                     "{title} · {} / {} · {}",
-                    slide.number, self.words.last, self.words.title
+                    slide.number, self.deck_context.last, self.deck_context.title
                 )
             }
         }
@@ -399,19 +434,22 @@ impl<'a> Pages<'a> {
 
 /// Returns the HTML of a slide's caption, and that of its images if they take the place of the
 /// picture. On a slide with a scene, the images stay in the caption.
-pub(super) fn shown<'s>(slide: &'s Slide, scene: Option<&Scene>) -> (Cow<'s, str>, Option<String>) {
+pub(super) fn caption_and_images_html<'s>(
+    slide: &'s Slide,
+    scene: Option<&Scene>,
+) -> (Cow<'s, str>, Option<String>) {
     let Caption { html, images, .. } = &slide.caption;
     match scene {
         // An invisible caption is left out, so that screen readers do not read it aloud.
         _ if slide.opacity <= 0.0 => (Cow::default(), None),
         Some(_) if !images.is_empty() => (format!("{html}\n<p>{images}</p>").into(), None),
         Some(_) => (html.into(), None),
-        None => (html.into(), picture_of(slide, "")),
+        None => (html.into(), images_as_picture(slide, "")),
     }
 }
 
 /// Wraps the images of a slide in an element with these attributes, to stand in for a picture.
-fn picture_of(slide: &Slide, attributes: &str) -> Option<String> {
+fn images_as_picture(slide: &Slide, attributes: &str) -> Option<String> {
     let images = &slide.caption.images;
     if images.is_empty() {
         return None;
@@ -431,7 +469,9 @@ fn picture_of(slide: &Slide, attributes: &str) -> Option<String> {
 
 /// Returns `"text"`, the style sheet for tables, code, formulas and images, if any of these texts
 /// needs it, or else `""`.
-pub(super) fn text_style<'t>(mut texts: impl Iterator<Item = &'t str>) -> &'static str {
+pub(super) fn rich_text_stylesheet_for<'t>(
+    mut texts: impl Iterator<Item = &'t str>,
+) -> &'static str {
     // `<su` matches both `<sub>` and `<sup>`.
     let tags = ["<table", "<pre", "<math", "<img", "<su", "class=\"columns"];
     let is_needed = texts.any(|text| tags.iter().any(|tag| text.contains(tag)));
@@ -459,14 +499,14 @@ fn control_texts(play: &Play) -> BTreeMap<&'static str, Vec<String>> {
 }
 
 /// Returns all texts of a slide as HTML.
-pub(super) fn texts<'s>(
+pub(super) fn slide_html_texts<'s>(
     slide: &'s Slide,
     scene: Option<&'s Scene>,
 ) -> impl Iterator<Item = &'s str> {
     let play = scene.and_then(|scene| scene.play.as_ref());
     let beats = play.into_iter().flat_map(|play| &play.story.beats);
     let sentences = beats.map(|beat| beat.html.as_str());
-    let about = play.map(|play| play.about.as_str());
+    let about = play.map(|play| play.introduction_html.as_str());
 
     let columns = slide.texts_where(SlideColumn::is_public_text);
     let all = columns.flat_map(|(_, text)| [&text.html, &text.images]);
@@ -475,14 +515,17 @@ pub(super) fn texts<'s>(
 
 /// Counts the steps within a slide: the beats of its story, or the list items that are revealed one
 /// by one.
-pub(super) fn beats(slide: &Slide, scene: Option<&Scene>) -> usize {
+pub(super) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
     let play = scene.and_then(|scene| scene.play.as_ref());
-    play.map_or_else(|| points(slide, scene), |play| play.story.beats.len())
+    play.map_or_else(
+        || count_incremental_items(slide, scene),
+        |play| play.story.beats.len(),
+    )
 }
 
 /// Returns the URL of a slide at its last step, which is where going back leads.
-fn end_of(slide: &Slide, scene: Option<&Scene>) -> String {
-    match beats(slide, scene) {
+fn last_step_url(slide: &Slide, scene: Option<&Scene>) -> String {
+    match count_steps(slide, scene) {
         0 => slide.page.clone(),
         beats => format!("{}#beat={beats}", slide.page),
     }
@@ -490,7 +533,7 @@ fn end_of(slide: &Slide, scene: Option<&Scene>) -> String {
 
 /// Counts the list items that are revealed one by one. Nested items appear with their parent.
 /// Beside a picture that plays, all items are visible at once.
-pub fn points(slide: &Slide, scene: Option<&Scene>) -> usize {
+pub fn count_incremental_items(slide: &Slide, scene: Option<&Scene>) -> usize {
     if !slide.is_one_by_one || scene.is_some_and(|scene| scene.play.is_some()) {
         return 0;
     }
@@ -514,7 +557,7 @@ const OPENING_WORDS_MAX: usize = 20;
 
 /// Whether a slide only introduces what follows: it has nothing but a headline, or it is the first
 /// one and has little more.
-fn opens(index: usize, caption_html: &str, caption_text: &str) -> bool {
+fn is_title_slide(index: usize, caption_html: &str, caption_text: &str) -> bool {
     let mut tags = ["<li", "<table", "<pre", "display=\"block\""].iter();
     let has_only_lines = !tags.any(|tag| caption_html.contains(tag));
     let is_short = caption_text.split_whitespace().count() <= OPENING_WORDS_MAX;
@@ -523,30 +566,30 @@ fn opens(index: usize, caption_html: &str, caption_text: &str) -> bool {
 
 /// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
 /// sentences below a picture fit, in multiples of `--unit`.
-fn sizes(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
-    let units = |size: i32| number(f64::from(size) / f64::from(UNIT));
-    let headline = units(fit::headline(heading));
+fn font_size_css(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
+    let units = |size: i32| format_number(f64::from(size) / f64::from(UNIT_PX));
+    let headline = units(fit::headline_font_size(heading));
     let Some(scene) = scene else {
         return format!("h1{{--fits:{headline}}}");
     };
 
     let beats = scene.play.iter().flat_map(|play| &play.story.beats);
     let sentences = beats.map(|beat| beat.html.as_str());
-    let short = [caption].into_iter().filter(|html| length(html) == 1);
-    let size = units(fit::sentences(short.chain(sentences)));
+    let short = [caption].into_iter().filter(|html| length_class(html) == 1);
+    let size = units(fit::sentence_font_size(short.chain(sentences)));
     format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}")
 }
 
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
-fn with_style(svg: &str, style: &str, style_hashes: &mut Vec<String>) -> String {
-    style_hashes.push(policy::source(style));
+fn embed_style_in_svg(svg: &str, style: &str, style_hashes: &mut Vec<String>) -> String {
+    style_hashes.push(policy::csp_hash(style));
     svg.replacen('>', &format!("><style>{style}</style>"), 1)
 }
 
 /// Returns the media queries that choose among a picture's layouts by the shape of the window. Each
 /// layout is used only from the width at which its text is legible. A cover or an open panel leaves
 /// less space.
-fn arrangements(picture: &Picture, is_cover: bool) -> String {
+fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
     let Picture {
         wide, beside, tall, ..
     } = picture;
@@ -569,18 +612,18 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
     let short_breakpoint = (beside.width_min * 90 / 72).max(528);
 
     let narrower = if is_cover {
-        format!("@media {WIDE}{{{}}}", rules("beside", &beside.style))
+        format!("@media {MEDIA_WIDE}{{{}}}", rules("beside", &beside.style))
     } else {
         format!(
-            "@media {ROOMY}{{[data-tab]:not([data-tab=closed]) main:has(#explore){{{}}}}}",
+            "@media {MEDIA_SIDE_PANEL}{{[data-tab]:not([data-tab=closed]) main:has(#explore){{{}}}}}",
             rules("beside", &beside.style)
         )
     };
 
     // Print always uses the wide layout, so the others are under `@media screen`.
     format!(
-        "{}@media screen{{@media {UPRIGHT}{{{}}}@media {SQUARE} and (max-aspect-ratio: 29/20), \
-         {WIDE} and (max-width: {wide_breakpoint}px), {LOW} and (min-width: {short_breakpoint}px){{{}}}\
+        "{}@media screen{{@media {MEDIA_PORTRAIT}{{{}}}@media {MEDIA_SQUARE} and (max-aspect-ratio: 29/20), \
+         {MEDIA_WIDE} and (max-width: {wide_breakpoint}px), {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{}}}\
          {narrower}}}",
         wide.style,
         rules("tall", &tall.style),
@@ -590,65 +633,65 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
 
 /// Returns the length class of a text, from 1 to 4, which determines its font size.
 /// `web/reader/say.js` has the same limits.
-pub fn length(text: &str) -> usize {
+pub fn length_class(text: &str) -> usize {
     let words = text.split_whitespace().count();
     1 + [25, 40, 70].iter().filter(|limit| words > **limit).count()
 }
 
-fn play_words(
+fn build_play_context(
     play: &Play,
-    casts: Vec<OtherCast>,
-    looks: &Looks,
+    casts: Vec<CastVariant>,
+    looks: &RoleLooks,
     mode: wire::SceneMode,
-) -> PlayWords {
-    let story = describe::story(play);
+) -> PlayContext {
+    let story = describe::describe_story(play);
     let judged = play
-        .judges()
-        .map(|(claim, yes, no)| judgment(play, claim, yes, no).to_string());
+        .visible_judgments()
+        .map(|(claim, yes, no)| initial_verdict_text(play, claim, yes, no).to_string());
 
-    let label = |label: &String| play.whole.label(label);
+    let label = |label: &String| play.full_program.find_label(label);
     let disabled: Vec<LabelId> = play
-        .whole
+        .full_program
         .labels
         .iter()
-        .filter(|label| play.lacks(label))
+        .filter(|label| play.lacks_label(label))
         .filter_map(label)
         .collect();
-    let switches: Vec<LabelId> = play.switchable().filter_map(label).collect();
+    let switches: Vec<LabelId> = play.switchable_labels().filter_map(label).collect();
     let dare = play.findings.dare.as_ref();
 
-    PlayWords {
+    PlayContext {
         judged: judged.collect(),
-        lanes: lanes::draw(play, looks, &story),
+        lanes: lanes::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
-        told: told(play),
-        about: play.about.clone(),
-        listing: listing::listing(&play.whole, &disabled, &switches, looks),
-        answers: answers(play),
+        told: story_sentences(play),
+        about: play.introduction_html.clone(),
+        listing: listing::render_listing(&play.full_program, &disabled, &switches, looks),
+        answers: build_answer_contexts(play),
         controls: control_texts(play),
         values: !play.controls.values.is_empty(),
         network: play.drive.is_network(),
-        dare: dare.map(|dare| dare_words(play, dare)),
-        endings: endings(play),
+        dare: dare.map(|dare| build_dare_context(play, dare)),
+        endings: build_ending_contexts(play),
         reveal: play.controls.reveal.map(|(actor, register)| {
             let value = &play.opening.actors[usize::from(actor.0)].registers[register];
-            show::value(&play.program, &play.cluster, value)
+            show::format_value(&play.program, &play.cluster, value)
         }),
-        numbers: numbers(play),
+        numbers: build_number_contexts(play),
         casts,
         seeds: play.timings.len(),
-        scene: embed::json(&wire::serialize_scene(play, mode)),
+        scene: embed::to_script_safe_json(&wire::serialize_scene(play, mode)),
     }
 }
 
 /// Lists the numbers that readers may change.
-fn numbers(play: &Play) -> Vec<NumberWords> {
+fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
     play.numbers
         .iter()
-        .map(|number| NumberWords {
-            name: number.shown.clone(),
+        .map(|number| NumberContext {
+            name: number.label.clone(),
             values: number.values.clone(),
-            now: number.now,
+            now: number.initial,
         })
         .collect()
 }
@@ -656,14 +699,14 @@ fn numbers(play: &Play) -> Vec<NumberWords> {
 /// Returns the verdict on a claim in the initial state, as displayed beside the picture: `yes` or
 /// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
 /// there is none. `web/player/judges.js` does the same for later states.
-fn judgment<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
+fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
     let mut reachable = play.opening.clone();
     for actor in reachable.actors.iter_mut() {
         actor.alive &= !actor.is_cut_off();
     }
 
     let [holds, holds_without_isolated] = [&play.opening, &reachable]
-        .map(|world| claims::holds_in(play.rules(), &claim.condition, world).ok());
+        .map(|world| claims::condition_holds_in_world(play.rules(), &claim.condition, world).ok());
 
     match holds {
         _ if holds != holds_without_isolated => "",
@@ -674,62 +717,62 @@ fn judgment<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p st
 }
 
 /// Returns the sentence of a beat as HTML. Generated sentences are plain text.
-fn sentence(beat: &Beat) -> String {
+fn sentence_html(beat: &Beat) -> String {
     if beat.say.is_some() {
         beat.html.clone()
     } else {
-        escaped(&beat.text)
+        escape_html(&beat.text)
     }
 }
 
 /// Returns the sentence of a beat as HTML, followed by the verdict if the run reaches one in it.
-pub(super) fn judged_sentence(play: &Play, beat_index: usize) -> String {
-    let sentence = sentence(&play.story.beats[beat_index]);
-    match play.story.comes_to(beat_index) {
-        Some(verdict) => format!("{sentence} {}", escaped(&verdict.words)),
+pub(super) fn sentence_with_verdict(play: &Play, beat_index: usize) -> String {
+    let sentence = sentence_html(&play.story.beats[beat_index]);
+    match play.story.verdict_in_beat(beat_index) {
+        Some(verdict) => format!("{sentence} {}", escape_html(&verdict.words)),
         None => sentence,
     }
 }
 
 /// Returns the sentences of a story as HTML. An author's own sentence is expected to say what went
 /// wrong; where a search continues the story, the verdict is appended instead.
-fn told(play: &Play) -> Vec<String> {
+fn story_sentences(play: &Play) -> Vec<String> {
     play.story
         .beats
         .iter()
         .enumerate()
         .map(|(index, beat)| {
-            if play.story.is_said() && beat.say.is_none() {
-                judged_sentence(play, index)
+            if play.story.has_authored_sentences() && beat.say.is_none() {
+                sentence_with_verdict(play, index)
             } else {
-                sentence(beat)
+                sentence_html(beat)
             }
         })
         .collect()
 }
 
 /// Lists the answers from which readers choose.
-pub(super) fn answers(play: &Play) -> Vec<AnswerWords> {
+pub(super) fn build_answer_contexts(play: &Play) -> Vec<AnswerContext> {
     play.answers
         .iter()
-        .map(|answer| AnswerWords {
+        .map(|answer| AnswerContext {
             say: answer.html.clone(),
             right: answer.is_right == Some(true),
         })
         .collect()
 }
 
-fn dare_words(play: &Play, dare: &Dare) -> DareWords {
+fn build_dare_context(play: &Play, dare: &DareSolution) -> DareContext {
     let fewest_moves = dare.run.as_ref().map(|run| run.len().to_string());
     let never = play.controls.never.as_ref().map(|never| never.html.clone());
-    let fewest_moves = fewest_moves.map(|n| play.words.with("possible_in", &[("n", &n)]));
-    DareWords {
+    let fewest_moves = fewest_moves.map(|n| play.words.format_text("possible_in", &[("n", &n)]));
+    DareContext {
         least: fewest_moves.unwrap_or_default(),
-        never: never.unwrap_or_else(|| escaped(play.words.of("nobody_can"))),
+        never: never.unwrap_or_else(|| escape_html(play.words.text("nobody_can"))),
     }
 }
 
-fn endings(play: &Play) -> Vec<EndingWords> {
+fn build_ending_contexts(play: &Play) -> Vec<EndingContext> {
     let Some(word) = &play.endings else {
         return Vec::new();
     };
@@ -738,9 +781,9 @@ fn endings(play: &Play) -> Vec<EndingWords> {
         .findings
         .endings
         .iter()
-        .filter(|(_, run)| can_be_played(play, run));
-    runs.map(|(outcome, run)| EndingWords {
-        words: ending(&play.words, word, outcome),
+        .filter(|(_, run)| is_playable_run(play, run));
+    runs.map(|(outcome, run)| EndingContext {
+        words: format_outcome(&play.words, word, outcome),
         run: run.clone(),
         outcome: outcome.clone(),
     })
@@ -749,22 +792,25 @@ fn endings(play: &Play) -> Vec<EndingWords> {
 
 /// Whether the page would play a run. The runs come from the cache of search results, a file that
 /// anyone could have edited.
-fn can_be_played(play: &Play, run_fragment: &str) -> bool {
-    link::read(run_fragment).is_some_and(|(seed, clicks)| {
-        seed < play.timings.len() && clicks.iter().all(|click| link::is_allowed(play, click))
+fn is_playable_run(play: &Play, run_fragment: &str) -> bool {
+    link::decode_run(run_fragment).is_some_and(|(seed, clicks)| {
+        seed < play.timings.len()
+            && clicks
+                .iter()
+                .all(|click| link::is_click_allowed(play, click))
     })
 }
 
 /// Formats an outcome from [`claims::outcome_in`] in the language of the page: `learnt 1 and 2`.
-fn ending(words: &Words, label: &str, outcome: &str) -> String {
+fn format_outcome(words: &Words, label: &str, outcome: &str) -> String {
     if outcome == claims::NO_VALUE {
-        return words.with("ends_with_none", &[("word", label)]);
+        return words.format_text("ends_with_none", &[("word", label)]);
     }
 
     let values = outcome
-        .split(claims::BETWEEN_VALUES)
-        .map(|value| words.value(value).to_string());
-    format!("{label} {}", words.joined(values))
+        .split(claims::VALUE_SEPARATOR)
+        .map(|value| words.translate_register_value(value).to_string());
+    format!("{label} {}", words.join_with_and(values))
 }
 
 #[cfg(test)]
@@ -775,13 +821,13 @@ mod tests {
     use std::sync::Arc;
 
     #[test]
-    fn an_ending_is_told_in_the_language_of_its_page() {
-        let sources = built_in::sources();
-        let source = |language| Arc::clone(&sources[&words::file(language)]);
+    fn an_outcome_is_formatted_in_the_language_of_its_page() {
+        let sources = built_in::template_files();
+        let source = |language| Arc::clone(&sources[&words::language_file_path(language)]);
         let label = |language, word, outcome| {
             let mut diagnostics = Diagnostics::new();
-            let words = Words::read(language, &source(language), &source("en"), &mut diagnostics);
-            ending(&words, word, outcome)
+            let words = Words::parse(language, &source(language), &source("en"), &mut diagnostics);
+            format_outcome(&words, word, outcome)
         };
         assert_eq!(label("en", "learnt", "none"), "nothing learnt");
         assert_eq!(label("en", "learnt", "1 and 2"), "learnt 1 and 2");

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 /// The style sheets that every page uses. `theme` stands for the deck's theme.
-const EVERYWHERE: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
+const COMMON_STYLES: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
 
 /// The style sheets by name: `slide` is `style/slide.css`. Each is prepared on first use.
 pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);
@@ -17,14 +17,14 @@ impl Styles {
     /// Collects the style sheets among `files`, with the file at the path `theme` as the theme.
     pub fn new(files: &TemplateFiles, theme_path: &str) -> Styles {
         // Otherwise the built-in rules would come later and override those of the custom file.
-        let is_unsplit = former::has_whole_slide_style(files);
+        let is_unsplit = former::has_unsplit_slide_css(files);
         let mut styles = BTreeMap::new();
         for (path, file) in files {
             let name = path.strip_prefix("style/");
             let Some(name) = name.and_then(|name| name.strip_suffix(".css")) else {
                 continue;
             };
-            if !is_unsplit || !former::PARTS_OF_SLIDE_STYLE.contains(&name) {
+            if !is_unsplit || !former::SPLIT_OFF_STYLES.contains(&name) {
                 styles.insert(name.to_string(), (file.clone(), OnceLock::new()));
             }
         }
@@ -41,35 +41,41 @@ impl Styles {
             return "";
         };
         style.get_or_init(|| {
-            if built_in::is_ours(file) {
-                ours(file)
+            if built_in::is_built_in(file) {
+                prepare_built_in_css(file)
             } else {
-                embeddable(&older::with_fallbacks(&shortened(&file.text)))
+                escape_for_style_element(&older::add_css_fallbacks(
+                    &strip_comments_and_indentation(&file.text),
+                ))
             }
         })
     }
 
     /// Returns all style sheets that pages have used so far.
-    pub fn used(&self) -> impl Iterator<Item = &str> {
+    pub fn used_stylesheets(&self) -> impl Iterator<Item = &str> {
         self.0
             .values()
             .filter_map(|(_, style)| Some(style.get()?.as_str()))
     }
 
     /// Concatenates the style sheets that every page uses, followed by those in `names`.
-    pub fn with(&self, names: &[&str]) -> String {
-        let all = EVERYWHERE.iter().chain(names);
+    pub fn concat_with_common(&self, names: &[&str]) -> String {
+        let all = COMMON_STYLES.iter().chain(names);
         all.map(|name| self.get(name)).collect()
     }
 }
 
 /// Minifies a built-in style sheet and adds fallbacks. The result is cached for the whole process,
 /// because it is the same for every deck of a site and for every rebuild.
-fn ours(file: &Source) -> String {
+fn prepare_built_in_css(file: &Source) -> String {
     static KNOWN: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
     let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    let prepared = || older::with_fallbacks(&without_spaces(&shortened(&file.text)));
+    let prepared = || {
+        older::add_css_fallbacks(&minify_whitespace(&strip_comments_and_indentation(
+            &file.text,
+        )))
+    };
     cache
         .entry(file.path.clone())
         .or_insert_with(prepared)
@@ -77,7 +83,7 @@ fn ours(file: &Source) -> String {
 }
 
 /// Removes indentation, and comments that start a line. A `/*` later in a line may be in a string.
-fn shortened(css: &str) -> String {
+fn strip_comments_and_indentation(css: &str) -> String {
     let lines: String = css.lines().flat_map(|line| ["\n", line.trim()]).collect();
 
     let mut parts = lines.split("\n/*");
@@ -89,12 +95,12 @@ fn shortened(css: &str) -> String {
 /// Escapes CSS so that it cannot close its element, either alone or together with the style sheet
 /// after it. A browser closes the element at the first `</style`, even inside a string. This step
 /// comes last, because fallbacks join text that was apart.
-fn embeddable(style: &str) -> String {
+fn escape_for_style_element(style: &str) -> String {
     style.trim_end_matches('<').replace("</", "<\\/")
 }
 
 /// Insignificant whitespace, each with its replacement.
-const SPACES: [(&str, &str); 9] = [
+const WHITESPACE_REPLACEMENTS: [(&str, &str); 9] = [
     ("\n", ""),
     (" {", "{"),
     ("{ ", "{"),
@@ -108,10 +114,10 @@ const SPACES: [(&str, &str); 9] = [
 
 /// Removes insignificant whitespace from built-in CSS. Its strings contain no `"`, so every second
 /// part between quotes is a string, which is left alone.
-fn without_spaces(style: &str) -> String {
+fn minify_whitespace(style: &str) -> String {
     let mut parts: Vec<String> = style.split('"').map(String::from).collect();
     for part in parts.iter_mut().step_by(2) {
-        for (long, short) in SPACES {
+        for (long, short) in WHITESPACE_REPLACEMENTS {
             *part = part.replace(long, short);
         }
     }
@@ -120,7 +126,7 @@ fn without_spaces(style: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Styles, shortened, without_spaces};
+    use super::{Styles, minify_whitespace, strip_comments_and_indentation};
     use crate::diagnostic::Source;
     use crate::page::built_in;
 
@@ -133,7 +139,10 @@ mod tests {
                 "a { b: \"/* three */\" }",
             ),
         ] {
-            assert_eq!(shortened(css).trim_start_matches(' '), expected);
+            assert_eq!(
+                strip_comments_and_indentation(css).trim_start_matches(' '),
+                expected
+            );
         }
     }
 
@@ -144,11 +153,11 @@ mod tests {
             ("a { color: light-dark(<, <)/style> }", "", "<\\/style>"),
             ("<", "/**//style>", "/style>"),
         ] {
-            let mut files = built_in::sources();
+            let mut files = built_in::template_files();
             for (path, text) in [("theme/own.css", theme), ("style/page.css", page)] {
                 files.insert(path.to_string(), Source::new(path, text));
             }
-            let style = Styles::new(&files, "theme/own.css").with(&[]);
+            let style = Styles::new(&files, "theme/own.css").concat_with_common(&[]);
             assert!(style.contains(expected) && !style.contains("</"), "{theme}");
         }
     }
@@ -158,12 +167,12 @@ mod tests {
         let style =
             "\na, b > c :d { e: f g; h: \" > { \" / \"\"; }\n@media (i: j) and (k) { l { m: n } }";
         let expected = "a,b>c :d{e:f g;h:\" > { \" / \"\"}@media (i:j) and (k){l{m:n}}";
-        assert_eq!(without_spaces(style), expected);
+        assert_eq!(minify_whitespace(style), expected);
     }
 
     #[test]
-    fn a_style_of_slides_from_an_earlier_version_has_the_last_word() {
-        let mut files = built_in::sources();
+    fn an_unsplit_slide_css_replaces_the_split_off_styles() {
+        let mut files = built_in::template_files();
         assert!(Styles::new(&files, "").get("cover").contains(".lead"));
 
         let own = Source::new("templates/style/slide.css", ".lead { color: red }");

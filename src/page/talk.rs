@@ -4,9 +4,9 @@
 use crate::diagnostic::Diagnostics;
 use crate::page::context::{Sheet, TalkPage};
 use crate::page::embed;
-use crate::page::policy::{Sealed, seal_around};
-use crate::page::shared::SharedTexts;
-use crate::page::slide::{self, Pages};
+use crate::page::policy::{FinishedPage, insert_policy_with_frames};
+use crate::page::shared::SharedStrings;
+use crate::page::slide::{self, PageRenderer};
 use crate::scene::Scene;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -14,19 +14,19 @@ use std::collections::BTreeMap;
 /// The file name of the overview.
 const OVERVIEW: &str = "overview.html";
 
-/// Returns whether a page from [`Pages::present`] was rendered with speaker notes.
+/// Returns whether a page from [`PageRenderer::render_presenter_page`] was rendered with speaker notes.
 pub fn includes_notes(page: &[u8]) -> bool {
     memchr::memmem::find(page, br#""hasNotes":true"#).is_some()
 }
 
-impl Pages<'_> {
+impl PageRenderer<'_> {
     /// Renders the presenter window, with speaker notes if `has_notes`.
-    pub fn present(
+    pub fn render_presenter_page(
         &self,
         scenes: &[Option<&Scene>],
         has_notes: bool,
         diagnostics: &mut Diagnostics,
-    ) -> Option<Sealed> {
+    ) -> Option<FinishedPage> {
         let templates = self.templates;
         let notes = self
             .deck
@@ -36,53 +36,53 @@ impl Pages<'_> {
             .map(|it| it.notes.html.as_str());
         let style = templates
             .styles
-            .with(&[slide::text_style(notes), "present"]);
+            .concat_with_common(&[slide::rich_text_stylesheet_for(notes), "present"]);
 
         let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self.list(scenes, has_notes, |_| None).into();
-        let context = self.talk_words(&style, &talk, Vec::new(), false);
-        let page = templates.fill("present.html", &context, diagnostics)?;
-        Some(seal_around(page, &[]))
+        talk["pages"] = self.slide_list_json(scenes, has_notes, |_| None).into();
+        let context = self.build_talk_page(&style, &talk, Vec::new(), false);
+        let page = templates.render("present.html", &context, diagnostics)?;
+        Some(insert_policy_with_frames(page, &[]))
     }
 
     /// Renders the deck as a single file: the presenter window, or the print version if scripts are
     /// disabled. `pages` are the finished pages, by file name.
-    pub fn single(
+    pub fn render_single_file(
         &self,
         scenes: &[Option<&Scene>],
-        pages: &BTreeMap<&str, &Sealed>,
+        pages: &BTreeMap<&str, &FinishedPage>,
         has_notes: bool,
         diagnostics: &mut Diagnostics,
-    ) -> Option<Sealed> {
+    ) -> Option<FinishedPage> {
         let templates = self.templates;
         let scripts =
             ["first", "reader", "basic", "lists", "player"].map(|name| templates.scripts.get(name));
         let scripts = scripts.iter().filter_map(|script| script.as_str());
-        let code = scripts.chain(templates.styles.used());
+        let code = scripts.chain(templates.styles.used_stylesheets());
         let images = self
             .deck
             .slides
             .iter()
             .map(|slide| slide.caption.images.as_str());
 
-        let mut shared = SharedTexts::new(code.chain([self.deck.logo.as_str()]), images);
-        let mut html = |name: &str| Some(shared.split(pages.get(name)?.html.pieces()));
+        let mut shared = SharedStrings::new(code.chain([self.deck.logo.as_str()]), images);
+        let mut html = |name: &str| Some(shared.split_page(pages.get(name)?.html.chunks()));
 
         let mut talk = json!({ "hasNotes": has_notes });
-        talk["pages"] = self.list(scenes, has_notes, &mut html).into();
+        talk["pages"] = self.slide_list_json(scenes, has_notes, &mut html).into();
         talk["overview"] = html(OVERVIEW).into();
-        talk["shared"] = shared.used().into();
+        talk["shared"] = shared.used_strings().into();
 
-        let style = self.paper_style(scenes) + templates.styles.get("present");
-        let sheets = self.sheets(scenes, has_notes);
-        let context = self.talk_words(&style, &talk, sheets, has_notes);
-        let page = templates.fill("deck.html", &context, diagnostics)?;
+        let style = self.print_css(scenes) + templates.styles.get("present");
+        let sheets = self.build_sheets(scenes, has_notes);
+        let context = self.build_talk_page(&style, &talk, sheets, has_notes);
+        let page = templates.render("deck.html", &context, diagnostics)?;
 
-        let embedded: Vec<&Sealed> = pages.values().copied().collect();
-        Some(seal_around(page, &embedded))
+        let embedded: Vec<&FinishedPage> = pages.values().copied().collect();
+        Some(insert_policy_with_frames(page, &embedded))
     }
 
-    fn talk_words<'s>(
+    fn build_talk_page<'s>(
         &'s self,
         style: &str,
         talk: &Value,
@@ -90,20 +90,20 @@ impl Pages<'_> {
         has_notes: bool,
     ) -> TalkPage<'s> {
         let slides = self.deck.slides.iter().filter(|_| talk["hasNotes"] == true);
-        let title = self.words.title.clone();
+        let title = self.deck_context.title.clone();
         TalkPage {
             notes: slides.map(|slide| slide.notes.html.as_str()).collect(),
-            head: self.head(title, tera::Value::safe_string(style), "".into()),
+            head: self.build_page_head(title, tera::Value::safe_string(style), "".into()),
             sheets,
             has_notes,
-            talk: embed::json(talk),
+            talk: embed::to_script_safe_json(talk),
             present_script: self.templates.scripts.get("present"),
         }
     }
 
     /// Lists the slides in the form that the presenter script reads. `page_html` returns the
     /// embedded page for a file name, if pages are embedded.
-    fn list(
+    fn slide_list_json(
         &self,
         scenes: &[Option<&Scene>],
         has_notes: bool,
@@ -116,10 +116,10 @@ impl Pages<'_> {
             .map(|(slide, scene)| {
                 let mut page = json!({
                     "name": slide.page,
-                    "title": self.title(slide),
-                    "heading": self.heading(slide),
-                    "place": format!("{} / {}", slide.number, self.words.last),
-                    "beats": slide::beats(slide, *scene),
+                    "title": self.window_title(slide),
+                    "heading": self.heading_text(slide),
+                    "place": format!("{} / {}", slide.number, self.deck_context.last),
+                    "beats": slide::count_steps(slide, *scene),
                 });
 
                 if has_notes {

@@ -10,18 +10,20 @@
 //! and Rust does not have to write a second language.
 
 use crate::protocol::claim::ClaimKind;
-use crate::protocol::evaluate::{Choice, SENDS_MAX};
+use crate::protocol::evaluate::{ActionChoice, SENDS_MAX};
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::scene::controls::{Button, Controls};
-use crate::scene::play::{Dare, Play};
+use crate::scene::play::{DareSolution, Play};
 use crate::scene::verdict;
 use crate::simulation::claims;
-use crate::simulation::fault::{FAULTS, Target};
+use crate::simulation::fault::{FAULTS, FaultTarget};
 use crate::simulation::settle::{ACTS_MAX, Drive};
-use crate::simulation::timeline::{Act, Click, EVENTS_MAX, MESSAGES_MAX, RUN_MS_MAX, TRAVEL_MS};
-use crate::simulation::timing::{IN_ORDER_MS, LATENCY_MS};
-use crate::simulation::told::WAIT_MS;
+use crate::simulation::timeline::{
+    Click, ClickAction, EVENTS_MAX, MESSAGES_MAX, RUN_MS_MAX, TRAVEL_MS,
+};
+use crate::simulation::timing::{FIFO_GAP_MS, LATENCY_MS};
+use crate::simulation::told::TIMED_ACTION_GAP_MS;
 use crate::story::{RunVerdict, Story, Until};
 use serde_json::{Map, Value, json};
 
@@ -38,7 +40,7 @@ pub enum SceneMode {
 pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
     let mut fields = serialize_fields(play);
     let turned = play
-        .turned
+        .number_variants
         .iter()
         .filter_map(|scene| scene.play.as_ref())
         .map(|variant| serialize_number_variant(variant, &fields));
@@ -66,7 +68,7 @@ fn serialize_number_variant(variant: &Play, original: &Map<String, Value>) -> Va
     changes.insert("told".to_string(), Value::Null);
 
     let mut switch = serialize_switch(variant);
-    switch[1] = variant.findings.sentence().into();
+    switch[1] = variant.findings.summary_sentence().into();
     switch.extend([
         json!(variant.findings.dare.as_ref().map(serialize_dare)),
         changes.into(),
@@ -77,7 +79,7 @@ fn serialize_number_variant(variant: &Play, original: &Map<String, Value>) -> Va
 /// Serializes all fields of a scene except its variants.
 fn serialize_fields(play: &Play) -> Map<String, Value> {
     let Play {
-        switched: program,
+        switchable_program: program,
         cluster,
         ..
     } = play;
@@ -89,7 +91,9 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
         never: _,
     } = &play.controls;
 
-    let cast = program.role_ids().map(|role| cluster.of(role).count());
+    let cast = program
+        .role_ids()
+        .map(|role| cluster.actors_of_role(role).count());
     // Each timing becomes a string with one digit per number.
     let seeds = play.timings.iter().map(|timing| {
         timing
@@ -100,9 +104,9 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
     });
 
     let judges = play
-        .judges()
+        .visible_judgments()
         .map(|(claim, yes, no)| json!([claim.condition.body, yes, no]));
-    let judged_by = verdict::judged_by(play);
+    let judged_by = verdict::select_judged_claims(play);
 
     let scene = json!({
         "cast": cast.collect::<Vec<_>>(),
@@ -125,9 +129,9 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
         "reveal": reveal,
         "buttons": buttons.iter().map(serialize_button).collect::<Vec<_>>(),
         "values": values,
-        "carried": has_message_menus(play).then_some(&program.carried),
-        "lacks": play.switchable().filter(|label| play.lacks(label)).collect::<Vec<_>>(),
-        "off": play.switchable().filter(|label| play.is_off(label)).collect::<Vec<_>>(),
+        "carried": has_message_menus(play).then_some(&program.message_parameter_names),
+        "lacks": play.switchable_labels().filter(|label| play.lacks_label(label)).collect::<Vec<_>>(),
+        "off": play.switchable_labels().filter(|label| play.is_label_off(label)).collect::<Vec<_>>(),
         "limits": named_limits(play),
         "constants": simulation_constants(),
     });
@@ -152,22 +156,30 @@ fn simulation_constants() -> Value {
         "values": LIST_MAX,
         "sends": SENDS_MAX,
         "latencyMs": LATENCY_MS,
-        "inOrderMs": IN_ORDER_MS,
+        "inOrderMs": FIFO_GAP_MS,
         "travelMs": TRAVEL_MS,
-        "waitMs": WAIT_MS,
+        "waitMs": TIMED_ACTION_GAP_MS,
     })
 }
 
 /// Serializes the clicks of a button. The player ignores their time.
 fn serialize_button(button: &Button) -> Vec<Value> {
     let acts = button.acts.iter();
-    acts.map(|act| click(&Click { at: 0, act: *act })).collect()
+    acts.map(|act| {
+        serialize_click(&Click {
+            time_ms: 0,
+            action: *act,
+        })
+    })
+    .collect()
 }
 
 /// Returns whether readers can open a menu for a message, which also shows its payload.
 fn has_message_menus(play: &Play) -> bool {
-    let mut faults = FAULTS.iter().filter(|row| row.target == Target::Message);
-    faults.any(|row| play.faults.has(row.fault))
+    let mut faults = FAULTS
+        .iter()
+        .filter(|row| row.target == FaultTarget::Message);
+    faults.any(|row| play.faults.contains(row.fault))
 }
 
 /// Serializes every fault, with whether readers may cause it.
@@ -178,10 +190,10 @@ fn serialize_faults(play: &Play, mode: SceneMode) -> Vec<Value> {
             json!([
                 row.name,
                 row.letter,
-                row.target == Target::Message,
-                mode == SceneMode::Recording || play.faults.has(row.fault),
-                play.words.of(row.name),
-                play.words.of(row.sentence),
+                row.target == FaultTarget::Message,
+                mode == SceneMode::Recording || play.faults.contains(row.fault),
+                play.words.text(row.name),
+                play.words.text(row.sentence),
             ])
         })
         .collect()
@@ -191,13 +203,13 @@ fn serialize_faults(play: &Play, mode: SceneMode) -> Vec<Value> {
 fn instant_messages(play: &Play) -> Vec<usize> {
     let to_u8 = |index: usize| u8::try_from(index).expect("a protocol has fewer messages");
     (0..play.program.messages.len())
-        .filter(|index| play.drive.is_at_once(MessageId(to_u8(*index))))
+        .filter(|index| play.drive.delivers_instantly(MessageId(to_u8(*index))))
         .collect()
 }
 
 /// Serializes a shortest run, if there is one, the number of states searched, and whether the
 /// search was complete.
-fn serialize_dare(dare: &Dare) -> Value {
+fn serialize_dare(dare: &DareSolution) -> Value {
     json!([
         dare.run.as_deref().map(serialize_clicks),
         dare.states,
@@ -254,7 +266,7 @@ fn serialize_step_claims(play: &Play, judged: &[(String, ClaimId)]) -> Vec<Value
         .map(|(words, id)| {
             let claim = &play.program.claims[*id];
             if claim.register.is_some() {
-                return json!([words, claim.never(), claim.register]);
+                return json!([words, claim.forbidden_change(), claim.register]);
             }
 
             // The player iterates over the combinations itself, so it needs the value inside the
@@ -265,50 +277,70 @@ fn serialize_step_claims(play: &Play, judged: &[(String, ClaimId)]) -> Vec<Value
                 _ => unreachable!("it is inside this many sets"),
             });
 
-            let combinations: Vec<_> =
-                claims::values_in(play.rules(), &claim.condition, &play.opening)
-                    .into_iter()
-                    .map(|(locals, _)| locals)
-                    .collect();
-            json!([words, claim.never(), null, value, combinations])
+            let combinations: Vec<_> = claims::evaluate_per_binding_in_world(
+                play.rules(),
+                &claim.condition,
+                &play.opening,
+            )
+            .into_iter()
+            .map(|(locals, _)| locals)
+            .collect();
+            json!([words, claim.forbidden_change(), null, value, combinations])
         })
         .collect()
 }
 
 fn serialize_clicks(clicks: &[Click]) -> Vec<Value> {
-    clicks.iter().map(click).collect()
+    clicks.iter().map(serialize_click).collect()
 }
 
 /// Serializes a click as its time, its kind, and its arguments.
-pub fn click(click: &Click) -> Value {
-    let at = click.at;
-    match click.act {
-        Act::Act(actor) => json!([at, "act", actor]),
-        Act::Do(actor, Choice { rule, nth: 0 }) => json!([at, "do", actor, rule]),
-        Act::Do(actor, Choice { rule, nth }) => json!([at, "do", actor, rule, nth]),
-        Act::Actor(fault, actor) => json!([at, fault.row().name, actor]),
-        Act::Message(fault, from, to, nth) => json!([at, fault.row().name, from, to, nth]),
-        Act::Deliver(from, to, nth) => json!([at, "deliver", from, to, nth]),
-        Act::Leave(story) => json!([at, "leave", story]),
+pub fn serialize_click(click: &Click) -> Value {
+    let at = click.time_ms;
+    match click.action {
+        ClickAction::Act(actor) => json!([at, "act", actor]),
+        ClickAction::Do(
+            actor,
+            ActionChoice {
+                rule,
+                parameter_index: 0,
+            },
+        ) => json!([at, "do", actor, rule]),
+        ClickAction::Do(
+            actor,
+            ActionChoice {
+                rule,
+                parameter_index: nth,
+            },
+        ) => json!([at, "do", actor, rule, nth]),
+        ClickAction::ActorFault(fault, actor) => json!([at, fault.info().name, actor]),
+        ClickAction::MessageFault(fault, from, to, nth) => {
+            json!([at, fault.info().name, from, to, nth])
+        }
+        ClickAction::Deliver(from, to, nth) => json!([at, "deliver", from, to, nth]),
+        ClickAction::LeaveStory(story) => json!([at, "leave", story]),
     }
 }
 
 /// Serializes the lines that readers may strike out or insert, each with its search result,
 /// followed by those that they may restore.
 fn serialize_switches(play: &Play) -> Vec<Value> {
-    let changed = play.switches.iter().map(|variant| {
+    let changed = play.switch_variants.iter().map(|variant| {
         let mut items = serialize_switch(variant);
         items.extend(variant.findings.dare.as_ref().map(serialize_dare));
         Value::from(items)
     });
 
-    let restorable = play.returnable.iter().map(|label| json!([label, ""]));
+    let restorable = play
+        .restorable_labels
+        .iter()
+        .map(|label| json!([label, ""]));
     changed.chain(restorable).collect()
 }
 
 /// Serializes the label of a variant, and what a search has found in it.
 fn serialize_switch(variant: &Play) -> Vec<Value> {
-    let (label, findings) = (&variant.changed, &variant.findings);
+    let (label, findings) = (&variant.variant_label, &variant.findings);
     let story = variant
         .story
         .verdict
@@ -316,8 +348,8 @@ fn serialize_switch(variant: &Play) -> Vec<Value> {
         .then(|| serialize_story(variant));
     vec![
         json!(label),
-        json!(findings.broken),
-        json!(findings.is_of_states),
+        json!(findings.summary),
+        json!(findings.breaks_state_invariant),
         story.into(),
     ]
 }
@@ -330,7 +362,7 @@ fn serialize_story(play: &Play) -> Value {
         .latencies
         .iter()
         .map(|((from, to, nth), ms)| json!([from, to, nth, ms]));
-    let beats = beats.iter().zip(&times.ends).map(|(beat, end)| {
+    let beats = beats.iter().zip(&times.beat_ends_ms).map(|(beat, end)| {
         let until: Vec<Value> = beat.until.iter().filter_map(serialize_until).collect();
         json!([end, beat.look, until])
     });
@@ -339,9 +371,9 @@ fn serialize_story(play: &Play) -> Value {
         serialize_clicks(&times.clicks).into(),
         latencies.collect(),
         beats.collect(),
-        json!(play.story.is_said()),
+        json!(play.story.has_authored_sentences()),
     ];
-    let verdict = play.story.endless.as_ref();
+    let verdict = play.story.liveness_verdict.as_ref();
     items.extend(verdict.map(|verdict| serialize_liveness_verdict(play, verdict)));
     items.into()
 }
@@ -372,7 +404,7 @@ fn serialize_liveness_verdict(play: &Play, verdict: &RunVerdict) -> Value {
     let mut n_events = 0;
     let beat = (0..play.story.beats.len())
         .find(|index| {
-            n_events += play.story.events_of(*index).len();
+            n_events += play.story.events_of_beat(*index).len();
             repeats_from.is_some_and(|from| from < n_events)
         })
         .map(|index| index + 1);
@@ -380,7 +412,7 @@ fn serialize_liveness_verdict(play: &Play, verdict: &RunVerdict) -> Value {
     json!([
         words,
         event,
-        play.story.events()[*event].at,
+        play.story.events()[*event].time_ms,
         repeats_from,
         beat
     ])

@@ -5,11 +5,11 @@
 //! answer is `right`. An answer that says nothing of this is wrong.
 
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Diagnostic, Place, suggest};
-use crate::protocol::claim::{ClaimKind, DecidedBy};
-use crate::protocol::conditions;
+use crate::diagnostic::{Diagnostic, Span, suggest};
+use crate::protocol::claim::{ClaimKind, ClaimScope};
+use crate::protocol::compile_conditions;
 use crate::protocol::program::{Claim, ClaimId, Condition, Program};
-use crate::table::keyed::{Keys, Placed};
+use crate::table::keyed::{Spanned, TableReader};
 
 /// How many answers a reader can choose from.
 const ANSWER_COUNTS: std::ops::RangeInclusive<usize> = 2..=4;
@@ -18,18 +18,18 @@ const ANSWER_CHARS_MAX: usize = 60;
 
 /// An answer as written.
 #[derive(Clone, Debug)]
-pub struct WrittenAnswer {
-    say: Placed<String>,
+pub struct RawAnswer {
+    say: Spanned<String>,
     /// The key that makes it right (`when`, `always`, `breaks` or `right`) and its value, which is
     /// empty for `right`.
-    right: Option<(&'static str, Placed<String>)>,
+    right: Option<(&'static str, Spanned<String>)>,
 }
 
 /// An answer that readers can choose.
 #[derive(Clone, Debug)]
 pub struct Answer {
     /// The answer in Markdown.
-    pub say: Placed<String>,
+    pub say: Spanned<String>,
     /// The same as sanitized HTML.
     pub html: String,
     /// The condition under which it is right.
@@ -48,37 +48,37 @@ pub enum RightIf {
     /// Some run breaks it.
     Breaks(ClaimId),
     /// Its author has declared whether it is.
-    Said(bool),
+    Declared(bool),
 }
 
 impl Answer {
     /// Returns the claim that a search has to decide for this answer, if any.
-    pub fn asks_search(&self) -> Option<ClaimId> {
+    pub fn claim_to_search(&self) -> Option<ClaimId> {
         match self.right_if {
-            RightIf::Holds(_) | RightIf::Said(_) => None,
+            RightIf::Holds(_) | RightIf::Declared(_) => None,
             RightIf::Always(claim) | RightIf::Breaks(claim) => Some(claim),
         }
     }
 }
 
 /// Parses the table of one answer.
-pub(crate) fn parse_answer(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
+pub(crate) fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
     let reader = keys.reader;
-    let place = keys.place().clone();
-    let say = keys.string("say");
-    let (declared, _) = keys.true_or_strings("right");
+    let place = keys.span().clone();
+    let say = keys.take_string("say");
+    let (declared, _) = keys.take_true_or_strings("right");
     let declared = declared.map(|place| {
         let value = String::new();
-        ("right", Placed { value, place })
+        ("right", Spanned { value, span: place })
     });
-    let right = ["when", "always", "breaks"].map(|key| Some((key, keys.string(key)?)));
-    keys.finish();
+    let right = ["when", "always", "breaks"].map(|key| Some((key, keys.take_string(key)?)));
+    keys.report_unknown_keys();
 
     let Some(say) = say else {
         let help = "write the answer: `{ say = \"The logs differ\", when = \"…\" }`";
         return reader
-            .mistake(&place, "this answer has no text", help)
-            .none();
+            .error(&place, "this answer has no text", help)
+            .into_none();
     };
 
     let mut right = right.into_iter().chain([declared]).flatten();
@@ -86,44 +86,44 @@ pub(crate) fn parse_answer(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
     if let (Some((first, _)), Some((key, again))) = (&first, right.next()) {
         let message = format!("this answer has both `{first}` and `{key}`");
         return reader
-            .mistake(&again.place, message, "remove one of them")
-            .none();
+            .error(&again.span, message, "remove one of them")
+            .into_none();
     }
 
-    Some(WrittenAnswer { say, right: first })
+    Some(RawAnswer { say, right: first })
 }
 
 /// Resolves the claims and conditions of answers against the protocol. Returns `None` after errors,
 /// which go to `reader`.
 pub(crate) fn resolve_answers(
-    raw: &[WrittenAnswer],
+    raw: &[RawAnswer],
     program: &Program,
     reader: &Reader,
 ) -> Option<Vec<Answer>> {
     let mut is_valid = check_answer_list(raw, reader);
 
     // New conditions are parsed together after the loop, because the program must know all of them.
-    let mut texts: Vec<(&str, Place)> = Vec::new();
+    let mut texts: Vec<(&str, Span)> = Vec::new();
     let mut resolved = Vec::new();
-    for WrittenAnswer { right, .. } in raw {
+    for RawAnswer { right, .. } in raw {
         let Some((key, text)) = right.as_ref().filter(|(key, _)| *key != "right") else {
-            resolved.push(Some(RightIf::Said(right.is_some())));
+            resolved.push(Some(RightIf::Declared(right.is_some())));
             continue;
         };
         if *key != "when" {
             let claim = resolve_searched_claim(key, text, program, reader);
             is_valid &= claim.is_some();
             resolved.push(claim);
-        } else if let Some(claim) = program.claim(text.value.trim()) {
+        } else if let Some(claim) = program.find_claim(text.value.trim()) {
             let condition = program.claims[claim].condition.clone();
             resolved.push(Some(RightIf::Holds(Box::new(condition))));
         } else {
-            texts.push((&text.value, text.place.clone()));
+            texts.push((&text.value, text.span.clone()));
             resolved.push(None);
         }
     }
 
-    let mut conditions = conditions(program, &texts)
+    let mut conditions = compile_conditions(program, &texts)
         .map_err(|mistakes| reader.report_all(mistakes))
         .ok()
         .filter(|_| is_valid)?
@@ -149,7 +149,7 @@ pub(crate) fn resolve_answers(
 
 /// Checks the number and the length of the answers, and that something says which one is right.
 /// Returns whether they are valid.
-fn check_answer_list(raw: &[WrittenAnswer], reader: &Reader) -> bool {
+fn check_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
     let mut is_valid = true;
     if !ANSWER_COUNTS.contains(&raw.len())
         && let Some(first) = raw.first()
@@ -159,7 +159,7 @@ fn check_answer_list(raw: &[WrittenAnswer], reader: &Reader) -> bool {
             ANSWER_COUNTS.start(),
             ANSWER_COUNTS.end()
         );
-        reader.report(Diagnostic::mistake(first.say.place.clone(), message));
+        reader.report(Diagnostic::error(first.say.span.clone(), message));
         is_valid = false;
     }
 
@@ -170,15 +170,15 @@ fn check_answer_list(raw: &[WrittenAnswer], reader: &Reader) -> bool {
         let help = "add `right = true` to one of them, or better `when`, a condition at the end of \
                     the story, or `always` or `breaks`, the name of a claim about every run";
         let message = "nothing says which of these answers is right";
-        reader.mistake(&first.say.place, message, help);
+        reader.error(&first.say.span, message, help);
         is_valid = false;
     }
 
-    for WrittenAnswer { say, .. } in raw {
+    for RawAnswer { say, .. } in raw {
         if say.value.chars().count() > ANSWER_CHARS_MAX {
             let help =
                 format!("use at most {ANSWER_CHARS_MAX} characters, and explain it in the story");
-            reader.mistake(&say.place, "this answer is too long for a button", help);
+            reader.error(&say.span, "this answer is too long for a button", help);
             is_valid = false;
         }
     }
@@ -198,17 +198,17 @@ fn describe_claim_subject(kind: &ClaimKind) -> &'static str {
 
 /// Whether a search of all states and steps can find out that a claim is broken.
 fn is_safety_claim(claim: &Claim) -> bool {
-    claim.is_invariant() || matches!(claim.kind.decided_by(), DecidedBy::Steps)
+    claim.is_invariant() || matches!(claim.kind.scope(), ClaimScope::Steps)
 }
 
 /// Resolves the value of `always` or `breaks` to a claim that a search can decide.
 fn resolve_searched_claim(
     key: &str,
-    name: &Placed<String>,
+    name: &Spanned<String>,
     program: &Program,
     reader: &Reader,
 ) -> Option<RightIf> {
-    let claim = program.claim(name.value.trim());
+    let claim = program.find_claim(name.value.trim());
     if let Some(claim) = claim.filter(|claim| is_safety_claim(&program.claims[*claim])) {
         return Some(match key {
             "always" => RightIf::Always(claim),
@@ -223,11 +223,11 @@ fn resolve_searched_claim(
             describe_claim_subject(&other.kind)
         );
         let help = "write `when = …`, a condition at the end of the story, or name an `invariant`";
-        return reader.mistake(&name.place, message, help).none();
+        return reader.error(&name.span, message, help).into_none();
     }
 
     let all = program.claims.iter().filter(|claim| is_safety_claim(claim));
-    let remedy = suggest::remedy(&name.value, all.map(|claim| claim.name.as_str()));
+    let remedy = suggest::unknown_name_help(&name.value, all.map(|claim| claim.name.as_str()));
     let message = format!("the protocol has no invariant `{}`", name.value);
-    reader.mistake(&name.place, message, remedy).none()
+    reader.error(&name.span, message, remedy).into_none()
 }

@@ -4,7 +4,7 @@ use crate::protocol::program::RoleName;
 use std::collections::BTreeMap;
 
 /// The maximum number of actors of one role.
-pub const ACTORS_OF_A_ROLE_MAX: u8 = 9;
+pub const ACTORS_PER_ROLE_MAX: u8 = 9;
 /// The maximum number of roles.
 pub const ROLES_MAX: usize = 8;
 
@@ -17,7 +17,7 @@ pub struct Cast {
     /// The name of each role and its number of actors.
     pub roles: Vec<(String, u8)>,
     /// The display names of the roles that have one.
-    pub called: RoleNames,
+    pub display_names: RoleNames,
 }
 
 /// One actor of a cast.
@@ -32,16 +32,16 @@ pub struct Actor {
 impl Cast {
     /// Returns all actors, role by role.
     pub fn actors(&self) -> impl Iterator<Item = Actor> + '_ {
-        (0..self.roles.len()).flat_map(|role| self.actors_of(role))
+        (0..self.roles.len()).flat_map(|role| self.actors_of_role(role))
     }
 
     /// Returns the actors of the role with this index.
-    pub fn actors_of(&self, role: usize) -> impl Iterator<Item = Actor> + use<> {
+    pub fn actors_of_role(&self, role: usize) -> impl Iterator<Item = Actor> + use<> {
         (1..=self.roles[role].1).map(move |number| Actor { role, number })
     }
 
     /// Looks up the index of a role by its name.
-    pub fn role(&self, name: &str) -> Option<usize> {
+    pub fn role_index(&self, name: &str) -> Option<usize> {
         self.roles.iter().position(|(role, _)| role == name)
     }
 
@@ -51,26 +51,26 @@ impl Cast {
     }
 
     /// Returns the name of an actor as authors write it: `acceptor 2`.
-    pub fn name(&self, actor: Actor) -> String {
+    pub fn actor_name(&self, actor: Actor) -> String {
         format!("{} {}", self.role_name(actor), actor.number)
     }
 
     /// Returns the name of an actor as readers see it: `Käufer 2` or `Alice`.
-    pub fn shown(&self, actor: Actor) -> String {
-        let called = self.called.get(self.role_name(actor));
-        let own_name = called.and_then(|called| called.of(actor.number));
+    pub fn display_name(&self, actor: Actor) -> String {
+        let called = self.display_names.get(self.role_name(actor));
+        let own_name = called.and_then(|called| called.actor_name(actor.number));
         let role = called.map_or(self.role_name(actor), |called| &called.one);
         own_name.map_or_else(|| format!("{role} {}", actor.number), str::to_string)
     }
 
     /// Looks up one actor (`acceptor 2`) or all actors of a role (`acceptor`). The result is empty
     /// for an unknown name.
-    pub fn named(&self, actor_or_role: &str) -> Vec<Actor> {
-        if let Some(role) = self.role(actor_or_role) {
-            return self.actors_of(role).collect();
+    pub fn find_actors(&self, actor_or_role: &str) -> Vec<Actor> {
+        if let Some(role) = self.role_index(actor_or_role) {
+            return self.actors_of_role(role).collect();
         }
         self.actors()
-            .filter(|actor| self.name(*actor) == actor_or_role)
+            .filter(|actor| self.actor_name(*actor) == actor_or_role)
             .collect()
     }
 }
@@ -94,7 +94,7 @@ mod tests {
             ("acceptor 02", vec![]),
             ("learner", vec![]),
         ] {
-            assert_eq!(cast.named(words), expected, "{words}");
+            assert_eq!(cast.find_actors(words), expected, "{words}");
         }
     }
 }

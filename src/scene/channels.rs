@@ -8,7 +8,7 @@
 use crate::protocol::program::{
     BinaryFunction, Expr, Function, Instruction, Program, RegisterId, RoleId, Rule, Trigger,
 };
-use crate::protocol::tree::Each;
+use crate::protocol::tree::Quantifier;
 use crate::protocol::visit;
 use crate::scene::cast::Actor;
 use std::collections::BTreeSet;
@@ -25,11 +25,11 @@ pub struct Channels {
 }
 
 /// Finds the channels of a protocol by inspecting its `send` statements.
-pub fn of(program: &Program) -> Channels {
+pub fn find_channels(program: &Program) -> Channels {
     let mut channels = Channels::default();
     for from in program.role_ids() {
         for rule in &program.roles[from].rules {
-            visit::sends(&rule.body, &mut |_, _, to| match to {
+            visit::walk_sends(&rule.body, &mut |_, _, to| match to {
                 // The sender of the message that is being answered, or the parameter of an action.
                 Expr::Local(_) => {
                     let receivers = roles_of_bound_actor(program, rule).into_iter();
@@ -59,8 +59,8 @@ impl Channels {
                 self.rings.insert(from);
             }
             Expr::BinaryFunction(Except | Minus, set, _)
-            | Expr::Each(Each::Filter, _, _, set, _) => self.add_receivers(from, set),
-            Expr::Each(Each::First | Each::Last, _, _, set, _) => {
+            | Expr::Each(Quantifier::Filter, _, _, set, _) => self.add_receivers(from, set),
+            Expr::Each(Quantifier::First | Quantifier::Last, _, _, set, _) => {
                 let role = set.role_of_members();
                 self.any.extend(role.map(|to| (from, to)));
             }
@@ -75,14 +75,14 @@ impl Channels {
 }
 
 /// Returns the connections between neighbours in a ring, each with the lower actor first.
-pub fn around(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
+pub fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
     let next = ring.iter().cycle().skip(1);
     let pairs = ring.iter().zip(next).filter(|(one, other)| one != other);
     pairs.map(|(one, other)| (*one.min(other), *one.max(other)))
 }
 
 /// Returns every connection between two groups of actors, each with the lower actor first.
-pub fn between<'a>(
+pub fn connections_between<'a>(
     senders: &'a [Actor],
     receivers: &'a [Actor],
 ) -> impl Iterator<Item = (Actor, Actor)> + 'a {
@@ -102,8 +102,8 @@ fn roles_of_bound_actor(program: &Program, rule: &Rule) -> Vec<RoleId> {
         message: wanted, ..
     } = rule.trigger
     else {
-        if let Some(choices) = rule.choices() {
-            visit::expressions(choices, &mut |part| {
+        if let Some(choices) = rule.parameter_domain() {
+            visit::walk_expressions(choices, &mut |part| {
                 if let Expr::Everyone(role) = part {
                     roles.push(*role);
                 }
@@ -123,7 +123,7 @@ fn roles_of_bound_actor(program: &Program, rule: &Rule) -> Vec<RoleId> {
     for role in program.role_ids() {
         let mut sends = false;
         for rule in &program.roles[role].rules {
-            visit::sends(&rule.body, &mut |message, _, _| sends |= message == wanted);
+            visit::walk_sends(&rule.body, &mut |message, _, _| sends |= message == wanted);
         }
         if sends {
             roles.push(role);
@@ -135,7 +135,7 @@ fn roles_of_bound_actor(program: &Program, rule: &Rule) -> Vec<RoleId> {
 
 /// Infers the role of the actors in a register that holds a set. Returns `None` unless the protocol
 /// puts actors of exactly one role into it.
-pub fn members(program: &Program, role: RoleId, register: RegisterId) -> Option<RoleId> {
+pub fn infer_member_role(program: &Program, role: RoleId, register: RegisterId) -> Option<RoleId> {
     let mut roles = BTreeSet::new();
     for rule in &program.roles[role].rules {
         // The index of the local in which the rule binds an actor. The sender of a message comes
@@ -144,10 +144,10 @@ pub fn members(program: &Program, role: RoleId, register: RegisterId) -> Option<
         let sender = match rule.trigger {
             Trigger::Message { message, .. } if program.crash == Some(message) => Some(0),
             Trigger::Message { carries, .. } => Some(carries),
-            _ => rule.choices().map(|_| 0),
+            _ => rule.parameter_domain().map(|_| 0),
         };
 
-        visit::statements(&rule.body, &mut |statement| {
+        visit::walk_statements(&rule.body, &mut |statement| {
             let Instruction::Set(to, value) = &statement.does else {
                 return;
             };
@@ -155,7 +155,7 @@ pub fn members(program: &Program, role: RoleId, register: RegisterId) -> Option<
                 return;
             }
 
-            visit::expressions(value, &mut |part| match part {
+            visit::walk_expressions(value, &mut |part| match part {
                 Expr::Everyone(of) | Expr::Actor(of, _) => {
                     roles.insert(*of);
                 }

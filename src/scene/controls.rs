@@ -9,10 +9,10 @@ use crate::diagnostic::suggest;
 use crate::protocol::program::{Program, Role};
 use crate::protocol::value::ActorId;
 use crate::scene::schema::{RawButton, RawScene, SceneKey};
-use crate::simulation::timeline::{Act, Timeline};
+use crate::simulation::timeline::{ClickAction, Timeline};
 use crate::simulation::world::Rules;
 use crate::story::clicks;
-use crate::table::keyed::Placed;
+use crate::table::keyed::Spanned;
 
 /// The controls and texts around a picture that plays.
 #[derive(Debug)]
@@ -33,14 +33,14 @@ pub struct Button {
     /// The text on it.
     pub text: MarkdownText,
     /// Its clicks, which all happen at the same moment.
-    pub acts: Vec<Act>,
+    pub acts: Vec<ClickAction>,
 }
 
 /// A text of a scene, as source and as HTML.
 #[derive(Clone, Debug)]
 pub struct MarkdownText {
     /// The Markdown in `scenes.toml`.
-    pub source: Placed<String>,
+    pub source: Spanned<String>,
     /// The translated and sanitized HTML. Empty until the texts of the scene are rendered.
     pub html: String,
 }
@@ -106,7 +106,7 @@ impl Controls {
 }
 
 impl MarkdownText {
-    fn new(source: &Placed<String>) -> MarkdownText {
+    fn new(source: &Spanned<String>) -> MarkdownText {
         MarkdownText {
             source: source.clone(),
             html: String::new(),
@@ -116,24 +116,28 @@ impl MarkdownText {
 
 /// Resolves `"proposer 1: phase"` to an actor and the index of its register.
 fn resolve_reveal(
-    reveal: &Placed<String>,
+    reveal: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<(ActorId, usize)> {
     let Some((actor_name, register)) = reveal.value.split_once(": ") else {
         let message = format!("`{}` does not name an actor and a register", reveal.value);
         let help = "write both, like \"proposer 1: phase\"";
-        return reader.mistake(&reveal.place, message, help).none();
+        return reader.error(&reveal.span, message, help).into_none();
     };
 
-    let actor = clicks::actor(actor_name, reveal, rules, reader)?;
-    let role = &rules.program.roles[rules.cluster.role(actor)];
+    let actor = clicks::resolve_actor(actor_name, reveal, rules, reader)?;
+    let role = &rules.program.roles[rules.cluster.role_of(actor)];
     let index = register_index(role, register);
 
     if index.is_none() {
         let names = role.registers.iter().map(|known| known.name.as_str());
         let message = format!("{actor_name} has no register `{register}`");
-        reader.mistake(&reveal.place, message, suggest::remedy(register, names));
+        reader.error(
+            &reveal.span,
+            message,
+            suggest::unknown_name_help(register, names),
+        );
     }
 
     Some((actor, index?))
@@ -148,18 +152,18 @@ fn resolve_button(
     let parsed = raw
         .clicks
         .iter()
-        .filter_map(|click| clicks::read(click, rules, reader));
+        .filter_map(|click| clicks::parse_click(click, rules, reader));
     Button {
         text: MarkdownText::new(&raw.say),
         acts: parsed
-            .flat_map(|click| clicks::resolve(&click.act, rules, opening))
+            .flat_map(|click| clicks::resolve_click(&click.act, rules, opening))
             .collect(),
     }
 }
 
 /// Resolves each name to the registers of that name in all roles.
 fn resolve_values(
-    names: &[Placed<String>],
+    names: &[Spanned<String>],
     program: &Program,
     reader: &Reader,
 ) -> Vec<(usize, usize)> {
@@ -175,8 +179,9 @@ fn resolve_values(
         if values.len() == n_before {
             let message = format!("nobody has a register `{}`", name.value);
             let all = program.roles.iter().flat_map(|role| &role.registers);
-            let help = suggest::remedy(&name.value, all.map(|register| register.name.as_str()));
-            reader.mistake(&name.place, message, help);
+            let help =
+                suggest::unknown_name_help(&name.value, all.map(|register| register.name.as_str()));
+            reader.error(&name.span, message, help);
         }
     }
     values

@@ -1,10 +1,10 @@
 //! Turns the shortest run that solves a dare into the clicks that a reader would make.
 
 use crate::checker::result::SearchResult;
-use crate::scene::play::{Dare, Play};
+use crate::scene::play::{DareSolution, Play};
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{self, Move};
-use crate::simulation::timeline::{Act, Click, Timeline, Until};
+use crate::simulation::timeline::{Click, ClickAction, Timeline, Until};
 use crate::simulation::world::{Envelope, Step};
 
 /// The time between two moves of a reader, in milliseconds of the run.
@@ -18,7 +18,7 @@ impl Play {
         } = *result;
         let run = run.and_then(|moves| self.moves_to_clicks(moves));
 
-        self.findings.dare = Some(Dare {
+        self.findings.dare = Some(DareSolution {
             run,
             states,
             complete,
@@ -28,16 +28,16 @@ impl Play {
     /// Converts moves to the clicks with which a reader makes them. Returns `None` if one of them
     /// cannot be clicked.
     fn moves_to_clicks(&self, moves: &[Move]) -> Option<Vec<Click>> {
-        let stage = self.stage(0);
-        let mut timeline = Timeline::open(stage).ok()?;
+        let stage = self.run_config(0);
+        let mut timeline = Timeline::start(stage).ok()?;
         let mut clicks = Vec::new();
         for (nth, next_move) in (1..).zip(moves) {
             let at = nth * MOVE_MS;
-            timeline.run(stage, Until::Time(at)).ok()?;
+            timeline.advance(stage, Until::Time(at)).ok()?;
 
             // Only the first step of a move is clicked; the others follow from it.
             let mut after = timeline.world.clone();
-            let first = *moves::steps(self.rules(), &mut after, next_move, self.drive)
+            let first = *moves::apply_move(self.rules(), &mut after, next_move, self.drive)
                 .ok()?
                 .first()?;
 
@@ -45,21 +45,26 @@ impl Play {
                 Step::Deliver(id) => {
                     let mut flying = timeline.world.flying.iter();
                     let Envelope { from, to, nth, .. } = flying.find(|it| it.id == id)?;
-                    Act::Deliver(*from, *to, *nth)
+                    ClickAction::Deliver(*from, *to, *nth)
                 }
-                Step::Actor(fault @ (Fault::Kill | Fault::Restart), actor) => {
-                    Act::Actor(fault, actor)
+                Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), actor) => {
+                    ClickAction::ActorFault(fault, actor)
                 }
                 // A reader who has nothing to choose simply clicks the actor.
-                Step::Do(actor, choice) => match timeline.offers(stage, actor).ok()?.as_slice() {
-                    [only] => *only,
-                    _ => Act::Do(actor, choice),
-                },
+                Step::Do(actor, choice) => {
+                    match timeline.click_options(stage, actor).ok()?.as_slice() {
+                        [only] => *only,
+                        _ => ClickAction::Do(actor, choice),
+                    }
+                }
                 _ => return None,
             };
 
-            timeline.click(stage, act).ok()?;
-            clicks.push(Click { at, act });
+            timeline.apply_click(stage, act).ok()?;
+            clicks.push(Click {
+                time_ms: at,
+                action: act,
+            });
         }
         Some(clicks)
     }

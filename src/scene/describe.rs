@@ -1,19 +1,19 @@
 //! Turns a scene and its story into sentences, for readers who cannot see its picture.
 
-use crate::protocol::analysis::names::plural;
+use crate::protocol::analysis::names::default_plural;
 use crate::protocol::program::RoleName;
 use crate::scene::cast::Actor;
 use crate::scene::flight::Flight;
 use crate::scene::play::Play;
-use crate::scene::{Scene, ShownRegister};
+use crate::scene::{DisplayRegister, Scene};
 use crate::simulation::limit;
 use crate::simulation::timeline::Timeline;
 use crate::story::sentences::{self, Moment};
-use crate::words::{Words, capitalized};
+use crate::words::{Words, capitalize_sentences};
 
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
 /// [`describe_actor`] instead.
-pub fn describe(scene: &Scene) -> String {
+pub fn describe_scene(scene: &Scene) -> String {
     if let Some(description) = &scene.description {
         return description.clone();
     }
@@ -29,7 +29,7 @@ pub fn describe(scene: &Scene) -> String {
             .map(|(role, number)| count_with_role_name(scene, role, *number));
         let roles = join_with_and(words, &roles.collect::<Vec<_>>());
         let parts = [("roles", roles.as_str()), ("title", &cluster.title)];
-        sentences.push(words.with("box_around", &parts));
+        sentences.push(words.format_text("box_around", &parts));
     }
 
     let dead: Vec<Actor> = scene.dead.iter().copied().collect();
@@ -52,8 +52,8 @@ pub fn describe(scene: &Scene) -> String {
         ));
     }
 
-    if !scene.lit.is_empty() {
-        let lit: Vec<Actor> = scene.lit.iter().copied().collect();
+    if !scene.highlighted.is_empty() {
+        let lit: Vec<Actor> = scene.highlighted.iter().copied().collect();
         sentences.push(sentence_about_actors(
             scene,
             "stands_out",
@@ -64,7 +64,7 @@ pub fn describe(scene: &Scene) -> String {
 
     let mut text = String::new();
     for sentence in sentences {
-        text.push_str(&capitalized(&sentence));
+        text.push_str(&capitalize_sentences(&sentence));
         let ends = sentence.ends_with(['?', '.']);
         text.push_str(if ends { " " } else { ". " });
     }
@@ -85,12 +85,12 @@ fn sentence_about_actors(
     };
     scene
         .words
-        .with(key, &[("who", &list_actor_names(scene, actors))])
+        .format_text(key, &[("who", &list_actor_names(scene, actors))])
 }
 
 /// Describes the events of the story in order, with the sentences of the protocol.
-pub fn story(play: &Play) -> Vec<Moment> {
-    let mut story = sentences::of_events(
+pub fn describe_story(play: &Play) -> Vec<Moment> {
+    let mut story = sentences::describe_events(
         &play.words,
         play.rules(),
         play.story.events(),
@@ -99,7 +99,7 @@ pub fn story(play: &Play) -> Vec<Moment> {
 
     // A run that breaks a claim stops there, whether or not there is a limit.
     let has_no_verdict = play.story.verdict.is_none();
-    let end = limit_reached(play, 0, &play.story.run).filter(|_| has_no_verdict);
+    let end = describe_reached_limit(play, 0, &play.story.run).filter(|_| has_no_verdict);
     if let (Some(last), Some(end)) = (story.last_mut(), end) {
         last.sentence.push(' ');
         last.sentence.push_str(&end);
@@ -108,13 +108,13 @@ pub fn story(play: &Play) -> Vec<Moment> {
 }
 
 /// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
-pub fn limit_reached(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
-    let index = limit::reached(play.stage(timing_index), run)?;
+pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
+    let index = limit::find_blocking_limit(play.run_config(timing_index), run)?;
     let name = play.program.limits[index].0.replace('_', " ");
     let number = play.cluster.limits[index].to_string();
     Some(
         play.words
-            .with("limit_reached", &[("limit", &name), ("n", &number)]),
+            .format_text("limit_reached", &[("limit", &name), ("n", &number)]),
     )
 }
 
@@ -126,12 +126,12 @@ fn actor_display_name(scene: &Scene, actor: Actor) -> String {
     }
 
     let (role, count) = &scene.cast.roles[actor.role];
-    let called = scene.cast.called.get(role);
-    if let Some(own) = called.and_then(|called| called.of(actor.number)) {
+    let called = scene.cast.display_names.get(role);
+    if let Some(own) = called.and_then(|called| called.actor_name(actor.number)) {
         return own.to_string();
     }
 
-    let name = role_name(scene, role, 1);
+    let name = role_display_name(scene, role, 1);
     if is_proper_name(scene, role, *count) {
         name
     } else {
@@ -141,22 +141,22 @@ fn actor_display_name(scene: &Scene, actor: Actor) -> String {
 
 /// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
 fn is_proper_name(scene: &Scene, role: &str, n_actors: u8) -> bool {
-    n_actors == 1 && scene.cast.called.contains_key(role)
+    n_actors == 1 && scene.cast.display_names.contains_key(role)
 }
 
 /// Describes an actor by its name and its state: `server 1, crashed`.
-pub fn label(scene: &Scene, actor: Actor) -> String {
+pub fn describe_actor(scene: &Scene, actor: Actor) -> String {
     let mut label = actor_display_name(scene, actor);
     if scene.dead.contains(&actor) {
-        label.push_str(&format!(", {}", scene.words.of("crashed")));
+        label.push_str(&format!(", {}", scene.words.text("crashed")));
     }
 
     if scene.isolated.contains(&actor) {
-        label.push_str(&format!(", {}", scene.words.of("isolated")));
+        label.push_str(&format!(", {}", scene.words.text("isolated")));
     }
 
-    if let Some(says) = scene.says.get(&actor) {
-        let says = scene.words.with("says", &[("sentence", says)]);
+    if let Some(says) = scene.bubbles.get(&actor) {
+        let says = scene.words.format_text("says", &[("sentence", says)]);
         label.push_str(&format!(", {says}"));
     }
 
@@ -182,15 +182,15 @@ fn describe_cast(scene: &Scene) -> String {
         let from = actor_display_name(scene, *from);
         let to = actor_display_name(scene, *to);
         let parts = [("message", label.as_str()), ("from", &from), ("to", &to)];
-        all.push(scene.words.with("message_between", &parts));
+        all.push(scene.words.format_text("message_between", &parts));
     }
 
     let cast = join_with_and(&scene.words, &all);
-    scene.words.with("shows", &[("cast", &cast)])
+    scene.words.format_text("shows", &[("cast", &cast)])
 }
 
 fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
-    let name = role_name(scene, role, n_actors);
+    let name = role_display_name(scene, role, n_actors);
     if is_proper_name(scene, role, n_actors) {
         name
     } else {
@@ -199,8 +199,8 @@ fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
 }
 
 /// Returns the name of a role for readers, in the singular or the plural.
-pub fn role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
-    if let Some(RoleName { one, many, .. }) = scene.cast.called.get(role) {
+pub fn role_display_name(scene: &Scene, role: &str, n_actors: u8) -> String {
+    if let Some(RoleName { one, many, .. }) = scene.cast.display_names.get(role) {
         return if n_actors == 1 { one } else { many }.clone();
     }
     if n_actors == 1 {
@@ -209,12 +209,12 @@ pub fn role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
 
     let program = scene.play.as_ref().map(|play| &play.program);
     program
-        .and_then(|program| Some(&program.roles[program.role(role)?].plural))
+        .and_then(|program| Some(&program.roles[program.find_role(role)?].plural))
         .cloned()
-        .unwrap_or_else(|| plural(role))
+        .unwrap_or_else(|| default_plural(role))
 }
 
-fn describe_registers(registers: &[ShownRegister]) -> String {
+fn describe_registers(registers: &[DisplayRegister]) -> String {
     registers
         .iter()
         .map(|register| format!("{} {}", register.name, register.value))
@@ -233,8 +233,8 @@ fn list_actor_names(scene: &Scene, actors: &[Actor]) -> String {
             .copied()
             .collect();
         if members.len() > 1 && members.len() == usize::from(*number) {
-            let role = role_name(scene, role, 1);
-            phrases.push(scene.words.with("every", &[("role", &role)]));
+            let role = role_display_name(scene, role, 1);
+            phrases.push(scene.words.format_text("every", &[("role", &role)]));
         } else {
             phrases.extend(
                 members
@@ -249,8 +249,10 @@ fn list_actor_names(scene: &Scene, actors: &[Actor]) -> String {
 
 fn join_with_and(words: &Words, items: &[String]) -> String {
     match items {
-        [] => words.of("nobody").to_string(),
+        [] => words.text("nobody").to_string(),
         [one] => one.clone(),
-        [first @ .., last] => words.with("and", &[("first", &first.join(", ")), ("last", last)]),
+        [first @ .., last] => {
+            words.format_text("and", &[("first", &first.join(", ")), ("last", last)])
+        }
     }
 }

@@ -3,49 +3,57 @@
 
 use crate::checker::finding::Unit;
 use crate::checker::result::SearchResult;
-use crate::diagnostic::{Diagnostic, Diagnostics, grouped};
+use crate::diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::ClaimId;
 use crate::scene::play::Play;
-use crate::scene::written::Find;
+use crate::scene::written::RunQuery;
 use crate::scene::{Scene, verdict};
-use crate::simulation::claims::holds_in;
+use crate::simulation::claims::condition_holds_in_world;
 use crate::simulation::moves::{self, Move};
 use crate::story::mistakes;
 
 /// The search results for a scene. A result is missing if its search has been deferred.
 #[derive(Debug, Default)]
-pub struct SceneFindings {
+pub struct SceneSearchResults {
     /// The result for the scene itself.
     pub own: Option<SearchResult>,
     /// The result for each variant with a switched line.
     pub switches: Vec<Option<SearchResult>>,
     /// The result for each combination of the numbers that readers may change.
-    pub turned: Vec<Option<SearchResult>>,
+    pub number_variants: Vec<Option<SearchResult>>,
     /// The result for each claim on which an answer depends.
     pub answers: Vec<(ClaimId, SearchResult)>,
 }
 
 impl Scene {
     /// Whether readers can choose an answer before its story.
-    pub fn can_be_guessed(&self) -> bool {
+    pub fn has_answers(&self) -> bool {
         let play = self.play.as_ref();
         play.is_some_and(|play| !play.answers.is_empty())
     }
 
     /// Applies the search results. It is an error if the scene asks for a run that does not exist.
-    pub fn take(&mut self, results: &SceneFindings, diagnostics: &mut Diagnostics) {
+    pub fn apply_search_results(
+        &mut self,
+        results: &SceneSearchResults,
+        diagnostics: &mut Diagnostics,
+    ) {
         let Some(play) = &mut self.play else { return };
         if let Some(result) = &results.own {
             play.apply_search_result(result, diagnostics);
         }
-        for (variant, result) in play.switches.iter_mut().zip(&results.switches) {
+        for (variant, result) in play.switch_variants.iter_mut().zip(&results.switches) {
             if let Some(result) = result {
                 variant.apply_variant_result(result);
             }
         }
 
-        for (scene, result) in play.turned.iter_mut().zip(&results.turned) {
+        for (scene, result) in play
+            .number_variants
+            .iter_mut()
+            .zip(&results.number_variants)
+        {
             if let (Some(variant), Some(result)) = (&mut scene.play, result) {
                 variant.apply_variant_result(result);
             }
@@ -59,7 +67,10 @@ impl Scene {
         }
 
         // The runs that were found may show longer values and other messages than any before.
-        if play.find.is_some() || !play.switches.is_empty() || !play.turned.is_empty() {
+        if play.find.is_some()
+            || !play.switch_variants.is_empty()
+            || !play.number_variants.is_empty()
+        {
             self.reserve_space();
         }
     }
@@ -80,18 +91,23 @@ impl Play {
             return;
         };
 
-        if let Err(fault) = self.follow_moves(&run, result.repeats_from) {
-            diagnostics.push(mistakes::fault(&self.program, &fault, &self.place));
+        if let Err(fault) = self.narrate_found_run(&run, result.repeats_from) {
+            diagnostics.push(mistakes::runtime_error_diagnostic(
+                &self.program,
+                &fault,
+                &self.span,
+            ));
         }
     }
 
     /// Applies the result for a variant: the claim that breaks, or the extent of the search if none
     /// does.
     fn apply_variant_result(&mut self, result: &SearchResult) {
-        let claim = result.broken_claim(&self.program);
-        self.findings.broken = summarize_search_result(self, result);
+        let claim = result.violated_claim(&self.program);
+        self.findings.summary = summarize_search_result(self, result);
         self.findings.holds = result.broken.is_empty();
-        self.findings.is_of_states = claim.is_some_and(|it| self.program.claims[it].is_invariant());
+        self.findings.breaks_state_invariant =
+            claim.is_some_and(|it| self.program.claims[it].is_invariant());
 
         if self.find.is_some() {
             // A variant keeps `find` only for a dare, where readers look for the run themselves.
@@ -102,17 +118,22 @@ impl Play {
         // reach.
         let before = self.story.clone();
         let run = self.decode_found_run(result);
-        let is_shown = run.is_some_and(|run| self.follow_moves(&run, None).is_ok());
+        let is_shown = run.is_some_and(|run| self.narrate_found_run(&run, None).is_ok());
 
         if !is_shown || self.story.verdict.is_none() {
             self.story = before;
-            self.story.verdict = verdict::of(self, self.story.events());
+            self.story.verdict = verdict::judge_run(self, self.story.events());
         }
     }
 
     /// Decodes the moves of the run in a search result, if it has one.
     fn decode_found_run(&self, result: &SearchResult) -> Option<Vec<Move>> {
-        let run = moves::read(self.rules(), &self.searched(), self.drive, &result.run);
+        let run = moves::decode_moves(
+            self.rules(),
+            &self.search_start_world(),
+            self.drive,
+            &result.run,
+        );
         run.filter(|run| !run.is_empty())
     }
 }
@@ -120,7 +141,7 @@ impl Play {
 /// Describes for readers which claim is broken, or how much was searched without breaking one.
 fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
     let (words, program) = (&play.words, &play.program);
-    let holds = |name| words.counted(name, result.states, &grouped(result.states));
+    let holds = |name| words.format_plural(name, result.states, &format_thousands(result.states));
 
     if result.broken.is_empty() {
         return match (result.counted, result.complete) {
@@ -132,27 +153,28 @@ fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
     }
 
     // A runtime error stops a run without breaking a claim.
-    let Some(claim) = result.broken_claim(program) else {
-        return words.with("some_run_stops", &[("why", &result.broken)]);
+    let Some(claim) = result.violated_claim(program) else {
+        return words.format_text("some_run_stops", &[("why", &result.broken)]);
     };
 
     let claim = &program.claims[claim];
-    let name = verdict::called(words, &claim.name);
+    let name = verdict::quote_claim_name(words, &claim.name);
     match claim.kind {
-        ClaimKind::Never(_) => verdict::never_broken(words, program, claim),
-        ClaimKind::Possible => words.with("is_out_of_reach", &[("claim", &name)]),
-        _ => words.with("is_broken", &[("claim", &name)]),
+        ClaimKind::Never(_) => verdict::describe_broken_step_claim(words, program, claim),
+        ClaimKind::Possible => words.format_text("is_out_of_reach", &[("claim", &name)]),
+        _ => words.format_text("is_broken", &[("claim", &name)]),
     }
 }
 
 /// Returns the error for a `find` whose search has produced no run.
-fn run_not_found_error(play: &Play, find: &Find, result: &SearchResult) -> Diagnostic {
+fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> Diagnostic {
     let (name, claim) = (&find.name, &play.program.claims[find.claim]);
     let is_goal = claim.kind == ClaimKind::Goal;
     let is_at_start = (is_goal || claim.is_invariant())
-        && holds_in(play.rules(), &claim.condition, &play.told_world()) == Ok(is_goal);
+        && condition_holds_in_world(play.rules(), &claim.condition, &play.world_after_script())
+            == Ok(is_goal);
 
-    let begins = if play.told.is_empty() {
+    let begins = if play.scripted_steps.is_empty() {
         "when the slide opens"
     } else {
         "when the story ends"
@@ -194,8 +216,8 @@ fn run_not_found_error(play: &Play, find: &Find, result: &SearchResult) -> Diagn
             "use a larger cast, or remove the line that prevents it",
         ),
         (_, false) => {
-            let states = grouped(result.states);
-            let orders = grouped(play.budget.orders.into());
+            let states = format_thousands(result.states);
+            let orders = format_thousands(play.budget.orders.into());
             (
                 format!("`{name}` was not found in {states} states or in {orders} random runs"),
                 "use a smaller cast, or lower a limit",
@@ -203,5 +225,5 @@ fn run_not_found_error(play: &Play, find: &Find, result: &SearchResult) -> Diagn
         }
     };
 
-    Diagnostic::mistake(find.place.clone(), message).help(help)
+    Diagnostic::error(find.span.clone(), message).help(help)
 }

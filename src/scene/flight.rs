@@ -12,14 +12,14 @@ pub struct Flight {
     /// The text that it shows: `accept 2, 1`.
     pub label: String,
     /// Whether it has arrived.
-    pub fate: Fate,
+    pub status: FlightStatus,
 }
 
 /// The status of a message at the moment of the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
-pub enum Fate {
+pub enum FlightStatus {
     Arrived,
     Lost,
-    OnItsWay,
+    InFlight,
 }

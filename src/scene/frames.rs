@@ -1,11 +1,11 @@
 //! Turns the beats of a scene into key frames for paper: the state of the scene at the end of each
 //! sentence, and the messages that travelled during it.
 
-use crate::scene::flight::{Fate, Flight};
-use crate::scene::history::History;
+use crate::scene::flight::{Flight, FlightStatus};
+use crate::scene::history::SequenceDiagram;
 use crate::scene::play::Play;
-use crate::scene::shown::message;
-use crate::scene::still::Still;
+use crate::scene::shown::message_label;
+use crate::scene::still::StillPicture;
 use crate::scene::{Scene, shown};
 use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, Step, World};
@@ -21,7 +21,7 @@ pub struct KeyFrame {
 }
 
 /// Returns a key frame for each beat of the story.
-pub fn frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
+pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
     let mut world = play.opening.clone();
     let beats = 0..play.story.beats.len();
     beats
@@ -33,13 +33,16 @@ pub fn frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
 fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut World) -> KeyFrame {
     let mut travelled = BTreeMap::new();
 
-    for event in play.story.events_of(beat_index) {
-        let ends = matches!(event.step, Step::Deliver(_) | Step::Message(Fault::Drop, _));
-        if let Some(envelope) = event.happened.envelope.as_ref().filter(|_| ends) {
-            let fate = if event.happened.lost {
-                Fate::Lost
+    for event in play.story.events_of_beat(beat_index) {
+        let ends = matches!(
+            event.step,
+            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
+        );
+        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| ends) {
+            let fate = if event.outcome.lost {
+                FlightStatus::Lost
             } else {
-                Fate::Arrived
+                FlightStatus::Arrived
             };
             travelled.insert(envelope.id, envelope_to_flight(scene, play, envelope, fate));
         }
@@ -49,18 +52,21 @@ fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut Wo
     for envelope in &world.flying {
         travelled.insert(
             envelope.id,
-            envelope_to_flight(scene, play, envelope, Fate::OnItsWay),
+            envelope_to_flight(scene, play, envelope, FlightStatus::InFlight),
         );
     }
 
-    let history = scene.history.clone().map(|history| History {
-        now: play.story.times.ends[beat_index],
-        ..history
-    });
+    let history = scene
+        .sequence_diagram
+        .clone()
+        .map(|history| SequenceDiagram {
+            now: play.story.times.beat_ends_ms[beat_index],
+            ..history
+        });
     KeyFrame {
         scene: Scene {
-            history,
-            ..still(scene, play, world)
+            sequence_diagram: history,
+            ..snapshot_scene(scene, play, world)
         },
         flights: travelled.into_values().flatten().collect(),
     }
@@ -70,24 +76,24 @@ fn envelope_to_flight(
     scene: &Scene,
     play: &Play,
     envelope: &Envelope,
-    fate: Fate,
+    fate: FlightStatus,
 ) -> Option<Flight> {
     Some(Flight {
-        from: play.actor(&scene.cast, envelope.from)?,
-        to: play.actor(&scene.cast, envelope.to)?,
-        label: message(&play.program, &play.cluster, envelope),
-        fate,
+        from: play.cast_actor(&scene.cast, envelope.from)?,
+        to: play.cast_actor(&scene.cast, envelope.to)?,
+        label: message_label(&play.program, &play.cluster, envelope),
+        status: fate,
     })
 }
 
 /// Returns a still picture of the scene in a given world.
-pub fn still(scene: &Scene, play: &Play, world: &World) -> Scene {
+pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World) -> Scene {
     let mut dead = BTreeSet::new();
     let mut isolated = BTreeSet::new();
     let mut registers = scene.registers.clone();
 
     for id in play.cluster.actors() {
-        let Some(actor) = play.actor(&scene.cast, id) else {
+        let Some(actor) = play.cast_actor(&scene.cast, id) else {
             continue;
         };
         let state = &world.actors[id];
@@ -100,9 +106,9 @@ pub fn still(scene: &Scene, play: &Play, world: &World) -> Scene {
             isolated.insert(actor);
         }
 
-        let now = shown::registers(play, world, id);
+        let now = shown::display_registers(play, world, id);
         for (register, now) in registers.entry(actor).or_default().iter_mut().zip(now) {
-            register.form.show(now.form);
+            register.form.update_contents(now.form);
             register.value = now.value;
             register.raw = now.raw;
         }
@@ -111,23 +117,28 @@ pub fn still(scene: &Scene, play: &Play, world: &World) -> Scene {
 
     Scene {
         name: scene.name.clone(),
-        place: scene.place.clone(),
+        span: scene.span.clone(),
         slides: Vec::new(),
         cast: scene.cast.clone(),
         dead,
         isolated,
-        lit: scene.lit.clone(),
+        highlighted: scene.highlighted.clone(),
         registers,
-        says: BTreeMap::new(),
+        bubbles: BTreeMap::new(),
         cluster: scene.cluster.clone(),
-        cut: shown::cut(&scene.cast, &scene.connections, play, world),
+        blocked_connections: shown::find_blocked_connections(
+            &scene.cast,
+            &scene.connections,
+            play,
+            world,
+        ),
         connections: scene.connections.clone(),
-        are_connections_chosen: scene.are_connections_chosen,
+        has_explicit_connections: scene.has_explicit_connections,
         description: None,
         widest_messages: scene.widest_messages.clone(),
-        soliloquists: scene.soliloquists.clone(),
-        history: None,
-        still: Still::default(),
+        self_sending_roles: scene.self_sending_roles.clone(),
+        sequence_diagram: None,
+        still: StillPicture::default(),
         play: None,
         words: scene.words.clone(),
     }

@@ -1,13 +1,13 @@
 //! Checks that exactly one answer of a scene is right, and shuffles the answers.
 
 use crate::checker::result::SearchResult;
-use crate::diagnostic::{Diagnostic, Diagnostics, grouped};
+use crate::diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use crate::protocol::program::{ClaimId, Expr};
 use crate::protocol::{show, visit};
 use crate::scene::Scene;
 use crate::scene::answer::{Answer, RightIf};
 use crate::scene::play::Play;
-use crate::simulation::claims::holds_in;
+use crate::simulation::claims::condition_holds_in_world;
 use crate::simulation::world::World;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// is the same in every build and in every language.
 ///
 /// Wrong answers stay in the author's order. Numbers do, too, or they run the other way.
-pub fn deal(scenes: &mut [Scene]) {
+pub fn shuffle_answers(scenes: &mut [Scene]) {
     let mut cards: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let plays = scenes.iter_mut().filter_map(|scene| {
         let play = scene.play.as_mut()?;
@@ -93,11 +93,11 @@ impl Play {
         if let Some(answer) = about_end.filter(|_| self.story.beats.is_empty()) {
             let message = "there is no story at whose end this answer could be right";
             let help = "add a `story`, or ask about every run with `always` and `breaks`";
-            diagnostics.push(Diagnostic::mistake(answer.say.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
             return;
         }
 
-        let span = first.say.place.clone();
+        let span = first.say.span.clone();
         let world = self.world_after_story();
         let verdicts = self
             .answers
@@ -116,12 +116,12 @@ impl Play {
             [_] => return,
             // One that has not been searched yet may turn out to be right.
             [] if verdicts.contains(&None) => return,
-            [] => Diagnostic::mistake(span, "none of these answers is right"),
+            [] => Diagnostic::error(span, "none of these answers is right"),
             [first, others @ ..] => {
-                let span = first.say.place.clone();
-                let mut error = Diagnostic::mistake(span, "several of these answers are right");
+                let span = first.say.span.clone();
+                let mut error = Diagnostic::error(span, "several of these answers are right");
                 for other in others {
-                    error = error.also(other.say.place.clone(), "this one, too");
+                    error = error.with_related_span(other.say.span.clone(), "this one, too");
                 }
                 error
             }
@@ -140,21 +140,21 @@ impl Play {
         diagnostics: &mut Diagnostics,
     ) -> Option<Option<bool>> {
         if let RightIf::Holds(condition) = &answer.right_if {
-            return match holds_in(self.rules(), condition, world) {
+            return match condition_holds_in_world(self.rules(), condition, world) {
                 Ok(holds) => Some(Some(holds)),
                 Err(error) => {
-                    let place = answer.say.place.clone();
-                    diagnostics.push(Diagnostic::mistake(place, error.message));
+                    let place = answer.say.span.clone();
+                    diagnostics.push(Diagnostic::error(place, error.message));
                     None
                 }
             };
         }
 
-        if let RightIf::Said(is_right) = answer.right_if {
+        if let RightIf::Declared(is_right) = answer.right_if {
             return Some(Some(is_right));
         }
 
-        let claim = answer.asks_search()?;
+        let claim = answer.claim_to_search()?;
         let Some((_, result)) = results.iter().find(|(of, _)| *of == claim) else {
             return Some(None);
         };
@@ -162,13 +162,13 @@ impl Play {
         let breaks = !result.broken.is_empty();
         if !breaks && !result.complete {
             let name = &self.program.claims[claim].name;
-            let states = grouped(result.states);
+            let states = format_thousands(result.states);
             let message = format!("nobody knows whether `{name}` always holds in this scene");
             let help = format!(
                 "it holds in the {states} states that were searched, but there are more: use a \
                  smaller cast, lower a limit, or offer fewer faults"
             );
-            diagnostics.push(Diagnostic::mistake(answer.say.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
             return None;
         }
 
@@ -184,7 +184,7 @@ impl Play {
             let RightIf::Holds(condition) = &answer.right_if else {
                 continue;
             };
-            visit::expressions(&condition.body, &mut |expr| {
+            visit::walk_expressions(&condition.body, &mut |expr| {
                 if let Expr::RegisterOf(_, role, register) = expr {
                     registers.insert((*role, *register));
                 }
@@ -196,11 +196,14 @@ impl Play {
         let values: Vec<String> = registers
             .into_iter()
             .flat_map(|(role, register)| {
-                cluster.of(role).map(move |actor| {
+                cluster.actors_of_role(role).map(move |actor| {
                     let value = &world.actors[actor].registers[register];
-                    let who = show::written(program, cluster, actor);
+                    let who = show::actor_source_name(program, cluster, actor);
                     let what = &program.roles[role].registers[register].name;
-                    format!("{who}: {what} {}", show::value(program, cluster, value))
+                    format!(
+                        "{who}: {what} {}",
+                        show::format_value(program, cluster, value)
+                    )
                 })
             })
             .collect();

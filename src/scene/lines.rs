@@ -1,10 +1,10 @@
 //! Reads the sentences of a story with their spans in `scenes.toml`, and turns a new story into an
 //! edit that leaves the other bytes alone.
 
-use crate::diagnostic::{Diagnostics, Place};
+use crate::diagnostic::{Diagnostics, Span};
 use crate::scene::Scene;
-use crate::story::record::Wording;
-use crate::table::keyed::{self, Keys, quoted};
+use crate::story::record::BeatScript;
+use crate::table::keyed::{self, TableReader, quote_string};
 use std::ops::Range;
 
 /// A sentence of a story.
@@ -13,18 +13,18 @@ pub struct Sentence {
     /// Its text, in Markdown.
     pub say: String,
     /// Its `do` and `until`.
-    pub wording: Wording,
+    pub wording: BeatScript,
 }
 
 /// A sentence in the source.
 struct SourceSentence {
     sentence: Sentence,
     /// Its span, from `{` to `}`.
-    span: Place,
+    span: Span,
     /// The span of the key `say` with its value.
-    say: Place,
+    say: Span,
     /// The spans of the keys other than `say`, `do` and `until`, such as `look`.
-    others: Vec<Place>,
+    others: Vec<Span>,
 }
 
 /// The spans of the keys of a scene.
@@ -33,11 +33,11 @@ struct SceneSource {
     /// Its story, sentence by sentence.
     story: Vec<SourceSentence>,
     /// The span of each key together with its value.
-    keys: Vec<(String, Place)>,
+    keys: Vec<(String, Span)>,
 }
 
 /// Returns the sentences of a scene as they are written in the file.
-pub fn read(scene: &Scene) -> Vec<Sentence> {
+pub fn read_sentences(scene: &Scene) -> Vec<Sentence> {
     parse_scene_source(scene)
         .story
         .into_iter()
@@ -46,44 +46,44 @@ pub fn read(scene: &Scene) -> Vec<Sentence> {
 }
 
 fn parse_scene_source(scene: &Scene) -> SceneSource {
-    let of_scene = |mut keys: Keys<'_>| {
+    let of_scene = |mut keys: TableReader<'_>| {
         let mut scenes = keys
-            .table("scene")
-            .map(Keys::all_tables)
+            .take_table("scene")
+            .map(TableReader::into_table_entries)
             .into_iter()
             .flatten();
         let (_, mut keys) = scenes.find(|(name, _)| name.value == scene.name)?;
         Some(SceneSource {
-            keys: keys.written(),
+            keys: keys.unread_entry_spans(),
             story: keys
-                .tables("story")
+                .take_tables("story")
                 .into_iter()
                 .filter_map(parse_source_sentence)
                 .collect(),
         })
     };
     // Errors have been reported when the scene was parsed.
-    keyed::read(&scene.place.source, &mut Diagnostics::new(), of_scene)
+    keyed::parse(&scene.span.source, &mut Diagnostics::new(), of_scene)
         .flatten()
         .unwrap_or_default()
 }
 
-fn parse_source_sentence(mut keys: Keys<'_>) -> Option<SourceSentence> {
-    let place = keys.place().clone();
+fn parse_source_sentence(mut keys: TableReader<'_>) -> Option<SourceSentence> {
+    let place = keys.span().clone();
     let (says, others) = keys
-        .written()
+        .unread_entry_spans()
         .into_iter()
         .filter(|(name, _)| !matches!(name.as_str(), "do" | "until"))
         .partition::<Vec<_>, _>(|(name, _)| name == "say");
 
-    let say = keys.string("say")?;
+    let say = keys.take_string("say")?;
     let mut texts = |name| {
-        keys.string_or_strings(name)
+        keys.take_string_or_strings(name)
             .into_iter()
             .map(|text| text.value)
             .collect()
     };
-    let wording = Wording {
+    let wording = BeatScript {
         does: texts("do"),
         until: texts("until"),
     };
@@ -99,7 +99,7 @@ fn parse_source_sentence(mut keys: Keys<'_>) -> Option<SourceSentence> {
 }
 
 /// An edit of the file: a span, and the text that replaces it.
-pub type Edit = (Place, String);
+pub type TextEdit = (Span, String);
 
 /// Returns the edit that gives a scene this story. Sentences that are in the file already keep
 /// their lines; if their events differ, only `do` and `until` change.
@@ -107,9 +107,9 @@ pub type Edit = (Place, String);
 /// # Errors
 ///
 /// If the scene is written in a way that leaves no room for a list of sentences.
-pub fn write(scene: &Scene, story: &[Sentence]) -> Result<Edit, String> {
+pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, String> {
     let scene_source = parse_scene_source(scene);
-    let source = &scene.place.source;
+    let source = &scene.span.source;
 
     if let Some((place, start)) = scene_source.list_span("story") {
         let text = format_sentence_list(
@@ -130,13 +130,13 @@ pub fn write(scene: &Scene, story: &[Sentence]) -> Result<Edit, String> {
         .key_span("demo")
         .or(scene_source.key_span("find"))
     {
-        return Ok((old_key.clone(), new(story)));
+        return Ok((old_key.clone(), format_story_key(story)));
     }
-    scene_source.edit_to_append_line(scene, &new(story))
+    scene_source.edit_to_append_line(scene, &format_story_key(story))
 }
 
 /// Formats the key `story` with these sentences.
-pub fn new(story: &[Sentence]) -> String {
+pub fn format_story_key(story: &[Sentence]) -> String {
     format!("story = {}", format_sentence_list("", 0..0, &[], story))
 }
 
@@ -146,9 +146,13 @@ pub fn new(story: &[Sentence]) -> String {
 /// # Errors
 ///
 /// If the scene is written in a way that leaves no room for it.
-pub fn write_labels(scene: &Scene, key: &str, labels: &[String]) -> Result<Option<Edit>, String> {
+pub fn edit_to_set_labels(
+    scene: &Scene,
+    key: &str,
+    labels: &[String],
+) -> Result<Option<TextEdit>, String> {
     let scene_source = parse_scene_source(scene);
-    let labels: Vec<String> = labels.iter().map(|label| quoted(label)).collect();
+    let labels: Vec<String> = labels.iter().map(|label| quote_string(label)).collect();
     let list = format!("[{}]", labels.join(", "));
     match scene_source.list_span(key) {
         Some((place, start)) => {
@@ -164,7 +168,7 @@ pub fn write_labels(scene: &Scene, key: &str, labels: &[String]) -> Result<Optio
 
 impl SceneSource {
     /// Returns the span of a key with its value.
-    fn key_span(&self, name: &str) -> Option<&Place> {
+    fn key_span(&self, name: &str) -> Option<&Span> {
         self.keys
             .iter()
             .find(|(known, _)| known == name)
@@ -172,22 +176,22 @@ impl SceneSource {
     }
 
     /// Returns the span of a key with its list, and the offset of the list's `[`.
-    fn list_span(&self, name: &str) -> Option<(&Place, usize)> {
+    fn list_span(&self, name: &str) -> Option<(&Span, usize)> {
         let place = self.key_span(name)?;
         let start = place.source.text[place.range.clone()].find('[')?;
         Some((place, place.range.start + start))
     }
 
     /// Returns the edit that adds a line after the last key of the scene.
-    fn edit_to_append_line(&self, scene: &Scene, line: &str) -> Result<Edit, String> {
-        let source = &scene.place.source;
+    fn edit_to_append_line(&self, scene: &Scene, line: &str) -> Result<TextEdit, String> {
+        let source = &scene.span.source;
         let last = self.keys.iter().map(|(_, place)| place.range.end).max();
         let rest = last.map(|last| source.text[last..].lines().next().unwrap_or_default());
         match (last, rest) {
             // A `,` or `}` after the last key means an inline table, which has no lines of its own.
             (Some(last), Some(rest)) if !rest.trim_start().starts_with([',', '}']) => {
                 let end = last + rest.len();
-                Ok((source.place(end..end), format!("\n{line}")))
+                Ok((source.span(end..end), format!("\n{line}")))
             }
             _ => {
                 let name = &scene.name;
@@ -227,12 +231,12 @@ fn format_sentence_list(
         list.push_str(&match known.map(|old_index| &old[old_index]) {
             Some(line) if line.sentence == *sentence => text[line.span.range.clone()].to_string(),
             Some(line) => {
-                let part = |place: &Place| text[place.range.clone()].to_string();
+                let part = |place: &Span| text[place.range.clone()].to_string();
                 let others: Vec<String> = line.others.iter().map(part).collect();
                 format_sentence_table(part(&line.say), &sentence.wording, others)
             }
             None => format_sentence_table(
-                format!("say = {}", quoted(&sentence.say)),
+                format!("say = {}", quote_string(&sentence.say)),
                 &sentence.wording,
                 vec![],
             ),
@@ -250,12 +254,12 @@ fn format_sentence_list(
 }
 
 /// Formats a sentence as an inline table. `say` and `others` are keys with their values, as TOML.
-fn format_sentence_table(say: String, wording: &Wording, others: Vec<String>) -> String {
+fn format_sentence_table(say: String, wording: &BeatScript, others: Vec<String>) -> String {
     let does = [("do", &wording.does), ("until", &wording.until)]
         .into_iter()
         .filter(|(_, texts)| !texts.is_empty())
         .map(|(key, texts)| {
-            let texts: Vec<String> = texts.iter().map(|text| quoted(text)).collect();
+            let texts: Vec<String> = texts.iter().map(|text| quote_string(text)).collect();
             match &texts[..] {
                 [one] => format!("{key} = {one}"),
                 all => format!("{key} = [{}]", all.join(", ")),

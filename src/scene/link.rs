@@ -12,18 +12,18 @@
 //! that are struck out, `/adopt.fence`, if they differ from those of the scene, and by the format
 //! and a check: see `web/player/simulation/link.js`.
 
-use crate::protocol::evaluate::Choice;
+use crate::protocol::evaluate::ActionChoice;
 use crate::protocol::program::Trigger;
 use crate::protocol::value::ActorId;
 use crate::scene::play::Play;
-use crate::simulation::fault::{FAULTS, Fault, Target};
+use crate::simulation::fault::{FAULTS, Fault, FaultTarget};
 use crate::simulation::settle::Drive;
-use crate::simulation::timeline::{Act, Click, RUN_MS_MAX};
+use crate::simulation::timeline::{Click, ClickAction, RUN_MS_MAX};
 use crate::simulation::world::World;
 
 /// A run as decoded from the address of a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Linked {
+pub struct RunLink {
     /// The index of its seed among those of the scene.
     pub seed: usize,
     /// The reader's clicks.
@@ -31,20 +31,20 @@ pub struct Linked {
     /// The reader's position, in milliseconds.
     pub now: u32,
     /// The labels of the lines that are struck out, if they differ from those of the scene.
-    pub struck: Option<Vec<String>>,
+    pub struck_labels: Option<Vec<String>>,
 }
 
-impl Linked {
+impl RunLink {
     /// Whether its reader has done nothing but follow the story.
-    pub fn is_told(&self) -> bool {
-        let first_act = self.clicks.first().map(|click| click.act);
-        first_act.is_none_or(|act| act == Act::Leave(0)) && self.clicks.len() <= 1
+    pub fn follows_story(&self) -> bool {
+        let first_act = self.clicks.first().map(|click| click.action);
+        first_act.is_none_or(|act| act == ClickAction::LeaveStory(0)) && self.clicks.len() <= 1
     }
 }
 
 /// Parses the fragment of an address: `#run=0/0a3.400k5/1200_2.x4f`. Returns `None` if it is
 /// damaged.
-pub fn read_address(address: &str) -> Option<Linked> {
+pub fn parse_run_address(address: &str) -> Option<RunLink> {
     let (_, run) = address.rsplit_once('=')?;
     // The format and the check after `_` are ignored here.
     let run = run.split('_').next()?;
@@ -53,12 +53,12 @@ pub fn read_address(address: &str) -> Option<Linked> {
         return None;
     };
 
-    let (seed, clicks) = read(&format!("{seed}/{words}"))?;
-    Some(Linked {
+    let (seed, clicks) = decode_run(&format!("{seed}/{words}"))?;
+    Some(RunLink {
         seed,
         clicks,
         now: now.parse().ok()?,
-        struck: struck.first().map(|struck| {
+        struck_labels: struck.first().map(|struck| {
             let labels = struck.split('.').filter(|label| !label.is_empty());
             labels.map(str::to_string).collect()
         }),
@@ -66,45 +66,66 @@ pub fn read_address(address: &str) -> Option<Linked> {
 }
 
 /// Encodes a run: the index of its seed among those of the scene, and its clicks.
-pub fn write(seed_index: usize, clicks: &[Click]) -> String {
+pub fn encode_run(seed_index: usize, clicks: &[Click]) -> String {
     let words: Vec<String> = clicks.iter().map(encode_click).collect();
     format!("{seed_index}/{}", words.join("."))
 }
 
 fn encode_click(click: &Click) -> String {
-    let (letter, numbers) = encode_act(click.act);
+    let (letter, numbers) = encode_act(click.action);
     let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
-    format!("{}{letter}{}", click.at, numbers.join("-"))
+    format!("{}{letter}{}", click.time_ms, numbers.join("-"))
 }
 
 /// Returns the letter and the numbers that stand for a click.
-fn encode_act(act: Act) -> (char, Vec<u32>) {
+fn encode_act(act: ClickAction) -> (char, Vec<u32>) {
     let id = |actor: ActorId| u32::from(actor.0);
     let to_u32 = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
 
     match act {
-        Act::Act(actor) => ('a', vec![id(actor)]),
-        Act::Do(actor, Choice { rule, nth: 0 }) => ('d', vec![id(actor), to_u32(rule)]),
-        Act::Do(actor, Choice { rule, nth }) => ('d', vec![id(actor), to_u32(rule), to_u32(nth)]),
-        Act::Deliver(from, to, nth) => ('m', vec![id(from), id(to), nth]),
-        Act::Leave(story) => ('l', vec![u32::from(story)]),
-        Act::Actor(fault, actor) => (fault.row().letter, vec![id(actor)]),
-        Act::Message(fault, from, to, nth) => (fault.row().letter, vec![id(from), id(to), nth]),
+        ClickAction::Act(actor) => ('a', vec![id(actor)]),
+        ClickAction::Do(
+            actor,
+            ActionChoice {
+                rule,
+                parameter_index: 0,
+            },
+        ) => ('d', vec![id(actor), to_u32(rule)]),
+        ClickAction::Do(
+            actor,
+            ActionChoice {
+                rule,
+                parameter_index: nth,
+            },
+        ) => ('d', vec![id(actor), to_u32(rule), to_u32(nth)]),
+        ClickAction::Deliver(from, to, nth) => ('m', vec![id(from), id(to), nth]),
+        ClickAction::LeaveStory(story) => ('l', vec![u32::from(story)]),
+        ClickAction::ActorFault(fault, actor) => (fault.info().letter, vec![id(actor)]),
+        ClickAction::MessageFault(fault, from, to, nth) => {
+            (fault.info().letter, vec![id(from), id(to), nth])
+        }
     }
 }
 
 /// Returns the click that a letter and its numbers stand for, if there is one.
-fn decode_act(letter: char, numbers: &[u32]) -> Option<Act> {
+fn decode_act(letter: char, numbers: &[u32]) -> Option<ClickAction> {
     Some(match (letter, numbers) {
-        ('a', &[who]) => Act::Act(decode_actor_id(who)?),
-        ('d', &[who, rule]) => Act::Do(decode_actor_id(who)?, decode_choice(rule, 0)?),
-        ('d', &[who, rule, nth]) => Act::Do(decode_actor_id(who)?, decode_choice(rule, nth)?),
-        ('m', &[from, to, nth]) => Act::Deliver(decode_actor_id(from)?, decode_actor_id(to)?, nth),
-        ('l', &[story]) => Act::Leave(u8::try_from(story).ok()?),
-        (_, &[who]) => Act::Actor(decode_fault(letter, Target::Actor)?, decode_actor_id(who)?),
+        ('a', &[who]) => ClickAction::Act(decode_actor_id(who)?),
+        ('d', &[who, rule]) => ClickAction::Do(decode_actor_id(who)?, decode_choice(rule, 0)?),
+        ('d', &[who, rule, nth]) => {
+            ClickAction::Do(decode_actor_id(who)?, decode_choice(rule, nth)?)
+        }
+        ('m', &[from, to, nth]) => {
+            ClickAction::Deliver(decode_actor_id(from)?, decode_actor_id(to)?, nth)
+        }
+        ('l', &[story]) => ClickAction::LeaveStory(u8::try_from(story).ok()?),
+        (_, &[who]) => ClickAction::ActorFault(
+            decode_fault(letter, FaultTarget::Actor)?,
+            decode_actor_id(who)?,
+        ),
         (_, &[from, to, nth]) => {
-            let fault = decode_fault(letter, Target::Message)?;
-            Act::Message(fault, decode_actor_id(from)?, decode_actor_id(to)?, nth)
+            let fault = decode_fault(letter, FaultTarget::Message)?;
+            ClickAction::MessageFault(fault, decode_actor_id(from)?, decode_actor_id(to)?, nth)
         }
         _ => return None,
     })
@@ -114,15 +135,15 @@ fn decode_actor_id(id: u32) -> Option<ActorId> {
     u8::try_from(id).ok().map(ActorId)
 }
 
-fn decode_choice(rule: u32, nth: u32) -> Option<Choice> {
-    Some(Choice {
+fn decode_choice(rule: u32, nth: u32) -> Option<ActionChoice> {
+    Some(ActionChoice {
         rule: usize::try_from(rule).ok()?,
-        nth: usize::try_from(nth).ok()?,
+        parameter_index: usize::try_from(nth).ok()?,
     })
 }
 
 /// Looks up a fault by its letter and by whether it happens to an actor or to a message.
-fn decode_fault(letter: char, target: Target) -> Option<Fault> {
+fn decode_fault(letter: char, target: FaultTarget) -> Option<Fault> {
     let row = FAULTS
         .iter()
         .find(|row| row.letter == letter && row.target == target)?;
@@ -130,7 +151,7 @@ fn decode_fault(letter: char, target: Target) -> Option<Fault> {
 }
 
 /// Decodes the result of `encode_run`. Returns `None` if the text is damaged.
-pub fn read(text: &str) -> Option<(usize, Vec<Click>)> {
+pub fn decode_run(text: &str) -> Option<(usize, Vec<Click>)> {
     let (seed, words) = text.split_once('/')?;
     let words = words.split('.').filter(|word| !word.is_empty());
     let clicks: Option<Vec<Click>> = words.map(decode_click).collect();
@@ -138,34 +159,41 @@ pub fn read(text: &str) -> Option<(usize, Vec<Click>)> {
 }
 
 /// Whether a reader of the scene could make this click. A page ignores all other clicks in a link.
-pub fn is_allowed(play: &Play, click: &Click) -> bool {
-    is_possible(play, click)
-        && match click.act {
-            Act::Actor(fault, _) | Act::Message(fault, ..) => play.faults.has(fault),
+pub fn is_click_allowed(play: &Play, click: &Click) -> bool {
+    is_click_possible(play, click)
+        && match click.action {
+            ClickAction::ActorFault(fault, _) | ClickAction::MessageFault(fault, ..) => {
+                play.faults.contains(fault)
+            }
             _ => true,
         }
 }
 
 /// Whether a story of the scene could make this click. Stories may use every fault.
-pub fn is_possible(play: &Play, click: &Click) -> bool {
-    let is_there = |actor: ActorId| actor.0 < play.cluster.size();
-    let is_of_service = |actor: ActorId| is_there(actor) && !World::is_outside(play.rules(), actor);
+pub fn is_click_possible(play: &Play, click: &Click) -> bool {
+    let is_there = |actor: ActorId| actor.0 < play.cluster.actor_count();
+    let is_of_service =
+        |actor: ActorId| is_there(actor) && !World::is_outside_service(play.rules(), actor);
 
-    let could = match click.act {
-        Act::Act(actor) => is_there(actor),
-        Act::Do(actor, choice) => is_there(actor) && is_clickable_action(play, actor, choice.rule),
-        Act::Actor(_, actor) => is_of_service(actor),
-        Act::Message(_, from, to, _) | Act::Deliver(from, to, _) => is_there(from) && is_there(to),
+    let could = match click.action {
+        ClickAction::Act(actor) => is_there(actor),
+        ClickAction::Do(actor, choice) => {
+            is_there(actor) && is_clickable_action(play, actor, choice.rule)
+        }
+        ClickAction::ActorFault(_, actor) => is_of_service(actor),
+        ClickAction::MessageFault(_, from, to, _) | ClickAction::Deliver(from, to, _) => {
+            is_there(from) && is_there(to)
+        }
         // The story is over after everything that happens in it, so its reader can always leave it.
-        Act::Leave(_) => return true,
+        ClickAction::LeaveStory(_) => return true,
     };
 
-    click.at <= RUN_MS_MAX && could
+    click.time_ms <= RUN_MS_MAX && could
 }
 
 /// Whether a rule is an action that an actor performs when it is clicked.
 fn is_clickable_action(play: &Play, actor: ActorId, rule: usize) -> bool {
-    let rules = &play.program.roles[play.cluster.role(actor)].rules;
+    let rules = &play.program.roles[play.cluster.role_of(actor)].rules;
     match rules.get(rule).map(|rule| &rule.trigger) {
         Some(Trigger::Action { by_hand, .. }) => *by_hand || play.drive == Drive::Step,
         _ => false,
@@ -182,58 +210,79 @@ fn decode_click(word: &str) -> Option<Click> {
 
     let act = decode_act(letter, &numbers.collect::<Option<Vec<u32>>>()?)?;
     Some(Click {
-        at: time.parse().ok()?,
-        act,
+        time_ms: time.parse().ok()?,
+        action: act,
     })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Linked, read, read_address, write};
-    use crate::protocol::evaluate::Choice;
+    use super::{RunLink, decode_run, encode_run, parse_run_address};
+    use crate::protocol::evaluate::ActionChoice;
     use crate::protocol::value::ActorId;
     use crate::simulation::fault::Fault;
-    use crate::simulation::timeline::{Act, Click};
+    use crate::simulation::timeline::{Click, ClickAction};
 
     #[test]
     fn a_run_is_read_as_it_was_written() {
         let clicks = [
-            (0, Act::Act(ActorId(3))),
-            (20, Act::Do(ActorId(1), Choice::only(7))),
-            (30, Act::Do(ActorId(1), Choice { rule: 7, nth: 2 })),
-            (400, Act::Actor(Fault::Kill, ActorId(5))),
-            (400, Act::Actor(Fault::Restart, ActorId(5))),
-            (1_000, Act::Message(Fault::Drop, ActorId(2), ActorId(10), 4)),
+            (0, ClickAction::Act(ActorId(3))),
+            (
+                20,
+                ClickAction::Do(ActorId(1), ActionChoice::without_parameter(7)),
+            ),
+            (
+                30,
+                ClickAction::Do(
+                    ActorId(1),
+                    ActionChoice {
+                        rule: 7,
+                        parameter_index: 2,
+                    },
+                ),
+            ),
+            (400, ClickAction::ActorFault(Fault::Kill, ActorId(5))),
+            (400, ClickAction::ActorFault(Fault::Restart, ActorId(5))),
             (
                 1_000,
-                Act::Message(Fault::Duplicate, ActorId(2), ActorId(10), 5),
+                ClickAction::MessageFault(Fault::Drop, ActorId(2), ActorId(10), 4),
             ),
-            (1_200, Act::Actor(Fault::Isolate, ActorId(3))),
-            (2_000, Act::Actor(Fault::Heal, ActorId(3))),
-            (2_100, Act::Deliver(ActorId(0), ActorId(4), 1)),
-            (2_400, Act::Leave(1)),
+            (
+                1_000,
+                ClickAction::MessageFault(Fault::Duplicate, ActorId(2), ActorId(10), 5),
+            ),
+            (1_200, ClickAction::ActorFault(Fault::Isolate, ActorId(3))),
+            (2_000, ClickAction::ActorFault(Fault::Heal, ActorId(3))),
+            (2_100, ClickAction::Deliver(ActorId(0), ActorId(4), 1)),
+            (2_400, ClickAction::LeaveStory(1)),
         ]
-        .map(|(at, act)| Click { at, act });
+        .map(|(at, act)| Click {
+            time_ms: at,
+            action: act,
+        });
         assert_eq!(
-            write(2, &clicks),
+            encode_run(2, &clicks),
             "2/0a3.20d1-7.30d1-7-2.400k5.400r5.1000x2-10-4.1000c2-10-5.1200i3.2000h3.2100m0-4-1.2400l1"
         );
-        assert_eq!(read(&write(2, &clicks)), Some((2, clicks.to_vec())));
-        assert_eq!(read("0/"), Some((0, Vec::new())));
+        assert_eq!(
+            decode_run(&encode_run(2, &clicks)),
+            Some((2, clicks.to_vec()))
+        );
+        assert_eq!(decode_run("0/"), Some((0, Vec::new())));
         for damaged in [
             "", "0", "x/0a1", "0/a1", "0/0a", "0/0q1", "0/0x1-2", "0/0a999", "0/0a1-2",
         ] {
-            assert_eq!(read(damaged), None, "{damaged}");
+            assert_eq!(decode_run(damaged), None, "{damaged}");
         }
     }
 
     #[test]
     fn an_address_also_says_how_far_the_reader_is_and_what_is_struck_out() {
-        let linked = |now, struck: Option<&[&str]>| Linked {
+        let linked = |now, struck: Option<&[&str]>| RunLink {
             seed: 1,
             clicks: Vec::new(),
             now,
-            struck: struck.map(|all| all.iter().map(ToString::to_string).collect()),
+            struck_labels: struck.map(|all| all.iter().map(ToString::to_string).collect()),
         };
         for (address, expected) in [
             ("#run=1//1200_2.x4f", Some(linked(1_200, None))),
@@ -247,7 +296,7 @@ mod tests {
             ("#beat=3", None),
             ("22.html", None),
         ] {
-            assert_eq!(read_address(address), expected, "{address}");
+            assert_eq!(parse_run_address(address), expected, "{address}");
         }
     }
 }

@@ -36,19 +36,19 @@ pub mod switches;
 pub mod verdict;
 pub mod written;
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 use crate::scene::cast::{Actor, Cast};
-use crate::scene::history::History;
+use crate::scene::history::SequenceDiagram;
 use crate::scene::play::Play;
-use crate::scene::still::Still;
-use crate::table::keyed::Placed;
+use crate::scene::still::StillPicture;
+use crate::table::keyed::Spanned;
 use crate::words::Words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// A callback that renders a sentence of Markdown. It returns the HTML, and the plain text if that
 /// is more than the source without its markup, as after a translation.
-pub type ToHtml<'a> = dyn FnMut(&Placed<String>) -> (String, Option<String>) + 'a;
+pub type RenderMarkdown<'a> = dyn FnMut(&Spanned<String>) -> (String, Option<String>) + 'a;
 
 /// A picture of a cluster.
 #[derive(Debug)]
@@ -56,10 +56,10 @@ pub struct Scene {
     /// The name after `scene.` in `scenes.toml`.
     pub name: String,
     /// The span of that name.
-    pub place: Place,
+    pub span: Span,
     /// The states of the slides in its key `slides`. Other slides may name it in their column
     /// `scene`.
-    pub slides: Vec<Placed<u32>>,
+    pub slides: Vec<Spanned<u32>>,
     /// The cast, by role, in the direction of the messages.
     pub cast: Cast,
     /// The actors that have crashed.
@@ -67,30 +67,30 @@ pub struct Scene {
     /// The actors that are cut off from the network.
     pub isolated: BTreeSet<Actor>,
     /// The highlighted actors; if there are any, all others are dimmed.
-    pub lit: BTreeSet<Actor>,
+    pub highlighted: BTreeSet<Actor>,
     /// The registers of each actor, in the order in which they are shown.
-    pub registers: BTreeMap<Actor, Vec<ShownRegister>>,
+    pub registers: BTreeMap<Actor, Vec<DisplayRegister>>,
     /// The speech bubbles of actors.
-    pub says: BTreeMap<Actor, String>,
+    pub bubbles: BTreeMap<Actor, String>,
     /// The box around some roles.
     pub cluster: Option<ClusterBox>,
     /// The pairs of actors between which messages travel, each in the order of the cast.
     pub connections: BTreeSet<(Actor, Actor)>,
     /// The connections that a partition or an isolation blocks.
-    pub cut: BTreeSet<(Actor, Actor)>,
+    pub blocked_connections: BTreeSet<(Actor, Actor)>,
     /// Whether the connections come from the key `channels` instead of the protocol.
-    pub are_connections_chosen: bool,
+    pub has_explicit_connections: bool,
     /// The author's own description, for readers who cannot see the picture.
     pub description: Option<String>,
     /// The longest message label between each pair of roles, as indices in the cast with the lower
     /// one first. Empty if no message travels in the picture.
     pub widest_messages: BTreeMap<(usize, usize), String>,
     /// The roles whose actors send messages to themselves.
-    pub soliloquists: BTreeSet<usize>,
+    pub self_sending_roles: BTreeSet<usize>,
     /// The sequence diagram, if the scene has `picture = "lines"`.
-    pub history: Option<History>,
+    pub sequence_diagram: Option<SequenceDiagram>,
     /// The parts that only a still picture has.
-    pub still: Still,
+    pub still: StillPicture,
     /// Its protocol and story. `None` for a still picture.
     pub play: Option<Play>,
     /// The words of its page, in the deck's language.
@@ -104,7 +104,7 @@ impl Scene {
         let titles = self.cluster.iter_mut().map(|cluster| &mut cluster.title);
         let texts = titles
             .chain(&mut self.description)
-            .chain(self.says.values_mut())
+            .chain(self.bubbles.values_mut())
             .chain(self.still.names.values_mut());
 
         for text in texts {
@@ -128,7 +128,11 @@ impl Scene {
 
     /// Renders the Markdown of the story, the answers and the controls. `introductions` has the
     /// HTML that each protocol addresses to readers, by the name of the protocol.
-    pub fn typeset(&mut self, introductions: &BTreeMap<&str, String>, render: &mut ToHtml<'_>) {
+    pub fn render_texts(
+        &mut self,
+        introductions: &BTreeMap<&str, String>,
+        render: &mut RenderMarkdown<'_>,
+    ) {
         let Some(play) = &mut self.play else {
             return;
         };
@@ -148,13 +152,13 @@ impl Scene {
         }
 
         let introductions = introductions.get(play.protocol.as_str());
-        play.about = introductions.cloned().unwrap_or_default();
+        play.introduction_html = introductions.cloned().unwrap_or_default();
     }
 }
 
 /// A register as a picture displays it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ShownRegister {
+pub struct DisplayRegister {
     /// Its label in the picture.
     pub name: String,
     /// Its value as text; `none` if it is empty.

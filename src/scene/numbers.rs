@@ -8,16 +8,16 @@
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
 use crate::scene::Scene;
-use crate::scene::cast::{ACTORS_OF_A_ROLE_MAX, Cast};
-use crate::scene::play::{Number, Play};
+use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Cast};
+use crate::scene::play::{AdjustableNumber, Play};
 use crate::scene::schema::RawScene;
-use crate::table::keyed::Placed;
+use crate::table::keyed::Spanned;
 
 /// The maximum number of combinations, because each one is searched.
 const COMBINATIONS_MAX: usize = 30;
 
 /// A value for each number that readers may change.
-pub type Combination = Vec<(Placed<String>, u32)>;
+pub type Combination = Vec<(Spanned<String>, u32)>;
 
 /// Resolves the numbers that readers may change. Errors go to `reader`.
 pub(crate) fn resolve_numbers(
@@ -25,8 +25,8 @@ pub(crate) fn resolve_numbers(
     play: &Play,
     cast: &Cast,
     reader: &Reader,
-) -> Vec<Number> {
-    let numbers: Vec<Number> = raw
+) -> Vec<AdjustableNumber> {
+    let numbers: Vec<AdjustableNumber> = raw
         .numbers
         .iter()
         .filter_map(|(name, values)| resolve_number(name, values, play, cast, reader))
@@ -38,7 +38,7 @@ pub(crate) fn resolve_numbers(
         let message = format!("there are {combinations} combinations of these numbers");
         let help =
             format!("offer fewer values: the build searches up to {COMBINATIONS_MAX} combinations");
-        reader.mistake(&last.name.place, message, help);
+        reader.error(&last.name.span, message, help);
         return Vec::new();
     }
     numbers
@@ -46,20 +46,25 @@ pub(crate) fn resolve_numbers(
 
 /// Resolves one entry of `numbers` to a role or a limit.
 fn resolve_number(
-    name: &Placed<String>,
-    values: &[Placed<u32>],
+    name: &Spanned<String>,
+    values: &[Spanned<u32>],
     play: &Play,
     cast: &Cast,
     reader: &Reader,
-) -> Option<Number> {
+) -> Option<AdjustableNumber> {
     let limits = play.program.limits.iter().map(|(limit, _)| limit.as_str());
-    let role = play.program.role(&name.value).zip(cast.role(&name.value));
+    let role = play
+        .program
+        .find_role(&name.value)
+        .zip(cast.role_index(&name.value));
 
     let (shown, now) = if let Some((role, index)) = role {
-        let n_max = u32::from(ACTORS_OF_A_ROLE_MAX);
+        let n_max = u32::from(ACTORS_PER_ROLE_MAX);
         if let Some(invalid) = values.iter().find(|it| !(1..=n_max).contains(&it.value)) {
             let message = format!("a cast has 1 to {n_max} actors per role");
-            return reader.mistake(&invalid.place, message, "remove it").none();
+            return reader
+                .error(&invalid.span, message, "remove it")
+                .into_none();
         }
         let role = &play.program.roles[role];
         let called = role.called.as_ref().map(|called| &called.many);
@@ -76,8 +81,8 @@ fn resolve_number(
             name.value, play.protocol
         );
         let roles = cast.roles.iter().map(|(role, _)| role.as_str());
-        let remedy = suggest::remedy(&name.value, roles.chain(limits));
-        return reader.mistake(&name.place, message, remedy).none();
+        let remedy = suggest::unknown_name_help(&name.value, roles.chain(limits));
+        return reader.error(&name.span, message, remedy).into_none();
     };
 
     let mut values: Vec<u32> = values.iter().map(|it| it.value).chain([now]).collect();
@@ -91,13 +96,13 @@ fn resolve_number(
             name.value,
             now + 1
         );
-        return reader.mistake(&name.place, message, help).none();
+        return reader.error(&name.span, message, help).into_none();
     }
-    Some(Number {
+    Some(AdjustableNumber {
         name: name.clone(),
-        shown,
+        label: shown,
         values,
-        now,
+        initial: now,
     })
 }
 
@@ -116,12 +121,12 @@ pub(crate) fn build_number_variants(
     for combination in all_combinations(&play.numbers) {
         let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
             let all = combination.iter().zip(&play.numbers);
-            let mut new = all.filter(|((_, value), number)| *value != number.now);
+            let mut new = all.filter(|((_, value), number)| *value != number.initial);
             let ((name, value), _) = new.next().expect("the scene itself has been read");
 
             let message = format!("this scene cannot start with `{} = {value}`", name.value);
             let help = "remove that value, or whatever the scene says about single actors";
-            reader.mistake(&name.place, message, help);
+            reader.error(&name.span, message, help);
             break;
         };
 
@@ -131,14 +136,14 @@ pub(crate) fn build_number_variants(
                 .map(|(_, value)| value.to_string())
                 .collect();
             // The capital letter keeps this apart from the labels of lines. Links store it.
-            variant.changed = Some(format!("N{}", values.join("-")));
+            variant.variant_label = Some(format!("N{}", values.join("-")));
             variant.faults = play.faults;
 
             let numbers: Vec<String> = play
                 .numbers
                 .iter()
                 .zip(values)
-                .map(|(number, value)| format!("{} {value}", number.shown))
+                .map(|(number, value)| format!("{} {value}", number.label))
                 .collect();
             other.name = format!("{} with {}", scene.name, numbers.join(", "));
         }
@@ -148,9 +153,9 @@ pub(crate) fn build_number_variants(
 }
 
 /// Returns the Cartesian product of the values of these numbers; empty if there are no numbers.
-fn all_combinations(numbers: &[Number]) -> Vec<Combination> {
+fn all_combinations(numbers: &[AdjustableNumber]) -> Vec<Combination> {
     let mut all = vec![Vec::new()];
-    for Number { name, values, .. } in numbers {
+    for AdjustableNumber { name, values, .. } in numbers {
         let longer = all.iter().flat_map(|combination: &Combination| {
             values
                 .iter()
@@ -170,7 +175,7 @@ pub(crate) fn apply_combination(
 ) -> (RawScene, Cast) {
     let (mut raw, mut cast) = (raw.to_variant(), cast.clone());
     for (name, value) in combination {
-        match cast.role(&name.value) {
+        match cast.role_index(&name.value) {
             Some(role) => cast.roles[role].1 = u8::try_from(*value).expect("a role has few actors"),
             // Of two values for a limit, the later one counts.
             None => raw.limits.push((name.clone(), *value)),

@@ -3,10 +3,10 @@
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Place, suggest, with_article};
+use crate::diagnostic::{Span, suggest, with_article};
 use crate::protocol::ablation;
 use crate::protocol::cluster::Cluster;
-use crate::protocol::evaluate::Computed;
+use crate::protocol::evaluate::EvalResult;
 use crate::protocol::program::{Program, RoleId};
 use crate::protocol::value::{ACTORS_MAX, ActorId};
 use crate::scene::answer;
@@ -23,13 +23,13 @@ use crate::scene::written::{
 };
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;
-use crate::simulation::timeline::{Act, Click, Stage, StoryTimes, Timeline};
+use crate::simulation::timeline::{Click, ClickAction, RunConfig, StorySchedule, Timeline};
 use crate::simulation::timing::Timing;
 use crate::simulation::world::{Rules, Step, World};
-use crate::story::clicks::{self, WrittenClick};
-use crate::story::perform::perform;
+use crate::story::clicks::{self, RawClick};
+use crate::story::perform::play_clicks;
 use crate::story::{Story, mistakes};
-use crate::table::keyed::Placed;
+use crate::table::keyed::Spanned;
 use crate::words::Words;
 use std::sync::Arc;
 
@@ -50,7 +50,7 @@ pub(crate) struct PlayResolver<'a> {
     /// The keys of the scene.
     pub raw: &'a RawScene,
     /// The value of its key `protocol`.
-    pub protocol: &'a Placed<String>,
+    pub protocol: &'a Spanned<String>,
     /// Its cast.
     pub cast: &'a Cast,
     /// The actors that are down from the start.
@@ -74,9 +74,9 @@ impl PlayResolver<'_> {
             }
             .build_without_variants()
         };
-        (play.switches, play.returnable) =
+        (play.switch_variants, play.restorable_labels) =
             switches::build_switch_variants(self.raw, &play, build_variant, self.reader);
-        play.switched = program_with_switchable_lines(&play);
+        play.switchable_program = program_with_switchable_lines(&play);
         play.numbers = numbers::resolve_numbers(self.raw, &play, self.cast, self.reader);
         Some(play)
     }
@@ -102,15 +102,15 @@ impl PlayResolver<'_> {
 
         let mut play = Play {
             protocol: self.protocol.value.clone(),
-            place: self.protocol.place.clone(),
-            about: String::new(),
+            span: self.protocol.span.clone(),
+            introduction_html: String::new(),
             words: self.deck.words.clone(),
-            whole,
+            full_program: whole,
             without: label_names(&raw.without),
             with: label_names(&raw.with),
-            changed: None,
-            returnable: Vec::new(),
-            switched: program.clone(),
+            variant_label: None,
+            restorable_labels: Vec::new(),
+            switchable_program: program.clone(),
             drive,
             faults,
             dead,
@@ -118,7 +118,7 @@ impl PlayResolver<'_> {
             opening: run.world.clone(),
             timings,
             find,
-            told: Vec::new(),
+            scripted_steps: Vec::new(),
             budget,
             endings: raw.endings.as_ref().map(|word| word.value.clone()),
             answers: answer::resolve_answers(&raw.guess, &program, reader)?,
@@ -127,9 +127,9 @@ impl PlayResolver<'_> {
             program,
             story: empty_story(run),
             findings: Findings::default(),
-            switches: Vec::new(),
+            switch_variants: Vec::new(),
             numbers: Vec::new(),
-            turned: Vec::new(),
+            number_variants: Vec::new(),
         };
 
         if raw.story.is_empty() {
@@ -149,21 +149,22 @@ impl PlayResolver<'_> {
 
         let Some(program) = deck.protocols.get(&name.value) else {
             let message = format!("there is no protocol `{}`", name.value);
-            let remedy = suggest::remedy(&name.value, deck.protocols.keys().map(String::as_str));
+            let remedy =
+                suggest::unknown_name_help(&name.value, deck.protocols.keys().map(String::as_str));
             let text = format!("{remedy} (protocols are in protocols/NAME.protocol)");
             return reader
-                .mistake(&name.place, message, Help { text, ..remedy })
-                .none();
+                .error(&name.span, message, Help { text, ..remedy })
+                .into_none();
         };
 
         let mut program = program.clone()?;
 
         // The sentences of a protocol are in the language of its deck, and use its names.
-        let and = deck.words.of("and");
+        let and = deck.words.text("and");
 
-        if program.and != and || !deck.role_names.is_empty() {
+        if program.and_template != and || !deck.role_names.is_empty() {
             let program = Arc::make_mut(&mut program);
-            program.and = and.to_string();
+            program.and_template = and.to_string();
             for role in &mut program.roles {
                 role.called = deck.role_names.get(&role.name).cloned();
             }
@@ -182,7 +183,7 @@ impl PlayResolver<'_> {
         let lacking = if labels.is_empty() {
             program.clone()
         } else {
-            Arc::new(ablation::without(&program, &labels))
+            Arc::new(ablation::without_labelled_lines(&program, &labels))
         };
         Some((program, lacking))
     }
@@ -193,7 +194,7 @@ impl PlayResolver<'_> {
         let PlayResolver {
             raw, cast, reader, ..
         } = self;
-        let place = &self.protocol.place;
+        let place = &self.protocol.span;
         let mut is_valid = true;
 
         // An inherited cast has no spans here, but `after` with a protocol is an error anyway.
@@ -201,31 +202,38 @@ impl PlayResolver<'_> {
             RawCast::Roles(_, roles) => &roles[..],
             _ => &[],
         };
-        for (Placed { value: role, place }, _) in raw_roles {
-            if program.role(role).is_none() {
+        for (
+            Spanned {
+                value: role,
+                span: place,
+            },
+            _,
+        ) in raw_roles
+        {
+            if program.find_role(role).is_none() {
                 let message = format!("`{}` has no role `{role}`", self.protocol.value);
                 let all = program.roles.iter().map(|role| role.name.as_str());
-                reader.mistake(place, message, suggest::remedy(role, all));
+                reader.error(place, message, suggest::unknown_name_help(role, all));
                 is_valid = false;
             }
         }
 
         // If a role has a name that the protocol does not know, it may be the one that is missing.
         let has_unknown_roles = !is_valid;
-        for (from, to) in channels::of(program).any {
-            let index_in_cast = |role: RoleId| cast.role(&program.roles[role].name);
+        for (from, to) in channels::find_channels(program).any {
+            let index_in_cast = |role: RoleId| cast.role_index(&program.roles[role].name);
 
             if let (Some(index), None, false) =
                 (index_in_cast(from), index_in_cast(to), has_unknown_roles)
             {
-                let place = raw_roles.get(index).map_or(place, |(role, _)| &role.place);
+                let place = raw_roles.get(index).map_or(place, |(role, _)| &role.span);
                 let (from, to) = (&program.roles[from].name, &program.roles[to].name);
                 let message = format!(
                     "{} sends messages to {}, but the cast has none",
                     with_article(from),
                     with_article(to)
                 );
-                reader.mistake(place, message, format!("add it to the cast: `{to} = 1`"));
+                reader.error(place, message, format!("add it to the cast: `{to} = 1`"));
                 is_valid = false;
             }
         }
@@ -233,13 +241,16 @@ impl PlayResolver<'_> {
         let counts: Vec<u8> = program
             .roles
             .iter()
-            .map(|role| cast.role(&role.name).map_or(0, |index| cast.roles[index].1))
+            .map(|role| {
+                cast.role_index(&role.name)
+                    .map_or(0, |index| cast.roles[index].1)
+            })
             .collect();
         let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
 
         if actors > ACTORS_MAX {
             let message = format!("a cast with a protocol has up to {ACTORS_MAX} actors");
-            reader.mistake(place, message, "use a smaller cast");
+            reader.error(place, message, "use a smaller cast");
             is_valid = false;
         }
 
@@ -262,9 +273,15 @@ impl PlayResolver<'_> {
         timing: &Timing,
     ) -> Option<Opening> {
         let PlayResolver { raw, reader, .. } = self;
-        let place = &self.protocol.place;
+        let place = &self.protocol.span;
         let opening = initial_world(rules, dead)
-            .map_err(|fault| reader.report(mistakes::fault(rules.program, &fault, place)))
+            .map_err(|fault| {
+                reader.report(mistakes::runtime_error_diagnostic(
+                    rules.program,
+                    &fault,
+                    place,
+                ))
+            })
             .ok()?;
 
         // Both are parsed before either fails, so that all errors are reported.
@@ -279,16 +296,16 @@ impl PlayResolver<'_> {
             reader.warning(place, message, help);
         }
 
-        let stage = Stage {
+        let stage = RunConfig {
             rules,
             drive,
             opening: &opening,
             timing,
-            has_waits: false,
-            told: None,
-            is_varied: false,
+            has_timers: false,
+            story: None,
+            randomizes_initial_values: false,
         };
-        let (start, run) = perform(stage, &start, place, reader).ok()?;
+        let (start, run) = play_clicks(stage, &start, place, reader).ok()?;
         Some(Opening { start, demo, run })
     }
 }
@@ -297,14 +314,14 @@ impl PlayResolver<'_> {
 fn empty_story(run: Timeline) -> Story {
     Story {
         beats: Vec::new(),
-        times: StoryTimes::default(),
+        times: StorySchedule::default(),
         run,
         verdict: None,
-        endless: None,
+        liveness_verdict: None,
     }
 }
 
-fn label_names(labels: &[Placed<String>]) -> Vec<String> {
+fn label_names(labels: &[Spanned<String>]) -> Vec<String> {
     labels.iter().map(|label| label.value.clone()).collect()
 }
 
@@ -321,48 +338,59 @@ fn adapt_to_drive(program: Arc<Program>, drive: Drive) -> Arc<Program> {
 /// The clicks before a slide opens, the run that they make, and the clicks of the demo.
 struct Opening {
     start: Vec<Click>,
-    demo: Vec<(WrittenClick, Place)>,
+    demo: Vec<(RawClick, Span)>,
     run: Timeline,
 }
 
 /// Returns the protocol of a scene with all lines that readers may put in.
 fn program_with_switchable_lines(play: &Play) -> Arc<Program> {
-    if !play.switchable().any(|label| play.lacks(label)) {
+    if !play
+        .switchable_labels()
+        .any(|label| play.lacks_label(label))
+    {
         return play.program.clone();
     }
 
     // Omitted lines that have no switch stay omitted.
     let mut lacking = Vec::new();
-    for label in play.whole.labels.iter().filter(|label| play.lacks(label)) {
-        if !play.switchable().any(|switched| switched == label) {
-            lacking.extend(play.whole.label(label));
+    for label in play
+        .full_program
+        .labels
+        .iter()
+        .filter(|label| play.lacks_label(label))
+    {
+        if !play.switchable_labels().any(|switched| switched == label) {
+            lacking.extend(play.full_program.find_label(label));
         }
     }
-    Arc::new(ablation::without(&play.whole, &lacking))
+    Arc::new(ablation::without_labelled_lines(
+        &play.full_program,
+        &lacking,
+    ))
 }
 
 /// Parses clicks, and keeps their spans. It parses all of them before it fails, so that all errors
 /// are reported.
 fn parse_clicks(
-    clicks: &[Placed<String>],
+    clicks: &[Spanned<String>],
     rules: Rules<'_>,
     reader: &Reader,
-) -> Option<Vec<(WrittenClick, Place)>> {
-    let clicks = clicks::few(clicks, reader);
-    let all: Vec<Option<WrittenClick>> = clicks
+) -> Option<Vec<(RawClick, Span)>> {
+    let clicks = clicks::limit_clicks(clicks, reader);
+    let all: Vec<Option<RawClick>> = clicks
         .iter()
-        .map(|click| clicks::read(click, rules, reader))
+        .map(|click| clicks::parse_click(click, rules, reader))
         .collect();
-    let all: Option<Vec<WrittenClick>> = all.into_iter().collect();
+    let all: Option<Vec<RawClick>> = all.into_iter().collect();
 
-    let places = clicks.iter().map(|click| click.place.clone());
+    let places = clicks.iter().map(|click| click.span.clone());
     Some(all?.into_iter().zip(places).collect())
 }
 
-fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> Computed<World> {
-    let mut world = World::first(rules)?;
+fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
+    let mut world = World::initial(rules)?;
     for actor in dead {
-        world.apply(rules, Step::Actor(Fault::Kill, *actor))?;
+        world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;
     }
     Ok(world)
 }
@@ -372,26 +400,26 @@ fn check_isolated_can_heal(
     faults: FaultSet,
     opening: &World,
     start: &[Click],
-    raw: &[Placed<String>],
+    raw: &[Spanned<String>],
     reader: &Reader,
 ) {
-    if faults.has(Fault::Heal) {
+    if faults.contains(Fault::Heal) {
         return;
     }
 
     for (click, raw) in start.iter().zip(raw) {
-        if let Act::Actor(Fault::Isolate, actor) = click.act
+        if let ClickAction::ActorFault(Fault::Isolate, actor) = click.action
             && opening.actors[actor].is_cut_off()
         {
             let message = "this actor is isolated when the slide opens, and nobody can heal it";
             let help = "let readers do it, with `faults = [\"heal\"]`, or make the actor `dead`";
-            reader.mistake(&raw.place, message, help);
+            reader.error(&raw.span, message, help);
         }
     }
 }
 
 /// Converts an actor of the cast to its id in a run.
 fn actor_id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
-    let role = rules.program.role(cast.role_name(actor))?;
-    rules.cluster.actor(role, i32::from(actor.number))
+    let role = rules.program.find_role(cast.role_name(actor))?;
+    rules.cluster.find_actor(role, i32::from(actor.number))
 }

@@ -1,7 +1,7 @@
 //! Turns the world in which a scene opens into its picture, and reserves space for everything that
 //! readers may see later.
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::Registers;
@@ -10,7 +10,9 @@ use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
 use crate::scene::random_runs::{FAULTS, RUNS, visit_random_run};
 use crate::scene::room::ReservedSpace;
-use crate::scene::shown::{cut, format_register_values, message, registers};
+use crate::scene::shown::{
+    display_registers, find_blocked_connections, format_register_values, message_label,
+};
 use crate::scene::{Scene, ValueForm, channels};
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
@@ -21,19 +23,19 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 /// Adds a play and its opening state to a scene: the registers, and the actors that have crashed or
 /// are cut off. Space has to be reserved before the scene is drawn.
-pub fn open(scene: &mut Scene, play: Play, protocol_span: &Place, reader: &Reader) {
+pub fn attach_play(scene: &mut Scene, play: Play, protocol_span: &Span, reader: &Reader) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted texts in the protocol say what is shown";
         let message = "a scene with a `protocol` cannot have `registers` as well";
-        reader.mistake(protocol_span, message, help);
+        reader.error(protocol_span, message, help);
     }
 
     for id in play.cluster.actors() {
-        let Some(actor) = play.actor(&scene.cast, id) else {
+        let Some(actor) = play.cast_actor(&scene.cast, id) else {
             continue;
         };
 
-        let registers = registers(&play, &play.opening, id);
+        let registers = display_registers(&play, &play.opening, id);
         if !registers.is_empty() {
             scene.registers.insert(actor, registers);
         }
@@ -55,18 +57,21 @@ impl Scene {
     pub(crate) fn reserve_space(&mut self) {
         reserve_space_and_connect(self);
 
-        let drawn = self.other_casts();
+        let drawn = self.variants_with_other_casts();
         if let Some(play) = &mut self.play {
             for index in drawn {
-                reserve_space_and_connect(&mut play.turned[index]);
+                reserve_space_and_connect(&mut play.number_variants[index]);
             }
         }
     }
 
     /// Returns the indices of the number variants that need a picture of their own: the first one
     /// with each other cast.
-    pub fn other_casts(&self) -> Vec<usize> {
-        let variants = self.play.as_ref().map_or(&[][..], |play| &play.turned);
+    pub fn variants_with_other_casts(&self) -> Vec<usize> {
+        let variants = self
+            .play
+            .as_ref()
+            .map_or(&[][..], |play| &play.number_variants);
         let is_new = |index: &usize| {
             let mut before = std::iter::once(self).chain(&variants[..*index]);
             before.all(|other| other.cast != variants[*index].cast)
@@ -81,7 +86,7 @@ impl Scene {
 fn reserve_space_and_connect(scene: &mut Scene) {
     let Some(play) = &scene.play else { return };
     let mut space = ReservedSpace::default();
-    for play in std::iter::once(play).chain(&play.switches) {
+    for play in std::iter::once(play).chain(&play.switch_variants) {
         let mut observer = SpaceObserver::new(play, &scene.cast);
         let mut world = play.opening.clone();
         for event in &play.story.run.events {
@@ -92,25 +97,27 @@ fn reserve_space_and_connect(scene: &mut Scene) {
     space.merge(&cached_space_for_random_runs(play, &scene.cast));
 
     let mut connections = std::mem::take(&mut space.connections);
-    let role = |id: RoleId| scene.cast.role(&play.program.roles[id].name);
-    let channels = channels::of(&play.program);
+    let role = |id: RoleId| scene.cast.role_index(&play.program.roles[id].name);
+    let channels = channels::find_channels(&play.program);
 
     for ring in channels.rings.into_iter().filter_map(role) {
-        let ring: Vec<Actor> = scene.cast.actors_of(ring).collect();
-        connections.extend(channels::around(&ring));
+        let ring: Vec<Actor> = scene.cast.actors_of_role(ring).collect();
+        connections.extend(channels::ring_connections(&ring));
     }
 
     for (from, to) in channels.to_all {
         if let (Some(from), Some(to)) = (role(from), role(to)) {
-            let [from, to] = [from, to].map(|role| scene.cast.actors_of(role).collect::<Vec<_>>());
-            connections.extend(channels::between(&from, &to));
+            let [from, to] =
+                [from, to].map(|role| scene.cast.actors_of_role(role).collect::<Vec<_>>());
+            connections.extend(channels::connections_between(&from, &to));
         }
     }
 
-    if !scene.are_connections_chosen {
+    if !scene.has_explicit_connections {
         scene.connections.extend(connections);
     }
-    scene.cut = cut(&scene.cast, &scene.connections, play, &play.opening);
+    scene.blocked_connections =
+        find_blocked_connections(&scene.cast, &scene.connections, play, &play.opening);
     space.apply_to_scene(scene);
 }
 
@@ -140,7 +147,7 @@ fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> 
     let key = SpaceCacheKey {
         cluster: play.cluster.clone(),
         drive: play.drive,
-        faults: FAULTS.map(|fault| play.faults.has(fault)),
+        faults: FAULTS.map(|fault| play.faults.contains(fault)),
         timings: play.timings.clone(),
         cast: cast.clone(),
         program: play.program.clone(),
@@ -187,7 +194,7 @@ impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has seen nothing yet.
     fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
         let actors = play.cluster.actors();
-        let actors = actors.map(|id| (play.actor(cast, id), FxHashSet::default()));
+        let actors = actors.map(|id| (play.cast_actor(cast, id), FxHashSet::default()));
         SpaceObserver {
             play,
             actors: actors.collect(),
@@ -214,7 +221,7 @@ impl<'a> SpaceObserver<'a> {
         for envelope in world.flying.iter().filter(|it| it.id >= self.next_envelope) {
             let [from, to] = [envelope.from, envelope.to].map(|id| self.actors[id].0);
             if let (Some(from), Some(to)) = (from, to) {
-                let words = message(&play.program, &play.cluster, envelope);
+                let words = message_label(&play.program, &play.cluster, envelope);
                 space.reserve_for_message(from, to, &words);
             }
         }

@@ -3,14 +3,14 @@
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Place, suggest};
+use crate::diagnostic::{Span, suggest};
 use crate::protocol::show;
 use crate::scene::cast::{Actor, Cast};
-use crate::scene::flight::{Fate, Flight};
+use crate::scene::flight::{Flight, FlightStatus};
 use crate::scene::schema::{RawCluster, RawScene};
-use crate::scene::still::{self, Still};
-use crate::scene::{ClusterBox, Scene, ShownRegister, ValueForm, channels};
-use crate::table::keyed::{NamedStrings, Placed};
+use crate::scene::still::{self, StillPicture};
+use crate::scene::{ClusterBox, DisplayRegister, Scene, ValueForm, channels};
+use crate::table::keyed::{NamedStrings, Spanned};
 use crate::words::Words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -23,7 +23,7 @@ const REGISTERS_MAX: usize = 6;
 
 /// Builds a scene from the keys that need no protocol.
 pub(crate) fn build_picture(
-    name: &Placed<String>,
+    name: &Spanned<String>,
     raw: &RawScene,
     cast: Cast,
     words: &Arc<Words>,
@@ -36,7 +36,7 @@ pub(crate) fn build_picture(
     let registers = raw.registers.as_deref().unwrap_or_default();
     Scene {
         name: name.value.clone(),
-        place: name.place.clone(),
+        span: name.span.clone(),
         slides: raw.slides.clone(),
         cluster: raw
             .cluster
@@ -44,17 +44,17 @@ pub(crate) fn build_picture(
             .map(|cluster| names.resolve_cluster_box(cluster)),
         dead: names.resolve_actor_list(raw.dead.as_deref().unwrap_or_default()),
         isolated: BTreeSet::new(),
-        cut: BTreeSet::new(),
-        lit: names.resolve_actor_list(&raw.lit),
+        blocked_connections: BTreeSet::new(),
+        highlighted: names.resolve_actor_list(&raw.lit),
         registers: names
             .expand_to_actors(registers, |registers| parse_registers(reader, registers)),
-        says: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
+        bubbles: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
         connections: names.resolve_channels(&raw.channels),
-        are_connections_chosen: !raw.channels.is_empty(),
+        has_explicit_connections: !raw.channels.is_empty(),
         description: raw.description.as_ref().map(|text| text.value.clone()),
         widest_messages: BTreeMap::new(),
-        soliloquists: BTreeSet::new(),
-        history: None,
+        self_sending_roles: BTreeSet::new(),
+        sequence_diagram: None,
         still: names.resolve_still_parts(raw),
         play: None,
         words: words.clone(),
@@ -74,7 +74,7 @@ pub(crate) fn continue_scene(
 
     let mut cards = scene.registers.values();
     if cards.any(|shown| shown.len() > REGISTERS_MAX) {
-        report_too_many_registers(reader, &scene.place);
+        report_too_many_registers(reader, &scene.span);
     }
 }
 
@@ -86,26 +86,26 @@ struct ActorResolver<'a> {
 }
 
 impl ActorResolver<'_> {
-    fn resolve_channels(self, channels: &[Placed<String>]) -> BTreeSet<(Actor, Actor)> {
+    fn resolve_channels(self, channels: &[Spanned<String>]) -> BTreeSet<(Actor, Actor)> {
         channels
             .iter()
             .flat_map(|channel| self.parse_channel(channel))
             .collect()
     }
 
-    fn resolve_actor_list(self, names: &[Placed<String>]) -> BTreeSet<Actor> {
+    fn resolve_actor_list(self, names: &[Spanned<String>]) -> BTreeSet<Actor> {
         names
             .iter()
             .flat_map(|name| self.resolve_actors(name))
             .collect()
     }
 
-    fn resolve_actors(self, name: &Placed<String>) -> Vec<Actor> {
-        let actors = self.cast.named(&name.value);
+    fn resolve_actors(self, name: &Spanned<String>) -> Vec<Actor> {
+        let actors = self.cast.find_actors(&name.value);
         if actors.is_empty() {
             let message = format!("nobody in this scene is called `{}`", name.value);
             let remedy = self.suggest_name(&name.value);
-            self.reader.mistake(&name.place, message, remedy);
+            self.reader.error(&name.span, message, remedy);
         }
         actors
     }
@@ -115,33 +115,36 @@ impl ActorResolver<'_> {
         let cast = self.cast;
         let actors: Vec<(String, String)> = cast
             .actors()
-            .map(|actor| (cast.name(actor), cast.shown(actor)))
+            .map(|actor| (cast.actor_name(actor), cast.display_name(actor)))
             .collect();
 
         let mut shown = actors.iter().map(|(_, shown)| shown.to_lowercase());
         let is_shown = shown.any(|shown| shown == unknown.to_lowercase());
 
         if unknown.contains(' ') || is_shown {
-            return suggest::named(unknown, &actors);
+            return suggest::unknown_actor_help(unknown, &actors);
         }
 
         let roles = cast.roles.iter().map(|(name, _)| {
-            let shown = cast.called.get(name).map_or(name, |called| &called.one);
+            let shown = cast
+                .display_names
+                .get(name)
+                .map_or(name, |called| &called.one);
             (name.clone(), shown.clone())
         });
-        suggest::named(unknown, &roles.collect::<Vec<_>>())
+        suggest::unknown_actor_help(unknown, &roles.collect::<Vec<_>>())
     }
 
     /// Expands a table by role or actor into one by actor. An entry for an actor overrides that for
     /// its role.
     fn expand_to_actors<V, T: Clone>(
         self,
-        entries: &[(Placed<String>, V)],
+        entries: &[(Spanned<String>, V)],
         convert: impl Fn(&V) -> T,
     ) -> BTreeMap<Actor, T> {
         let (roles, single): (Vec<_>, Vec<_>) = entries
             .iter()
-            .partition(|(name, _)| self.cast.role(&name.value).is_some());
+            .partition(|(name, _)| self.cast.role_index(&name.value).is_some());
 
         let mut all = BTreeMap::new();
 
@@ -154,14 +157,14 @@ impl ActorResolver<'_> {
         all
     }
 
-    fn resolve_role(self, name: &str, span: &Place) -> Option<usize> {
-        let role = self.cast.role(name);
+    fn resolve_role(self, name: &str, span: &Span) -> Option<usize> {
+        let role = self.cast.role_index(name);
 
         if role.is_none() {
             let all = self.cast.roles.iter().map(|(role, _)| role.as_str());
             let message = format!("no role in this scene is called `{name}`");
-            let remedy = suggest::remedy(name, all);
-            self.reader.mistake(span, message, remedy);
+            let remedy = suggest::unknown_name_help(name, all);
+            self.reader.error(span, message, remedy);
         }
 
         role
@@ -179,7 +182,7 @@ impl ActorResolver<'_> {
         } else {
             raw.roles
                 .iter()
-                .filter_map(|role| self.resolve_role(&role.value, &role.place))
+                .filter_map(|role| self.resolve_role(&role.value, &role.span))
                 .collect()
         };
 
@@ -189,30 +192,30 @@ impl ActorResolver<'_> {
         }
     }
 
-    fn resolve_still_parts(self, raw: &RawScene) -> Still {
+    fn resolve_still_parts(self, raw: &RawScene) -> StillPicture {
         let flights = raw
             .messages
             .iter()
             .flat_map(|message| self.parse_flights(message));
-        Still {
+        StillPicture {
             flights: flights.collect(),
             names: self.expand_to_actors(&raw.names, |name| validate_label(self.reader, name)),
-            ..Still::default()
+            ..StillPicture::default()
         }
     }
 
     /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
-    fn parse_flights(self, message: &Placed<String>) -> Vec<Flight> {
+    fn parse_flights(self, message: &Spanned<String>) -> Vec<Flight> {
         let Some([from, to, label]) = split_message(&message.value) else {
             let error = format!("`{}` does not say who sends what to whom", message.value);
             let help = "write \"client 1 > server 2: pay 10\"";
-            self.reader.mistake(&message.place, error, help);
+            self.reader.error(&message.span, error, help);
             return Vec::new();
         };
 
-        let [from, to, label] = [from, to, label].map(|part| Placed {
+        let [from, to, label] = [from, to, label].map(|part| Spanned {
             value: part.to_string(),
-            place: message.place.clone(),
+            span: message.span.clone(),
         });
         let label = validate_label(self.reader, &label);
         let from = self.resolve_actors(&from);
@@ -229,7 +232,7 @@ impl ActorResolver<'_> {
                 from,
                 to,
                 label: label.clone(),
-                fate: Fate::OnItsWay,
+                status: FlightStatus::InFlight,
             })
             .collect()
     }
@@ -247,25 +250,25 @@ impl ActorResolver<'_> {
     }
 
     /// Parses `"client server"` or `"client 1 server 2"` into connections.
-    fn parse_channel(self, channel: &Placed<String>) -> Vec<(Actor, Actor)> {
+    fn parse_channel(self, channel: &Spanned<String>) -> Vec<(Actor, Actor)> {
         let words: Vec<&str> = channel.value.split(' ').collect();
 
         // A name has one word or two, so try every place at which the second could begin.
         for split in 1..words.len() {
-            let from = self.cast.named(&words[..split].join(" "));
-            let to = self.cast.named(&words[split..].join(" "));
+            let from = self.cast.find_actors(&words[..split].join(" "));
+            let to = self.cast.find_actors(&words[split..].join(" "));
             if !from.is_empty() && !to.is_empty() {
-                return channels::between(&from, &to).collect();
+                return channels::connections_between(&from, &to).collect();
             }
         }
 
         if let [from, to] = words[..] {
-            self.resolve_role(from, &channel.place);
-            self.resolve_role(to, &channel.place);
+            self.resolve_role(from, &channel.span);
+            self.resolve_role(to, &channel.span);
         } else {
             let message = format!("`{}` does not name two roles or two actors", channel.value);
-            let place = &channel.place;
-            self.reader.mistake(place, message, self.channel_help());
+            let place = &channel.span;
+            self.reader.error(place, message, self.channel_help());
         }
         Vec::new()
     }
@@ -284,9 +287,9 @@ pub(crate) fn split_register(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Parses the registers of an actor: each is a text with a name and a value, or a named value.
-fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<ShownRegister> {
+fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegister> {
     if let Some((_, extra)) = entries.get(REGISTERS_MAX) {
-        report_too_many_registers(reader, &extra.place);
+        report_too_many_registers(reader, &extra.span);
     }
 
     let mut registers = Vec::new();
@@ -302,16 +305,16 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<ShownRegister
 
         let Some((name, value)) = parts.filter(|(_, value)| !value.trim().is_empty()) else {
             let help = "write a name, a space and a value, like \"highest -1\"";
-            reader.mistake(&register.place, format!("`{text}` has no value"), help);
+            reader.error(&register.span, format!("`{text}` has no value"), help);
             continue;
         };
 
         let raw = value.trim().to_string();
         let value = match raw.parse::<i64>() {
-            Ok(_) => show::minus(&raw),
+            Ok(_) => show::with_minus_sign(&raw),
             Err(_) => raw.clone(),
         };
-        registers.push(ShownRegister {
+        registers.push(DisplayRegister {
             name: name.to_string(),
             register: name.to_string(),
             form: ValueForm::Text(value.clone()),
@@ -322,19 +325,19 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<ShownRegister
     registers
 }
 
-fn report_too_many_registers(reader: &Reader, span: &Place) {
+fn report_too_many_registers(reader: &Reader, span: &Span) {
     let message = format!("more than {REGISTERS_MAX} registers");
-    reader.mistake(span, message, "show only those that matter on this slide");
+    reader.error(span, message, "show only those that matter on this slide");
 }
 
 /// Returns a text for the picture, and reports an error if it is too long or has several lines.
-fn validate_label(reader: &Reader, label: &Placed<String>) -> String {
+fn validate_label(reader: &Reader, label: &Spanned<String>) -> String {
     let length = label.value.chars().count();
     if length > LABEL_CHARS_MAX || label.value.chars().any(char::is_control) {
         let message = format!(
             "this text has {length} characters, but the picture has room for {LABEL_CHARS_MAX}"
         );
-        reader.mistake(&label.place, message, "shorten it to one line");
+        reader.error(&label.span, message, "shorten it to one line");
     }
     label.value.clone()
 }

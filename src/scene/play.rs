@@ -1,6 +1,6 @@
 //! A scene that plays: its protocol and cast, its story, and the results of searches.
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::program::{Claim, Program};
@@ -10,15 +10,15 @@ use crate::scene::Scene;
 use crate::scene::answer::Answer;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::controls::Controls;
-use crate::scene::written::{Find, SearchBudget};
+use crate::scene::written::{RunQuery, SearchBudget};
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;
-use crate::simulation::timeline::{Click, Stage};
+use crate::simulation::timeline::{Click, RunConfig};
 use crate::simulation::timing::Timing;
-use crate::simulation::world::{Network, Rules, Step, World};
+use crate::simulation::world::{Connectivity, Rules, Step, World};
 use crate::story::Story;
-use crate::table::keyed::Placed;
-use crate::words::{Words, capitalized};
+use crate::table::keyed::Spanned;
+use crate::words::{Words, capitalize_sentences};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -31,13 +31,13 @@ pub struct Play {
     /// The name of the protocol.
     pub protocol: String,
     /// The span of that name in the scene.
-    pub place: Place,
+    pub span: Span,
     /// The introduction that the protocol addresses to readers, as HTML.
-    pub about: String,
+    pub introduction_html: String,
     /// The words of its page, in the deck's language.
     pub words: Arc<Words>,
     /// The protocol as written, with all its lines.
-    pub whole: Arc<Program>,
+    pub full_program: Arc<Program>,
     /// The protocol, without the lines that the scene leaves out.
     pub program: Arc<Program>,
     /// The labels of these lines.
@@ -46,12 +46,12 @@ pub struct Play {
     pub with: Vec<String>,
     /// If this is a variant of another scene, its label in links: the label of the switched line,
     /// or `N` followed by the chosen numbers.
-    pub changed: Option<String>,
+    pub variant_label: Option<String>,
     /// The labels in `without` and `with` that readers may switch back. That restores the protocol,
     /// so they need no variant.
-    pub returnable: Vec<String>,
+    pub restorable_labels: Vec<String>,
     /// The protocol that the page gets: with all lines that readers may put in.
-    pub switched: Arc<Program>,
+    pub switchable_program: Arc<Program>,
     /// The cast.
     pub cluster: Cluster,
     /// Whether actors act on clicks or by themselves, and who delivers messages.
@@ -67,9 +67,9 @@ pub struct Play {
     /// The timing of each run; "another run" goes through these in turn.
     pub timings: Vec<Timing>,
     /// The run to search for. It becomes the story or its end, unless it is a dare.
-    pub find: Option<Find>,
+    pub find: Option<RunQuery>,
     /// If a `find` continues the author's story: the steps of each beat of that story.
-    pub told: Vec<Vec<Step>>,
+    pub scripted_steps: Vec<Vec<Step>>,
     /// The bounds of its searches.
     pub budget: SearchBudget,
     /// The word before the outcomes of runs, if they are to be listed.
@@ -83,25 +83,25 @@ pub struct Play {
     /// The results of searches. Empty until they have run.
     pub findings: Findings,
     /// A variant for each line that readers may strike out or, if it is `off`, put in.
-    pub switches: Vec<Play>,
+    pub switch_variants: Vec<Play>,
     /// The numbers that readers may change.
-    pub numbers: Vec<Number>,
+    pub numbers: Vec<AdjustableNumber>,
     /// A variant for each combination of these numbers. It is a whole scene, because another cast
     /// has another picture.
-    pub turned: Vec<Scene>,
+    pub number_variants: Vec<Scene>,
 }
 
 /// A number that readers may change: how many actors a role has, or a limit of the protocol.
 #[derive(Clone, Debug)]
-pub struct Number {
+pub struct AdjustableNumber {
     /// The name of the role or the limit in the key `numbers`.
-    pub name: Placed<String>,
+    pub name: Spanned<String>,
     /// Its label for readers.
-    pub shown: String,
+    pub label: String,
     /// The values from which they choose, in ascending order.
     pub values: Vec<u32>,
     /// The value with which the slide opens.
-    pub now: u32,
+    pub initial: u32,
 }
 
 /// The results of searching everything that readers can do.
@@ -112,30 +112,30 @@ pub struct Findings {
     /// A run for some of these outcomes, encoded as in links.
     pub endings: BTreeMap<String, String>,
     /// The solution of the dare, if the scene has one.
-    pub dare: Option<Dare>,
+    pub dare: Option<DareSolution>,
     /// In a variant: a phrase that names the broken claim, or says how much was searched without
     /// breaking one.
-    pub broken: String,
+    pub summary: String,
     /// In a variant: whether no claim is broken.
     pub holds: bool,
     /// Whether the broken claim is an invariant of states. Then claims about steps are not judged.
-    pub is_of_states: bool,
+    pub breaks_state_invariant: bool,
 }
 
 impl Findings {
     /// Returns the summary as a sentence with a tick or a cross. Empty until the search has run.
-    pub fn sentence(&self) -> String {
+    pub fn summary_sentence(&self) -> String {
         let sign = if self.holds { "✓" } else { "✕" };
-        if self.broken.is_empty() {
+        if self.summary.is_empty() {
             return String::new();
         }
-        capitalized(&format!("{sign} {}.", self.broken))
+        capitalize_sentences(&format!("{sign} {}.", self.summary))
     }
 }
 
 /// The result of the search for a shortest solution of a dare.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Dare {
+pub struct DareSolution {
     /// A shortest run, one click for each move. `None` if no run does it.
     pub run: Option<Vec<Click>>,
     /// The number of states that were tried.
@@ -146,20 +146,20 @@ pub struct Dare {
 
 impl Play {
     /// Whether the protocol is unmodified: no line is left out, and none is put in.
-    pub fn is_whole(&self) -> bool {
+    pub fn is_protocol_unmodified(&self) -> bool {
         self.without.is_empty() && self.with.is_empty()
     }
 
     /// Whether the scene lacks the lines with this label.
-    pub fn lacks(&self, label: &String) -> bool {
-        self.without.contains(label) || self.is_off(label) && !self.with.contains(label)
+    pub fn lacks_label(&self, label: &String) -> bool {
+        self.without.contains(label) || self.is_label_off(label) && !self.with.contains(label)
     }
 
     /// Whether the protocol marks this label as `off`, so that only scenes `with` it have its
     /// lines.
-    pub fn is_off(&self, label: &str) -> bool {
-        let id = self.whole.label(label);
-        id.is_some_and(|id| self.whole.off.contains(&id))
+    pub fn is_label_off(&self, label: &str) -> bool {
+        let id = self.full_program.find_label(label);
+        id.is_some_and(|id| self.full_program.off_labels.contains(&id))
     }
 
     /// Returns the protocol together with the cast.
@@ -171,22 +171,22 @@ impl Play {
     }
 
     /// Returns the configuration of runs with one of the scene's timings.
-    pub fn stage(&self, timing_index: usize) -> Stage<'_> {
-        Stage {
+    pub fn run_config(&self, timing_index: usize) -> RunConfig<'_> {
+        RunConfig {
             rules: self.rules(),
             drive: self.drive,
             opening: &self.opening,
             timing: &self.timings[timing_index],
-            has_waits: true,
-            told: None,
-            is_varied: timing_index > 0,
+            has_timers: true,
+            story: None,
+            randomizes_initial_values: timing_index > 0,
         }
     }
 
     /// Returns the world after the scripted steps, which is the opening if there are none.
-    pub fn told_world(&self) -> World {
+    pub fn world_after_script(&self) -> World {
         let mut world = self.opening.clone();
-        for step in self.told.iter().flatten() {
+        for step in self.scripted_steps.iter().flatten() {
             let played = world.apply(self.rules(), *step);
             played.expect("the story has been played before");
         }
@@ -195,42 +195,42 @@ impl Play {
 
     /// Returns the world in which searches begin. An actor that is isolated there can be healed, so
     /// it is connected here; searches take into account that its messages may get lost.
-    pub fn searched(&self) -> World {
-        let mut world = self.told_world();
+    pub fn search_start_world(&self) -> World {
+        let mut world = self.world_after_script();
         for actor in &mut world.actors {
-            actor.network = Network::Connected;
+            actor.network = Connectivity::Connected;
         }
         world
     }
 
     /// Returns the `judge` claims that the picture shows, each with its texts for true and for
     /// false. Those that use `alive(a)` appear only if readers may crash actors.
-    pub fn judges(&self) -> impl Iterator<Item = (&Claim, &str, &str)> {
+    pub fn visible_judgments(&self) -> impl Iterator<Item = (&Claim, &str, &str)> {
         self.program.claims.iter().filter_map(|claim| {
             let ClaimKind::Judge { yes, no } = &claim.kind else {
                 return None;
             };
 
             let mut uses_alive = false;
-            visit::expressions(&claim.condition.body, &mut |expr| {
+            visit::walk_expressions(&claim.condition.body, &mut |expr| {
                 uses_alive |= expr.reads_crashes();
             });
-            let is_shown = self.faults.has(Fault::Kill) || !uses_alive;
+            let is_shown = self.faults.contains(Fault::Kill) || !uses_alive;
             is_shown.then_some((claim, yes.as_str(), no.as_str()))
         })
     }
 
     /// Converts the id of an actor in a run to the same actor in the cast of the picture.
-    pub fn actor(&self, cast: &Cast, id: ActorId) -> Option<Actor> {
-        let role = cast.role(&self.program.roles[self.cluster.role(id)].name)?;
+    pub fn cast_actor(&self, cast: &Cast, id: ActorId) -> Option<Actor> {
+        let role = cast.role_index(&self.program.roles[self.cluster.role_of(id)].name)?;
         Some(Actor {
             role,
-            number: self.cluster.number(id),
+            number: self.cluster.number_in_role(id),
         })
     }
 
     /// Returns each text that the author has written in Markdown, with its HTML.
-    pub fn rendered_texts(&self) -> impl Iterator<Item = (&Placed<String>, &str)> {
+    pub fn rendered_texts(&self) -> impl Iterator<Item = (&Spanned<String>, &str)> {
         let beats = self.story.beats.iter();
         let beats = beats.filter_map(|beat| Some((beat.say.as_ref()?, beat.html.as_str())));
         let answers = self.answers.iter();
@@ -242,19 +242,19 @@ impl Play {
     }
 
     /// Returns the labels of the lines that readers may strike out or put in.
-    pub fn switchable(&self) -> impl Iterator<Item = &String> {
+    pub fn switchable_labels(&self) -> impl Iterator<Item = &String> {
         let changed = self
-            .switches
+            .switch_variants
             .iter()
-            .filter_map(|variant| variant.changed.as_ref());
-        changed.chain(&self.returnable)
+            .filter_map(|variant| variant.variant_label.as_ref());
+        changed.chain(&self.restorable_labels)
     }
 
     /// Returns the configuration of a run that follows the story until the reader leaves it.
-    pub fn told_stage(&self, timing_index: usize) -> Stage<'_> {
-        Stage {
-            told: Some(&self.story.times),
-            ..self.stage(timing_index)
+    pub fn story_run_config(&self, timing_index: usize) -> RunConfig<'_> {
+        RunConfig {
+            story: Some(&self.story.times),
+            ..self.run_config(timing_index)
         }
     }
 }

@@ -4,25 +4,25 @@
 use crate::protocol::show;
 use crate::scene::lines::{self, Sentence};
 use crate::scene::play::Play;
-use crate::scene::shown::message;
-use crate::simulation::told::is_doomed;
+use crate::scene::shown::message_label;
+use crate::simulation::told::will_be_lost;
 use crate::simulation::world::{Envelope, World};
-use crate::story::record::{Phrase, Wording, phrase};
-use crate::story::sentences::sentence;
+use crate::story::record::{BeatScript, EventPhrase, phrase_for_event};
+use crate::story::sentences::describe_event;
 
 /// Lists each sentence, the events during it, and the messages in flight when it ends; then the
 /// answers, with a tick at the right one.
-pub fn read(play: &Play) -> String {
+pub fn format_transcript(play: &Play) -> String {
     let mut text = String::new();
     let mut world = play.opening.clone();
 
     for (index, beat) in play.story.beats.iter().enumerate() {
         text.push_str(&format!("{:>2}. {}\n", index + 1, beat.text));
 
-        for event in play.story.events_of(index) {
+        for event in play.story.events_of_beat(index) {
             let _ = world.apply(play.rules(), event.step);
-            if let Some(description) = sentence(&play.words, play.rules(), event) {
-                let phrase = phrase(play.rules(), event)
+            if let Some(description) = describe_event(&play.words, play.rules(), event) {
+                let phrase = phrase_for_event(play.rules(), event)
                     .map_or(String::new(), |it| format!("  `{}`", it.text));
                 text.push_str(&format!("      - {description}{phrase}\n"));
             }
@@ -50,33 +50,37 @@ pub fn read(play: &Play) -> String {
 }
 
 fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -> String {
-    let label = message(&play.program, &play.cluster, envelope);
-    let [from, to] =
-        [envelope.from, envelope.to].map(|actor| show::actor(&play.program, &play.cluster, actor));
-    let is_lost = is_doomed(play.rules(), world, envelope);
+    let label = message_label(&play.program, &play.cluster, envelope);
+    let [from, to] = [envelope.from, envelope.to]
+        .map(|actor| show::actor_display_name(&play.program, &play.cluster, actor));
+    let is_lost = will_be_lost(play.rules(), world, envelope);
     let lost = if is_lost { " (will be lost)" } else { "" };
     format!("{label}, {from} to {to}{lost}")
 }
 
 /// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
-pub fn draft(play: &Play) -> String {
+pub fn draft_story_toml(play: &Play) -> String {
     let beats = play.story.beats.iter().enumerate().map(|(index, beat)| {
         let phrases = play
             .story
-            .events_of(index)
+            .events_of_beat(index)
             .iter()
-            .filter_map(|event| phrase(play.rules(), event));
+            .filter_map(|event| phrase_for_event(play.rules(), event));
 
         // Clicks and faults go into `do`, and everything that follows from them into `until`.
-        let (does, until): (Vec<Phrase>, _) = phrases.partition(|phrase| phrase.is_asked);
-        let texts = |phrases: Vec<Phrase>| phrases.into_iter().map(|phrase| phrase.text).collect();
+        let (does, until): (Vec<EventPhrase>, _) = phrases.partition(|phrase| phrase.is_manual);
+        let texts =
+            |phrases: Vec<EventPhrase>| phrases.into_iter().map(|phrase| phrase.text).collect();
         Sentence {
             say: beat.text.clone(),
-            wording: Wording {
+            wording: BeatScript {
                 does: texts(does),
                 until: texts(until),
             },
         }
     });
-    format!("{}\n", lines::new(&beats.collect::<Vec<Sentence>>()))
+    format!(
+        "{}\n",
+        lines::format_story_key(&beats.collect::<Vec<Sentence>>())
+    )
 }

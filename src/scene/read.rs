@@ -2,9 +2,9 @@
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Diagnostics, Place, Source, suggest};
-use crate::scene::cast::{ACTORS_OF_A_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
-use crate::scene::history::History;
+use crate::diagnostic::{Diagnostics, Source, Span, suggest};
+use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
+use crate::scene::history::SequenceDiagram;
 use crate::scene::numbers::{self, Combination};
 use crate::scene::open::{DeckContext, PlayResolver};
 use crate::scene::picture_keys::{build_picture, continue_scene};
@@ -12,13 +12,13 @@ use crate::scene::play::Protocols;
 use crate::scene::schema::{CAST_HELP, ProtocolUse, RawCast, RawScene, SceneKey};
 use crate::scene::written::warn_about_ignored_keys;
 use crate::scene::{Scene, opening, still};
-use crate::table::keyed::{self, Keys, Placed};
+use crate::table::keyed::{self, Spanned, TableReader};
 use crate::words::Words;
 use std::sync::Arc;
 
 /// Parses all scenes in source order, for pages in the language of `words`. Errors go to
 /// `diagnostics`.
-pub fn scenes(
+pub fn parse_scenes(
     source: &Arc<Source>,
     protocols: &Protocols,
     words: &Arc<Words>,
@@ -30,12 +30,14 @@ pub fn scenes(
         words,
         role_names,
     };
-    keyed::read(source, diagnostics, |keys| parse_scene_tables(keys, deck)).unwrap_or_default()
+    keyed::parse(source, diagnostics, |keys| parse_scene_tables(keys, deck)).unwrap_or_default()
 }
 
-fn parse_scene_tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
-    let tables = keys.table("scene").map(Keys::all_tables);
-    keys.finish();
+fn parse_scene_tables(mut keys: TableReader<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
+    let tables = keys
+        .take_table("scene")
+        .map(TableReader::into_table_entries);
+    keys.report_unknown_keys();
 
     let mut scenes = Vec::new();
     for (name, keys) in tables.unwrap_or_default() {
@@ -50,13 +52,16 @@ fn parse_scene_tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
 /// Parses one scene, with a variant for each combination of its numbers. It may continue one of the
 /// `earlier_scenes`. Returns `None` after errors that leave nothing to draw.
 fn parse_scene(
-    name: &Placed<String>,
-    keys: Keys<'_>,
+    name: &Spanned<String>,
+    keys: TableReader<'_>,
     deck: DeckContext<'_>,
     earlier_scenes: &[Scene],
 ) -> Option<Scene> {
     let reader = keys.reader;
-    let (filled_keys, has_protocol_key) = (keys.unread(), keys.has(SceneKey::Protocol.name()));
+    let (filled_keys, has_protocol_key) = (
+        keys.unread_keys(),
+        keys.contains_key(SceneKey::Protocol.name()),
+    );
     let raw = RawScene::parse(keys);
     if has_protocol_key {
         check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
@@ -97,7 +102,7 @@ fn parse_scene(
     };
     let variants = numbers::build_number_variants(&scene, build_variant, reader);
     if let Some(play) = &mut scene.play {
-        play.turned = variants;
+        play.number_variants = variants;
     }
     scene.reserve_space();
     Some(scene)
@@ -128,10 +133,10 @@ fn add_play(
     };
     let play = resolver.build_play()?;
     warn_about_ignored_keys(raw, &play.program, reader);
-    opening::open(scene, play, &protocol.place, reader);
+    opening::attach_play(scene, play, &protocol.span, reader);
 
     if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
-        scene.history = Some(History::of(&scene.cast, play));
+        scene.sequence_diagram = Some(SequenceDiagram::from_story(&scene.cast, play));
         // A sequence diagram shows values at its events, so the actors have no cards.
         scene.registers.clear();
     }
@@ -142,7 +147,7 @@ fn add_play(
 /// keys that conflict with one.
 fn check_sequence_diagram(
     reader: &Reader,
-    picture: &Placed<String>,
+    picture: &Spanned<String>,
     scene: &Scene,
     raw: &RawScene,
 ) -> bool {
@@ -150,10 +155,10 @@ fn check_sequence_diagram(
         let help = "write \"lines\" for a line for each actor, along which time runs, or remove it";
         let help = Help {
             text: help.to_string(),
-            ..suggest::remedy(&picture.value, ["lines"])
+            ..suggest::unknown_name_help(&picture.value, ["lines"])
         };
         let message = format!("`{}` is not a picture", picture.value);
-        reader.mistake(&picture.place, message, help);
+        reader.error(&picture.span, message, help);
         return false;
     }
 
@@ -168,26 +173,26 @@ fn check_sequence_diagram(
             "readers cannot deliver messages in a picture with lines",
             "remove `picture`, or use another `drive`",
         )
-    } else if scene.cluster.is_some() || !scene.says.is_empty() {
+    } else if scene.cluster.is_some() || !scene.bubbles.is_empty() {
         (
             "a picture with lines has no room for `says` and `cluster`",
             "remove them, or `picture`",
         )
     } else {
-        if scene.are_connections_chosen {
+        if scene.has_explicit_connections {
             let message = "a picture with lines ignores `channels`";
-            reader.warning(&picture.place, message, "remove `channels`, or `picture`");
+            reader.warning(&picture.span, message, "remove `channels`, or `picture`");
         }
         return true;
     };
-    reader.mistake(&picture.place, message, help);
+    reader.error(&picture.span, message, help);
     false
 }
 
 /// Returns the index of the scene that `after` names, which must be a still picture.
 fn resolve_after(
     reader: &Reader,
-    after: &Placed<String>,
+    after: &Spanned<String>,
     earlier_scenes: &[Scene],
 ) -> Option<usize> {
     let index = earlier_scenes
@@ -196,14 +201,14 @@ fn resolve_after(
     let Some(index) = index else {
         let message = format!("no scene above this one is called `{}`", after.value);
         let all = earlier_scenes.iter().map(|scene| scene.name.as_str());
-        let remedy = suggest::remedy(&after.value, all);
-        return reader.mistake(&after.place, message, remedy).none();
+        let remedy = suggest::unknown_name_help(&after.value, all);
+        return reader.error(&after.span, message, remedy).into_none();
     };
 
     if earlier_scenes[index].play.is_some() {
         let message = format!("`{}` plays, so no picture can continue it", after.value);
         let help = "name a scene without a `protocol`";
-        return reader.mistake(&after.place, message, help).none();
+        return reader.error(&after.span, message, help).into_none();
     }
     Some(index)
 }
@@ -211,7 +216,7 @@ fn resolve_after(
 /// Reports the first key that is only for still pictures, in a scene that has a protocol.
 fn check_keys_that_forbid_protocol(
     raw: &RawScene,
-    filled_keys: &[Placed<String>],
+    filled_keys: &[Spanned<String>],
     reader: &Reader,
 ) {
     // The error points at the first string of the value, if there is one to point at.
@@ -226,12 +231,12 @@ fn check_keys_that_forbid_protocol(
     let mut forbidden = keys.filter(|key| key.spec().protocol == ProtocolUse::Forbidden);
     if let Some(text) = forbidden.find_map(error_span) {
         let message = "this is only for pictures that stand still, and this scene has a protocol";
-        reader.mistake(&text.place, message, "remove it, or remove `protocol`");
+        reader.error(&text.span, message, "remove it, or remove `protocol`");
     }
 }
 
 /// Reports the keys that need a protocol, in a scene that has none.
-fn check_keys_that_need_protocol(filled_keys: &[Placed<String>], reader: &Reader) {
+fn check_keys_that_need_protocol(filled_keys: &[Spanned<String>], reader: &Reader) {
     let keys_with = |protocol: ProtocolUse| {
         filled_keys.iter().filter(move |filled| {
             SceneKey::from_name(&filled.value).is_some_and(|key| key.spec().protocol == protocol)
@@ -242,19 +247,19 @@ fn check_keys_that_need_protocol(filled_keys: &[Placed<String>], reader: &Reader
     // All of them have the same remedy, so one error is enough.
     if let Some(key) = keys_with(ProtocolUse::Required).next() {
         let message = "this scene has no protocol, so it cannot play anything";
-        reader.mistake(&key.place, message, help);
+        reader.error(&key.span, message, help);
         return;
     }
     for key in keys_with(ProtocolUse::Expected) {
         let message = format!("this scene has no protocol, so `{}` is ignored", key.value);
-        reader.warning(&key.place, message, help);
+        reader.warning(&key.span, message, help);
     }
 }
 
 /// Returns the cast of a scene: its own, or that of the scene that it continues.
 fn resolve_cast(
     raw: &RawCast,
-    scene_name: &Placed<String>,
+    scene_name: &Spanned<String>,
     previous: Option<&Scene>,
     deck: DeckContext<'_>,
     reader: &Reader,
@@ -262,7 +267,7 @@ fn resolve_cast(
     if let Some(previous) = previous {
         if let RawCast::Roles(span, _) = raw {
             let message = format!("this scene has the same cast as `{}`", previous.name);
-            reader.mistake(span, message, "remove `cast`, or `after`");
+            reader.error(span, message, "remove `cast`, or `after`");
         }
         return Some(previous.cast.clone());
     }
@@ -272,51 +277,53 @@ fn resolve_cast(
         RawCast::Invalid => None,
         RawCast::Missing => {
             let message = format!("scene `{}` has no cast", scene_name.value);
-            reader.mistake(&scene_name.place, message, CAST_HELP).none()
+            reader
+                .error(&scene_name.span, message, CAST_HELP)
+                .into_none()
         }
     }
 }
 
 /// Builds a cast, and checks the names and the sizes of its roles.
 fn build_cast(
-    roles: &[(Placed<String>, u32)],
-    span: &Place,
+    roles: &[(Spanned<String>, u32)],
+    span: &Span,
     called: &RoleNames,
     reader: &Reader,
 ) -> Cast {
     let mut cast = Cast {
-        called: called.clone(),
+        display_names: called.clone(),
         ..Cast::default()
     };
 
     let mut spans = Vec::new();
 
     for (role, number) in roles.iter().cloned() {
-        if number == 0 || number > u32::from(ACTORS_OF_A_ROLE_MAX) {
-            let message = format!("a cast has 1 to {ACTORS_OF_A_ROLE_MAX} actors per role");
+        if number == 0 || number > u32::from(ACTORS_PER_ROLE_MAX) {
+            let message = format!("a cast has 1 to {ACTORS_PER_ROLE_MAX} actors per role");
             let help = match number {
                 0 => "remove roles that have no actors",
                 _ => "use fewer",
             };
-            reader.mistake(&role.place, message, help);
+            reader.error(&role.span, message, help);
         }
 
         if !is_valid_role_name(&role.value) {
             let message = format!("`{}` is not the name of a role", role.value);
             let help = "use up to 16 lower-case letters from a to z, like `acceptor`; to show \
                         readers another name, set `name` in deck.toml";
-            reader.mistake(&role.place, message, help);
+            reader.error(&role.span, message, help);
         }
 
         // Continue with a valid size, so that other errors are found, too.
-        let number = number.clamp(1, ACTORS_OF_A_ROLE_MAX.into()) as u8;
+        let number = number.clamp(1, ACTORS_PER_ROLE_MAX.into()) as u8;
         cast.roles.push((role.value, number));
-        spans.push(role.place);
+        spans.push(role.span);
     }
 
     if !(1..=ROLES_MAX).contains(&cast.roles.len()) {
         let message = format!("a cast has 1 to {ROLES_MAX} roles");
-        reader.mistake(span, message, "write `cast = { client = 1, server = 1 }`");
+        reader.error(span, message, "write `cast = { client = 1, server = 1 }`");
     }
 
     check_distinct_display_names(reader, &cast, &spans);
@@ -324,16 +331,19 @@ fn build_cast(
 }
 
 /// Reports roles that readers could not tell apart.
-fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Place]) {
+fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Span]) {
     let mut display_names: Vec<&str> = Vec::new();
 
     for (index, (role, _)) in cast.roles.iter().enumerate() {
-        let name = cast.called.get(role).map_or(role, |called| &called.one);
+        let name = cast
+            .display_names
+            .get(role)
+            .map_or(role, |called| &called.one);
         if let Some(other) = display_names.iter().position(|other| other == name) {
             let other = &cast.roles[other].0;
             let message = format!("readers see the name `{name}` for `{role}` and for `{other}`");
             let help = "give one of them another `name` in deck.toml";
-            reader.mistake(&spans[index], message, help);
+            reader.error(&spans[index], message, help);
         }
 
         display_names.push(name);

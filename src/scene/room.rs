@@ -94,7 +94,7 @@ impl ReservedSpace {
         }
 
         scene.widest_messages.extend(self.widest_messages.clone());
-        scene.soliloquists.extend(&self.self_sending_roles);
+        scene.self_sending_roles.extend(&self.self_sending_roles);
     }
 }
 

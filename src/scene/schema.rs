@@ -5,10 +5,10 @@
 //! `docs/scenes.md` all read this table. Messages list the keys in its order.
 
 use crate::deck::Group;
-use crate::diagnostic::Place;
-use crate::scene::answer::{self, WrittenAnswer};
-use crate::story::WrittenBeat;
-use crate::table::keyed::{Keys, NamedStrings, Placed};
+use crate::diagnostic::Span;
+use crate::scene::answer::{self, RawAnswer};
+use crate::story::RawBeat;
+use crate::table::keyed::{NamedStrings, Spanned, TableReader};
 
 /// Defines [`SceneKey`], [`RawScene`] and its parser from the same rows, so that none of them can
 /// miss a key. The name of the field is the name of the key, and its type selects the parser.
@@ -53,11 +53,11 @@ macro_rules! scene_keys {
 
         impl RawScene {
             /// Parses the table of a scene. Reports unknown keys and values of the wrong type.
-            pub fn parse(mut keys: Keys<'_>) -> RawScene {
+            pub fn parse(mut keys: TableReader<'_>) -> RawScene {
                 let raw = RawScene {
                     $($name: <$type>::parse_key(&mut keys, stringify!($name)),)+
                 };
-                keys.finish();
+                keys.report_unknown_keys();
                 raw
             }
 
@@ -87,11 +87,11 @@ scene_keys! {
     Registers registers: Option<Table<NamedStrings>>,
         Optional, Setup, Picture, "registers", Entries("what {} holds");
     /// Display names of single actors.
-    Names names: Table<Placed<String>>, Forbidden, Setup, Picture, "names", Entries("name of {}");
+    Names names: Table<Spanned<String>>, Forbidden, Setup, Picture, "names", Entries("name of {}");
     /// The messages in flight.
     Messages messages: Strings, Forbidden, Setup, Picture, "messages", Items("message {}");
     /// The speech bubbles of actors.
-    Says says: Table<Placed<String>>, Optional, Setup, Picture, "bubbles", Entries("what {} says");
+    Says says: Table<Spanned<String>>, Optional, Setup, Picture, "bubbles", Entries("what {} says");
     /// A box around some roles.
     Cluster cluster: Option<RawCluster>,
         Optional, Setup, Picture, "box", Field("title", "title of the box");
@@ -122,13 +122,13 @@ scene_keys! {
     /// The clicks of a demo.
     Demo demo: Strings, Required, Narration, Story, "demo", NoText;
     /// The beats of a story.
-    Story story: Vec<WrittenBeat>, Required, Narration, Story, "story", Sentences("sentence {}");
+    Story story: Vec<RawBeat>, Required, Narration, Story, "story", Sentences("sentence {}");
     /// The goal to reach or the claim to break in a run that the build searches for.
     Find find: Text, Required, Narration, Story, "run to find", NoText;
     /// The word before each outcome in the list of endings: `elected`.
     Endings endings: Text, Required, Exploration, Picture, "endings", Whole("how runs end");
     /// The answers that readers choose from before the story.
-    Guess guess: Vec<WrittenAnswer>, Expected, Narration, Story, "answers", Sentences("answer {}");
+    Guess guess: Vec<RawAnswer>, Expected, Narration, Story, "answers", Sentences("answer {}");
     /// The buttons below the picture.
     Buttons buttons: Vec<RawButton>, Required, Setup, Picture, "buttons", Sentences("button {}");
     /// The registers in the table beside the picture.
@@ -294,11 +294,11 @@ impl RawScene {
     }
 }
 
-type Text = Option<Placed<String>>;
-type Strings = Vec<Placed<String>>;
-type Integers = Vec<Placed<u32>>;
+type Text = Option<Spanned<String>>;
+type Strings = Vec<Spanned<String>>;
+type Integers = Vec<Spanned<u32>>;
 /// The entries of a table whose keys the author chooses, in source order.
-type Table<T> = Vec<(Placed<String>, T)>;
+type Table<T> = Vec<(Spanned<String>, T)>;
 
 /// The value of `cast`.
 #[derive(Clone, Debug, Default)]
@@ -309,7 +309,7 @@ pub(crate) enum RawCast {
     /// It is not a table, which has been reported.
     Invalid,
     /// The span of the table, and the number of actors of each role.
-    Roles(Place, Table<u32>),
+    Roles(Span, Table<u32>),
 }
 
 /// The help for a scene without a usable cast.
@@ -328,7 +328,7 @@ pub(crate) struct RawCluster {
 #[derive(Clone, Debug)]
 pub(crate) struct RawButton {
     /// The text on the button, in Markdown.
-    pub say: Placed<String>,
+    pub say: Spanned<String>,
     /// The clicks that it stands for.
     pub clicks: Strings,
 }
@@ -337,7 +337,7 @@ pub(crate) struct RawButton {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RawSwitches {
     /// The span of `true`, if the scene asks for all lines that have a label.
-    pub all: Option<Place>,
+    pub all: Option<Span>,
     /// Otherwise, the labels that it lists.
     pub labels: Strings,
 }
@@ -347,7 +347,7 @@ trait KeyType: Default {
     const TYPE: ValueType;
 
     /// Takes the key `name` out of `keys`. Errors go to the reader of `keys`.
-    fn parse_key(keys: &mut Keys<'_>, name: &'static str) -> Self;
+    fn parse_key(keys: &mut TableReader<'_>, name: &'static str) -> Self;
 }
 
 /// Implements [`KeyType`] for each row: the Rust type, the TOML type and the parser.
@@ -356,7 +356,7 @@ macro_rules! key_types {
         $(impl KeyType for $type {
             const TYPE: ValueType = ValueType::$value_type;
 
-            fn parse_key($keys: &mut Keys<'_>, $name: &'static str) -> Self {
+            fn parse_key($keys: &mut TableReader<'_>, $name: &'static str) -> Self {
                 $parse
             }
         })+
@@ -364,82 +364,85 @@ macro_rules! key_types {
 }
 
 key_types! {
-    Text, String, |keys, name| keys.string(name);
-    Strings, Strings, |keys, name| keys.strings(name);
-    Option<Strings>, Strings, |keys, name| keys.has(name).then_some(keys.strings(name));
-    Integers, Integers, |keys, name| keys.integers(name);
-    Table<u32>, Table, |keys, name| parse_entries(keys, name, Keys::all_integers);
-    Table<Integers>, Table, |keys, name| parse_entries(keys, name, Keys::all_lists_of_integers);
-    Table<Placed<String>>, Table, |keys, name| parse_entries(keys, name, Keys::all_strings);
+    Text, String, |keys, name| keys.take_string(name);
+    Strings, Strings, |keys, name| keys.take_strings(name);
+    Option<Strings>, Strings, |keys, name| keys.contains_key(name).then_some(keys.take_strings(name));
+    Integers, Integers, |keys, name| keys.take_integers(name);
+    Table<u32>, Table, |keys, name| parse_entries(keys, name, TableReader::into_integer_entries);
+    Table<Integers>, Table, |keys, name| parse_entries(keys, name, TableReader::into_integer_list_entries);
+    Table<Spanned<String>>, Table, |keys, name| parse_entries(keys, name, TableReader::into_string_entries);
     Option<Table<NamedStrings>>, Table,
-        |keys, name| keys.table(name).map(Keys::all_lists_or_tables);
+        |keys, name| keys.take_table(name).map(TableReader::into_list_or_table_entries);
     RawCast, Table, |keys, name| parse_cast(keys, name);
-    Option<RawCluster>, Table, |keys, name| keys.table(name).map(parse_cluster);
+    Option<RawCluster>, Table, |keys, name| keys.take_table(name).map(parse_cluster);
     RawSwitches, StringsOrTrue, |keys, name| parse_switches(keys, name);
-    Vec<WrittenBeat>, Tables, |keys, name| parse_tables(keys, name, parse_beat);
-    Vec<WrittenAnswer>, Tables, |keys, name| parse_tables(keys, name, answer::parse_answer);
+    Vec<RawBeat>, Tables, |keys, name| parse_tables(keys, name, parse_beat);
+    Vec<RawAnswer>, Tables, |keys, name| parse_tables(keys, name, answer::parse_answer);
     Vec<RawButton>, Tables, |keys, name| parse_tables(keys, name, parse_button);
 }
 
 /// Parses the table at `name`, which may be missing.
 fn parse_entries<'a, T>(
-    keys: &mut Keys<'a>,
+    keys: &mut TableReader<'a>,
     name: &'static str,
-    parse: fn(Keys<'a>) -> Table<T>,
+    parse: fn(TableReader<'a>) -> Table<T>,
 ) -> Table<T> {
-    keys.table(name).map(parse).unwrap_or_default()
+    keys.take_table(name).map(parse).unwrap_or_default()
 }
 
 /// Parses the list of tables at `name`, and skips the invalid ones.
 fn parse_tables<T>(
-    keys: &mut Keys<'_>,
+    keys: &mut TableReader<'_>,
     name: &'static str,
-    parse: fn(Keys<'_>) -> Option<T>,
+    parse: fn(TableReader<'_>) -> Option<T>,
 ) -> Vec<T> {
-    keys.tables(name).into_iter().filter_map(parse).collect()
+    keys.take_tables(name)
+        .into_iter()
+        .filter_map(parse)
+        .collect()
 }
 
-fn parse_cast(keys: &mut Keys<'_>, name: &'static str) -> RawCast {
+fn parse_cast(keys: &mut TableReader<'_>, name: &'static str) -> RawCast {
     // A missing cast is reported later, because the scene may inherit one. The key is still asked
     // for, so that it is suggested for a typo.
-    if !keys.has(name) {
-        keys.ignore(name);
+    if !keys.contains_key(name) {
+        keys.skip_key(name);
         return RawCast::Missing;
     }
 
-    match keys.table_with_help(name, CAST_HELP) {
-        Some(table) => RawCast::Roles(table.place().clone(), table.all_integers()),
+    match keys.take_table_with_help(name, CAST_HELP) {
+        Some(table) => RawCast::Roles(table.span().clone(), table.into_integer_entries()),
         None => RawCast::Invalid,
     }
 }
 
-fn parse_cluster(mut keys: Keys<'_>) -> RawCluster {
-    let title = keys.string("title");
-    let roles = keys.strings("roles");
-    keys.finish();
+fn parse_cluster(mut keys: TableReader<'_>) -> RawCluster {
+    let title = keys.take_string("title");
+    let roles = keys.take_strings("roles");
+    keys.report_unknown_keys();
     RawCluster { title, roles }
 }
 
-fn parse_switches(keys: &mut Keys<'_>, name: &'static str) -> RawSwitches {
-    let (all, labels) = keys.true_or_strings(name);
+fn parse_switches(keys: &mut TableReader<'_>, name: &'static str) -> RawSwitches {
+    let (all, labels) = keys.take_true_or_strings(name);
     RawSwitches { all, labels }
 }
 
-fn parse_beat(mut keys: Keys<'_>) -> Option<WrittenBeat> {
+fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
     let reader = keys.reader;
-    let span = keys.place().clone();
-    let say = keys.string("say");
-    let does = keys.string_or_strings("do");
-    let until = keys.string_or_strings("until");
-    let look = keys.string_or_strings("look");
-    keys.finish();
+    let span = keys.span().clone();
+    let say = keys.take_string("say");
+    let does = keys.take_string_or_strings("do");
+    let until = keys.take_string_or_strings("until");
+    let look = keys.take_string_or_strings("look");
+    keys.report_unknown_keys();
 
     if say.is_none() {
         let help = "say what happens: `{ say = \"The client asks.\", do = \"client 1\" }`";
-        reader.mistake(&span, "this beat has no sentence", help);
+        reader.error(&span, "this beat has no sentence", help);
     }
 
-    Some(WrittenBeat {
+    Some(RawBeat {
         say: say?,
         does,
         until,
@@ -447,19 +450,19 @@ fn parse_beat(mut keys: Keys<'_>) -> Option<WrittenBeat> {
     })
 }
 
-fn parse_button(mut keys: Keys<'_>) -> Option<RawButton> {
+fn parse_button(mut keys: TableReader<'_>) -> Option<RawButton> {
     let reader = keys.reader;
-    let span = keys.place().clone();
-    let say = keys.string("say");
-    let clicks = keys.string_or_strings("do");
-    keys.finish();
+    let span = keys.span().clone();
+    let say = keys.take_string("say");
+    let clicks = keys.take_string_or_strings("do");
+    keys.report_unknown_keys();
 
     match say {
         Some(say) if !clicks.is_empty() => Some(RawButton { say, clicks }),
         _ => {
             let help = "write `{ say = \"Both ask\", do = [\"client 1\", \"client 2\"] }`";
             let message = "a button needs a text and something to do";
-            reader.mistake(&span, message, help).none()
+            reader.error(&span, message, help).into_none()
         }
     }
 }

@@ -5,11 +5,11 @@ use crate::protocol::evaluate::Message;
 use crate::protocol::program::{
     Expr, Function, Program, Register, RegisterId, RegisterText, RoleId, TextPart,
 };
-use crate::protocol::show::{self, with_dashes};
+use crate::protocol::show::{self, replace_none_with_dash};
 use crate::protocol::value::{ActorId, Value};
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
-use crate::scene::{ShownRegister, ValueForm, channels};
+use crate::scene::{DisplayRegister, ValueForm, channels};
 use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MESSAGE_CHARS_MAX: usize = 28;
 
 /// Returns the connections on which no message gets through in a world.
-pub fn cut(
+pub fn find_blocked_connections(
     cast: &Cast,
     connections: &BTreeSet<(Actor, Actor)>,
     play: &Play,
@@ -26,13 +26,13 @@ pub fn cut(
     let ids: BTreeMap<Actor, ActorId> = play
         .cluster
         .actors()
-        .filter_map(|id| Some((play.actor(cast, id)?, id)))
+        .filter_map(|id| Some((play.cast_actor(cast, id)?, id)))
         .collect();
 
     let mut cut = BTreeSet::new();
     for (from, to) in connections {
         if let (Some(one), Some(other)) = (ids.get(from), ids.get(to))
-            && world.cut_off(play.rules(), *one, *other).is_some()
+            && world.cut_off_endpoint(play.rules(), *one, *other).is_some()
         {
             cut.insert((*from, *to));
         }
@@ -42,7 +42,7 @@ pub fn cut(
 
 impl ValueForm {
     /// Takes over the contents of `later`, and keeps the reserved space.
-    pub fn show(&mut self, later: ValueForm) {
+    pub fn update_contents(&mut self, later: ValueForm) {
         match (self, later) {
             (ValueForm::Cells { items, .. }, ValueForm::Cells { items: later, .. }) => {
                 *items = later;
@@ -57,7 +57,7 @@ impl ValueForm {
 
 /// Returns the label of a message: the text from the protocol, or else the name of the message and
 /// its arguments.
-pub fn message(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
+pub fn message_label(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
     let Envelope { message, shown, .. } = envelope;
     let text = if shown.is_empty() {
         default_message_label(program, cluster, message)
@@ -79,7 +79,7 @@ fn default_message_label(program: &Program, cluster: &Cluster, message: &Message
         .iter()
         .map(|value| match value {
             Value::None => "–".to_string(),
-            value => show::value(program, cluster, value),
+            value => show::format_value(program, cluster, value),
         })
         .collect::<Vec<_>>()
         .join(", ");
@@ -92,14 +92,14 @@ fn default_message_label(program: &Program, cluster: &Cluster, message: &Message
 }
 
 /// Returns the registers of an actor that the picture displays.
-pub fn registers(play: &Play, world: &World, id: ActorId) -> Vec<ShownRegister> {
+pub fn display_registers(play: &Play, world: &World, id: ActorId) -> Vec<DisplayRegister> {
     let values = &world.actors[id].registers;
     self::format_register_values(play, world, id)
-        .map(|(register_id, register, text, form)| ShownRegister {
-            name: register.in_picture().unwrap_or_default().to_string(),
+        .map(|(register_id, register, text, form)| DisplayRegister {
+            name: register.picture_label().unwrap_or_default().to_string(),
             form,
             value: text,
-            raw: show::raw(&play.program, &play.cluster, &values[register_id]),
+            raw: show::format_machine_readable(&play.program, &play.cluster, &values[register_id]),
             register: register.name.clone(),
         })
         .collect()
@@ -114,7 +114,7 @@ pub(crate) fn format_register_values<'a>(
     let Play {
         program, cluster, ..
     } = play;
-    let role = cluster.role(id);
+    let role = cluster.role_of(id);
     let values = &world.actors[id].registers;
 
     (0..)
@@ -122,10 +122,10 @@ pub(crate) fn format_register_values<'a>(
         .zip(&program.roles[role].registers)
         .filter_map(move |(register_id, register)| {
             let template = register.shown.as_ref()?;
-            let text =
-                show::register(program, cluster, id, values, register_id).unwrap_or_default();
+            let text = show::format_register(program, cluster, id, values, register_id)
+                .unwrap_or_default();
             let form = graphical_form(play, role, register_id, template, &values[register_id])
-                .unwrap_or_else(|| ValueForm::Text(with_dashes(&text)));
+                .unwrap_or_else(|| ValueForm::Text(replace_none_with_dash(&text)));
             Some((register_id, register, text, form))
         })
 }
@@ -138,15 +138,21 @@ fn graphical_form(
     template: &RegisterText,
     value: &Value,
 ) -> Option<ValueForm> {
-    let members = || channels::members(&play.program, role, register);
+    let members = || channels::infer_member_role(&play.program, role, register);
     match (value, template.value.as_slice()) {
         (Value::List(all), []) => {
             // Initials keep the cells narrow.
             let items: Vec<String> = all
                 .iter()
                 .map(|item| match item {
-                    Value::Actor(who) => show::initial(&play.program, &play.cluster, *who),
-                    item => with_dashes(&show::value(&play.program, &play.cluster, item)),
+                    Value::Actor(who) => {
+                        show::actor_abbreviation(&play.program, &play.cluster, *who)
+                    }
+                    item => replace_none_with_dash(&show::format_value(
+                        &play.program,
+                        &play.cluster,
+                        item,
+                    )),
                 })
                 .collect();
             let widest = items.iter().max_by_key(|item| item.chars().count());
@@ -165,7 +171,7 @@ fn graphical_form(
                 TextPart::Words(slash),
                 TextPart::Value(of),
             ],
-        ) if slash == "/" && *counted == Function::Count.of(Expr::Register(register)) => {
+        ) if slash == "/" && *counted == Function::Count.call(Expr::Register(register)) => {
             let (of, shows_majority) = match of {
                 Expr::Function(Function::Majority, all) => (role_of_full_set(all)?, true),
                 Expr::Function(Function::Count, all) => (role_of_full_set(all)?, false),
@@ -182,7 +188,7 @@ fn graphical_form(
 
 /// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
 fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool) -> ValueForm {
-    let actors = play.cluster.of(role);
+    let actors = play.cluster.actors_of_role(role);
     ValueForm::Dots {
         members: actors
             .map(|actor| member_bits >> actor.0 & 1 == 1)

@@ -4,14 +4,14 @@
 use crate::scene::cast::Actor;
 use crate::scene::flight::Flight;
 use crate::scene::room::ReservedSpace;
-use crate::scene::{Scene, ShownRegister};
+use crate::scene::{DisplayRegister, Scene};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The parts of a scene that only a still picture has.
 #[derive(Debug, Default)]
-pub struct Still {
+pub struct StillPicture {
     /// The index of the first picture of its series, if it continues another one.
-    pub begins: Option<usize>,
+    pub series_start: Option<usize>,
     /// The display names of single actors.
     pub names: BTreeMap<Actor, String>,
     /// The messages in flight.
@@ -23,13 +23,13 @@ pub struct Still {
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
 /// belong to one picture and are not inherited. Crashed actors are, unless the scene `lists_dead`.
 pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
-    scene.still.begins = Some(earlier.still.begins.unwrap_or(index));
+    scene.still.series_start = Some(earlier.still.series_start.unwrap_or(index));
     if !lists_dead {
         scene.dead.clone_from(&earlier.dead);
     }
-    if !scene.are_connections_chosen {
+    if !scene.has_explicit_connections {
         scene.connections.clone_from(&earlier.connections);
-        scene.are_connections_chosen = earlier.are_connections_chosen;
+        scene.has_explicit_connections = earlier.has_explicit_connections;
     }
 
     scene.cluster = scene.cluster.take().or_else(|| earlier.cluster.clone());
@@ -51,7 +51,10 @@ pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, 
 }
 
 /// Replaces the register with the same name, or adds one. Returns its index if its value is new.
-fn upsert_register(registers: &mut Vec<ShownRegister>, register: ShownRegister) -> Option<usize> {
+fn upsert_register(
+    registers: &mut Vec<DisplayRegister>,
+    register: DisplayRegister,
+) -> Option<usize> {
     let Some(index) = registers
         .iter()
         .position(|known| known.name == register.name)
@@ -93,5 +96,5 @@ pub(crate) fn reserve_space_per_series(scenes: &mut [Scene]) {
 
 /// Returns the index of the first picture of the series to which a scene belongs.
 fn series_start_index(scene_index: usize, scene: &Scene) -> usize {
-    scene.still.begins.unwrap_or(scene_index)
+    scene.still.series_start.unwrap_or(scene_index)
 }

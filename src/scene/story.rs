@@ -1,23 +1,23 @@
 //! Builds the story of a scene from the author's sentences, a demo, or a run that a search has
 //! found.
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
 use crate::protocol::claim::ClaimKind;
-use crate::protocol::evaluate::{Computed, RuntimeError};
+use crate::protocol::evaluate::{EvalResult, RuntimeError};
 use crate::protocol::program::ClaimId;
 use crate::protocol::value::ActorId;
 use crate::scene::play::Play;
 use crate::scene::verdict;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{self, Move};
-use crate::simulation::timeline::{self, Act, Until};
-use crate::simulation::told::{self, Untold};
+use crate::simulation::timeline::{self, ClickAction, Until};
+use crate::simulation::told::{self, UnscheduledBeat};
 use crate::simulation::world::{Envelope, Step, World};
-use crate::story::clicks::WrittenClick;
-use crate::story::perform::perform;
-use crate::story::solve::solve;
-use crate::story::{Beats, WrittenBeat, beats, mistakes, reading_ms, sentences};
+use crate::story::clicks::RawClick;
+use crate::story::perform::play_clicks;
+use crate::story::solve::solve_story;
+use crate::story::{Beats, RawBeat, beats, mistakes, reading_time_ms, sentences};
 
 /// The maximum number of messages that arrive after a run has shown that something is impossible.
 const ARRIVALS_MAX: usize = 20;
@@ -37,22 +37,26 @@ impl Play {
     /// # Errors
     ///
     /// If it cannot be played.
-    pub fn follow_moves(&mut self, moves: &[Move], repeats_from: Option<usize>) -> Computed<()> {
+    pub fn narrate_found_run(
+        &mut self,
+        moves: &[Move],
+        repeats_from: Option<usize>,
+    ) -> EvalResult<()> {
         // Searches begin with no actor isolated, so the story first heals those that are.
-        let start = self.told_world();
+        let start = self.world_after_script();
         let mut steps = Vec::new();
         for (actor, state) in (0..).map(ActorId).zip(&start.actors) {
             if state.is_cut_off() {
-                steps.push(Step::Actor(Fault::Heal, actor));
+                steps.push(Step::ActorFault(Fault::Heal, actor));
             }
         }
 
         let again = repeats_from.unwrap_or(moves.len()).min(moves.len());
         let (once, again) = moves.split_at(again);
 
-        let mut world = self.searched();
+        let mut world = self.search_start_world();
         steps.extend(
-            moves::replay(self.rules(), &mut world, once, self.drive)
+            moves::replay_moves(self.rules(), &mut world, once, self.drive)
                 .map_err(invalid_move_error)?,
         );
         steps.extend(
@@ -60,11 +64,11 @@ impl Play {
                 .map_err(invalid_move_error)?,
         );
 
-        let scripted = self.story.beats.iter().zip(&self.told);
+        let scripted = self.story.beats.iter().zip(&self.scripted_steps);
         let mut beats: Beats = scripted
             .map(|(beat, steps)| (beat.clone(), steps.clone()))
             .collect();
-        beats.extend(beats::of(
+        beats.extend(beats::split_into_beats(
             &self.words,
             self.rules(),
             self.drive,
@@ -75,10 +79,10 @@ impl Play {
         // The loop has beats of its own, and the first of them says that it repeats.
         let first = beats.len();
         let opening = world.clone();
-        let steps = moves::replay(self.rules(), &mut world, again, self.drive)
+        let steps = moves::replay_moves(self.rules(), &mut world, again, self.drive)
             .map_err(invalid_move_error)?;
 
-        beats.extend(beats::of(
+        beats.extend(beats::split_into_beats(
             &self.words,
             self.rules(),
             self.drive,
@@ -87,7 +91,7 @@ impl Play {
         )?);
 
         if let Some((beat, _)) = beats.get_mut(first) {
-            let text = format!("{} {}", self.words.of("repeats"), beat.text);
+            let text = format!("{} {}", self.words.text("repeats"), beat.text);
             beat.text = text.trim().to_string();
         }
         self.set_story_beats(beats)?;
@@ -97,11 +101,11 @@ impl Play {
         };
 
         if repeats_from.is_some() {
-            let before = (0..first).map(|index| self.story.events_of(index).len());
+            let before = (0..first).map(|index| self.story.events_of_beat(index).len());
             self.set_liveness_verdict(claim, before.sum());
         } else if self.program.claims[claim].kind == ClaimKind::Possible {
-            self.story.endless = verdict::stuck(self, claim);
-            self.story.verdict = self.story.endless.clone();
+            self.story.liveness_verdict = verdict::unreachable_verdict(self, claim);
+            self.story.verdict = self.story.liveness_verdict.clone();
         }
         Ok(())
     }
@@ -129,11 +133,16 @@ impl Play {
                 from,
                 to,
                 message,
-                again: false,
-                past: 0,
+                keeps_copy: false,
+                n_ahead: 0,
             };
 
-            steps.extend(moves::replay(self.rules(), world, &[arrives], self.drive)?);
+            steps.extend(moves::replay_moves(
+                self.rules(),
+                world,
+                &[arrives],
+                self.drive,
+            )?);
         }
 
         Ok(steps)
@@ -141,21 +150,27 @@ impl Play {
 
     /// Ends the story with the verdict that an `eventually` claim is broken.
     fn set_liveness_verdict(&mut self, claim: ClaimId, n_events_before_loop: usize) {
-        self.story.endless = verdict::endless(self, claim, n_events_before_loop);
-        self.story.verdict = self.story.endless.clone();
+        self.story.liveness_verdict = verdict::liveness_verdict(self, claim, n_events_before_loop);
+        self.story.verdict = self.story.liveness_verdict.clone();
     }
 
     /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
-    pub(crate) fn solve_story(&mut self, story: &[WrittenBeat], reader: &Reader) -> Option<()> {
+    pub(crate) fn solve_story(&mut self, story: &[RawBeat], reader: &Reader) -> Option<()> {
         let has_find = self.find.is_some();
-        let (beats, missing) = solve(story, self.stage(0), has_find, reader)?;
+        let (beats, missing) = solve_story(story, self.run_config(0), has_find, reader)?;
 
         if has_find {
-            self.told = beats.iter().map(|(_, steps)| steps.clone()).collect();
+            self.scripted_steps = beats.iter().map(|(_, steps)| steps.clone()).collect();
         }
 
         self.set_story_beats(beats)
-            .map_err(|fault| reader.report(mistakes::fault(&self.program, &fault, &self.place)))
+            .map_err(|fault| {
+                reader.report(mistakes::runtime_error_diagnostic(
+                    &self.program,
+                    &fault,
+                    &self.span,
+                ))
+            })
             .ok()?;
 
         if let Some((claim, once)) = missing {
@@ -175,15 +190,15 @@ impl Play {
 
         // Readers can undo every fault that happens to an actor in a story. An actor restarts only
         // if the protocol says what happens then.
-        let stays_down = self.program.stays_down();
+        let stays_down = self.program.is_crash_stop();
 
         for click in &self.story.times.clicks {
-            let Act::Actor(fault, _) = click.act else {
+            let ClickAction::ActorFault(fault, _) = click.action else {
                 continue;
             };
-            match fault.row().undone_by {
+            match fault.info().undone_by {
                 Some(Fault::Restart) if stays_down => {}
-                undo => undo.into_iter().for_each(|undo| self.faults.add(undo)),
+                undo => undo.into_iter().for_each(|undo| self.faults.insert(undo)),
             }
         }
 
@@ -194,35 +209,50 @@ impl Play {
     /// errors, which go to `reader`.
     pub(crate) fn narrate_demo(
         &mut self,
-        demo: &[(WrittenClick, Place)],
+        demo: &[(RawClick, Span)],
         reader: &Reader,
     ) -> Option<()> {
-        let (_, run) = perform(self.stage(0), demo, &self.place, reader).ok()?;
+        let (_, run) = play_clicks(self.run_config(0), demo, &self.span, reader).ok()?;
         let steps: Vec<Step> = run.events.iter().map(|event| event.step).collect();
 
         let (rules, drive) = (self.rules(), self.drive);
-        let beats = beats::of(&self.words, rules, drive, &self.opening, &steps);
+        let beats = beats::split_into_beats(&self.words, rules, drive, &self.opening, &steps);
         let taken = beats.and_then(|beats| self.set_story_beats(beats));
         taken
-            .map_err(|fault| reader.report(mistakes::fault(&self.program, &fault, &self.place)))
+            .map_err(|fault| {
+                reader.report(mistakes::runtime_error_diagnostic(
+                    &self.program,
+                    &fault,
+                    &self.span,
+                ))
+            })
             .ok()
     }
 
     /// Makes these beats the story: schedules their steps, plays the run and judges it.
-    fn set_story_beats(&mut self, beats: Beats) -> Computed<()> {
-        let untold = beats.iter().map(|(beat, steps)| Untold {
+    fn set_story_beats(&mut self, beats: Beats) -> EvalResult<()> {
+        let untold = beats.iter().map(|(beat, steps)| UnscheduledBeat {
             steps,
-            reading_ms: reading_ms(&beat.text),
-            pace: beat.pace.as_ref(),
+            reading_ms: reading_time_ms(&beat.text),
+            real_timing: beat.pace.as_ref(),
         });
-        self.story.times = told::tell(self.rules(), &self.opening, untold)?;
+        self.story.times = told::schedule_story(self.rules(), &self.opening, untold)?;
         self.story.beats = beats.into_iter().map(|(beat, _)| beat).collect();
-        self.story.run = timeline::play(self.told_stage(0), &[], Until::Rest)?;
-        self.story.verdict = verdict::of(self, &self.story.run.events);
+        self.story.run = timeline::play_run(self.story_run_config(0), &[], Until::Rest)?;
+        self.story.verdict = verdict::judge_run(self, &self.story.run.events);
 
-        for (beat, end) in self.story.beats.iter_mut().zip(&self.story.times.ends) {
+        for (beat, end) in self
+            .story
+            .beats
+            .iter_mut()
+            .zip(&self.story.times.beat_ends_ms)
+        {
             if beat.say.is_none() {
-                beat.text = sentences::unticked(&beat.text, *end, self.story.verdict.as_ref());
+                beat.text = sentences::strip_check_marks_after_violation(
+                    &beat.text,
+                    *end,
+                    self.story.verdict.as_ref(),
+                );
             }
         }
         Ok(())

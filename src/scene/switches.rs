@@ -10,7 +10,7 @@ use crate::diagnostic::suggest;
 use crate::protocol::program::{LabelId, Program};
 use crate::scene::play::Play;
 use crate::scene::schema::RawScene;
-use crate::table::keyed::Placed;
+use crate::table::keyed::Spanned;
 
 /// Returns a variant for each line that readers may switch, and the labels of those that need none
 /// because switching them restores the protocol. Unknown labels, and variants that cannot be built,
@@ -45,18 +45,18 @@ pub(crate) fn build_switch_variants(
 fn build_switch_variant(
     raw: &RawScene,
     play: &Play,
-    label: &Placed<String>,
+    label: &Spanned<String>,
     build_play: &impl Fn(&RawScene, &Reader) -> Option<Play>,
     reader: &Reader,
 ) -> Option<Play> {
     let mut variant = raw.to_variant();
-    let is_other = |it: &Placed<String>| it.value != label.value;
+    let is_other = |it: &Spanned<String>| it.value != label.value;
     let before = variant.without.len() + variant.with.len();
     variant.without.retain(is_other);
     variant.with.retain(is_other);
     let is_restored = variant.without.len() + variant.with.len() < before;
 
-    let (changed, preposition) = if play.lacks(&label.value) {
+    let (changed, preposition) = if play.lacks_label(&label.value) {
         (&mut variant.with, "with")
     } else {
         (&mut variant.without, "without")
@@ -70,42 +70,43 @@ fn build_switch_variant(
     let Some(mut variant) = build_play(&variant, &Reader::new(&reader.source)) else {
         let message = format!("this scene cannot start {preposition} `{}`", label.value);
         let help = "remove it from `switches`, or start the scene earlier";
-        return reader.mistake(&label.place, message, help).none();
+        return reader.error(&label.span, message, help).into_none();
     };
 
     // A story adds the faults that undo its own. The variant has no story, but offers the same.
     variant.faults = play.faults;
-    variant.changed = Some(label.value.clone());
+    variant.variant_label = Some(label.value.clone());
     Some(variant)
 }
 
 /// Returns the valid labels in `switches`, each once.
-fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
+fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Spanned<String>> {
     match &raw.switches.all {
         Some(place) => {
-            if play.whole.labels.is_empty() {
+            if play.full_program.labels.is_empty() {
                 let message = format!("`{}` has no line with a label", play.protocol);
                 let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
-                reader.mistake(place, message, help);
+                reader.error(place, message, help);
             }
 
-            play.whole
+            play.full_program
                 .labels
                 .iter()
-                .map(|label| Placed {
+                .map(|label| Spanned {
                     value: label.clone(),
-                    place: place.clone(),
+                    span: place.clone(),
                 })
                 .collect()
         }
         None => {
-            let mut known: Vec<Placed<String>> = Vec::new();
+            let mut known: Vec<Spanned<String>> = Vec::new();
 
             for label in &raw.switches.labels {
                 if known.iter().any(|it| it.value == label.value) {
                     let message = format!("`{}` is listed twice", label.value);
-                    reader.mistake(&label.place, message, "remove one of them");
-                } else if self::resolve_label(&play.whole, &play.protocol, label, reader).is_some()
+                    reader.error(&label.span, message, "remove one of them");
+                } else if self::resolve_label(&play.full_program, &play.protocol, label, reader)
+                    .is_some()
                 {
                     known.push(label.clone());
                 }
@@ -124,18 +125,18 @@ pub(crate) fn resolve_omitted_labels(
     raw: &RawScene,
     reader: &Reader,
 ) -> Vec<LabelId> {
-    let mut lacking = program.off.clone();
+    let mut lacking = program.off_labels.clone();
 
     for label in &raw.with {
         let Some(id) = self::resolve_label(program, protocol, label, reader) else {
             continue;
         };
 
-        if !program.off.contains(&id) {
+        if !program.off_labels.contains(&id) {
             let name = &label.value;
             let message = format!("the protocol has the line `@{name}` anyway");
             let help = format!("if only some scenes should have it, write `@{name} off` there");
-            reader.warning(&label.place, message, help);
+            reader.warning(&label.span, message, help);
         }
 
         lacking.retain(|off| *off != id);
@@ -146,11 +147,11 @@ pub(crate) fn resolve_omitted_labels(
             continue;
         };
 
-        if program.off.contains(&id) {
+        if program.off_labels.contains(&id) {
             let name = &label.value;
             let message = format!("the line `@{name}` is `off` in the protocol anyway");
             let help = format!("remove it here; `with = [\"{name}\"]` puts the line in");
-            reader.warning(&label.place, message, help);
+            reader.warning(&label.span, message, help);
         }
 
         lacking.push(id);
@@ -163,14 +164,18 @@ pub(crate) fn resolve_omitted_labels(
 pub(crate) fn resolve_label(
     program: &Program,
     protocol: &str,
-    label: &Placed<String>,
+    label: &Spanned<String>,
     reader: &Reader,
 ) -> Option<LabelId> {
-    let id = program.label(&label.value);
+    let id = program.find_label(&label.value);
     if id.is_none() {
         let message = format!("`{protocol}` has no line labelled `{}`", label.value);
         let all = program.labels.iter().map(String::as_str);
-        reader.mistake(&label.place, message, suggest::remedy(&label.value, all));
+        reader.error(
+            &label.span,
+            message,
+            suggest::unknown_name_help(&label.value, all),
+        );
     }
     id
 }

@@ -7,21 +7,22 @@
 //! words.
 
 use crate::protocol::claim::{ClaimKind, Never};
-use crate::protocol::frame::{Frame, members_of};
+use crate::protocol::frame::{EvalContext, collection_members};
 use crate::protocol::program::{Claim, ClaimId, Expr, Function, Program, RegisterId, TextPart};
 use crate::protocol::show;
-use crate::protocol::tree::{Each, Operator};
+use crate::protocol::tree::{Operator, Quantifier};
 use crate::protocol::value::{ActorId, Value};
 use crate::protocol::visit;
 use crate::scene::play::Play;
 use crate::simulation::claims::{
-    MemberValue, Observation, breaks, cost_of, holds_in, keeps, values_in,
+    BindingValue, Observation, claim_cost, condition_holds_in_world, evaluate_per_binding_in_world,
+    is_change_allowed, violates_register_invariant,
 };
 use crate::simulation::forever;
 use crate::simulation::timeline::Event;
 use crate::simulation::world::{Rules, World};
 use crate::story::{RunVerdict, Until};
-use crate::words::{Words, capitalized};
+use crate::words::{Words, capitalize_sentences};
 use std::ops::Range;
 
 /// The maximum number of values that a page looks at to judge a claim after an event. Claims that
@@ -30,14 +31,14 @@ const JUDGED_MAX: u64 = 5_000;
 
 /// The claims by which the runs of a scene are judged, each with the heading of its verdict.
 #[derive(Debug, Default)]
-pub struct JudgedBy {
+pub struct JudgedClaims {
     /// The claims about steps.
     pub steps: Vec<(String, ClaimId)>,
     /// The claims about states: the invariants, or else the one claim that the scene asks for.
     pub claims: Vec<(String, ClaimId)>,
 }
 
-impl JudgedBy {
+impl JudgedClaims {
     /// Adds a claim, unless it is about the future, which no single step or state decides.
     fn add_claim(&mut self, play: &Play, id: ClaimId) {
         let (program, words) = (&play.program, &*play.words);
@@ -50,7 +51,10 @@ impl JudgedBy {
                 let heading = if needs_only_sign {
                     "✕".to_string()
                 } else {
-                    format!("✕ {}", capitalized(&never_broken(words, program, claim)))
+                    format!(
+                        "✕ {}",
+                        capitalize_sentences(&describe_broken_step_claim(words, program, claim))
+                    )
                 };
                 self.steps.push((heading, id));
             }
@@ -61,22 +65,23 @@ impl JudgedBy {
 }
 
 /// Finds the claims by which the runs of a scene are judged.
-pub fn judged_by(play: &Play) -> JudgedBy {
-    let mut judged = JudgedBy::default();
+pub fn select_judged_claims(play: &Play) -> JudgedClaims {
+    let mut judged = JudgedClaims::default();
     let asked = play.find.as_ref().map(|find| find.claim);
     if let Some(asked) = asked.or_else(|| invariant_broken_by_story(play)) {
         judged.add_claim(play, asked);
         return judged;
     }
 
-    for (id, claim) in play.program.numbered_claims() {
+    for (id, claim) in play.program.claims_with_ids() {
         let is_judged = match claim.kind {
             ClaimKind::Invariant => true,
-            ClaimKind::Never(_) => !play.findings.is_of_states,
+            ClaimKind::Never(_) => !play.findings.breaks_state_invariant,
             _ => false,
         };
 
-        let is_cheap = || claim.register.is_some() || cost_of(claim, &play.cluster) <= JUDGED_MAX;
+        let is_cheap =
+            || claim.register.is_some() || claim_cost(claim, &play.cluster) <= JUDGED_MAX;
         if is_judged && is_cheap() {
             judged.add_claim(play, id);
         }
@@ -88,19 +93,19 @@ pub fn judged_by(play: &Play) -> JudgedBy {
 fn invariant_broken_by_story(play: &Play) -> Option<ClaimId> {
     let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
     until.find_map(|until| match until {
-        Until::Holds(broken, false) => play.program.claim(&broken.name),
+        Until::Holds(broken, false) => play.program.find_claim(&broken.name),
         _ => None,
     })
 }
 
 /// Puts the name of a claim in quotation marks, because it may read like a sentence itself.
-pub fn called(words: &Words, name: &str) -> String {
-    words.with("quoted", &[("name", &name.replace('_', " "))])
+pub fn quote_claim_name(words: &Words, name: &str) -> String {
+    words.format_text("quoted", &[("name", &name.replace('_', " "))])
 }
 
 /// Says that a claim about steps is broken, with its own sentence if it has one: `“highest of
 /// acceptors never decreases” does not hold`. There is no full stop, because the values follow.
-pub fn never_broken(words: &Words, program: &Program, claim: &Claim) -> String {
+pub fn describe_broken_step_claim(words: &Words, program: &Program, claim: &Claim) -> String {
     if let [TextPart::Words(sentence)] = &claim.say[..] {
         return sentence.trim_end_matches('.').to_string();
     }
@@ -108,22 +113,22 @@ pub fn never_broken(words: &Words, program: &Program, claim: &Claim) -> String {
     let subject = match claim.register {
         Some((role, register)) => {
             let role = &program.roles[role];
-            let register = role.registers[register].called();
-            let parts = [("register", register), ("roles", role.many())];
-            words.with("register_of", &parts)
+            let register = role.registers[register].display_name();
+            let parts = [("register", register), ("roles", role.display_plural())];
+            words.format_text("register_of", &parts)
         }
         None => claim.name.replace('_', " "),
     };
 
-    let never = match claim.never() {
+    let never = match claim.forbidden_change() {
         Some(Never::Decreases) => "never_decreases",
         Some(Never::Changes) => "never_changes",
         Some(Never::Ends) | None => "never_ends",
     };
 
-    let name = words.with(never, &[("name", &subject)]);
-    let name = words.with("quoted", &[("name", &name)]);
-    words.with("is_broken", &[("claim", &name)])
+    let name = words.format_text(never, &[("name", &subject)]);
+    let name = words.format_text("quoted", &[("name", &name)]);
+    words.format_text("is_broken", &[("claim", &name)])
 }
 
 /// Returns `✕ “Agreement” does not hold`, or only the sign if the claim has a sentence of its own.
@@ -138,32 +143,32 @@ fn verdict_heading(words: &Words, claim: &Claim) -> String {
         return sign.to_string();
     }
 
-    let name = called(words, &claim.name);
-    let phrase = words.with(key, &[("claim", &name)]);
-    capitalized(&format!("{sign} {phrase}"))
+    let name = quote_claim_name(words, &claim.name);
+    let phrase = words.format_text(key, &[("claim", &name)]);
+    capitalize_sentences(&format!("{sign} {phrase}"))
 }
 
 /// Judges the events of a run from the opening of its scene. Returns `None` if no claim is broken
 /// and no goal is reached.
-pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
-    let time = |events: &[Event], index: usize| events.get(index).map(|event| event.at);
+pub fn judge_run(play: &Play, events: &[Event]) -> Option<RunVerdict> {
+    let time = |events: &[Event], index: usize| events.get(index).map(|event| event.time_ms);
     // Replaying events cannot show that a run never ends. The verdict of the search is reused if
     // this run has its decisive event at the same time as the story.
-    if let Some(endless) = &play.story.endless
+    if let Some(endless) = &play.story.liveness_verdict
         && time(events, endless.event) == time(play.story.events(), endless.event)
     {
         return Some(endless.clone());
     }
 
-    let judged = judged_by(play);
+    let judged = select_judged_claims(play);
     let mut world = play.opening.clone();
     for (index, event) in events.iter().enumerate() {
         let before = world.clone();
         let _ = world.apply(play.rules(), event.step);
 
         // An actor that restarts may hold anything.
-        let is_judged = event.happened.begins(play.rules()).is_none();
-        let actor = event.happened.actor;
+        let is_judged = event.outcome.initialized_register(play.rules()).is_none();
+        let actor = event.outcome.actor;
         let step = is_judged
             .then(|| describe_step_violation(play, &judged, actor, &before, &world))
             .flatten()
@@ -172,7 +177,7 @@ pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
         if let Some((words, is_goal)) = step.or_else(|| judge_state(play, &judged, &world)) {
             return Some(RunVerdict {
                 event: index,
-                at: event.at,
+                at: event.time_ms,
                 words,
                 is_goal,
                 repeats_from: None,
@@ -185,7 +190,7 @@ pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
 /// Describes the first claim about steps that a step of this actor breaks.
 fn describe_step_violation(
     play: &Play,
-    judged: &JudgedBy,
+    judged: &JudgedClaims,
     actor: ActorId,
     before: &World,
     after: &World,
@@ -195,47 +200,57 @@ fn describe_step_violation(
         if let Some((_, register)) = claim.register {
             let before = &before.actors[actor].registers;
             let after = &after.actors[actor].registers;
-            let is_broken = breaks(claim, play.cluster.role(actor), before, after);
+            let is_broken =
+                violates_register_invariant(claim, play.cluster.role_of(actor), before, after);
             return is_broken
                 .then(|| describe_register_change(play, heading, register, actor, before, after));
         }
 
-        let before = values_in(play.rules(), &claim.condition, before).into_iter();
-        let after = values_in(play.rules(), &claim.condition, after);
-        describe_value_change(play, heading, claim.never()?, before.zip(after))
+        let before =
+            evaluate_per_binding_in_world(play.rules(), &claim.condition, before).into_iter();
+        let after = evaluate_per_binding_in_world(play.rules(), &claim.condition, after);
+        describe_value_change(play, heading, claim.forbidden_change()?, before.zip(after))
     })
 }
 
 /// Describes the first invariant that a world breaks, or the goal that it reaches. The flag is true
 /// for a goal.
-fn judge_state(play: &Play, judged: &JudgedBy, world: &World) -> Option<(String, bool)> {
+fn judge_state(play: &Play, judged: &JudgedClaims, world: &World) -> Option<(String, bool)> {
     judged.claims.iter().find_map(|(heading, id)| {
         let claim = &play.program.claims[*id];
         let is_goal = claim.kind == ClaimKind::Goal;
         // A claim that cannot be evaluated is not broken.
-        let is_decided = holds_in(play.rules(), &claim.condition, world) == Ok(is_goal);
+        let is_decided =
+            condition_holds_in_world(play.rules(), &claim.condition, world) == Ok(is_goal);
         is_decided.then(|| (describe_state_verdict(play, heading, claim, world), is_goal))
     })
 }
 
 /// Returns the verdict on a story that breaks an `eventually` claim: it ends without what must
 /// happen, or it repeats everything after its first `n_events_before_loop` events for ever.
-pub fn endless(play: &Play, claim: ClaimId, n_events_before_loop: usize) -> Option<RunVerdict> {
+pub fn liveness_verdict(
+    play: &Play,
+    claim: ClaimId,
+    n_events_before_loop: usize,
+) -> Option<RunVerdict> {
     let events = play.story.events();
     let words = &play.words;
     let claim = &play.program.claims[claim];
     let repeats_from = (n_events_before_loop < events.len()).then_some(n_events_before_loop);
 
     let words = if claim.say.is_empty() {
-        let is_broken = words.with("is_broken", &[("claim", &called(words, &claim.name))]);
+        let is_broken = words.format_text(
+            "is_broken",
+            &[("claim", &quote_claim_name(words, &claim.name))],
+        );
         let why = match repeats_from {
-            Some(_) => words.of("goes_round"),
-            None => words.of("nothing_more"),
+            Some(_) => words.text("goes_round"),
+            None => words.text("nothing_more"),
         };
         format!("{is_broken}: {why}.")
     } else {
         let steps = events.iter().map(|event| event.step);
-        let missing = forever::missing_for(
+        let missing = forever::find_starved_binding(
             claim,
             play.rules(),
             &play.opening,
@@ -243,18 +258,21 @@ pub fn endless(play: &Play, claim: ClaimId, n_events_before_loop: usize) -> Opti
             n_events_before_loop,
         );
         let members = missing.unwrap_or_default();
-        said_for(play.rules(), claim, &play.world_after_story(), members)
+        claim_sentence_for_members(play.rules(), claim, &play.world_after_story(), members)
     };
 
-    let words = capitalized(&format!("✕ {words}"));
+    let words = capitalize_sentences(&format!("✕ {words}"));
     let event = events.len().checked_sub(1)?;
 
     // If nothing happens during the last sentence, the verdict comes at its end.
-    let is_over = play.story.events_of(play.story.beats.len() - 1).is_empty();
+    let is_over = play
+        .story
+        .events_of_beat(play.story.beats.len() - 1)
+        .is_empty();
     let at = if is_over {
-        *play.story.times.ends.last()?
+        *play.story.times.beat_ends_ms.last()?
     } else {
-        events[event].at
+        events[event].time_ms
     };
 
     Some(RunVerdict {
@@ -267,21 +285,24 @@ pub fn endless(play: &Play, claim: ClaimId, n_events_before_loop: usize) -> Opti
 }
 
 /// Returns the verdict on a story after which a `possible` claim is out of reach.
-pub fn stuck(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
+pub fn unreachable_verdict(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
     let events = play.story.events();
     let words = &play.words;
     let claim = &play.program.claims[claim];
 
     let words = if claim.say.is_empty() {
-        let claim = called(words, &claim.name);
-        format!("{}.", words.with("is_out_of_reach", &[("claim", &claim)]))
+        let claim = quote_claim_name(words, &claim.name);
+        format!(
+            "{}.",
+            words.format_text("is_out_of_reach", &[("claim", &claim)])
+        )
     } else {
-        said_for(play.rules(), claim, &play.world_after_story(), Vec::new())
+        claim_sentence_for_members(play.rules(), claim, &play.world_after_story(), Vec::new())
     };
 
-    let words = capitalized(&format!("✕ {words}"));
+    let words = capitalize_sentences(&format!("✕ {words}"));
 
-    let (event, at) = (events.len().checked_sub(1)?, events.last()?.at);
+    let (event, at) = (events.len().checked_sub(1)?, events.last()?.time_ms);
     Some(RunVerdict {
         event,
         at,
@@ -300,10 +321,10 @@ fn describe_register_change(
     before: &[Value],
     after: &[Value],
 ) -> String {
-    let name = play.program.roles[play.cluster.role(actor)].registers[register].called();
-    let who = show::actor(&play.program, &play.cluster, actor);
-    let [before, after] =
-        [before, after].map(|held| show::value(&play.program, &play.cluster, &held[register]));
+    let name = play.program.roles[play.cluster.role_of(actor)].registers[register].display_name();
+    let who = show::actor_display_name(&play.program, &play.cluster, actor);
+    let [before, after] = [before, after]
+        .map(|held| show::format_value(&play.program, &play.cluster, &held[register]));
     let parts = [
         ("who", &*who),
         ("register", name),
@@ -311,9 +332,9 @@ fn describe_register_change(
         ("after", &after),
     ];
 
-    let changed = play.words.with("register_changed", &parts);
+    let changed = play.words.format_text("register_changed", &parts);
     match heading {
-        "✕" => capitalized(&format!("✕ {changed}.")),
+        "✕" => capitalize_sentences(&format!("✕ {changed}.")),
         _ => format!("{heading}: {changed}."),
     }
 }
@@ -324,31 +345,31 @@ fn describe_value_change(
     play: &Play,
     heading: &str,
     never: Never,
-    mut changes: impl Iterator<Item = (MemberValue, MemberValue)>,
+    mut changes: impl Iterator<Item = (BindingValue, BindingValue)>,
 ) -> Option<String> {
-    let value = |value: &Value| show::value(&play.program, &play.cluster, value);
+    let value = |value: &Value| show::format_value(&play.program, &play.cluster, value);
     changes.find_map(|((members, before), (_, after))| {
         // A value that cannot be computed breaks nothing.
         let (Ok(before), Ok(after)) = (before, after) else {
             return None;
         };
-        if keeps(never, &before, &after) {
+        if is_change_allowed(never, &before, &after) {
             return None;
         }
 
         let mut what = match never {
-            Never::Ends => play.words.of("value_ended").to_string(),
+            Never::Ends => play.words.text("value_ended").to_string(),
             _ => {
                 let (before, after) = (value(&before), value(&after));
                 let parts = [("before", before.as_str()), ("after", &after)];
-                play.words.with("value_changed", &parts)
+                play.words.format_text("value_changed", &parts)
             }
         };
         if !members.is_empty() {
             let members: Vec<String> = members.iter().map(value).collect();
             let parts = [("which", members.join(", ")), ("change", what)];
             let parts = parts.each_ref().map(|(name, text)| (*name, text.as_str()));
-            what = play.words.with("for_which", &parts);
+            what = play.words.format_text("for_which", &parts);
         }
 
         Some(format!("{heading}: {what}."))
@@ -360,7 +381,7 @@ fn describe_value_change(
 fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &World) -> String {
     let (sentence, found) = explain_claim(play.rules(), claim, world);
     if !sentence.is_empty() {
-        return capitalized(&format!("{heading} {sentence}"));
+        return capitalize_sentences(&format!("{heading} {sentence}"));
     }
 
     let phrases: Vec<String> = found
@@ -378,22 +399,31 @@ fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &Wor
 }
 
 /// Returns the sentence of a claim that is broken or reached in a world; empty if it has none.
-pub fn said(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
+pub fn claim_sentence(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
     explain_claim(rules, claim, world).0
 }
 
 /// Returns the sentence of a claim about the future, for the members for which it fails.
-pub fn said_for(rules: Rules<'_>, claim: &Claim, world: &World, members: Vec<Value>) -> String {
-    let seen = Observation::of(world, &claim.condition);
-    let mut frame = Frame {
+pub fn claim_sentence_for_members(
+    rules: Rules<'_>,
+    claim: &Claim,
+    world: &World,
+    members: Vec<Value>,
+) -> String {
+    let seen = Observation::from_world(world, &claim.condition);
+    let mut frame = EvalContext {
         locals: members.into(),
-        ..seen.frame(rules)
+        ..seen.to_frame(rules)
     };
-    show::text_so_far(rules.program, rules.cluster, &claim.say, &mut frame)
+    show::interpolate_lossy(rules.program, rules.cluster, &claim.say, &mut frame)
 }
 
 /// Returns the registers that decide whether a claim holds in a world.
-pub fn decides(rules: Rules<'_>, claim: &Claim, world: &World) -> Vec<(ActorId, RegisterId)> {
+pub fn deciding_registers(
+    rules: Rules<'_>,
+    claim: &Claim,
+    world: &World,
+) -> Vec<(ActorId, RegisterId)> {
     let mut registers = Vec::new();
     for (actor, reads) in explain_claim(rules, claim, world).1 {
         for read in reads {
@@ -412,9 +442,9 @@ fn explain_claim(
     world: &World,
 ) -> (String, Vec<(ActorId, Vec<StateRead>)>) {
     let Rules { program, cluster } = rules;
-    let seen = Observation::of(world, &claim.condition);
+    let seen = Observation::from_world(world, &claim.condition);
     let mut collector = WitnessCollector {
-        frame: seen.frame(rules),
+        frame: seen.to_frame(rules),
         found: Vec::new(),
     };
 
@@ -422,27 +452,28 @@ fn explain_claim(
 
     // The locals that were read last are still there: they are the witnesses that the sentence
     // names.
-    let sentence = show::text_so_far(program, cluster, &claim.say, &mut collector.frame);
+    let sentence = show::interpolate_lossy(program, cluster, &claim.say, &mut collector.frame);
     (sentence, collector.found)
 }
 
 /// Describes the values that were read of an actor: `proposer 1 has phase elected and request 2`.
 fn describe_actor_values(play: &Play, world: &World, actor: ActorId, read: &[StateRead]) -> String {
     let state = &world.actors[actor];
-    let role = &play.program.roles[play.cluster.role(actor)];
+    let role = &play.program.roles[play.cluster.role_of(actor)];
     let phrases = read.iter().map(|read| match read {
         StateRead::Register(register) => {
-            let value = show::value(&play.program, &play.cluster, &state.registers[*register]);
-            format!("{} {value}", role.registers[*register].called())
+            let value =
+                show::format_value(&play.program, &play.cluster, &state.registers[*register]);
+            format!("{} {value}", role.registers[*register].display_name())
         }
-        StateRead::Alive if state.alive => play.words.of("not_crashed").to_string(),
-        StateRead::Alive => play.words.of("crashed").to_string(),
+        StateRead::Alive if state.alive => play.words.text("not_crashed").to_string(),
+        StateRead::Alive => play.words.text("crashed").to_string(),
     });
 
-    let phrases = play.words.joined(phrases);
-    let name = show::actor(&play.program, &play.cluster, actor);
+    let phrases = play.words.join_with_and(phrases);
+    let name = show::actor_display_name(&play.program, &play.cluster, actor);
     play.words
-        .with("has", &[("who", &name), ("values", &phrases)])
+        .format_text("has", &[("who", &name), ("values", &phrases)])
 }
 
 /// A part of an actor's state that a claim has read.
@@ -455,7 +486,7 @@ enum StateRead {
 
 /// Collects the values that decide a claim, in the order in which they are read.
 struct WitnessCollector<'a> {
-    frame: Frame<'a>,
+    frame: EvalContext<'a>,
     found: Vec<(ActorId, Vec<StateRead>)>,
 }
 
@@ -472,22 +503,22 @@ impl WitnessCollector<'_> {
         match expr {
             Expr::RegisterOf(actor, _, register) => {
                 self.collect_reads(actor);
-                if let Ok(actor) = self.frame.actor(actor) {
+                if let Ok(actor) = self.frame.eval_actor(actor) {
                     self.record_read(actor, StateRead::Register(*register));
                 }
             }
             Expr::Function(function, inner) => {
                 self.collect_reads(inner);
-                if let (Function::Alive, Ok(actor)) = (function, self.frame.actor(inner)) {
+                if let (Function::Alive, Ok(actor)) = (function, self.frame.eval_actor(inner)) {
                     self.record_read(actor, StateRead::Alive);
                 }
             }
             // If one operand decides the result, the other does not matter.
             Expr::Binary(operator @ (Operator::And | Operator::Or), a, b) => {
                 let decided = Ok(*operator == Operator::Or);
-                if self.frame.truth(a) == decided {
+                if self.frame.eval_bool(a) == decided {
                     self.collect_reads(a);
-                } else if self.frame.truth(b) == decided {
+                } else if self.frame.eval_bool(b) == decided {
                     self.collect_reads(b);
                 } else {
                     self.collect_reads(a);
@@ -496,19 +527,21 @@ impl WitnessCollector<'_> {
             }
             Expr::Conditional(condition, a, b) => {
                 self.collect_reads(condition);
-                let holds = self.frame.truth(condition) == Ok(true);
+                let holds = self.frame.eval_bool(condition) == Ok(true);
                 self.collect_reads(if holds { a } else { b });
             }
             Expr::Each(each, first, names, domain, body) => {
                 self.collect_reads(domain);
-                let domain = self.frame.value(domain);
-                let all = domain.and_then(|all| members_of(&all)).unwrap_or_default();
+                let domain = self.frame.eval(domain);
+                let all = domain
+                    .and_then(|all| collection_members(&all))
+                    .unwrap_or_default();
 
                 let first = usize::from(*first);
                 self.collect_quantifier_reads(*each, first..first + names.len(), &all, body);
             }
             _ => {
-                for inner in visit::inside(expr) {
+                for inner in visit::child_expressions(expr) {
                     self.collect_reads(inner);
                 }
             }
@@ -519,17 +552,17 @@ impl WitnessCollector<'_> {
     /// single choice does.
     fn collect_quantifier_reads(
         &mut self,
-        quantifier: Each,
+        quantifier: Quantifier,
         locals: Range<usize>,
         members: &[Value],
         body: &Expr,
     ) {
-        let decided = Ok(quantifier == Each::Some);
-        let takes_one = matches!(quantifier, Each::All | Each::Some);
+        let decided = Ok(quantifier == Quantifier::Some);
+        let takes_one = matches!(quantifier, Quantifier::All | Quantifier::Some);
 
         let is_read = takes_one
             && self.try_each_binding(locals.clone(), members, &mut |collector| {
-                let decides = collector.frame.truth(body) == decided;
+                let decides = collector.frame.eval_bool(body) == decided;
                 if decides {
                     collector.collect_reads(body);
                 }
@@ -557,13 +590,13 @@ impl WitnessCollector<'_> {
         };
 
         for member in members {
-            self.frame.bind(local, member.clone());
+            self.frame.bind_local(local, member.clone());
             if self.try_each_binding(locals.clone(), members, visit) {
                 return true;
             }
         }
 
-        self.frame.forget(local);
+        self.frame.truncate_locals(local);
         false
     }
 }

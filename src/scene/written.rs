@@ -3,8 +3,8 @@
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Diagnostic, Place, suggest};
-use crate::protocol::claim::{ClaimKind, DecidedBy};
+use crate::diagnostic::{Diagnostic, Span, suggest};
+use crate::protocol::claim::{ClaimKind, ClaimScope};
 use crate::protocol::program::{ClaimId, Program, Role};
 use crate::scene::schema::RawScene;
 use crate::simulation::fault::{FAULTS, Fault, FaultSet};
@@ -47,14 +47,14 @@ impl Default for SearchBudget {
 pub(crate) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
     if let Some(click) = raw.demo.first().filter(|_| !raw.story.is_empty()) {
         let message = "this scene has a `story`, so `demo` is ignored";
-        reader.warning(&click.place, message, "remove one of them");
+        reader.warning(&click.span, message, "remove one of them");
     }
     if let Some(word) = &raw.endings
         && program.outcome.is_none()
     {
         let message = "the protocol has no `outcome`, so `endings` is ignored";
         let help = "name the register that tells runs apart: `outcome learner.request`";
-        reader.warning(&word.place, message, help);
+        reader.warning(&word.span, message, help);
     }
 }
 
@@ -66,14 +66,14 @@ pub(crate) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
         match name.value.as_str() {
             _ if *number == 0 => {
                 let help = "write a larger number, or remove it";
-                reader.mistake(&name.place, "a budget must be at least 1", help);
+                reader.error(&name.span, "a budget must be at least 1", help);
             }
             "states" => budget.states = *number,
             "orders" => budget.orders = *number,
             other => {
-                let remedy = suggest::remedy(other, ["states", "orders"]);
+                let remedy = suggest::unknown_name_help(other, ["states", "orders"]);
                 let message = format!("`{other}` is not part of a budget");
-                reader.mistake(&name.place, message, remedy);
+                reader.error(&name.span, message, remedy);
             }
         }
     }
@@ -96,12 +96,16 @@ pub(crate) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader)
             (Some(_), Err(_)) => {
                 let message = format!("{number} is too large for a limit");
                 let help = format!("write at most {}", i32::MAX);
-                reader.mistake(&name.place, message, help);
+                reader.error(&name.span, message, help);
             }
             (None, _) => {
                 let message = format!("the protocol has no limit `{}`", name.value);
                 let all = program.limits.iter().map(|(limit, _)| limit.as_str());
-                reader.mistake(&name.place, message, suggest::remedy(&name.value, all));
+                reader.error(
+                    &name.span,
+                    message,
+                    suggest::unknown_name_help(&name.value, all),
+                );
             }
         }
     }
@@ -111,13 +115,13 @@ pub(crate) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader)
 
 /// A run that the build has to find.
 #[derive(Clone, Debug)]
-pub struct Find {
+pub struct RunQuery {
     /// The goal that it reaches, or the claim that it breaks.
     pub claim: ClaimId,
     /// The name of that claim.
     pub name: String,
     /// The span of the name in the scene.
-    pub place: Place,
+    pub span: Span,
     /// Whether readers are dared to find it themselves. Then it need not exist.
     pub is_dare: bool,
 }
@@ -131,7 +135,7 @@ pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) 
     if let Some(other) = network_key.filter(|_| !is_network) {
         let message = "in this scene, readers do not decide which message arrives next";
         let help = "write `drive = \"network\"`";
-        reader.mistake(&other.place, message, help);
+        reader.error(&other.span, message, help);
     }
 
     let Some(drive) = drive else {
@@ -141,16 +145,16 @@ pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) 
     match drive.value.as_str() {
         "step" => Drive::Step,
         "auto" => Drive::Auto,
-        "network" => resolve_network_drive(raw, &drive.place, program, reader),
+        "network" => resolve_network_drive(raw, &drive.span, program, reader),
         other => {
             let message = format!("`{other}` is not a valid `drive`");
             let help = "write `step` if each click is one action, `auto` if actors act on their \
                         own, or `network` if readers decide which message arrives next";
             let help = Help {
                 text: help.to_string(),
-                instead: suggest::instead(other, ["step", "auto", "network"]),
+                instead: suggest::build_suggestion(other, ["step", "auto", "network"]),
             };
-            reader.mistake(&drive.place, message, help);
+            reader.error(&drive.span, message, help);
             Drive::Step
         }
     }
@@ -159,12 +163,12 @@ pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) 
 /// Returns the drive in which readers deliver the messages named by `waits`, or all.
 fn resolve_network_drive(
     raw: &RawScene,
-    drive_span: &Place,
+    drive_span: &Span,
     program: &Program,
     reader: &Reader,
 ) -> Drive {
     let has_queue = program.roles.iter().any(may_hold_queued_message);
-    let problem = if program.keeps_order() {
+    let problem = if program.has_fifo_channels() {
         Some("its channels keep order")
     } else if has_queue {
         Some("some of its messages wait in a queue until a condition holds")
@@ -176,7 +180,7 @@ fn resolve_network_drive(
 
     if let Some(why) = problem {
         let message = format!("readers cannot deliver the messages of this protocol: {why}");
-        reader.mistake(drive_span, message, "use `drive = \"auto\"`");
+        reader.error(drive_span, message, "use `drive = \"auto\"`");
         return Drive::Auto;
     }
 
@@ -190,7 +194,11 @@ fn resolve_network_drive(
             None => {
                 let message = format!("the protocol has no message `{}`", name.value);
                 let all = program.messages.iter().map(String::as_str);
-                reader.mistake(&name.place, message, suggest::remedy(&name.value, all));
+                reader.error(
+                    &name.span,
+                    message,
+                    suggest::unknown_name_help(&name.value, all),
+                );
             }
         }
     }
@@ -214,29 +222,29 @@ pub(crate) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader)
     let mut faults = FaultSet::default();
 
     for fault in &raw.faults {
-        let Some(row) = Fault::named(&fault.value) else {
+        let Some(row) = Fault::find_by_name(&fault.value) else {
             let message = format!("`{}` is not a fault", fault.value);
             let all = FAULTS.map(|row| format!("`{}`", row.name)).join(", ");
-            let remedy = match Fault::meant(&fault.value) {
+            let remedy = match Fault::find_by_synonym(&fault.value) {
                 Some(meant) => {
                     let help = format!("write \"{}\"; the faults are {all}", meant.name);
-                    Help::from(help).instead(&fault.value, meant.name)
+                    Help::from(help).with_replacement(&fault.value, meant.name)
                 }
-                None => suggest::remedy(&fault.value, FAULTS.map(|row| row.name)),
+                None => suggest::unknown_name_help(&fault.value, FAULTS.map(|row| row.name)),
             };
-            reader.mistake(&fault.place, message, remedy);
+            reader.error(&fault.span, message, remedy);
             continue;
         };
 
-        if let Some(error) = clicks::impossible(row.fault, program, &fault.place) {
+        if let Some(error) = clicks::impossible_fault_error(row.fault, program, &fault.span) {
             reader.report(error);
             continue;
         }
 
-        faults.add(row.fault);
+        faults.insert(row.fault);
         // Readers who may cut an actor off may also reconnect it.
         if row.undone_by == Some(Fault::Heal) {
-            faults.add(Fault::Heal);
+            faults.insert(Fault::Heal);
         }
     }
     faults
@@ -246,13 +254,13 @@ pub(crate) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader)
 pub(crate) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
-        reader.mistake(&extra.place, message, "keep only the interesting ones");
+        reader.error(&extra.span, message, "keep only the interesting ones");
     }
 
     let seeds = raw.seeds.iter().take(SEEDS_MAX);
-    let mut timings: Vec<Timing> = seeds.map(|seed| Timing::drawn(seed.value)).collect();
+    let mut timings: Vec<Timing> = seeds.map(|seed| Timing::from_seed(seed.value)).collect();
     if timings.is_empty() {
-        timings.push(Timing::drawn(1));
+        timings.push(Timing::from_seed(1));
     }
     timings
 }
@@ -263,21 +271,21 @@ pub(crate) fn resolve_run_query(
     protocol: &str,
     program: &Program,
     reader: &Reader,
-) -> Option<Find> {
+) -> Option<RunQuery> {
     let is_dare = raw.dare.is_some();
 
     if let (Some(dare), Some(find)) = (&raw.dare, &raw.find) {
         let message = "a scene cannot both dare its readers to do something and show how";
         let help = "remove `find`: readers can ask how it is done";
-        let twice = Diagnostic::mistake(find.place.clone(), message)
-            .also(dare.place.clone(), "what they are dared to do");
+        let twice = Diagnostic::error(find.span.clone(), message)
+            .with_related_span(dare.span.clone(), "what they are dared to do");
         reader.report(twice.help(help));
     }
 
     if let Some(never) = raw.never.as_ref().filter(|_| !is_dare) {
         let message = "`never` is what a page says if readers cannot do what it dares them to do";
         let help = "add `dare`, or remove `never`";
-        reader.mistake(&never.place, message, help);
+        reader.error(&never.span, message, help);
     }
 
     let name = raw.dare.as_ref().or(raw.find.as_ref());
@@ -287,33 +295,34 @@ pub(crate) fn resolve_run_query(
     let story_span = raw
         .story
         .first()
-        .map(|beat| &beat.say.place)
+        .map(|beat| &beat.say.span)
         .filter(|_| is_dare);
 
-    if let Some(click) = raw.demo.first().map(|click| &click.place).or(story_span) {
+    if let Some(click) = raw.demo.first().map(|click| &click.span).or(story_span) {
         let key = if is_dare { "dare" } else { "find" };
         let message = format!("a scene cannot have both `{key}` and a run of its own");
-        let error =
-            Diagnostic::mistake(click.clone(), message).also(name.place.clone(), "asked for here");
+        let error = Diagnostic::error(click.clone(), message)
+            .with_related_span(name.span.clone(), "asked for here");
         reader.report(error.help("remove one of them"));
     }
 
-    let claims = program.numbered_claims().filter(|(_, candidate)| {
+    let claims = program.claims_with_ids().filter(|(_, candidate)| {
         // Readers cannot see for themselves that something is no longer possible.
         let can_be_seen = !is_dare || candidate.kind != ClaimKind::Possible;
-        can_be_seen && candidate.kind.decided_by() != DecidedBy::Nothing
+        can_be_seen && candidate.kind.scope() != ClaimScope::Nothing
     });
 
     let Some((claim, _)) = claims.clone().find(|(_, claim)| claim.name == name.value) else {
         let message = format!("`{protocol}` has no goal or invariant `{}`", name.value);
-        let remedy = suggest::remedy(&name.value, claims.map(|(_, claim)| claim.name.as_str()));
-        return reader.mistake(&name.place, message, remedy).none();
+        let remedy =
+            suggest::unknown_name_help(&name.value, claims.map(|(_, claim)| claim.name.as_str()));
+        return reader.error(&name.span, message, remedy).into_none();
     };
 
-    Some(Find {
+    Some(RunQuery {
         claim,
         name: name.value.clone(),
-        place: name.place.clone(),
+        span: name.span.clone(),
         is_dare,
     })
 }

@@ -1,38 +1,38 @@
 //! Parses the files of a deck into slides, scenes and words, searches its protocols, and merges its
 //! templates with the built-in ones.
 
-use crate::deck::caption::{self, Caption, CaptionRoles, Captions, Images};
+use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles, ImagePlacement};
 use crate::deck::pictures::SceneNames;
 use crate::deck::sanitizer::Sanitizer;
 use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::{self, Deck};
-use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source, any_mistake, suggest};
-use crate::draw::look::Looks;
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
+use crate::draw::look::RoleLooks;
 use crate::page::{built_in, former, templates};
 use crate::protocol;
-use crate::protocol::analysis::names::former_plural;
+use crate::protocol::analysis::names::legacy_plural;
 use crate::protocol::program::{Program, RoleName};
 use crate::scene::cast::RoleNames;
 use crate::scene::play::{Play, Protocols};
 use crate::scene::{self, Scene, guess};
-use crate::site::{Folder, Inputs, OnBuild, Progress};
-use crate::table::keyed::Placed;
+use crate::site::{Folder, Inputs, Progress, ProgressCallback};
+use crate::table::keyed::Spanned;
 use crate::table::sheet;
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
 use crate::verify::cache::ResultCache;
-use crate::verify::session::{News, Verdict};
-use crate::verify::{self, Verified, outside, unsearched};
+use crate::verify::session::{SearchEvent, Verdict};
+use crate::verify::{self, Verification, outside, unsearched};
 use crate::words::{self, Words};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The prefix of protocol comments that are shown to readers.
-const ABOUT: &str = "#:";
+const READER_COMMENT_PREFIX: &str = "#:";
 /// The file extensions of tables, in order of precedence.
-pub const TABLES: [&str; 5] = ["tsv", "csv", "xlsx", "xlsm", "ods"];
+pub const TABLE_EXTENSIONS: [&str; 5] = ["tsv", "csv", "xlsx", "xlsm", "ods"];
 /// The folder with the texts in other languages.
-pub const TRANSLATIONS: &str = "translations/";
+pub const TRANSLATIONS_DIR: &str = "translations/";
 
 /// A parsed deck with the results of its searches.
 #[derive(Debug)]
@@ -40,7 +40,7 @@ pub struct Content {
     /// The settings and slides, if they could be parsed.
     pub deck: Option<Deck>,
     /// The looks of its roles.
-    pub looks: Looks,
+    pub looks: RoleLooks,
     /// The built-in texts of its pages.
     pub words: Arc<Words>,
     /// The scenes.
@@ -48,66 +48,68 @@ pub struct Content {
     /// The results of searches.
     pub verdicts: Vec<Verdict>,
     /// The number of searches that were postponed.
-    pub unsearched: usize,
+    pub n_postponed: usize,
     /// The search results to save for the next build.
-    pub kept: ResultCache,
+    pub search_cache: ResultCache,
 }
 
 /// Parses a deck, applies `translation` if there is one, and searches its protocols. Adds errors
 /// and warnings to `diagnostics`.
-pub fn read(
+pub fn parse_and_verify(
     inputs: &Inputs,
     translation: Option<&Translation>,
     template_files: &built_in::TemplateFiles,
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Content {
     let content = &inputs.content;
-    let settings = settings(content, template_files, translation, diagnostics);
+    let settings = load_settings(content, template_files, translation, diagnostics);
     let language = settings
         .as_ref()
-        .map_or(words::LANGUAGE, |deck_settings| &deck_settings.language)
+        .map_or(words::DEFAULT_LANGUAGE, |deck_settings| {
+            &deck_settings.language
+        })
         .to_string();
-    let mut words = built_in::words(&language, template_files, diagnostics);
-    let slides = table(content, "slides", &language, diagnostics);
+    let mut words = built_in::load_words(&language, template_files, diagnostics);
+    let slides = load_table(content, "slides", &language, diagnostics);
 
     let n_earlier_diagnostics = diagnostics.len();
-    let protocols = protocols(content, translation, diagnostics);
-    add_values(&mut words, &protocols);
+    let protocols = load_protocols(content, translation, diagnostics);
+    add_translated_values(&mut words, &protocols);
     let words = Arc::new(words);
 
     let role_settings = settings
         .as_ref()
         .map_or(&[][..], |settings| &settings.roles);
-    let called = called(role_settings, &protocols, translation);
-    let mut scenes = read_scenes(content, &protocols, &words, &called, diagnostics);
+    let called = role_display_names(role_settings, &protocols, translation);
+    let mut scenes = load_scenes(content, &protocols, &words, &called, diagnostics);
     translate_scenes(&mut scenes, translation);
 
     // After an error, some roles may be missing, because the error may be in their declaration.
-    let is_complete = !any_mistake(&diagnostics[n_earlier_diagnostics..]);
-    let looks = Looks::of(
-        &roles(&scenes, &protocols),
+    let is_complete = !has_errors(&diagnostics[n_earlier_diagnostics..]);
+    let looks = RoleLooks::assign(
+        &collect_role_names(&scenes, &protocols),
         is_complete,
         role_settings,
         diagnostics,
     )
-    .in_theme(theme_text(settings.as_ref(), template_files));
+    .with_theme_colours(theme_css(settings.as_ref(), template_files));
 
-    let roles = looks.in_captions(is_complete);
+    let roles = looks.to_caption_roles(is_complete);
     let sanitizer = Sanitizer::new();
-    let captions = captions(content, &roles, &language, &sanitizer, translation);
+    let captions = caption_context(content, &roles, &language, &sanitizer, translation);
     let deck = slides.and_then(|slides| {
-        let slides = NamedSlides {
+        let slides = SlideSources {
             table: &slides,
             scenes: &scenes,
             is_complete,
         };
-        read_deck(settings, &slides, template_files, &captions, diagnostics)
+        parse_deck(settings, &slides, template_files, &captions, diagnostics)
     });
-    say_all(&mut scenes, &protocols, &captions, diagnostics);
+    render_scene_texts(&mut scenes, &protocols, &captions, diagnostics);
 
-    let mut cache = earlier_results(inputs, diagnostics);
-    let verified = search(
+    let mut cache = load_search_cache(inputs, diagnostics);
+    let verified = run_searches(
         inputs,
         &protocols,
         &mut scenes,
@@ -121,14 +123,14 @@ pub fn read(
         words,
         scenes,
         verdicts: verified.verdicts,
-        unsearched: verified.unsearched,
-        kept: cache,
+        n_postponed: verified.n_postponed,
+        search_cache: cache,
     }
 }
 
 /// Parses only the settings and slides again. The rest of the deck must be free of errors and
 /// unchanged since `previous`.
-pub(super) fn read_slides(
+pub(super) fn reparse_slides(
     inputs: &Inputs,
     translation: Option<&Translation>,
     files: &built_in::TemplateFiles,
@@ -136,30 +138,30 @@ pub(super) fn read_slides(
     diagnostics: &mut Diagnostics,
 ) -> Option<Deck> {
     let content = &inputs.content;
-    let settings = settings(content, files, translation, diagnostics)?;
+    let settings = load_settings(content, files, translation, diagnostics)?;
     let language = settings.language.clone();
-    let slides = NamedSlides {
-        table: &table(content, "slides", &language, diagnostics)?,
+    let slides = SlideSources {
+        table: &load_table(content, "slides", &language, diagnostics)?,
         scenes: &previous.scenes,
         is_complete: true,
     };
 
-    let (roles, sanitizer) = (previous.looks.in_captions(true), Sanitizer::new());
-    let captions = captions(content, &roles, &language, &sanitizer, translation);
-    read_deck(Some(settings), &slides, files, &captions, diagnostics)
+    let (roles, sanitizer) = (previous.looks.to_caption_roles(true), Sanitizer::new());
+    let captions = caption_context(content, &roles, &language, &sanitizer, translation);
+    parse_deck(Some(settings), &slides, files, &captions, diagnostics)
 }
 
 /// Returns the context for rendering a deck's texts. Links to slides do not resolve in it yet.
-fn captions<'a>(
+fn caption_context<'a>(
     content: &'a Folder,
     roles: &'a CaptionRoles,
     language: &'a str,
     sanitizer: &'a Sanitizer,
     translation: Option<&'a Translation>,
-) -> Captions<'a> {
-    Captions {
-        page: &|_| None,
-        keeps_lines: false,
+) -> CaptionContext<'a> {
+    CaptionContext {
+        resolve_page: &|_| None,
+        preserves_line_breaks: false,
         roles,
         language,
         files: &content.files,
@@ -169,18 +171,18 @@ fn captions<'a>(
 }
 
 /// The table of slides, with the scenes that it can refer to.
-struct NamedSlides<'a> {
+struct SlideSources<'a> {
     table: &'a Arc<Source>,
     scenes: &'a [Scene],
     /// Whether `scenes` is complete. After an error, some may be missing.
     is_complete: bool,
 }
 
-fn read_deck(
+fn parse_deck(
     settings: Option<Settings>,
-    slides: &NamedSlides<'_>,
+    slides: &SlideSources<'_>,
     files: &built_in::TemplateFiles,
-    captions: &Captions<'_>,
+    captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Deck> {
     let scenes = slides.scenes.iter();
@@ -191,8 +193,8 @@ fn read_deck(
         is_complete: slides.is_complete,
     };
 
-    let has_numbered_pages = former::knows_only_numbers(files);
-    deck::read(
+    let has_numbered_pages = former::assumes_numbered_pages(files);
+    deck::parse_deck(
         settings,
         slides.table,
         &names,
@@ -203,57 +205,60 @@ fn read_deck(
 }
 
 /// Returns the CSS of the deck's theme, or an empty string if there is no such theme.
-fn theme_text<'f>(settings: Option<&Settings>, files: &'f built_in::TemplateFiles) -> &'f str {
-    let name = settings.map_or(settings::THEME, |settings| &settings.theme);
-    let theme = files.get(&templates::theme(name));
+fn theme_css<'f>(settings: Option<&Settings>, files: &'f built_in::TemplateFiles) -> &'f str {
+    let name = settings.map_or(settings::DEFAULT_THEME, |settings| &settings.theme);
+    let theme = files.get(&templates::theme_file_path(name));
     theme.map_or("", |theme| &theme.text)
 }
 
 /// Runs the searches whose results are not in `cache`, and applies the results to the scenes.
 /// Searches nothing if the deck already has an error.
-fn search(
+fn run_searches(
     inputs: &Inputs,
     protocols: &Protocols,
     scenes: &mut [Scene],
     cache: &mut ResultCache,
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
-) -> Verified {
-    let verified = if any_mistake(diagnostics) {
-        Verified::default()
+) -> Verification {
+    let verified = if has_errors(diagnostics) {
+        Verification::default()
     } else {
-        let mut news = |news: News<'_>| on_progress(Progress::Searches(news));
+        let mut news = |news: SearchEvent<'_>| on_progress(Progress::Searches(news));
         let mode = inputs.searches;
         verify::verify(protocols, scenes, cache, mode, &mut news, diagnostics)
     };
     // The searches are over, so there is nothing left for the callback to cancel.
     let _ = on_progress(Progress::Searched {
         found: cache,
-        left: verified.unsearched,
+        left: verified.n_postponed,
     });
 
     for (scene, findings) in scenes.iter_mut().zip(&verified.findings) {
-        scene.take(findings, diagnostics);
+        scene.apply_search_results(findings, diagnostics);
     }
-    guess::deal(scenes);
+    guess::shuffle_answers(scenes);
 
-    if inputs.extras.advice && !any_mistake(diagnostics) {
-        unsearched::warn(protocols, scenes, diagnostics);
-        outside::warn(protocols, scenes, diagnostics);
+    if inputs.extras.advice && !has_errors(diagnostics) {
+        unsearched::warn_about_unchecked_claims(protocols, scenes, diagnostics);
+        outside::warn_about_crashing_clients(protocols, scenes, diagnostics);
     }
     verified
 }
 
 /// Parses `deck.toml`, and applies `translation` if there is one.
-pub(super) fn settings(
+pub(super) fn load_settings(
     content: &Folder,
     files: &built_in::TemplateFiles,
     translation: Option<&Translation>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Settings> {
-    let source = source(content, "deck.toml", diagnostics)?;
-    let (themes, languages) = (templates::themes(files), words::languages(files.keys()));
-    let mut settings = settings::read(&source, &themes, &languages, diagnostics)?;
+    let source = load_required_file(content, "deck.toml", diagnostics)?;
+    let (themes, languages) = (
+        templates::list_theme_names(files),
+        words::available_languages(files.keys()),
+    );
+    let mut settings = settings::parse_deck_settings(&source, &themes, &languages, diagnostics)?;
 
     let Some(translation) = translation else {
         return Some(settings);
@@ -263,7 +268,7 @@ pub(super) fn settings(
         let message = format!("the deck itself is in `{}`", settings.language);
         let help = "write the language of your slides here, like `language = \"de\"`, or translate \
                     them into another one";
-        diagnostics.push(Diagnostic::mistake(source.place(0..0), message).help(help));
+        diagnostics.push(Diagnostic::error(source.span(0..0), message).help(help));
     }
 
     settings.translate(translation);
@@ -271,21 +276,21 @@ pub(super) fn settings(
 }
 
 /// Parses the search cache. Warns if it has entries, but none is readable.
-fn earlier_results(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCache {
-    if ResultCache::is_foreign(&inputs.checks) {
+fn load_search_cache(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCache {
+    if ResultCache::is_unreadable(&inputs.checks) {
         let path = format!("{}/.checks", inputs.content.name);
         let file = Source::new(path, "");
         let message = "the results of earlier searches cannot be read";
         let help = "they may be from another version of Synod. You need not do anything: the next \
                     build searches again, and replaces this file";
-        diagnostics.push(Diagnostic::warning(file.place(0..0), message).help(help));
+        diagnostics.push(Diagnostic::warning(file.span(0..0), message).help(help));
     }
 
     ResultCache::read(&inputs.checks)
 }
 
 /// Parses `scenes.toml`, which is optional.
-fn read_scenes(
+fn load_scenes(
     content: &Folder,
     protocols: &Protocols,
     words: &Arc<Words>,
@@ -293,20 +298,20 @@ fn read_scenes(
     diagnostics: &mut Diagnostics,
 ) -> Vec<Scene> {
     let Some(bytes) = content.files.get("scenes.toml") else {
-        if misnamed(content, "scenes.toml").is_some() {
+        if suggest_file_rename(content, "scenes.toml").is_some() {
             // This call only reports the missing file, with a hint to rename the other one.
-            source(content, "scenes.toml", diagnostics);
+            load_required_file(content, "scenes.toml", diagnostics);
         }
         return Vec::new();
     };
-    let source = Source::read(&format!("{}/scenes.toml", content.name), bytes, diagnostics);
-    scene::read::scenes(&source, protocols, words, role_names, diagnostics)
+    let source = Source::from_bytes(&format!("{}/scenes.toml", content.name), bytes, diagnostics);
+    scene::read::parse_scenes(&source, protocols, words, role_names, diagnostics)
 }
 
 /// Adds the translations of the protocols' symbolic values to `words`.
-fn add_values(words: &mut Words, protocols: &Protocols) {
+fn add_translated_values(words: &mut Words, protocols: &Protocols) {
     for program in protocols.values().flatten() {
-        words.add_values(program.words.iter().zip(&program.translated_words));
+        words.add_register_translations(program.words.iter().zip(&program.translated_words));
     }
 }
 
@@ -316,42 +321,42 @@ fn translate_scenes(scenes: &mut [Scene], translation: Option<&Translation>) {
         return;
     };
     for scene in scenes {
-        let span = scene.place.clone();
-        scene.translate(&|text| translation.text_at(text, &span));
+        let span = scene.span.clone();
+        scene.translate(&|text| translation.translate_at(text, &span));
     }
 }
 
 /// Returns the display names of the roles that `deck.toml` or the translation renames.
-fn called(
+fn role_display_names(
     role_settings: &[RoleSettings],
     protocols: &Protocols,
     translation: Option<&Translation>,
 ) -> RoleNames {
     let mut called: RoleNames = role_settings
         .iter()
-        .filter_map(|settings| Some((settings.role.value.clone(), settings.called.clone()?)))
+        .filter_map(|settings| Some((settings.role.value.clone(), settings.display_name.clone()?)))
         .collect();
     let Some(translation) = translation else {
         return called;
     };
 
     for program in protocols.values().flatten() {
-        let protocol_span = program.source.place(0..0);
+        let protocol_span = program.source.span(0..0);
         for role in &program.roles {
             if called.contains_key(&role.name) {
                 continue;
             }
             // Earlier versions asked translators for this plural, whatever the protocol declared,
             // and their tables must keep working.
-            let legacy_plural = former_plural(&role.name);
-            let many = translation.name(&legacy_plural);
+            let legacy_plural = legacy_plural(&role.name);
+            let many = translation.translate_name(&legacy_plural);
             let many = if many == legacy_plural {
-                translation.text_at(&role.plural, &protocol_span)
+                translation.translate_at(&role.plural, &protocol_span)
             } else {
                 many
             };
 
-            let one = translation.text_at(&role.name, &protocol_span);
+            let one = translation.translate_at(&role.name, &protocol_span);
             if one != role.name {
                 let names = Vec::new();
                 called.insert(role.name.clone(), RoleName { one, many, names });
@@ -362,7 +367,7 @@ fn called(
 }
 
 /// Returns the scene `name` if it plays a protocol. Otherwise reports an error.
-pub fn playing<'a>(
+pub fn find_playable_scene<'a>(
     scenes: &'a [Scene],
     name: &str,
     content: &Folder,
@@ -383,13 +388,14 @@ pub fn playing<'a>(
         Some(scene) => {
             let message = format!("nothing happens in the scene `{name}`");
             let help = "a scene that plays has a `protocol`, and a `story` or a `demo`";
-            Diagnostic::mistake(scene.place.clone(), message).help(help)
+            Diagnostic::error(scene.span.clone(), message).help(help)
         }
         None => {
             let path = format!("{}/scenes.toml", content.name);
             let source = Source::new(path, "");
             let message = format!("no scene that plays is called `{name}`");
-            Diagnostic::mistake(source.place(0..0), message).help(suggest::remedy(name, play))
+            Diagnostic::error(source.span(0..0), message)
+                .help(suggest::unknown_name_help(name, play))
         }
     });
 
@@ -397,10 +403,10 @@ pub fn playing<'a>(
 }
 
 /// Renders the authors' texts in scenes, and the reader comments of their protocols, as HTML.
-fn say_all(
+fn render_scene_texts(
     scenes: &mut [Scene],
     protocols: &Protocols,
-    captions: &Captions<'_>,
+    captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) {
     let about: BTreeMap<&str, String> = protocols
@@ -408,14 +414,14 @@ fn say_all(
         .filter_map(|(name, program)| {
             Some((
                 name.as_str(),
-                about(&program.as_ref()?.source, captions, diagnostics),
+                render_reader_comments(&program.as_ref()?.source, captions, diagnostics),
             ))
         })
         .collect();
 
     for scene in scenes {
-        scene.typeset(&about, &mut |raw_text| {
-            let Caption { html, text, .. } = sentence(raw_text, captions, diagnostics);
+        scene.render_texts(&about, &mut |raw_text| {
+            let Caption { html, text, .. } = render_sentence(raw_text, captions, diagnostics);
             // The source serves as the plain text unless the two really differ: a formula becomes
             // its characters, images and speaker notes are left out, and a translation replaces it.
             let has_other_text = html.contains("<math")
@@ -428,11 +434,15 @@ fn say_all(
 }
 
 /// Renders the `#:` comments of a protocol as HTML.
-fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> String {
+fn render_reader_comments(
+    protocol: &Arc<Source>,
+    captions: &CaptionContext<'_>,
+    diagnostics: &mut Diagnostics,
+) -> String {
     let markdown: String = protocol
         .text
         .split_inclusive('\n')
-        .map(for_readers)
+        .map(blank_all_but_reader_comment)
         .collect();
     let start = markdown.len() - markdown.trim_start().len();
     let end = markdown.trim_end().len();
@@ -446,46 +456,46 @@ fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diag
     let markdown = &markdown[start..end];
     let cell = Cell {
         text: markdown,
-        place: protocol.place(start..end),
+        span: protocol.span(start..end),
     };
-    caption::read(&cell, Images::Inside, captions, diagnostics).html
+    caption::render_caption(&cell, ImagePlacement::Inline, captions, diagnostics).html
 }
 
 /// Replaces everything in a line with spaces except the text of a reader comment. This preserves
 /// byte offsets, so that errors point to the right place in the protocol.
-fn for_readers(line: &str) -> String {
-    match line.strip_prefix(ABOUT) {
-        Some(comment) => " ".repeat(ABOUT.len()) + comment,
+fn blank_all_but_reader_comment(line: &str) -> String {
+    match line.strip_prefix(READER_COMMENT_PREFIX) {
+        Some(comment) => " ".repeat(READER_COMMENT_PREFIX.len()) + comment,
         None => " ".repeat(line.trim_end_matches('\n').len()) + "\n",
     }
 }
 
 /// Renders a string from `scenes.toml` as HTML.
-fn sentence(
-    say: &Placed<String>,
-    captions: &Captions<'_>,
+fn render_sentence(
+    say: &Spanned<String>,
+    captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     // The span includes the quotation marks.
-    let Place { source, range } = &say.place;
+    let Span { source, range } = &say.span;
     let range = range.start + 1..range.end - 1;
     let cell = Cell {
         text: &say.value,
-        place: source.place(range),
+        span: source.span(range),
     };
 
-    let mut caption = caption::read(&cell, Images::Inside, captions, diagnostics);
+    let mut caption = caption::render_caption(&cell, ImagePlacement::Inline, captions, diagnostics);
 
     // In double quotes, TOML silently turns the start of `\times`, `\neq` or `\rho` into a control
     // character.
     if caption.html.contains("<math") {
-        let literal = source.text[say.place.range.clone()].replace("\\\\", "");
+        let literal = source.text[say.span.range.clone()].replace("\\\\", "");
         let is_lost = |escape| literal.starts_with('"') && literal.contains(escape);
         if ["\\t", "\\n", "\\r"].into_iter().any(is_lost) {
             let message = "a formula in this text has lost a backslash";
             let help = "put the text in single quotes, `'` `'`: in double quotes, `\\t`, `\\n` and \
                         `\\r` are spaces";
-            diagnostics.push(Diagnostic::mistake(say.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(say.span.clone(), message).help(help));
         }
     }
 
@@ -501,7 +511,7 @@ fn sentence(
 }
 
 /// Parses all files `protocols/*.protocol`. One with errors is entered as `None`.
-fn protocols(
+fn load_protocols(
     content: &Folder,
     translation: Option<&Translation>,
     diagnostics: &mut Diagnostics,
@@ -513,10 +523,10 @@ fn protocols(
             continue;
         };
 
-        let source = Source::read(&format!("{}/{path}", content.name), bytes, diagnostics);
+        let source = Source::from_bytes(&format!("{}/{path}", content.name), bytes, diagnostics);
         let program = match translation {
-            Some(translation) => read_translated(&source, translation),
-            None => protocol::read(&source),
+            Some(translation) => parse_translated_protocol(&source, translation),
+            None => protocol::compile(&source),
         };
 
         let program = program.map_err(|errors| diagnostics.extend(errors));
@@ -526,25 +536,25 @@ fn protocols(
 }
 
 /// Parses a protocol with its texts translated.
-fn read_translated(
+fn parse_translated_protocol(
     source: &Arc<Source>,
     translation: &Translation,
 ) -> Result<Program, Diagnostics> {
-    let span = source.place(0..0);
-    let source = protocol::with_texts(source, |text| {
-        protocol::as_text(&translation.text_at(text, &span))
+    let span = source.span(0..0);
+    let source = protocol::map_string_literals(source, |text| {
+        protocol::sanitize_literal(&translation.translate_at(text, &span))
     });
-    let mut program = protocol::read(&source)?;
+    let mut program = protocol::compile(&source)?;
 
     let words = program.words.iter().map(|word| word.replace('_', " "));
     program.translated_words = words
-        .map(|word| translation.text_at(&word, &span))
+        .map(|word| translation.translate_at(&word, &span))
         .collect();
     Ok(program)
 }
 
 /// Returns all role names of a deck, in order of first use by its scenes and then its protocols.
-fn roles(scenes: &[Scene], protocols: &Protocols) -> Vec<String> {
+fn collect_role_names(scenes: &[Scene], protocols: &Protocols) -> Vec<String> {
     let cast = scenes
         .iter()
         .flat_map(|scene| scene.cast.roles.iter().map(|(role, _)| role));
@@ -561,27 +571,31 @@ fn roles(scenes: &[Scene], protocols: &Protocols) -> Vec<String> {
 }
 
 /// Returns the tags of the languages that have a table in the folder `translations`.
-pub fn languages(content: &Folder) -> BTreeSet<&str> {
+pub fn translation_languages(content: &Folder) -> BTreeSet<&str> {
     let names = content
         .files
         .keys()
-        .filter_map(|name| name.strip_prefix(TRANSLATIONS));
+        .filter_map(|name| name.strip_prefix(TRANSLATIONS_DIR));
     // A copy may be called `de (1).csv`.
     names
-        .filter(|name| is_table(name))
+        .filter(|name| has_table_extension(name))
         .filter_map(|name| name.split(['.', ' ']).next())
         .collect()
 }
 
-fn is_table(file_name: &str) -> bool {
+fn has_table_extension(file_name: &str) -> bool {
     let extension = file_name.rsplit('.').next().unwrap_or_default();
-    TABLES.contains(&extension.to_lowercase().as_str())
+    TABLE_EXTENSIONS.contains(&extension.to_lowercase().as_str())
 }
 
 /// Warns about translations in an unsupported format, such as Excel's `de.txt`.
-pub fn unread_translations(content: &Folder, diagnostics: &mut Diagnostics) {
-    for path in content.files.keys().filter(|path| !is_table(path)) {
-        let name = path.strip_prefix(TRANSLATIONS);
+pub fn warn_about_ignored_translations(content: &Folder, diagnostics: &mut Diagnostics) {
+    for path in content
+        .files
+        .keys()
+        .filter(|path| !has_table_extension(path))
+    {
+        let name = path.strip_prefix(TRANSLATIONS_DIR);
         let language = name.and_then(|name| name.split(['.', ' ']).next());
         // Unlike a `readme.txt`, a translation begins with a language code.
         let is_code =
@@ -590,62 +604,63 @@ pub fn unread_translations(content: &Folder, diagnostics: &mut Diagnostics) {
             continue;
         };
 
-        let table = format!("{TRANSLATIONS}{language}");
-        let help = remedy(path, &table).unwrap_or(format!("rename it to `{table}.tsv`"));
+        let table = format!("{TRANSLATIONS_DIR}{language}");
+        let help =
+            table_conversion_hint(path, &table).unwrap_or(format!("rename it to `{table}.tsv`"));
         let file = Source::new(format!("{}/{path}", content.name), "");
-        let warning = Diagnostic::warning(file.place(0..0), "this translation is not read");
+        let warning = Diagnostic::warning(file.span(0..0), "this translation is not read");
         diagnostics.push(warning.help(help));
     }
 }
 
 /// Parses the translation into `language`. Reports an error if there is none.
-pub fn translation(
+pub fn load_translation(
     content: &Folder,
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Translation> {
-    let name = format!("{TRANSLATIONS}{language}");
-    let table = table(content, &name, language, diagnostics)?;
-    Some(Translation::read(language, &table, diagnostics))
+    let name = format!("{TRANSLATIONS_DIR}{language}");
+    let table = load_table(content, &name, language, diagnostics)?;
+    Some(Translation::parse(language, &table, diagnostics))
 }
 
 /// Returns the possible file names of the table `name`, in order of precedence.
-fn table_files(name: &str) -> [String; 5] {
-    TABLES.map(|extension| format!("{name}.{extension}"))
+fn table_file_candidates(name: &str) -> [String; 5] {
+    TABLE_EXTENSIONS.map(|extension| format!("{name}.{extension}"))
 }
 
 /// Returns the name of the file from which the table `name` is read.
-pub fn table_file(content: &Folder, name: &str) -> Option<String> {
-    table_files(name)
+pub fn find_table_file(content: &Folder, name: &str) -> Option<String> {
+    table_file_candidates(name)
         .into_iter()
         .find(|file| content.files.contains_key(file))
 }
 
 /// Loads the table `name`, and warns about other files that seem to be the same table. Spreadsheet
 /// cells are formatted for `language`.
-pub fn table(
+pub fn load_table(
     content: &Folder,
     name: &str,
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
-    let candidates = table_files(name);
+    let candidates = table_file_candidates(name);
     let mut existing = candidates
         .iter()
         .filter(|name| content.files.contains_key(*name));
     let Some(first) = existing.next() else {
-        return source(content, &candidates[0], diagnostics);
+        return load_required_file(content, &candidates[0], diagnostics);
     };
 
     let keep = "keep only the one that you edit";
     let copies = content
         .files
         .keys()
-        .filter(|other| !candidates.contains(other) && is_copy(other, name));
+        .filter(|other| !candidates.contains(other) && is_copy_of_table(other, name));
     let others = existing.map(|other| (other, keep.to_string()));
 
     let copies = copies.map(|other| {
-        let help = match remedy(other, name) {
+        let help = match table_conversion_hint(other, name) {
             Some(hint) => format!("{keep}; to read this one, remove `{first}` and {hint}"),
             None => keep.to_string(),
         };
@@ -655,34 +670,38 @@ pub fn table(
     for (other, help) in others.chain(copies) {
         let unread = Source::new(format!("{}/{other}", content.name), "");
         let message = format!("this table is not read, because there is also `{first}`");
-        diagnostics.push(Diagnostic::warning(unread.place(0..0), message).help(help));
+        diagnostics.push(Diagnostic::warning(unread.span(0..0), message).help(help));
     }
 
-    if sheet::ENDINGS
+    if sheet::EXTENSIONS
         .iter()
         .any(|extension| first.ends_with(extension))
     {
         let path = format!("{}/{first}", content.name);
-        sheet::read(&path, &content.files[first], language, diagnostics)
+        sheet::read_spreadsheet(&path, &content.files[first], language, diagnostics)
     } else {
-        source(content, first, diagnostics)
+        load_required_file(content, first, diagnostics)
     }
 }
 
 /// Returns the text of a required file. Reports an error if it is missing.
-pub fn source(content: &Folder, name: &str, diagnostics: &mut Diagnostics) -> Option<Arc<Source>> {
+pub fn load_required_file(
+    content: &Folder,
+    name: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<Arc<Source>> {
     let path = format!("{}/{name}", content.name);
     if let Some(bytes) = content.files.get(name) {
-        return Some(Source::read(&path, bytes, diagnostics));
+        return Some(Source::from_bytes(&path, bytes, diagnostics));
     }
 
     let empty_source = Source::new(path.as_str(), "");
-    let missing = Diagnostic::mistake(empty_source.place(0..0), format!("`{path}` is missing"));
+    let missing = Diagnostic::error(empty_source.span(0..0), format!("`{path}` is missing"));
 
     let language = name
-        .strip_prefix(TRANSLATIONS)
+        .strip_prefix(TRANSLATIONS_DIR)
         .and_then(|name| name.split('.').next());
-    let help = match (misnamed(content, name), language) {
+    let help = match (suggest_file_rename(content, name), language) {
         (Some(help), _) => help,
         (None, Some(language)) => format!("`synod translate {language}` makes it"),
         (None, None) => "`synod new DIR` makes a deck to start from".to_string(),
@@ -693,7 +712,7 @@ pub fn source(content: &Folder, name: &str, diagnostics: &mut Diagnostics) -> Op
 
 /// Returns a hint if another file is probably meant to be `name`: it has nearly this name, or is
 /// the only table.
-fn misnamed(content: &Folder, name: &str) -> Option<String> {
+fn suggest_file_rename(content: &Folder, name: &str) -> Option<String> {
     let (stem, extension) = name.rsplit_once('.')?;
     if extension == "toml" {
         let is_near = |other: &&String| other.to_lowercase().starts_with(name);
@@ -706,14 +725,14 @@ fn misnamed(content: &Folder, name: &str) -> Option<String> {
     let folder = stem.rfind('/').map_or("", |end| &stem[..=end]);
     let mut tables = content.files.keys().filter(|other| {
         let rest = other.strip_prefix(folder);
-        rest.is_some_and(|rest| !rest.contains('/')) && meant(other).is_some()
+        rest.is_some_and(|rest| !rest.contains('/')) && intended_table_extension(other).is_some()
     });
     let other = tables
         .clone()
-        .find(|other| is_copy(other, stem))
+        .find(|other| is_copy_of_table(other, stem))
         .or_else(|| tables.next().filter(|_| folder.is_empty()));
     if let Some(other) = other {
-        return remedy(other, stem);
+        return table_conversion_hint(other, stem);
     }
 
     // Excel saves tab-separated tables as `.txt`, but so many other files have that extension that
@@ -726,21 +745,25 @@ fn misnamed(content: &Folder, name: &str) -> Option<String> {
 
 /// Returns whether a file seems to be a copy of the table `name`: `slides (1).csv`,
 /// `Lecture - slides.csv`, `slides.xlsx.csv`.
-fn is_copy(file: &str, name: &str) -> bool {
+fn is_copy_of_table(file: &str, name: &str) -> bool {
     let (folder, name) = name.split_at(name.rfind('/').map_or(0, |end| end + 1));
     let file = file.strip_prefix(folder).unwrap_or_default();
 
     let lower = file.to_lowercase();
     let mut words = lower.split(|letter: char| !letter.is_alphanumeric() && letter != '/');
-    meant(file).is_some() && words.any(|word| word == name.to_lowercase())
+    intended_table_extension(file).is_some() && words.any(|word| word == name.to_lowercase())
 }
 
 /// Returns the extension that a table file should have, or an empty string if it has to be
 /// converted by another program. Returns `None` if the file is not a table.
-fn meant(file: &str) -> Option<&'static str> {
+fn intended_table_extension(file: &str) -> Option<&'static str> {
     let lower = file.to_lowercase();
     let mut extensions = lower.rsplit('.');
-    let known = |extension: &str| TABLES.into_iter().find(|known| *known == extension);
+    let known = |extension: &str| {
+        TABLE_EXTENSIONS
+            .into_iter()
+            .find(|known| *known == extension)
+    };
     match extensions.next()? {
         "xls" | "xlsb" | "xltx" | "fods" | "ots" | "numbers" | "gsheet" => Some(""),
         "tab" | "slides" => Some("tsv"),
@@ -757,8 +780,8 @@ fn meant(file: &str) -> Option<&'static str> {
 }
 
 /// Returns a hint on how to turn `file` into the table `name`.
-fn remedy(file: &str, name: &str) -> Option<String> {
-    Some(match meant(file)? {
+fn table_conversion_hint(file: &str, name: &str) -> Option<String> {
+    Some(match intended_table_extension(file)? {
         "" => {
             format!("open `{file}` in its program, and save it as an Excel workbook, `{name}.xlsx`")
         }
@@ -768,26 +791,26 @@ fn remedy(file: &str, name: &str) -> Option<String> {
 
 /// Returns the built-in templates, overridden and extended by the deck's own. Warns about those
 /// that no page uses.
-pub fn template_files(
+pub fn merge_templates(
     deck_templates: &Folder,
     diagnostics: &mut Diagnostics,
 ) -> built_in::TemplateFiles {
-    let mut files: built_in::TemplateFiles = built_in::sources();
+    let mut files: built_in::TemplateFiles = built_in::template_files();
     let has_bundles = deck_templates
         .files
         .keys()
         .any(|path| path.starts_with("bundles/"));
     for (path, bytes) in &deck_templates.files {
-        let source = Source::read(
+        let source = Source::from_bytes(
             &format!("{}/{path}", deck_templates.name),
             bytes,
             diagnostics,
         );
-        if !files.contains_key(path) && !is_used(deck_templates, path) {
+        if !files.contains_key(path) && !is_extra_template_used(deck_templates, path) {
             // A deck may keep the source modules of its bundles beside them.
             let is_module = path.ends_with(".js") && !path.starts_with("bundles/");
             if !is_module || !has_bundles {
-                diagnostics.push(unused(&source, path, is_module, &files));
+                diagnostics.push(unused_template_warning(&source, path, is_module, &files));
             }
         } else if files.get(path).is_none_or(|ours| ours.text != source.text) {
             // An unchanged copy keeps counting as built in.
@@ -798,7 +821,7 @@ pub fn template_files(
 }
 
 /// Returns whether pages use a deck's template that has no built-in counterpart.
-fn is_used(deck_templates: &Folder, path: &str) -> bool {
+fn is_extra_template_used(deck_templates: &Folder, path: &str) -> bool {
     let is_partial = path.starts_with("partials/");
     path.starts_with("theme/")
         || path.starts_with("words/")
@@ -806,10 +829,10 @@ fn is_used(deck_templates: &Folder, path: &str) -> bool {
             && deck_templates
                 .files
                 .values()
-                .any(|text| includes(text, path))
+                .any(|text| mentions_path(text, path))
 }
 
-fn unused(
+fn unused_template_warning(
     source: &Arc<Source>,
     path: &str,
     is_module: bool,
@@ -820,14 +843,14 @@ fn unused(
          `bundles/player.js`"
             .into()
     } else {
-        suggest::remedy(path, known.keys().map(String::as_str))
+        suggest::unknown_name_help(path, known.keys().map(String::as_str))
     };
     let message = format!("no page uses `{path}`");
-    Diagnostic::warning(source.place(0..0), message).help(remedy)
+    Diagnostic::warning(source.span(0..0), message).help(remedy)
 }
 
 /// Returns whether the text of a template contains the path of another one.
-fn includes(text: &[u8], path: &str) -> bool {
+fn mentions_path(text: &[u8], path: &str) -> bool {
     text.windows(path.len())
         .any(|window| window == path.as_bytes())
 }

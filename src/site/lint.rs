@@ -10,9 +10,9 @@ use crate::deck::slides::Slide;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::draw::measure::WordWidths;
 use crate::draw::stage;
-use crate::draw::theme::colours;
+use crate::draw::theme::parse_theme_colours;
 use crate::page::fit;
-use crate::page::slide::{length, points};
+use crate::page::slide::{count_incremental_items, length_class};
 use crate::protocol::program::{Rule, Trigger};
 use crate::protocol::show;
 use crate::protocol::value::{ActorId, Value};
@@ -28,7 +28,7 @@ use std::sync::Arc;
 /// The minimum contrast between text and its background (WCAG 2.2, 1.4.3).
 const CONTRAST_MIN: f64 = 4.5;
 /// The background colours of a theme, each with the text colours used on it.
-const PAIRS: [(&str, &[&str]); 3] = [
+const COLOUR_PAIRS: [(&str, &[&str]); 3] = [
     ("paper", &["ink", "muted", "alarm"]),
     (
         "surface",
@@ -46,23 +46,23 @@ const PAIRS: [(&str, &[&str]); 3] = [
 ];
 
 /// Warns about slides, texts and scenes that readers cannot see, or not without scrolling.
-pub fn unseen(
+pub fn warn_about_hidden_content(
     deck: &Deck,
     slide_scenes: &[Option<&Scene>],
     scenes: &[Scene],
     diagnostics: &mut Diagnostics,
 ) {
-    dead_ends(deck, diagnostics);
-    cover(&deck.slides[0], slide_scenes[0], diagnostics);
+    warn_about_dead_ends(deck, diagnostics);
+    warn_about_ignored_cover_parts(&deck.slides[0], slide_scenes[0], diagnostics);
     for (slide, scene) in deck.slides.iter().zip(slide_scenes) {
-        caption(slide, *scene, diagnostics);
-        at_once(slide, *scene, diagnostics);
+        warn_about_long_caption(slide, *scene, diagnostics);
+        warn_about_ineffective_reveal(slide, *scene, diagnostics);
     }
 
-    let shown = shown(deck);
+    let shown = used_scene_names(deck);
     let is_known = |name: &str| shown.contains(name) || deck.hidden_scenes.contains(name);
     for scene in scenes.iter().filter(|scene| !is_known(&scene.name)) {
-        let span = scene.place.clone();
+        let span = scene.span.clone();
         let message = format!("no slide shows the scene `{}`", scene.name);
         let help = "name it in the column `scene:string` of a slide, or remove it";
         diagnostics.push(Diagnostic::warning(span, message).help(help));
@@ -70,7 +70,7 @@ pub fn unseen(
 }
 
 /// Returns the names of the scenes that slides refer to.
-fn shown(deck: &Deck) -> BTreeSet<&str> {
+fn used_scene_names(deck: &Deck) -> BTreeSet<&str> {
     deck.slides
         .iter()
         .filter_map(|slide| slide.scene.as_deref())
@@ -78,43 +78,43 @@ fn shown(deck: &Deck) -> BTreeSet<&str> {
 }
 
 /// Runs the optional checks on the slides, scenes and theme of a deck.
-pub fn advise(
+pub fn run_optional_lints(
     deck: &Deck,
     scenes: &[Scene],
     theme: Option<&Arc<Source>>,
     diagnostics: &mut Diagnostics,
 ) {
     for slide in &deck.slides {
-        headline(slide, diagnostics);
+        warn_about_long_headline(slide, diagnostics);
     }
 
-    let shown = shown(deck);
+    let shown = used_scene_names(deck);
     let is_shown = |scene: &&Scene| shown.contains(scene.name.as_str());
     for scene in scenes.iter().filter(is_shown) {
-        crowded(scene, diagnostics);
+        warn_if_crowded(scene, diagnostics);
         if let Some(play) = &scene.play {
-            story(play, diagnostics);
-            long_answer(&play.answers, diagnostics);
+            lint_story(play, diagnostics);
+            warn_about_long_correct_answer(&play.answers, diagnostics);
         }
     }
 
-    absolute_answers(scenes, diagnostics);
+    warn_about_absolute_answers(scenes, diagnostics);
     if let Some(theme) = theme {
-        contrast(theme, diagnostics);
+        warn_about_low_contrast(theme, diagnostics);
     }
 }
 
 /// The smallest font size that an audience in a room can read, in pixels at 1280×720.
-const LETTERS_MIN: i32 = 16;
+const FONT_SIZE_MIN: i32 = 16;
 
 /// Warns if a picture is too crowded to be legible.
-fn crowded(scene: &Scene, diagnostics: &mut Diagnostics) {
-    let size = stage::letters(scene);
-    if size < LETTERS_MIN {
+fn warn_if_crowded(scene: &Scene, diagnostics: &mut Diagnostics) {
+    let size = stage::value_font_size_px(scene);
+    if size < FONT_SIZE_MIN {
         let message =
             format!("the values in this picture are about {size} pixels high at 1280×720");
         let help = "use a smaller cast, or show fewer and shorter registers";
-        diagnostics.push(Diagnostic::warning(scene.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
     }
 }
 
@@ -126,14 +126,14 @@ const SENTENCES_MAX: usize = 12;
 const BEAT_MS_MAX: u32 = 8_000;
 
 /// Warns about things that make a story hard to follow.
-fn story(play: &Play, diagnostics: &mut Diagnostics) {
+fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
     let mut start_ms = 0;
-    let beats = play.story.beats.iter().zip(&play.story.times.ends);
+    let beats = play.story.beats.iter().zip(&play.story.times.beat_ends_ms);
     for (index, (beat, end)) in beats.enumerate() {
         let duration_ms = end - std::mem::replace(&mut start_ms, *end);
         let Some(say) = &beat.say else { continue };
         let mut warn = |message: String, help: &str| {
-            diagnostics.push(Diagnostic::warning(say.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::warning(say.span.clone(), message).help(help));
         };
 
         let words = beat.text.split_whitespace().count();
@@ -164,9 +164,9 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
         }
 
         let waits_for_rest = beat.until.iter().any(|until| matches!(until, Until::Rest));
-        if waits_for_rest && play.story.events_of(index).is_empty() {
+        if waits_for_rest && play.story.events_of_beat(index).is_empty() {
             let message = "nothing happens during this sentence, although it waits for `rest`";
-            let help = match awaited(play, index) {
+            let help = match find_timed_action_after_beat(play, index) {
                 Some(action) => format!(
                     "no message was under way, but an actor waits for time; to see it act, write \
                      `until = \"{action}\"`"
@@ -178,7 +178,7 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
             warn(message.to_string(), &help);
         }
 
-        for actor in idle(play, index) {
+        for actor in mentioned_idle_actors(play, index) {
             let message = format!("this sentence names {actor}, which does nothing in it");
             warn(
                 message,
@@ -190,43 +190,46 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
 
 /// Returns an action with an `after` delay that is enabled at the end of a beat, in the syntax of
 /// `until`.
-fn awaited(play: &Play, beat_index: usize) -> Option<String> {
+fn find_timed_action_after_beat(play: &Play, beat_index: usize) -> Option<String> {
     let mut world = play.opening.clone();
     let n_events: usize = (0..=beat_index)
-        .map(|beat_index| play.story.events_of(beat_index).len())
+        .map(|beat_index| play.story.events_of_beat(beat_index).len())
         .sum();
     for event in &play.story.events()[..n_events] {
         world.apply(play.rules(), event.step).ok()?;
     }
 
     let mut actors = play.cluster.actors();
-    actors.find_map(|actor| timed_action(play, &world, actor))
+    actors.find_map(|actor| find_enabled_timed_action(play, &world, actor))
 }
 
 /// Returns an enabled action of `actor` with an `after` delay, as `actor: action`.
-fn timed_action(play: &Play, world: &World, actor: ActorId) -> Option<String> {
+fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Option<String> {
     if !world.actors[usize::from(actor.0)].alive {
         return None;
     }
 
-    let role = &play.program.roles[play.cluster.role(actor)];
-    let enabled = world.acting(play.rules(), actor).enabled().ok()?;
+    let role = &play.program.roles[play.cluster.role_of(actor)];
+    let enabled = world
+        .actor_context(play.rules(), actor)
+        .enabled_actions()
+        .ok()?;
     let rules = enabled.iter().map(|choice| &role.rules[choice.rule]);
     let action = rules
         .filter(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }))
-        .find_map(Rule::action)?;
+        .find_map(Rule::action_name)?;
 
-    let name = show::written(&play.program, &play.cluster, actor);
+    let name = show::actor_source_name(&play.program, &play.cluster, actor);
     Some(format!("{name}: {action}"))
 }
 
 /// Returns the names of the actors that a sentence mentions although they do nothing in its beat
 /// and the beat does not wait for them. A beat about something that never happens is exempt,
 /// because idleness may be its point.
-fn idle(play: &Play, beat_index: usize) -> Vec<String> {
+fn mentioned_idle_actors(play: &Play, beat_index: usize) -> Vec<String> {
     let (beat, events) = (
         &play.story.beats[beat_index],
-        play.story.events_of(beat_index),
+        play.story.events_of_beat(beat_index),
     );
     let is_never = |until: &Until| matches!(until, Until::Never(_));
     if events.is_empty() || beat.until.iter().any(is_never) {
@@ -235,22 +238,27 @@ fn idle(play: &Play, beat_index: usize) -> Vec<String> {
 
     let idle = play.cluster.actors().filter(|actor| {
         let mut events = events.iter();
-        !beat.look.contains(actor) && !events.any(|event| takes_part(*actor, event))
+        !beat.look.contains(actor) && !events.any(|event| is_involved_in_event(*actor, event))
     });
     let text = beat.text.to_lowercase();
-    idle.map(|actor| show::actor(&play.program, &play.cluster, actor))
-        .filter(|name| names(&text, &name.to_lowercase()))
+    idle.map(|actor| show::actor_display_name(&play.program, &play.cluster, actor))
+        .filter(|name| contains_whole_word(&text, &name.to_lowercase()))
         .collect()
 }
 
-fn takes_part(actor: ActorId, Event { happened, .. }: &Event) -> bool {
+fn is_involved_in_event(
+    actor: ActorId,
+    Event {
+        outcome: happened, ..
+    }: &Event,
+) -> bool {
     let from = happened.envelope.as_ref().map(|envelope| envelope.from);
-    let is_chosen = happened.chosen == Some(Value::Actor(actor));
+    let is_chosen = happened.argument == Some(Value::Actor(actor));
     happened.actor == actor || from == Some(actor) || is_chosen
 }
 
 /// Returns whether `text` contains `name`, and not only as a part of another word.
-fn names(text: &str, name: &str) -> bool {
+fn contains_whole_word(text: &str, name: &str) -> bool {
     text.match_indices(name).any(|(offset, name)| {
         let (before, after) = (&text[..offset], &text[offset + name.len()..]);
         !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
@@ -259,10 +267,10 @@ fn names(text: &str, name: &str) -> bool {
 
 /// The correct answer may be this many characters longer than the longest other one, or 50% if that
 /// is more.
-const LONGER_MAX: usize = 10;
+const EXTRA_ANSWER_LENGTH_MAX: usize = 10;
 
 /// Warns if the correct answer is much longer than the others, which gives it away.
-fn long_answer(answers: &[Answer], diagnostics: &mut Diagnostics) {
+fn warn_about_long_correct_answer(answers: &[Answer], diagnostics: &mut Diagnostics) {
     let length = |answer: &Answer| answer.say.value.chars().count();
     let is_right = |answer: &&Answer| answer.is_right == Some(true);
     let Some(right) = answers.iter().find(is_right) else {
@@ -271,23 +279,25 @@ fn long_answer(answers: &[Answer], diagnostics: &mut Diagnostics) {
 
     let others = answers.iter().filter(|answer| !is_right(answer));
     let longest = others.map(length).max().unwrap_or_default();
-    let allowed = (longest + LONGER_MAX).max(longest * 3 / 2);
+    let allowed = (longest + EXTRA_ANSWER_LENGTH_MAX).max(longest * 3 / 2);
 
     if length(right) > allowed {
         let message = "the right answer is much longer than the others";
         let help = "readers can tell without thinking; shorten it, or say more in the others";
-        diagnostics.push(Diagnostic::warning(right.say.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(right.say.span.clone(), message).help(help));
     }
 }
 
 /// Words that quiz authors tend to use only in wrong answers.
-const ABSOLUTE: [&str; 2] = ["always", "never"];
+const ABSOLUTE_WORDS: [&str; 2] = ["always", "never"];
 
 /// Warns if several answers of a deck say “always” or “never”, and all of them are wrong.
-fn absolute_answers(scenes: &[Scene], diagnostics: &mut Diagnostics) {
+fn warn_about_absolute_answers(scenes: &[Scene], diagnostics: &mut Diagnostics) {
     let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
     let answers = plays.flat_map(|play| &play.answers);
-    let all: Vec<&Answer> = answers.filter(|answer| is_absolute(answer)).collect();
+    let all: Vec<&Answer> = answers
+        .filter(|answer| contains_absolute_word(answer))
+        .collect();
 
     let [first, others @ ..] = all.as_slice() else {
         return;
@@ -299,28 +309,35 @@ fn absolute_answers(scenes: &[Scene], diagnostics: &mut Diagnostics) {
     let message = "every answer that says “always” or “never” is wrong";
     let help = "readers notice that; ask something to which such an answer is right, or use other \
                 words";
-    let warning = Diagnostic::warning(first.say.place.clone(), message).help(help);
+    let warning = Diagnostic::warning(first.say.span.clone(), message).help(help);
     let also = |warning: Diagnostic, other: &&Answer| {
-        warning.also(other.say.place.clone(), "this one, too")
+        warning.with_related_span(other.say.span.clone(), "this one, too")
     };
     diagnostics.push(others.iter().fold(warning, also));
 }
 
-fn is_absolute(answer: &Answer) -> bool {
+fn contains_absolute_word(answer: &Answer) -> bool {
     let text = answer.say.value.to_lowercase();
     let mut words = text.split(|letter: char| !letter.is_alphanumeric());
-    words.any(|word| ABSOLUTE.contains(&word))
+    words.any(|word| ABSOLUTE_WORDS.contains(&word))
 }
 
 /// Warns about what the first slide ignores if it has no title, and so is the cover.
-fn cover(first_slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
+fn warn_about_ignored_cover_parts(
+    first_slide: &Slide,
+    scene: Option<&Scene>,
+    diagnostics: &mut Diagnostics,
+) {
     if !first_slide.title.text.is_empty() {
         return;
     }
     let has = |part: fn(&Play) -> bool| scene.and_then(|it| it.play.as_ref()).is_some_and(part);
     let parts = [
         ("the column `more`", !first_slide.more.html.is_empty()),
-        ("the sentences of `story`", has(|play| play.story.is_said())),
+        (
+            "the sentences of `story`",
+            has(|play| play.story.has_authored_sentences()),
+        ),
         ("`guess`", has(|play| !play.answers.is_empty())),
         ("`buttons`", has(|play| !play.controls.buttons.is_empty())),
         (
@@ -332,16 +349,18 @@ fn cover(first_slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnosti
     for (part, _) in parts.into_iter().filter(|(_, is_present)| *is_present) {
         let message = format!("a first slide without a title is the cover, which ignores {part}");
         let help = "give this slide a title, or insert an empty cover above it";
-        diagnostics.push(Diagnostic::warning(first_slide.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(first_slide.span.clone(), message).help(help));
     }
 }
 
 /// Warns about slides whose disabled buttons leave readers stuck.
-fn dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
+fn warn_about_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
     let last = deck.slides.len().saturating_sub(1);
     for (index, slide) in deck.slides.iter().enumerate() {
-        let (can_go_on, can_go_back) =
-            (slide.ways.on && index < last, slide.ways.back && index > 0);
+        let (can_go_on, can_go_back) = (
+            slide.navigation.next && index < last,
+            slide.navigation.back && index > 0,
+        );
 
         let (message, help) = if !can_go_on && !can_go_back && last > 0 {
             (
@@ -356,16 +375,16 @@ fn dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
         } else {
             continue;
         };
-        diagnostics.push(Diagnostic::warning(slide.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
     }
 }
 
 /// The maximum number of lines in a headline that still leaves room for the picture.
 const HEADLINE_LINES_MAX: usize = 2;
 
-fn headline(slide: &Slide, diagnostics: &mut Diagnostics) {
+fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
     // The size and width of the headline in `templates/style/slide.css`, at 1280×720.
-    let n_lines = WordWidths::of(slide.name()).n_lines(38, 1184);
+    let n_lines = WordWidths::measure(slide.heading_text()).count_wrapped_lines(38, 1184);
 
     if n_lines > HEADLINE_LINES_MAX {
         let message = format!(
@@ -373,30 +392,34 @@ fn headline(slide: &Slide, diagnostics: &mut Diagnostics) {
              {HEADLINE_LINES_MAX}"
         );
         let help = "shorten it; what it explains can go into the caption";
-        diagnostics.push(Diagnostic::warning(slide.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
     }
 }
 
 /// Warns about a caption that makes readers scroll.
-fn caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
+fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     let Caption {
         html, text, images, ..
     } = &slide.caption;
     let fits = match scene {
-        Some(_) => fit::is_whole_under_picture(html, length(text)),
-        None => fit::is_whole(html, !images.is_empty()),
+        Some(_) => fit::fits_below_picture(html, length_class(text)),
+        None => fit::fits_below_headline(html, !images.is_empty()),
     };
 
     if !fits {
         let message = "at 1280×720, this text is longer than its place, and readers scroll";
         let help = "shorten it, or split the slide in two";
-        diagnostics.push(Diagnostic::warning(slide.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
     }
 }
 
 /// Warns if the author asks for points to appear one by one, but none does.
-fn at_once(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
-    if !slide.is_one_by_one || points(slide, scene) > 0 {
+fn warn_about_ineffective_reveal(
+    slide: &Slide,
+    scene: Option<&Scene>,
+    diagnostics: &mut Diagnostics,
+) {
+    if !slide.is_one_by_one || count_incremental_items(slide, scene) > 0 {
         return;
     }
 
@@ -411,11 +434,11 @@ fn at_once(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) 
             "begin each line in the column `subtitle` with `- `",
         )
     };
-    diagnostics.push(Diagnostic::warning(slide.place.clone(), message).help(help));
+    diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
 }
 
 /// Parses `#rrggbb` or `#rgb` into red, green and blue.
-fn hex(colour: &str) -> Option<[u8; 3]> {
+fn parse_hex_colour(colour: &str) -> Option<[u8; 3]> {
     let digits = colour.strip_prefix('#')?;
     let digits: String = match digits.len() {
         3 => digits.chars().flat_map(|digit| [digit, digit]).collect(),
@@ -428,19 +451,19 @@ fn hex(colour: &str) -> Option<[u8; 3]> {
 }
 
 /// Warns about text colours with too little contrast, in light and in dark mode.
-fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
-    let colours = colours(&theme.text);
-    for (ground, texts) in PAIRS {
+fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
+    let colours = parse_theme_colours(&theme.text);
+    for (ground, texts) in COLOUR_PAIRS {
         for text in texts {
             let (Some(background), Some(foreground)) = (colours.get(ground), colours.get(text))
             else {
                 continue;
             };
             for (mode_index, mode) in ["light", "dark"].into_iter().enumerate() {
-                let span = theme.place(foreground.at.clone());
+                let span = theme.span(foreground.range.clone());
                 let (Some(background), Some(foreground)) = (
-                    hex(&background.modes[mode_index]),
-                    hex(&foreground.modes[mode_index]),
+                    parse_hex_colour(&background.modes[mode_index]),
+                    parse_hex_colour(&foreground.modes[mode_index]),
                 ) else {
                     let message = format!("the contrast of `{text}` on `{ground}` is not checked");
                     let help = "write colours as `#rrggbb`";
@@ -448,7 +471,7 @@ fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
                     break;
                 };
 
-                let ratio = ratio(background, foreground);
+                let ratio = contrast_ratio(background, foreground);
                 if ratio < CONTRAST_MIN {
                     let message = format!(
                         "`{text}` on `{ground}` has a contrast of {ratio:.1} to 1 in {mode} colours"
@@ -462,13 +485,13 @@ fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the contrast ratio of two colours, from 1 to 21. The formula is that of WCAG 2.2.
-fn ratio(first: [u8; 3], second: [u8; 3]) -> f64 {
-    let (first, second) = (luminance(first), luminance(second));
+fn contrast_ratio(first: [u8; 3], second: [u8; 3]) -> f64 {
+    let (first, second) = (relative_luminance(first), relative_luminance(second));
     (first.max(second) + 0.05) / (first.min(second) + 0.05)
 }
 
 /// Returns the relative luminance of an sRGB colour. The constants are those of WCAG 2.2.
-fn luminance(colour: [u8; 3]) -> f64 {
+fn relative_luminance(colour: [u8; 3]) -> f64 {
     let linear = colour.map(|channel| {
         let channel = f64::from(channel) / 255.0;
         if channel <= 0.04045 {
@@ -482,21 +505,21 @@ fn luminance(colour: [u8; 3]) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{hex, ratio};
+    use super::{contrast_ratio, parse_hex_colour};
 
     #[test]
-    fn contrast_is_what_the_guidelines_say() {
+    fn contrast_ratios_match_wcag() {
         // Black on white, and the greys just above and just below the minimum of 4.5.
         for (one, other, expected) in [
             ("#000", "#ffffff", 21.0),
             ("#767676", "#fff", 4.54),
             ("#777", "#fff", 4.48),
         ] {
-            let colour = |text| hex(text).expect("it is a colour");
-            let ratio = ratio(colour(one), colour(other));
+            let colour = |text| parse_hex_colour(text).expect("it is a colour");
+            let ratio = contrast_ratio(colour(one), colour(other));
             assert!((ratio - expected).abs() < 0.01, "{one} on {other}: {ratio}");
         }
-        assert_eq!(hex("red"), None);
-        assert_eq!(hex("#12"), None);
+        assert_eq!(parse_hex_colour("red"), None);
+        assert_eq!(parse_hex_colour("#12"), None);
     }
 }

@@ -8,7 +8,7 @@ mod seen;
 use crate::checker::threads;
 use crate::deck::slides::Slide;
 use crate::deck::{self, Deck, settings};
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, any_mistake, suggest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, has_errors, suggest};
 use crate::draw::animation;
 use crate::page::built_in;
 use crate::page::contents::Contents;
@@ -16,18 +16,18 @@ use crate::page::context::{Card, OtherLanguage};
 use crate::page::front;
 use crate::page::overview;
 use crate::page::picture;
-use crate::page::policy::Sealed;
+use crate::page::policy::FinishedPage;
 use crate::page::series::Series;
-use crate::page::slide::Pages;
+use crate::page::slide::PageRenderer;
 use crate::page::templates::{self, Templates};
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::site::content::Content;
-use crate::site::seen::{FirstSeen, Seen};
+use crate::site::seen::{FirstUse, FirstUseIndex};
 use crate::table::translation::Translation;
-use crate::verify::Searches;
+use crate::verify::SearchMode;
 use crate::verify::cache::ResultCache;
-use crate::verify::session::News;
+use crate::verify::session::SearchEvent;
 use crate::words;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -54,16 +54,16 @@ pub struct Inputs {
     /// [`crate::verify::cache::ResultCache::write`].
     pub checks: String,
     /// The build options.
-    pub extras: Extras,
+    pub extras: BuildOptions,
     /// Whether to run searches that have no cached result.
-    pub searches: Searches,
+    pub searches: SearchMode,
     /// Its position among several decks, if it is built with others.
     pub series: Option<Series>,
 }
 
 impl Inputs {
     /// Returns the names and contents of the files that searches depend on.
-    pub fn searched(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
+    pub fn search_input_files(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
         self.content
             .files
             .iter()
@@ -73,7 +73,7 @@ impl Inputs {
 
 /// The optional parts of a build.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Extras {
+pub struct BuildOptions {
     /// Whether to include speaker notes in the presenter window and the printout.
     pub notes: bool,
     /// Whether to build `deck.html`, which has all slides in one document.
@@ -136,7 +136,7 @@ pub enum Progress<'a> {
         of: usize,
     },
     /// A search has made progress or has finished.
-    Searches(News<'a>),
+    Searches(SearchEvent<'a>),
     /// All searches for one language of the deck have finished.
     Searched {
         /// The cacheable results, even if other searches have found errors.
@@ -147,18 +147,18 @@ pub enum Progress<'a> {
 }
 
 /// A callback for the progress of a build. It can cancel the searches by returning `Break`.
-pub type OnBuild<'a> = dyn FnMut(Progress<'_>) -> ControlFlow<()> + 'a;
+pub type ProgressCallback<'a> = dyn FnMut(Progress<'_>) -> ControlFlow<()> + 'a;
 
 /// Builds a deck in all its languages and reports to `on_progress` regularly. Adds errors and
 /// warnings to `diagnostics`; returns `None` if there is an error.
 pub fn build(
     inputs: &Inputs,
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let mut site = build_in(inputs, None, "", on_progress, diagnostics)?;
-    content::unread_translations(&inputs.content, diagnostics);
-    let languages = content::languages(&inputs.content);
+    let mut site = build_one_language(inputs, None, "", on_progress, diagnostics)?;
+    content::warn_about_ignored_translations(&inputs.content, diagnostics);
+    let languages = content::translation_languages(&inputs.content);
     if !languages.is_empty() {
         // Translations reuse the search results. They lie in subfolders, so they do not link to the
         // other decks of a series.
@@ -170,7 +170,7 @@ pub fn build(
 
         for language in languages {
             let original_language = &site.card.language;
-            let translated = translated(
+            let translated = build_translation(
                 &inputs,
                 language,
                 original_language,
@@ -185,18 +185,18 @@ pub fn build(
 
 /// Builds a translation of a deck. Reports only errors, and warnings about the translation itself:
 /// the deck's own warnings have been reported already.
-fn translated(
+fn build_translation(
     inputs: &Inputs,
     language: &str,
     original_language: &str,
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
     let mut all_diagnostics = Diagnostics::new();
-    let translation = content::translation(&inputs.content, language, &mut all_diagnostics)
-        .filter(|_| !any_mistake(&all_diagnostics));
+    let translation = content::load_translation(&inputs.content, language, &mut all_diagnostics)
+        .filter(|_| !has_errors(&all_diagnostics));
     let site = translation.and_then(|translation| {
-        let site = build_in(
+        let site = build_one_language(
             inputs,
             Some(&translation),
             original_language,
@@ -204,21 +204,20 @@ fn translated(
             &mut all_diagnostics,
         );
         if inputs.extras.advice {
-            translation.advise(&mut all_diagnostics);
+            translation.report_missing_and_unused(&mut all_diagnostics);
         }
         site
     });
 
-    let folder = format!("{}/{}", inputs.content.name, content::TRANSLATIONS);
+    let folder = format!("{}/{}", inputs.content.name, content::TRANSLATIONS_DIR);
     diagnostics.extend(all_diagnostics.into_iter().filter(|diagnostic| {
-        diagnostic.severity == Severity::Mistake
-            || diagnostic.place.source.path.starts_with(&folder)
+        diagnostic.severity == Severity::Error || diagnostic.place.source.path.starts_with(&folder)
     }));
     site
 }
 
 /// Returns links to the deck in each language except the one being built.
-fn other_languages(
+fn other_language_links(
     inputs: &Inputs,
     translation: Option<&Translation>,
     original_language: &str,
@@ -227,7 +226,7 @@ fn other_languages(
     let to_root = if translation.is_some() { "../" } else { "" };
     let current = translation.map_or(original_language, |translation| &translation.language);
 
-    let others = content::languages(&inputs.content)
+    let others = content::translation_languages(&inputs.content)
         .into_iter()
         .map(|tag| (tag, format!("{tag}/")));
     let all = [(original_language, String::new())]
@@ -244,7 +243,7 @@ fn other_languages(
 
 /// The texts that a translation lacks.
 #[derive(Debug, Default)]
-pub struct Untranslated {
+pub struct MissingTranslations {
     /// How many texts have no translation yet.
     pub n_texts: usize,
     /// The rows to add to the table, in the order of the slides. Each names the slide on which its
@@ -256,86 +255,92 @@ pub struct Untranslated {
 
 /// Finds the texts of a deck that have no translation into `language` yet. Adds errors to
 /// `diagnostics`.
-pub fn untranslated(
+pub fn find_missing_translations(
     inputs: &Inputs,
     language: &str,
     diagnostics: &mut Diagnostics,
-) -> Untranslated {
-    let is_new = !content::languages(&inputs.content).contains(language);
+) -> MissingTranslations {
+    let is_new = !content::translation_languages(&inputs.content).contains(language);
     let translation = if is_new {
         Some(Translation::empty(language, &Source::new("", "")))
     } else {
-        content::translation(&inputs.content, language, diagnostics)
+        content::load_translation(&inputs.content, language, diagnostics)
     };
     let Some(translation) = translation else {
-        return Untranslated::default();
+        return MissingTranslations::default();
     };
 
-    let files = content::template_files(&inputs.templates, diagnostics);
+    let files = content::merge_templates(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
     // The translation records each text that it is asked for and does not have.
-    let content = content::read(inputs, Some(&translation), &files, on_progress, diagnostics);
+    let content =
+        content::parse_and_verify(inputs, Some(&translation), &files, on_progress, diagnostics);
 
-    let first_uses = FirstSeen::of(&content);
-    let missing = translation.missing(|entry| first_uses.at(entry.place.as_ref()));
+    let first_uses = FirstUseIndex::from_content(&content);
+    let missing =
+        translation.missing_translations(|entry| first_uses.lookup_first_use(entry.span.as_ref()));
     let new = missing.iter().filter(|entry| !entry.is_listed);
-    let rows = new.map(|entry| match first_uses.at(entry.place.as_ref()) {
-        Seen::On(slide, _) => translation.row(&entry.text, &slide.to_string()),
-        _ => translation.row(&entry.text, ""),
-    });
+    let rows = new.map(
+        |entry| match first_uses.lookup_first_use(entry.span.as_ref()) {
+            FirstUse::OnSlide(slide, _) => {
+                translation.format_untranslated_row(&entry.text, &slide.to_string())
+            }
+            _ => translation.format_untranslated_row(&entry.text, ""),
+        },
+    );
 
-    Untranslated {
+    MissingTranslations {
         n_texts: missing.len(),
         rows: rows.collect(),
-        header: translation.header(),
+        header: translation.header_line(),
     }
 }
 
 /// Builds a deck in one language: that of `translation`, or else its own. `original_language` is
 /// used only with a translation.
-fn build_in(
+fn build_one_language(
     inputs: &Inputs,
     translation: Option<&Translation>,
     original_language: &str,
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let files = content::template_files(&inputs.templates, diagnostics);
-    let content = content::read(inputs, translation, &files, on_progress, diagnostics);
+    let files = content::merge_templates(&inputs.templates, diagnostics);
+    let content = content::parse_and_verify(inputs, translation, &files, on_progress, diagnostics);
     let Content {
         deck,
         looks,
         words,
         scenes,
-        kept,
-        unsearched,
+        search_cache: kept,
+        n_postponed: unsearched,
         ..
     } = content;
 
     let theme = deck
         .as_ref()
-        .map_or(deck::settings::THEME, |deck| &deck.settings.theme);
+        .map_or(deck::settings::DEFAULT_THEME, |deck| &deck.settings.theme);
     let templates = Templates::new(&files, theme, &words, diagnostics);
-    let deck = deck.filter(|_| !any_mistake(diagnostics))?;
+    let deck = deck.filter(|_| !has_errors(diagnostics))?;
 
     let all_scenes = &scenes;
-    let scenes = by_slide(&deck, all_scenes);
-    lint::unseen(&deck, &scenes, all_scenes, diagnostics);
+    let scenes = scenes_by_slide(&deck, all_scenes);
+    lint::warn_about_hidden_content(&deck, &scenes, all_scenes, diagnostics);
     if inputs.extras.advice {
-        let theme = files.get(&templates::theme(&deck.settings.theme));
-        lint::advise(&deck, all_scenes, theme, diagnostics);
+        let theme = files.get(&templates::theme_file_path(&deck.settings.theme));
+        lint::run_optional_lints(&deck, all_scenes, theme, diagnostics);
     }
 
-    let preview = preview(&deck, all_scenes, diagnostics);
+    let preview = choose_front_page_scene(&deck, all_scenes, diagnostics);
     let original_language = if translation.is_some() {
         original_language
     } else {
         &deck.settings.language
     };
-    let languages = other_languages(inputs, translation, original_language, &files);
-    let pages = Pages::new(&deck, &looks, &templates, inputs.series.as_ref(), languages);
+    let languages = other_language_links(inputs, translation, original_language, &files);
+    let pages = PageRenderer::new(&deck, &looks, &templates, inputs.series.as_ref(), languages);
 
-    let page_files = all_pages(
+    let page_files = render_all_pages(
         &pages,
         &deck,
         &scenes,
@@ -349,7 +354,7 @@ fn build_in(
     let previewed = deck.slides.iter().filter(|_| !address.is_empty());
     let site = Site {
         title: deck.settings.title.clone(),
-        card: pages.card(&scenes, preview),
+        card: pages.build_card(&scenes, preview),
         files: page_files,
         checks: kept.write(),
         unsearched,
@@ -357,55 +362,56 @@ fn build_in(
         address,
         translations: BTreeMap::new(),
     };
-    (!any_mistake(diagnostics)).then_some(site)
+    (!has_errors(diagnostics)).then_some(site)
 }
 
 /// Returns the title of a deck, or `None` if `deck.toml` is invalid, which [`build`] reports.
-pub fn title(inputs: &Inputs) -> Option<String> {
+pub fn parse_deck_title(inputs: &Inputs) -> Option<String> {
     let mut diagnostics = Diagnostics::new();
-    let source = content::source(&inputs.content, "deck.toml", &mut diagnostics)?;
-    settings::read(&source, &[], &[], &mut diagnostics).map(|settings| settings.title)
+    let source = content::load_required_file(&inputs.content, "deck.toml", &mut diagnostics)?;
+    settings::parse_deck_settings(&source, &[], &[], &mut diagnostics)
+        .map(|settings| settings.title)
 }
 
 /// Builds the front page of several decks from the folder name and card of each. It uses the theme
 /// and language of the first deck. Adds errors to `diagnostics`; returns `None` if there is one.
-pub fn front(
+pub fn build_front_page(
     own_templates: &Folder,
     title: &str,
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let files = content::template_files(own_templates, diagnostics);
+    let files = content::merge_templates(own_templates, diagnostics);
     let first = cards.first().map(|(_, card)| card);
-    let language = first.map_or(words::LANGUAGE, |card| &card.language);
-    let words = Arc::new(built_in::words(language, &files, diagnostics));
-    let theme = first.map_or(deck::settings::THEME, |card| &card.theme);
+    let language = first.map_or(words::DEFAULT_LANGUAGE, |card| &card.language);
+    let words = Arc::new(built_in::load_words(language, &files, diagnostics));
+    let theme = first.map_or(deck::settings::DEFAULT_THEME, |card| &card.theme);
     let templates = Templates::new(&files, theme, &words, diagnostics);
 
-    let page = front::page(&templates, title, cards, diagnostics)?;
+    let page = front::render_front_page(&templates, title, cards, diagnostics)?;
     let files = [("index.html".to_string(), page)].into();
     let site = Site {
         title: title.to_string(),
         files,
         ..Site::default()
     };
-    (!any_mistake(diagnostics)).then_some(site)
+    (!has_errors(diagnostics)).then_some(site)
 }
 
 /// Parses a deck and searches its protocols, without rendering pages. Adds errors and warnings to
 /// `diagnostics`.
-pub fn read_content(
+pub fn load_content(
     inputs: &Inputs,
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Content {
-    let files = content::template_files(&inputs.templates, diagnostics);
-    content::read(inputs, None, &files, on_progress, diagnostics)
+    let files = content::merge_templates(&inputs.templates, diagnostics);
+    content::parse_and_verify(inputs, None, &files, on_progress, diagnostics)
 }
 
 /// A scene as a self-contained animated SVG.
 #[derive(Debug)]
-pub struct Picture {
+pub struct AnimatedSvg {
     /// The SVG.
     pub svg: String,
     /// The duration of one loop, in milliseconds.
@@ -413,17 +419,17 @@ pub struct Picture {
 }
 
 /// The maximum duration of an animation, in seconds.
-const PICTURE_SECONDS_MAX: u32 = 120;
+const ANIMATION_SECONDS_MAX: u32 = 120;
 
 /// Renders the story of the scene `name` as an animated SVG, translated if `language` is given.
 /// Adds errors to `diagnostics`; returns `None` if there is one.
-pub fn picture(
+pub fn render_scene_animation(
     inputs: &Inputs,
     (name, language): (&str, Option<&str>),
     diagnostics: &mut Diagnostics,
-) -> Option<Picture> {
+) -> Option<AnimatedSvg> {
     let translation = match language {
-        Some(language) => Some(content::translation(
+        Some(language) => Some(content::load_translation(
             &inputs.content,
             language,
             diagnostics,
@@ -431,33 +437,31 @@ pub fn picture(
         None => None,
     };
 
-    let files = content::template_files(&inputs.templates, diagnostics);
+    let files = content::merge_templates(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
     let translation = translation.as_ref();
 
-    let content = content::read(inputs, translation, &files, on_progress, diagnostics);
-    let deck = content
-        .deck
-        .as_ref()
-        .filter(|_| !any_mistake(diagnostics))?;
-    let (scene, play) = content::playing(&content.scenes, name, &inputs.content, diagnostics)?;
+    let content = content::parse_and_verify(inputs, translation, &files, on_progress, diagnostics);
+    let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
+    let (scene, play) =
+        content::find_playable_scene(&content.scenes, name, &inputs.content, diagnostics)?;
 
-    if let Some((message, help)) = refused(name, play) {
-        diagnostics.push(Diagnostic::mistake(scene.place.clone(), message).help(help));
+    if let Some((message, help)) = animation_error(name, play) {
+        diagnostics.push(Diagnostic::error(scene.span.clone(), message).help(help));
         return None;
     }
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
-    let svg = picture::picture(deck, scene, play, &content.looks, &templates);
-    (!any_mistake(diagnostics)).then(|| Picture {
+    let svg = picture::render_animated_svg(deck, scene, play, &content.looks, &templates);
+    (!has_errors(diagnostics)).then(|| AnimatedSvg {
         svg,
-        length_ms: animation::length_ms(play),
+        length_ms: animation::loop_duration_ms(play),
     })
 }
 
 /// Returns an error message and a hint if a scene cannot be animated.
-fn refused(name: &str, play: &Play) -> Option<(String, String)> {
-    let seconds = animation::length_ms(play).div_ceil(1000);
+fn animation_error(name: &str, play: &Play) -> Option<(String, String)> {
+    let seconds = animation::loop_duration_ms(play).div_ceil(1000);
     if play.story.beats.is_empty() && play.find.is_some() {
         Some((
             format!("the run that `{name}` shows has not been found yet"),
@@ -468,9 +472,9 @@ fn refused(name: &str, play: &Play) -> Option<(String, String)> {
             format!("nothing happens in `{name}` until somebody clicks"),
             "give it a `story`, or a `demo`".to_string(),
         ))
-    } else if seconds > PICTURE_SECONDS_MAX {
+    } else if seconds > ANIMATION_SECONDS_MAX {
         Some((
-            format!("`{name}` takes {seconds} s, and a picture up to {PICTURE_SECONDS_MAX} s"),
+            format!("`{name}` takes {seconds} s, and a picture up to {ANIMATION_SECONDS_MAX} s"),
             format!("tell it in fewer sentences; `synod tell {name}` prints what happens"),
         ))
     } else {
@@ -480,18 +484,18 @@ fn refused(name: &str, play: &Play) -> Option<(String, String)> {
 
 /// Chooses the scene that represents the deck on the front page: the author's choice, or else the
 /// last of the scenes with the most beats.
-fn preview<'a>(
+fn choose_front_page_scene<'a>(
     deck: &Deck,
     scenes: &'a [Scene],
     diagnostics: &mut Diagnostics,
 ) -> Option<&'a Scene> {
-    let longest = || told(scenes).max_by_key(|(_, play)| play.story.beats.len());
+    let longest = || animatable_scenes(scenes).max_by_key(|(_, play)| play.story.beats.len());
     let Some(chosen) = &deck.settings.picture else {
         return longest().map(|(scene, _)| scene);
     };
 
     let is_chosen = |scene: &Scene| scene.name == chosen.value;
-    let chosen_scene = told(scenes).find(|(scene, _)| is_chosen(scene));
+    let chosen_scene = animatable_scenes(scenes).find(|(scene, _)| is_chosen(scene));
     // A scene whose run is still to be found by a search has no story yet, so we do not warn about
     // it.
     let is_searched = |scene: &Scene| scene.play.as_ref().is_some_and(|play| play.find.is_some());
@@ -500,27 +504,27 @@ fn preview<'a>(
     if chosen_scene.is_none() && !scenes_of_name.any(is_searched) {
         let name = &chosen.value;
         let message = format!("no scene called `{name}` has a story or demo to show");
-        let names = told(scenes).map(|(scene, _)| scene.name.as_str());
-        let warning = Diagnostic::warning(chosen.place.clone(), message);
-        diagnostics.push(warning.help(suggest::remedy(name, names)));
+        let names = animatable_scenes(scenes).map(|(scene, _)| scene.name.as_str());
+        let warning = Diagnostic::warning(chosen.span.clone(), message);
+        diagnostics.push(warning.help(suggest::unknown_name_help(name, names)));
     }
 
     chosen_scene.or_else(longest).map(|(scene, _)| scene)
 }
 
 /// Returns the scenes that have a story or a demo that is short enough to animate.
-fn told(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
+fn animatable_scenes(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
     let plays = scenes
         .iter()
         .filter_map(|scene| Some((scene, scene.play.as_ref()?)));
     plays.filter(|(_, play)| {
-        let seconds = animation::length_ms(play).div_ceil(1000);
-        !play.story.beats.is_empty() && seconds <= PICTURE_SECONDS_MAX
+        let seconds = animation::loop_duration_ms(play).div_ceil(1000);
+        !play.story.beats.is_empty() && seconds <= ANIMATION_SECONDS_MAX
     })
 }
 
 /// Returns the scene of each slide, in the order of the slides.
-fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
+fn scenes_by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
     let by_name: BTreeMap<&str, &Scene> = scenes
         .iter()
         .map(|scene| (scene.name.as_str(), scene))
@@ -530,22 +534,22 @@ fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
 }
 
 /// The file name and contents of a page.
-type Page = (String, Sealed);
+type NamedPage = (String, FinishedPage);
 
 /// Renders all pages of a deck, and returns them by file name.
-fn all_pages(
-    pages: &Pages<'_>,
+fn render_all_pages(
+    pages: &PageRenderer<'_>,
     deck: &Deck,
     scenes: &[Option<&Scene>],
-    options: Extras,
-    on_progress: &mut OnBuild<'_>,
+    options: BuildOptions,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<BTreeMap<String, Contents>> {
     // The other pages take as long as all slides together, so we render both in parallel.
-    let (slides, others) = both(
+    let (slides, others) = run_in_parallel(
         diagnostics,
-        |diagnostics| slides(pages, deck, scenes, on_progress, diagnostics),
-        |diagnostics| other_pages(pages, scenes, options.notes, diagnostics),
+        |diagnostics| render_slide_pages(pages, deck, scenes, on_progress, diagnostics),
+        |diagnostics| render_auxiliary_pages(pages, scenes, options.notes, diagnostics),
     );
     let (slides, mut others) = (slides?, others?);
 
@@ -554,7 +558,7 @@ fn all_pages(
         let inner = slides.iter().chain(overview);
         let inner = inner.map(|(name, page)| (&**name, page)).collect();
 
-        let single = pages.single(scenes, &inner, options.notes, diagnostics)?;
+        let single = pages.render_single_file(scenes, &inner, options.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
     }
 
@@ -563,20 +567,23 @@ fn all_pages(
 }
 
 /// Renders the page of each slide, and a redirect from its former name if it has one.
-fn slides(
-    pages: &Pages<'_>,
+fn render_slide_pages(
+    pages: &PageRenderer<'_>,
     deck: &Deck,
     scenes: &[Option<&Scene>],
-    on_progress: &mut OnBuild<'_>,
+    on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
-) -> Option<Vec<Page>> {
+) -> Option<Vec<NamedPage>> {
     let mut rendered = Vec::with_capacity(scenes.len());
     for (index, slide) in deck.slides.iter().enumerate() {
         // A template that fails for one slide would fail for the next one too, so stop at the
         // first.
-        rendered.push((slide.page.clone(), pages.slide(index, scenes, diagnostics)?));
+        rendered.push((
+            slide.page.clone(),
+            pages.render_slide(index, scenes, diagnostics)?,
+        ));
         if let Some(former) = &slide.former_page {
-            rendered.push((former.clone(), pages.moved(slide, diagnostics)?));
+            rendered.push((former.clone(), pages.render_redirect(slide, diagnostics)?));
         }
         let _ = on_progress(Progress::Pages {
             pages: index + 1,
@@ -587,31 +594,31 @@ fn slides(
 }
 
 /// Renders the overview, the presenter window and the printout.
-fn other_pages(
-    pages: &Pages<'_>,
+fn render_auxiliary_pages(
+    pages: &PageRenderer<'_>,
     scenes: &[Option<&Scene>],
     with_notes: bool,
     diagnostics: &mut Diagnostics,
-) -> Option<Vec<Page>> {
+) -> Option<Vec<NamedPage>> {
     Some(vec![
         (
             "overview.html".to_string(),
-            overview::overview(pages, scenes, diagnostics)?,
+            overview::render_overview(pages, scenes, diagnostics)?,
         ),
         (
             "present.html".to_string(),
-            pages.present(scenes, with_notes, diagnostics)?,
+            pages.render_presenter_page(scenes, with_notes, diagnostics)?,
         ),
         (
             "print.html".to_string(),
-            pages.paper(scenes, with_notes, diagnostics)?,
+            pages.render_print_page(scenes, with_notes, diagnostics)?,
         ),
     ])
 }
 
 /// Runs `first` on this thread and `second` on another one. The diagnostics of `first` come first,
 /// so their order does not depend on timing.
-fn both<A, B: Send>(
+fn run_in_parallel<A, B: Send>(
     diagnostics: &mut Diagnostics,
     first: impl FnOnce(&mut Diagnostics) -> A,
     second: impl FnOnce(&mut Diagnostics) -> B + Send,

@@ -4,14 +4,14 @@
 //! scenes. So these are only parsed again if another file has changed. Errors are not reported
 //! here: the whole build follows, and reports them.
 
-use crate::diagnostic::{Diagnostics, any_mistake};
+use crate::diagnostic::{Diagnostics, has_errors};
 use crate::page::built_in::TemplateFiles;
 use crate::page::contents::Contents;
-use crate::page::slide::Pages;
+use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
 use crate::page::wire::SceneMode;
 use crate::site::content::{self, Content};
-use crate::site::{Inputs, Progress, by_slide, other_languages};
+use crate::site::{Inputs, Progress, other_language_links, scenes_by_slide};
 use crate::table::translation::Translation;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -77,7 +77,7 @@ impl PreviewDeck {
     fn parse(inputs: &Inputs, language: Option<&str>) -> Option<PreviewDeck> {
         let mut diagnostics = Diagnostics::new();
         let translation = match language {
-            Some(tag) => Some(content::translation(
+            Some(tag) => Some(content::load_translation(
                 &inputs.content,
                 tag,
                 &mut diagnostics,
@@ -85,10 +85,10 @@ impl PreviewDeck {
             None => None,
         };
 
-        let files = content::template_files(&inputs.templates, &mut diagnostics);
-        let settings = content::settings(&inputs.content, &files, None, &mut diagnostics)?;
+        let files = content::merge_templates(&inputs.templates, &mut diagnostics);
+        let settings = content::load_settings(&inputs.content, &files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let content = content::read(
+        let content = content::parse_and_verify(
             inputs,
             translation.as_ref(),
             &files,
@@ -97,7 +97,7 @@ impl PreviewDeck {
         );
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
-        (!any_mistake(&diagnostics)).then(|| PreviewDeck {
+        (!has_errors(&diagnostics)).then(|| PreviewDeck {
             inputs: inputs.clone(),
             translation,
             deck_language: settings.language,
@@ -109,7 +109,7 @@ impl PreviewDeck {
 
     /// Returns whether `inputs` only need their table of slides to be parsed again.
     fn differs_only_in_slides(&self, inputs: &Inputs, language: Option<&str>) -> bool {
-        let table = content::table_file(&inputs.content, "slides");
+        let table = content::find_table_file(&inputs.content, "slides");
         let [before, now] = [&self.inputs, inputs].map(|inputs| {
             let files = inputs.content.files.iter();
             files.filter(|(name, _)| Some(*name) != table.as_ref())
@@ -127,8 +127,8 @@ impl PreviewDeck {
         // A translation records every lookup, so reusing ours would make it grow with every change.
         let translation = self
             .language()
-            .and_then(|tag| content::translation(&inputs.content, tag, &mut diagnostics));
-        let deck = content::read_slides(
+            .and_then(|tag| content::load_translation(&inputs.content, tag, &mut diagnostics));
+        let deck = content::reparse_slides(
             inputs,
             translation.as_ref(),
             &self.files,
@@ -137,7 +137,7 @@ impl PreviewDeck {
         );
 
         self.content.deck = deck;
-        (!any_mistake(&diagnostics)).then_some(self)
+        (!has_errors(&diagnostics)).then_some(self)
     }
 
     fn render_slides(
@@ -147,21 +147,21 @@ impl PreviewDeck {
     ) -> Option<BTreeMap<String, Contents>> {
         let Content { deck, looks, .. } = &self.content;
         let deck = deck.as_ref()?;
-        let scenes = by_slide(deck, &self.content.scenes);
+        let scenes = scenes_by_slide(deck, &self.content.scenes);
 
         let translation = self.translation.as_ref();
         let languages =
-            other_languages(&self.inputs, translation, &self.deck_language, &self.files);
+            other_language_links(&self.inputs, translation, &self.deck_language, &self.files);
         let series = self.inputs.series.as_ref();
-        let pages =
-            Pages::new(deck, looks, &self.templates, series, languages).with_scene_mode(mode);
+        let pages = PageRenderer::new(deck, looks, &self.templates, series, languages)
+            .with_scene_mode(mode);
 
         let rendered = paths.iter().filter_map(|path| {
             let (language, name) = split_language(path);
             let index = deck.slides.iter().position(|slide| slide.page == name);
             let index = index.filter(|_| language == self.language())?;
 
-            let page = pages.slide(index, &scenes, &mut Diagnostics::new())?;
+            let page = pages.render_slide(index, &scenes, &mut Diagnostics::new())?;
             Some((path.clone(), page.html))
         });
         Some(rendered.collect())

@@ -14,10 +14,10 @@ mod import;
 use crate::archive::{self, Files};
 use crate::deck::photo;
 use crate::diagnostic::{Diagnostics, Severity};
-use crate::site::{self, Extras, Inputs, Progress};
+use crate::site::{self, BuildOptions, Inputs, Progress};
 use crate::studio::api::{ExportFormat, StudioEvent, StudioRequest, StudioResponse};
-use crate::verify::Searches;
-use crate::verify::session::News;
+use crate::verify::SearchMode;
+use crate::verify::session::SearchEvent;
 use crate::workspace::Workspace;
 use crate::workspace::deck_files::{
     CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template,
@@ -73,7 +73,7 @@ impl Studio {
         on_event: &mut dyn FnMut(StudioEvent),
     ) -> (StudioResponse, Files) {
         let on_progress = &mut |progress: Progress<'_>| {
-            if let Progress::Searches(News::Search { of, states, .. }) = progress {
+            if let Progress::Searches(SearchEvent::Search { of, states, .. }) = progress {
                 let subject = of.to_string();
                 on_event(StudioEvent::Progress { subject, states });
             }
@@ -133,7 +133,7 @@ impl Studio {
 
     fn create_deck(&self, lesson_name: Option<&str>) -> (StudioResponse, Files) {
         let lesson = self.lessons.iter().find(|it| Some(it.name) == lesson_name);
-        let files = starter::files(lesson).into_iter();
+        let files = starter::new_deck_files(lesson).into_iter();
         let files = files.map(|(name, bytes)| (format!("{CONTENT_FOLDER}{name}"), bytes));
         (StudioResponse::Done, files.collect())
     }
@@ -146,7 +146,7 @@ impl Studio {
         self.workspace.update_inputs(|inputs| {
             for (path, bytes) in removed.chain(changed) {
                 // A Mac stores `ö` as two characters, and authors type it as one.
-                let path = photo::composed(&path);
+                let path = photo::normalize_to_nfc(&path);
                 if let Some(name) = path.strip_prefix(TEMPLATES_FOLDER) {
                     if is_style_or_words(name) {
                         set_file(&mut inputs.templates.files, name, bytes);
@@ -187,7 +187,7 @@ impl Studio {
 
         let response = StudioResponse::Build {
             status: self.live_deck.status(),
-            title: site::title(self.workspace.inputs()),
+            title: site::parse_deck_title(self.workspace.inputs()),
             withheld: self.withheld_templates().into_keys().collect(),
             job: self.workspace.search_job().map(|job| job.id),
         };
@@ -227,13 +227,13 @@ impl Studio {
     fn export_deck(
         &self,
         format: ExportFormat,
-        on_progress: &mut site::OnBuild<'_>,
+        on_progress: &mut site::ProgressCallback<'_>,
     ) -> Result<(String, Vec<u8>), String> {
         let mut inputs = Arc::unwrap_or_clone(self.workspace.inputs_with_cached_results());
-        inputs.searches = Searches::Now;
-        inputs.extras = Extras {
+        inputs.searches = SearchMode::Run;
+        inputs.extras = BuildOptions {
             single: format == ExportFormat::Single,
-            ..Extras::default()
+            ..BuildOptions::default()
         };
         // An export is only downloaded, never shown.
         inputs.templates.files.extend(self.withheld_templates());
@@ -241,9 +241,9 @@ impl Studio {
         let (build, _) = Build::run(Arc::new(inputs), on_progress);
         let site = build.site;
         let site = site.ok_or_else(|| describe_export_failure(&build.diagnostics))?;
-        let folder = archive::folder(&site.title);
+        let folder = archive::folder_name_for_title(&site.title);
         match format {
-            ExportFormat::Zip => archive::zip(&folder, &site.title, site.all_bytes())
+            ExportFormat::Zip => archive::pack_with_guide(&folder, &site.title, site.all_bytes())
                 .map(|bytes| (format!("{folder}.zip"), bytes))
                 .map_err(|error| error.to_string()),
             ExportFormat::Single => {
@@ -256,7 +256,8 @@ impl Studio {
     /// Returns the name and bytes of an archive with all files of the deck.
     fn pack_project(&self) -> Result<(String, Vec<u8>), String> {
         let inputs = self.workspace.inputs();
-        let folder = archive::folder(&site::title(inputs).unwrap_or_default());
+        let folder =
+            archive::folder_name_for_title(&site::parse_deck_title(inputs).unwrap_or_default());
         archive::pack(&folder, &self.all_project_files(inputs))
             .map(|bytes| (format!("{folder}.zip"), bytes))
             .map_err(|error| error.to_string())
@@ -315,12 +316,12 @@ fn respond_with_file(file: Result<(String, Vec<u8>), String>) -> (StudioResponse
 /// it.
 fn describe_export_failure(diagnostics: &Diagnostics) -> String {
     let errors = diagnostics.iter();
-    let errors = errors.filter(|it| it.severity == Severity::Mistake);
+    let errors = errors.filter(|it| it.severity == Severity::Error);
     let first = errors.min_by_key(|it| (&it.place.source.path, it.place.range.start));
     let details = first.map(|error| {
         let (path, (line, column)) = (&error.place.source.path, error.place.line_and_column());
         let location = match error.place.cell() {
-            Some(cell) => format!("{path}, {}", cell.name()),
+            Some(cell) => format!("{path}, {}", cell.address()),
             None => format!("{path}:{line}:{column}"),
         };
         format!("error: {}\n --> {location}", error.message)

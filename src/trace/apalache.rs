@@ -2,14 +2,14 @@
 //! the violated property are encoded in variables that Apalache adds to those of the model.
 
 use crate::trace::value::Value;
-use crate::trace::written::{End, State, Verdict, Written};
+use crate::trace::written::{RawTrace, State, TraceEnd, TraceVerdict};
 
 /// The variable that is true in the states of the loop.
-const IN_LOOP: &str = "__InLoop";
+const IN_LOOP_VARIABLE: &str = "__InLoop";
 /// The prefix of the variables that hold a copy of the state in which the loop begins.
-const SAVED: &str = "__saved_";
+const SAVED_PREFIX: &str = "__saved_";
 /// The suffix of the variable that is named after the violated property.
-const PROPERTY: &str = "_init";
+const PROPERTY_SUFFIX: &str = "_init";
 
 /// Returns whether a file with this description is a counterexample from Apalache. The names of
 /// files that only show a run begin with `example`.
@@ -20,34 +20,38 @@ pub fn is_counterexample(description: &str, path: &str) -> bool {
 
 /// Detects a loop and the property that it violates, and records both in `trace`. The last state of
 /// such a trace equals the one in which the loop begins.
-pub fn read_loop(trace: &mut Written) {
+pub fn detect_loop(trace: &mut RawTrace) {
     let Some(last) = trace.states.len().checked_sub(1) else {
         return;
     };
 
     let names = trace.states[last].variables.iter().map(|(name, _)| name);
-    let mut properties = names.filter_map(|name| name.strip_suffix(PROPERTY));
+    let mut properties = names.filter_map(|name| name.strip_suffix(PROPERTY_SUFFIX));
     let property = properties.next_back().map(str::to_string);
 
-    let Some(last_state) = trace.state(last, None).ok() else {
+    let Some(last_state) = trace.parse_state(last, None).ok() else {
         return;
     };
-    if last_state.get(IN_LOOP).and_then(Value::holds) != Some(true) {
+    if last_state
+        .variable_value(IN_LOOP_VARIABLE)
+        .and_then(Value::as_bool)
+        != Some(true)
+    {
         return;
     }
 
     let loop_start = (0..last).rev().find(|index| {
-        let state = trace.state(*index, None);
-        state.is_ok_and(|state| is_saved(&state, &last_state))
+        let state = trace.parse_state(*index, None);
+        state.is_ok_and(|state| is_loop_start(&state, &last_state))
     });
 
     if let Some(loop_start) = loop_start {
-        trace.end = End::Repeats(trace.states[loop_start].number);
-        trace.verdict = Verdict::Broken(property.clone());
+        trace.end = TraceEnd::Repeats(trace.states[loop_start].number);
+        trace.verdict = TraceVerdict::Violation(property.clone());
     }
 
     // The variable of the property says nothing about the model.
-    let added = property.map(|name| name + PROPERTY);
+    let added = property.map(|name| name + PROPERTY_SUFFIX);
     for state in &mut trace.states {
         let variables = &mut state.variables;
         variables.retain(|(name, _)| Some(&**name) != added.as_deref());
@@ -55,10 +59,10 @@ pub fn read_loop(trace: &mut Written) {
 }
 
 /// Returns whether `state` has the values that are saved in `last_state`.
-fn is_saved(state: &State, last_state: &State) -> bool {
+fn is_loop_start(state: &State, last_state: &State) -> bool {
     let mut saved = last_state.variables.iter().filter_map(|(name, value)| {
-        let name = name.strip_prefix(SAVED)?;
+        let name = name.strip_prefix(SAVED_PREFIX)?;
         Some((name, value))
     });
-    saved.all(|(name, value)| state.get(name) == Some(&**value))
+    saved.all(|(name, value)| state.variable_value(name) == Some(&**value))
 }

@@ -1,27 +1,36 @@
 //! Generates an initial `trace.toml` for authors to edit.
 
-use crate::trace::deck::quoted;
-use crate::trace::guess::Path;
-use crate::trace::names::as_words;
-use crate::trace::plan::{Plan, action_name};
+use crate::trace::deck::quote_toml_string;
+use crate::trace::guess::ValuePath;
+use crate::trace::names::humanize_name;
+use crate::trace::plan::{DisplayPlan, strip_action_parameters};
 use std::collections::BTreeSet;
 
 /// Returns a `trace.toml` with every guess as a comment, so that it has no effect until the author
 /// edits it.
-pub fn draft(plan: &Plan) -> String {
+pub fn draft_settings_toml(plan: &DisplayPlan) -> String {
     let mut text = "# How `synod trace` tells this trace. Everything below is a guess: remove the \
                     first `#` of a line to change it.\n\n"
         .to_string();
 
-    let names: Vec<String> = plan.actors.iter().map(|actor| quoted(actor)).collect();
-    let path = |path: &Option<Path>| quoted(&path.as_deref().unwrap_or_default().join("."));
+    let names: Vec<String> = plan
+        .actors
+        .iter()
+        .map(|actor| quote_toml_string(actor))
+        .collect();
+    let path = |path: &Option<ValuePath>| {
+        quote_toml_string(&path.as_deref().unwrap_or_default().join("."))
+    };
 
     for (key, value) in [
-        ("title", quoted("What goes wrong")),
-        ("end", quoted("What readers see in the last picture.")),
-        ("role", quoted(&plan.role)),
+        ("title", quote_toml_string("What goes wrong")),
+        (
+            "end",
+            quote_toml_string("What readers see in the last picture."),
+        ),
+        ("role", quote_toml_string(&plan.role)),
         ("actors", format!("[{}]", names.join(", "))),
-        ("down", path(&plan.down)),
+        ("down", path(&plan.crash_status_path)),
         ("messages", path(&plan.messages)),
         ("words", "{ NoValue = \"–\" }".to_string()),
     ] {
@@ -29,16 +38,19 @@ pub fn draft(plan: &Plan) -> String {
     }
 
     text.push_str("\n# [show]\n");
-    for shown in plan.own.iter().chain(&plan.shared) {
-        let path = quoted(&shown.path.join("."));
-        text.push_str(&format!("# {path} = {}\n", quoted(&shown.label)));
+    for shown in plan.per_actor.iter().chain(&plan.shared) {
+        let path = quote_toml_string(&shown.path.join("."));
+        text.push_str(&format!("# {path} = {}\n", quote_toml_string(&shown.label)));
     }
 
     text.push_str("\n# [say]\n");
-    let names = plan.actions.iter().map(|action| action_name(action));
+    let names = plan
+        .actions
+        .iter()
+        .map(|action| strip_action_parameters(action));
     for action in names.collect::<BTreeSet<String>>() {
-        let words = quoted(&as_words(&action));
-        text.push_str(&format!("# {} = {words}\n", quoted(&action)));
+        let words = quote_toml_string(&humanize_name(&action));
+        text.push_str(&format!("# {} = {words}\n", quote_toml_string(&action)));
     }
     text
 }

@@ -1,18 +1,18 @@
 //! Extracts the text from SVG strings, in which some models draw their own state.
 
 /// The elements that mark a string as SVG if it begins with one of them.
-const ELEMENTS: [&str; 12] = [
+const SVG_ELEMENTS: [&str; 12] = [
     "svg", "g", "rect", "circle", "ellipse", "line", "path", "polygon", "polyline", "text",
     "image", "defs",
 ];
 
 /// Returns the text content of `text`, or `None` if it is not SVG.
-pub fn words(text: &str) -> Option<String> {
+pub fn extract_svg_text(text: &str) -> Option<String> {
     let inside = text.trim().strip_prefix('<')?;
     let element = inside
         .split(|letter: char| !letter.is_alphanumeric())
         .next()?;
-    if !ELEMENTS.contains(&element) || !inside.ends_with('>') {
+    if !SVG_ELEMENTS.contains(&element) || !inside.ends_with('>') {
         return None;
     }
 
@@ -29,10 +29,10 @@ pub fn words(text: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::words;
+    use super::extract_svg_text;
 
     #[test]
-    fn only_pictures_lose_their_markup() {
+    fn only_svg_loses_its_markup() {
         for (text, expected) in [
             (
                 "<g><rect x='1'/><text>tank: 5</text> <text>full</text></g>",
@@ -46,7 +46,7 @@ mod tests {
             ("<good>1</good>", None),
             ("a < b", None),
         ] {
-            assert_eq!(words(text).as_deref(), expected, "{text}");
+            assert_eq!(extract_svg_text(text).as_deref(), expected, "{text}");
         }
     }
 }

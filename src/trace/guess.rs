@@ -5,44 +5,46 @@
 //! are the domain that most functions share. Values that never change are not shown.
 
 use crate::trace::message;
-use crate::trace::names::words_of;
+use crate::trace::names::split_into_words;
 use crate::trace::value::Value;
 use crate::trace::written::State;
 use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
 
 /// The path to a value: a variable, followed by the fields and keys inside it.
-pub type Path = Vec<String>;
+pub type ValuePath = Vec<String>;
 
 /// A value with more characters is split into its parts.
-const LONG: usize = 24;
+const VALUE_LENGTH_MAX: usize = 24;
 /// Words in the names of variables that only count something.
-const COUNTERS: [&str; 3] = ["counter", "count", "index"];
+const COUNTER_WORDS: [&str; 3] = ["counter", "count", "index"];
 /// Words in the names of logical clocks.
-const CLOCKS: [&str; 7] = ["ballot", "clock", "epoch", "round", "seq", "term", "view"];
+const CLOCK_WORDS: [&str; 7] = ["ballot", "clock", "epoch", "round", "seq", "term", "view"];
 /// How many levels of records are searched for functions.
 const DEPTH_MAX: usize = 3;
 
 /// The words in names of variables that say who is up, and who is down.
-const UP: [&str; 5] = ["up", "alive", "online", "running", "live"];
-const DOWN: [&str; 6] = ["down", "crashed", "dead", "failed", "offline", "stopped"];
+const UP_WORDS: [&str; 5] = ["up", "alive", "online", "running", "live"];
+const DOWN_WORDS: [&str; 6] = ["down", "crashed", "dead", "failed", "offline", "stopped"];
 
 /// Returns the domain that most functions share, or an empty list if there is none. Records and
 /// sequences count less, because they need not be meant as functions.
-pub fn actors(states: &[State]) -> Vec<String> {
+pub fn guess_actors(states: &[State]) -> Vec<String> {
     // Each domain with its total weight, and the number of functions over it.
     let mut candidates: Vec<(Vec<String>, usize, usize)> = Vec::new();
 
-    for (name, value) in states[0].own() {
-        functions(value, DEPTH_MAX, &mut |path, function| {
+    for (name, value) in states[0].model_variables() {
+        visit_nested_fields(value, DEPTH_MAX, &mut |path, function| {
             let Some(domain) = function.domain().filter(|domain| !domain.is_empty()) else {
                 return;
             };
             let domain: Vec<String> = domain.into_iter().map(Into::into).collect();
 
             let is_stable = states.iter().all(|state| {
-                let candidates = state.get(name).and_then(|value| field(value, path));
-                candidates.is_some_and(|value| value.is_over(&domain))
+                let candidates = state
+                    .variable_value(name)
+                    .and_then(|value| lookup_record_path(value, path));
+                candidates.is_some_and(|value| value.has_domain(&domain))
             });
             if !is_stable {
                 return;
@@ -82,7 +84,7 @@ pub fn actors(states: &[State]) -> Vec<String> {
 }
 
 /// Follows a path through records only.
-fn field<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
+fn lookup_record_path<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     let Some((first, rest)) = path.split_first() else {
         return Some(value);
     };
@@ -92,15 +94,15 @@ fn field<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     };
 
     let (_, inner) = fields.iter().find(|(name, _)| name == first)?;
-    field(inner, rest)
+    lookup_record_path(inner, rest)
 }
 
 /// Calls `visit` with a value and the fields of its nested records, down to `depth`. Any of them
 /// may be a function.
-fn functions(value: &Value, depth: usize, visit: &mut dyn FnMut(&[String], &Value)) {
-    fn inside(
+fn visit_nested_fields(value: &Value, depth: usize, visit: &mut dyn FnMut(&[String], &Value)) {
+    fn visit_recursively(
         value: &Value,
-        path: &mut Path,
+        path: &mut ValuePath,
         depth: usize,
         visit: &mut dyn FnMut(&[String], &Value),
     ) {
@@ -110,69 +112,94 @@ fn functions(value: &Value, depth: usize, visit: &mut dyn FnMut(&[String], &Valu
         {
             for (name, field) in fields {
                 path.push(name.clone());
-                inside(field, path, depth - 1, visit);
+                visit_recursively(field, path, depth - 1, visit);
                 path.pop();
             }
         }
     }
-    inside(value, &mut Vec::new(), depth, visit);
+    visit_recursively(value, &mut Vec::new(), depth, visit);
 }
 
 /// Returns the value of `actor` at a path that passes through a function over `domain`. The actor's
 /// key is not part of the path.
-pub fn own(state: &State, path: &[String], domain: &[String], actor: &str) -> Option<Value> {
-    fn inside(value: &Value, path: &[String], domain: &[String], actor: &str) -> Option<Value> {
-        if value.is_over(domain) {
-            return value.at(actor)?.within(path);
+pub fn lookup_actor_value(
+    state: &State,
+    path: &[String],
+    domain: &[String],
+    actor: &str,
+) -> Option<Value> {
+    fn lookup_below(
+        value: &Value,
+        path: &[String],
+        domain: &[String],
+        actor: &str,
+    ) -> Option<Value> {
+        if value.has_domain(domain) {
+            return value.lookup_key(actor)?.lookup_path(path);
         }
         let (first, rest) = path.split_first()?;
-        inside(&*value.at(first)?, rest, domain, actor)
+        lookup_below(&*value.lookup_key(first)?, rest, domain, actor)
     }
-    inside(state.get(path.first()?)?, &path[1..], domain, actor)
+    lookup_below(
+        state.variable_value(path.first()?)?,
+        &path[1..],
+        domain,
+        actor,
+    )
 }
 
 /// Returns the value at a path that does not depend on an actor.
-pub fn shared(state: &State, path: &[String]) -> Option<Value> {
-    state.get(path.first()?)?.within(&path[1..])
+pub fn lookup_shared_value(state: &State, path: &[String]) -> Option<Value> {
+    state.variable_value(path.first()?)?.lookup_path(&path[1..])
 }
 
 /// The paths to everything that a picture could show.
 #[derive(Debug, Default)]
-pub struct Paths {
+pub struct CandidatePaths {
     /// The paths to values that each actor has.
-    pub own: Vec<Path>,
+    pub per_actor: Vec<ValuePath>,
     /// The paths to global values.
-    pub shared: Vec<Path>,
+    pub shared: Vec<ValuePath>,
     /// The paths to collections of messages.
-    pub messages: Vec<Path>,
+    pub messages: Vec<ValuePath>,
 }
 
 /// Finds and classifies the paths to all values of the model.
-pub fn paths(states: &[State], domain: &[String]) -> Paths {
-    let mut paths = Paths::default();
-    for (name, _) in states[0].own() {
-        let values: Vec<&Value> = states.iter().filter_map(|state| state.get(name)).collect();
-        explore(vec![name.to_string()], &values, domain, &mut paths);
+pub fn find_candidate_paths(states: &[State], domain: &[String]) -> CandidatePaths {
+    let mut paths = CandidatePaths::default();
+    for (name, _) in states[0].model_variables() {
+        let values: Vec<&Value> = states
+            .iter()
+            .filter_map(|state| state.variable_value(name))
+            .collect();
+        classify_path(vec![name.to_string()], &values, domain, &mut paths);
     }
     paths
 }
 
 /// Classifies `path`, or the paths below it, given its value in each state.
-fn explore(path: Path, values: &[&Value], domain: &[String], paths: &mut Paths) {
+fn classify_path(
+    path: ValuePath,
+    values: &[&Value],
+    domain: &[String],
+    paths: &mut CandidatePaths,
+) {
     let mut all = values.iter();
-    if all.any(|value| !message::all(value, domain).is_empty()) {
+    if all.any(|value| !message::find_messages(value, domain).is_empty()) {
         paths.messages.push(path);
         return;
     }
 
-    if !domain.is_empty() && values.iter().all(|value| value.is_over(domain)) {
+    if !domain.is_empty() && values.iter().all(|value| value.has_domain(domain)) {
         let mut actor_values: Vec<Value> = Vec::new();
 
         for value in values {
-            let of_actors = domain.iter().filter_map(|actor| value.at(actor));
+            let of_actors = domain.iter().filter_map(|actor| value.lookup_key(actor));
             actor_values.extend(of_actors.map(Cow::into_owned));
         }
-        paths.own.extend(parts(path, &actor_values));
+        paths
+            .per_actor
+            .extend(split_into_leaf_paths(path, &actor_values));
         return;
     }
 
@@ -182,17 +209,17 @@ fn explore(path: Path, values: &[&Value], domain: &[String], paths: &mut Paths) 
                 let suffix = [name.clone()];
                 let inner: Vec<&Value> = values
                     .iter()
-                    .filter_map(|record| field(record, &suffix))
+                    .filter_map(|record| lookup_record_path(record, &suffix))
                     .collect();
-                explore([path.as_slice(), &suffix].concat(), &inner, domain, paths);
+                classify_path([path.as_slice(), &suffix].concat(), &inner, domain, paths);
             }
         }
         Some(Value::Map(pairs)) => {
-            let keys = pairs.iter().map(|(key, _)| key.in_short());
+            let keys = pairs.iter().map(|(key, _)| key.to_flat_string());
             let entries = keys.map(|key| [&path[..], &[key]].concat());
             paths.shared.extend(entries);
         }
-        _ => paths.shared.extend(parts(path, values)),
+        _ => paths.shared.extend(split_into_leaf_paths(path, values)),
     }
 }
 
@@ -202,7 +229,7 @@ fn is_record(value: &impl Borrow<Value>) -> bool {
 
 /// Returns the paths to the parts of `values` if they are records or too long to display; otherwise
 /// `path` itself.
-fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
+fn split_into_leaf_paths(path: ValuePath, values: &[impl Borrow<Value>]) -> Vec<ValuePath> {
     let values: Vec<&Value> = values.iter().map(Borrow::borrow).collect();
 
     let mut keys: Vec<&str> = Vec::new();
@@ -212,9 +239,11 @@ fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
         keys.extend(fields.iter().map(|(name, _)| name.as_str()));
     }
 
-    let mut lengths = values.iter().map(|value| value.in_short().chars().count());
-    if keys.is_empty() && lengths.any(|length| length > LONG) {
-        for part in values.iter().flat_map(|value| value.parts()) {
+    let mut lengths = values
+        .iter()
+        .map(|value| value.to_flat_string().chars().count());
+    if keys.is_empty() && lengths.any(|length| length > VALUE_LENGTH_MAX) {
+        for part in values.iter().flat_map(|value| value.element_keys()) {
             if !keys.contains(&part) {
                 keys.push(part);
             }
@@ -231,9 +260,12 @@ fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
         let part = [part.to_string()];
         let inner: Vec<Value> = values
             .iter()
-            .filter_map(|value| value.within(&part))
+            .filter_map(|value| value.lookup_path(&part))
             .collect();
-        paths.extend(parts([path.as_slice(), &part].concat(), &inner));
+        paths.extend(split_into_leaf_paths(
+            [path.as_slice(), &part].concat(),
+            &inner,
+        ));
     }
 
     paths
@@ -242,18 +274,21 @@ fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
 /// Scores how informative a value is, given its history. A bug tends to be where something has just
 /// changed, or where actors disagree: `n_distinct` is the number of different values at the end.
 /// Counters exist for the model checker, and clocks only order events, so both rank lower.
-fn worth<T: PartialEq>(path: &[String], values: &[T], n_distinct: usize) -> usize {
+fn relevance_score<T: PartialEq>(path: &[String], values: &[T], n_distinct: usize) -> usize {
     let changes = values.windows(2).filter(|pair| pair[0] != pair[1]).count();
     let changed_last = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
 
-    let words: Vec<String> = path.iter().flat_map(|part| words_of(part)).collect();
+    let words: Vec<String> = path
+        .iter()
+        .flat_map(|part| split_into_words(part))
+        .collect();
     let has_word_from =
         |vocabulary: &[&str]| words.iter().any(|word| vocabulary.contains(&word.as_str()));
-    let non_clock_bonus = if has_word_from(&CLOCKS) { 0 } else { 3 };
+    let non_clock_bonus = if has_word_from(&CLOCK_WORDS) { 0 } else { 3 };
 
     match changes {
         0 => 0,
-        _ if has_word_from(&COUNTERS) => 1,
+        _ if has_word_from(&COUNTER_WORDS) => 1,
         _ => {
             changes.min(3)
                 + 4 * n_distinct.clamp(1, 4)
@@ -264,69 +299,83 @@ fn worth<T: PartialEq>(path: &[String], values: &[T], n_distinct: usize) -> usiz
 }
 
 /// Chooses the per-actor values to show.
-pub fn telling_own(paths: &[Path], states: &[State], domain: &[String]) -> Vec<Path> {
+pub fn choose_actor_paths(
+    paths: &[ValuePath],
+    states: &[State],
+    domain: &[String],
+) -> Vec<ValuePath> {
     // More would be too much to take in at once.
     let count_max = match domain.len() {
         1 => 5,
         2..=4 => 3,
         _ => 2,
     };
-    best(paths, count_max, |path| {
+    top_scoring_or_first_paths(paths, count_max, |path| {
         let history: Vec<_> = states
             .iter()
             .map(|state| {
                 domain
                     .iter()
-                    .map(|actor| own(state, path, domain, actor))
+                    .map(|actor| lookup_actor_value(state, path, domain, actor))
                     .collect::<Vec<Option<Value>>>()
             })
             .collect();
 
         let last = &history[history.len() - 1];
         let distinct = (0..last.len()).filter(|index| !last[..*index].contains(&last[*index]));
-        worth(path, &history, distinct.count())
+        relevance_score(path, &history, distinct.count())
     })
 }
 
 /// Chooses the shared values to show: up to six without actors, and otherwise at most one. That one
 /// has to name an actor, or change in the last step. A value that changes in every step only
 /// describes the step itself.
-pub fn telling_shared(paths: &[Path], states: &[State], domain: &[String]) -> Vec<Path> {
+pub fn choose_shared_paths(
+    paths: &[ValuePath],
+    states: &[State],
+    domain: &[String],
+) -> Vec<ValuePath> {
     if domain.is_empty() {
-        return best(paths, 6, |path| {
-            let values: Vec<_> = states.iter().map(|state| shared(state, path)).collect();
-            worth(path, &values, 1)
+        return top_scoring_or_first_paths(paths, 6, |path| {
+            let values: Vec<_> = states
+                .iter()
+                .map(|state| lookup_shared_value(state, path))
+                .collect();
+            relevance_score(path, &values, 1)
         });
     }
 
-    worthy(paths, 1, |path| {
-        let values: Vec<_> = states.iter().map(|state| shared(state, path)).collect();
+    top_scoring_paths(paths, 1, |path| {
+        let values: Vec<_> = states
+            .iter()
+            .map(|state| lookup_shared_value(state, path))
+            .collect();
         let always_changes = values.len() > 3 && values.windows(2).all(|pair| pair[0] != pair[1]);
-        if is_counter(&values) || always_changes || says_up(path).is_some() {
+        if is_counter(&values) || always_changes || name_means_up(path).is_some() {
             return 0;
         }
 
         let changed_last = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
         let mut all = values.iter().flatten();
-        let names_an_actor = domain.len() > 1 && all.any(|value| is_actor(value, domain));
+        let names_an_actor = domain.len() > 1 && all.any(|value| is_actor_name(value, domain));
 
         if !changed_last && !names_an_actor {
             return 0;
         }
-        worth(path, &values, 1 + usize::from(names_an_actor))
+        relevance_score(path, &values, 1 + usize::from(names_an_actor))
     })
 }
 
 /// Returns whether a value is the name of an actor. Numbers do not count: they may mean anything.
-fn is_actor(value: &Value, domain: &[String]) -> bool {
-    value.atom().is_some_and(|name| {
+fn is_actor_name(value: &Value, domain: &[String]) -> bool {
+    value.as_atom().is_some_and(|name| {
         domain.iter().any(|actor| actor == name) && name.parse::<i64>().is_err()
     })
 }
 
 /// Returns whether the values are numbers that never decrease, and increase by at most 1.
 fn is_counter(values: &[Option<Value>]) -> bool {
-    let number = |value: &Option<Value>| value.as_ref()?.atom()?.parse::<i64>().ok();
+    let number = |value: &Option<Value>| value.as_ref()?.as_atom()?.parse::<i64>().ok();
     values.windows(2).all(|pair| {
         let after = number(&pair[1]).unwrap_or(-1);
         number(&pair[0]).is_some_and(|before| (before..=before + 1).contains(&after))
@@ -334,8 +383,12 @@ fn is_counter(values: &[Option<Value>]) -> bool {
 }
 
 /// Returns the highest-scoring paths, or the first ones if all score 0.
-fn best(paths: &[Path], count_max: usize, score: impl Fn(&Path) -> usize) -> Vec<Path> {
-    let all = worthy(paths, count_max, score);
+fn top_scoring_or_first_paths(
+    paths: &[ValuePath],
+    count_max: usize,
+    score: impl Fn(&ValuePath) -> usize,
+) -> Vec<ValuePath> {
+    let all = top_scoring_paths(paths, count_max, score);
     if !all.is_empty() {
         return all;
     }
@@ -343,7 +396,11 @@ fn best(paths: &[Path], count_max: usize, score: impl Fn(&Path) -> usize) -> Vec
 }
 
 /// Returns the highest-scoring paths in their original order, without those that score 0.
-fn worthy(paths: &[Path], count_max: usize, score: impl Fn(&Path) -> usize) -> Vec<Path> {
+fn top_scoring_paths(
+    paths: &[ValuePath],
+    count_max: usize,
+    score: impl Fn(&ValuePath) -> usize,
+) -> Vec<ValuePath> {
     let mut ranked: Vec<(usize, usize)> = paths.iter().map(score).zip(0..).collect();
     ranked.retain(|(score, _)| *score > 0);
     ranked.sort_by_key(|(score, index)| (usize::MAX - score, *index));
@@ -358,52 +415,61 @@ fn worthy(paths: &[Path], count_max: usize, score: impl Fn(&Path) -> usize) -> V
 
 /// Returns whether the last name in a path means "up" (`true`) or "down" (`false`), or `None` for
 /// neither.
-pub fn says_up(path: &[String]) -> Option<bool> {
-    let words = words_of(path.last()?);
+pub fn name_means_up(path: &[String]) -> Option<bool> {
+    let words = split_into_words(path.last()?);
     let has_word_from =
         |vocabulary: &[&str]| words.iter().any(|word| vocabulary.contains(&word.as_str()));
-    if has_word_from(&DOWN) {
+    if has_word_from(&DOWN_WORDS) {
         return Some(false);
     }
-    has_word_from(&UP).then_some(true)
+    has_word_from(&UP_WORDS).then_some(true)
 }
 
 /// Guesses the path that says who is up or down: a boolean per actor, or a set of actors. The
 /// shortest name wins: `crashed` rather than `newlyCrashed`.
-pub fn down(paths: &Paths, states: &[State], domain: &[String]) -> Option<Path> {
+pub fn guess_crash_status_path(
+    paths: &CandidatePaths,
+    states: &[State],
+    domain: &[String],
+) -> Option<ValuePath> {
     let own = paths
-        .own
+        .per_actor
         .iter()
-        .filter(|path| are_truths(&states[0], path, domain));
-    let shared = paths
-        .shared
-        .iter()
-        .filter(|path| states.iter().all(|state| is_subset(state, path, domain)));
+        .filter(|path| is_boolean_per_actor(&states[0], path, domain));
+    let shared = paths.shared.iter().filter(|path| {
+        states
+            .iter()
+            .all(|state| is_set_of_actors(state, path, domain))
+    });
 
-    let named = own.chain(shared).filter(|path| says_up(path).is_some());
+    let named = own
+        .chain(shared)
+        .filter(|path| name_means_up(path).is_some());
     named
-        .min_by_key(|path| words_of(&path[path.len() - 1]).len())
+        .min_by_key(|path| split_into_words(&path[path.len() - 1]).len())
         .cloned()
 }
 
 /// Returns whether each actor has a boolean at `path`.
-fn are_truths(state: &State, path: &Path, domain: &[String]) -> bool {
-    let mut held = domain.iter().map(|actor| own(state, path, domain, actor));
-    held.all(|value| value.is_some_and(|value| value.holds().is_some()))
+fn is_boolean_per_actor(state: &State, path: &ValuePath, domain: &[String]) -> bool {
+    let mut held = domain
+        .iter()
+        .map(|actor| lookup_actor_value(state, path, domain, actor));
+    held.all(|value| value.is_some_and(|value| value.as_bool().is_some()))
 }
 
 /// Returns whether the value at `path` is a set of actors.
-fn is_subset(state: &State, path: &Path, domain: &[String]) -> bool {
-    let Some(Value::Set(items)) = shared(state, path) else {
+fn is_set_of_actors(state: &State, path: &ValuePath, domain: &[String]) -> bool {
+    let Some(Value::Set(items)) = lookup_shared_value(state, path) else {
         return false;
     };
-    let mut names = items.iter().map(Value::atom);
+    let mut names = items.iter().map(Value::as_atom);
     names.all(|name| name.is_some_and(|name| domain.iter().any(|actor| actor == name)))
 }
 
 /// Guesses a role name from the names of the actors: `node1` is a node, and `p1` probably a
 /// process.
-pub fn role(actors: &[String]) -> String {
+pub fn guess_role_name(actors: &[String]) -> String {
     let stems: BTreeSet<String> = actors
         .iter()
         .map(|name| {

@@ -2,7 +2,7 @@
 //! <https://apalache-mc.org/docs/adr/015adr-trace.html>.
 
 use crate::trace::drawing;
-use crate::trace::parse::{set, tagged};
+use crate::trace::parse::{make_sorted_set, make_tagged_value};
 use crate::trace::value::Value;
 
 /// The value that Apalache and Quint write for a variant without a payload.
@@ -10,31 +10,33 @@ const UNIT: &str = "U_OF_UNIT";
 
 /// Decodes the ITF encodings in a value, at any depth. Other values pass through, except that SVG
 /// strings are reduced to their text.
-pub fn plain(value: Value) -> Value {
-    let decode_all = |items: Vec<Value>| items.into_iter().map(plain).collect();
+pub fn decode_itf_value(value: Value) -> Value {
+    let decode_all = |items: Vec<Value>| items.into_iter().map(decode_itf_value).collect();
     match value {
         Value::Atom(text) => {
-            Value::Atom(drawing::words(&text).unwrap_or_else(|| without_type(text)))
+            Value::Atom(drawing::extract_svg_text(&text).unwrap_or_else(|| strip_type_suffix(text)))
         }
-        Value::Set(items) => set(decode_all(items)),
+        Value::Set(items) => make_sorted_set(decode_all(items)),
         Value::List(items) => Value::List(decode_all(items)),
         Value::Map(pairs) => {
             let pairs = pairs.into_iter();
             Value::Map(
                 pairs
-                    .map(|(key, value)| (plain(key), plain(value)))
+                    .map(|(key, value)| (decode_itf_value(key), decode_itf_value(value)))
                     .collect(),
             )
         }
-        Value::Tagged(tag, value) => Value::Tagged(tag, Box::new(plain(*value))),
-        Value::Record(fields) => record(fields),
+        Value::Tagged(tag, value) => Value::Tagged(tag, Box::new(decode_itf_value(*value))),
+        Value::Record(fields) => decode_itf_record(fields),
     }
 }
 
 /// Removes the type that Apalache appends to a name: `c1_OF_PERSON` becomes `c1`.
-fn without_type(name: String) -> String {
+fn strip_type_suffix(name: String) -> String {
     match name.rsplit_once("_OF_") {
-        Some((short, type_name)) if name != UNIT && !short.is_empty() && is_type(type_name) => {
+        Some((short, type_name))
+            if name != UNIT && !short.is_empty() && is_type_name(type_name) =>
+        {
             short.to_string()
         }
         _ => name,
@@ -42,7 +44,7 @@ fn without_type(name: String) -> String {
 }
 
 /// Returns whether `name` has the form of an uninterpreted type, such as `PERSON`.
-fn is_type(name: &str) -> bool {
+fn is_type_name(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_uppercase())
         && name
             .chars()
@@ -50,44 +52,48 @@ fn is_type(name: &str) -> bool {
 }
 
 /// Decodes a record, whose field names may mark it as a number, tuple, set, map or variant.
-fn record(mut fields: Vec<(String, Value)>) -> Value {
+fn decode_itf_record(mut fields: Vec<(String, Value)>) -> Value {
     let names: Vec<&str> = fields.iter().map(|(name, _)| name.as_str()).collect();
 
     match names[..] {
         ["#bigint" | "#unserializable"] => fields.remove(0).1,
-        ["#tup"] => plain(fields.remove(0).1),
-        ["#set"] => match plain(fields.remove(0).1) {
-            Value::List(items) => set(items),
+        ["#tup"] => decode_itf_value(fields.remove(0).1),
+        ["#set"] => match decode_itf_value(fields.remove(0).1) {
+            Value::List(items) => make_sorted_set(items),
             other => other,
         },
-        ["#map"] => map(fields.remove(0).1),
+        ["#map"] => decode_itf_map(fields.remove(0).1),
         ["tag", "value"] => {
-            let value = plain(fields.remove(1).1);
-            let tag = fields.remove(0).1.in_short();
-            let is_unit = value.atom() == Some(UNIT) || value == Value::List(Vec::new());
+            let value = decode_itf_value(fields.remove(1).1);
+            let tag = fields.remove(0).1.to_flat_string();
+            let is_unit = value.as_atom() == Some(UNIT) || value == Value::List(Vec::new());
             if is_unit {
                 Value::Atom(tag)
             } else {
-                tagged(tag, value)
+                make_tagged_value(tag, value)
             }
         }
         _ => {
             let fields = fields.into_iter();
-            Value::Record(fields.map(|(name, value)| (name, plain(value))).collect())
+            Value::Record(
+                fields
+                    .map(|(name, value)| (name, decode_itf_value(value)))
+                    .collect(),
+            )
         }
     }
 }
 
 /// Decodes a `#map`, which is a list of key-value pairs.
-fn map(pairs: Value) -> Value {
+fn decode_itf_map(pairs: Value) -> Value {
     let Value::List(pairs) = pairs else {
-        return plain(pairs);
+        return decode_itf_value(pairs);
     };
 
     let pairs = pairs.into_iter().filter_map(|pair| match pair {
         Value::List(mut pair) if pair.len() == 2 => {
             let value = pair.remove(1);
-            Some((plain(pair.remove(0)), plain(value)))
+            Some((decode_itf_value(pair.remove(0)), decode_itf_value(value)))
         }
         _ => None,
     });
@@ -96,8 +102,8 @@ fn map(pairs: Value) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use super::plain;
-    use crate::trace::parse::value;
+    use super::decode_itf_value;
+    use crate::trace::parse::parse_single_value;
 
     #[test]
     fn special_fields_become_values() {
@@ -122,7 +128,8 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                plain(value(text).expect("it can be read")).in_full(),
+                decode_itf_value(parse_single_value(text).expect("it can be read"))
+                    .to_math_notation(),
                 expected,
                 "{text}"
             );

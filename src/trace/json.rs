@@ -2,15 +2,15 @@
 
 use crate::diagnostic::Source;
 use crate::trace::apalache;
-use crate::trace::parse::{Parser, Unexpected};
-use crate::trace::quint::fields;
-use crate::trace::written::{End, Names, Verdict, Written, WrittenState};
+use crate::trace::parse::{ParseError, Parser};
+use crate::trace::quint::parse_field_ranges;
+use crate::trace::written::{NameInterner, RawState, RawTrace, TraceEnd, TraceVerdict};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Returns the offset at which a JSON trace begins. Other output may precede it.
-pub fn start(text: &str) -> Option<usize> {
+pub fn find_json_start(text: &str) -> Option<usize> {
     if text.trim_start().starts_with(['{', '[']) {
         return Some(0);
     }
@@ -18,22 +18,22 @@ pub fn start(text: &str) -> Option<usize> {
 }
 
 /// Parses the JSON trace that begins at `offset`.
-pub fn read(source: &Arc<Source>, offset: usize) -> Result<Written, Unexpected> {
+pub fn parse_json_trace(source: &Arc<Source>, offset: usize) -> Result<RawTrace, ParseError> {
     let mut parser = Parser::new(&source.text, offset);
-    let mut trace = Trace {
-        written: Written::new(source),
-        names: Names::default(),
+    let mut trace = JsonTraceBuilder {
+        trace: RawTrace::new(source),
+        names: NameInterner::default(),
         actions: BTreeMap::new(),
     };
-    let result = if parser.takes("[") {
-        trace.written.verdict = Verdict::Broken(None);
-        trace.states(&mut parser, 1)
+    let result = if parser.consume_if_next("[") {
+        trace.trace.verdict = TraceVerdict::Violation(None);
+        trace.parse_state_list(&mut parser, 1)
     } else {
-        trace.parts(&mut parser)
+        trace.parse_trace_object(&mut parser)
     };
 
-    let Trace {
-        mut written,
+    let JsonTraceBuilder {
+        trace: mut written,
         mut actions,
         ..
     } = trace;
@@ -43,65 +43,65 @@ pub fn read(source: &Arc<Source>, offset: usize) -> Result<Written, Unexpected> 
         state.action = actions.remove(&state.number);
     }
 
-    let mut written = written.until(result)?;
-    apalache::read_loop(&mut written);
+    let mut written = written.finish_parsing(result)?;
+    apalache::detect_loop(&mut written);
     Ok(written)
 }
 
 /// The part of a JSON trace that has been parsed so far.
-struct Trace {
-    written: Written,
-    names: Names,
+struct JsonTraceBuilder {
+    trace: RawTrace,
+    names: NameInterner,
     /// The names of actions, by the number of the state to which they lead.
     actions: BTreeMap<usize, String>,
 }
 
-impl Trace {
+impl JsonTraceBuilder {
     /// Parses the top-level object, or the counterexample nested in it.
-    fn parts(&mut self, parser: &mut Parser<'_>) -> Result<(), Unexpected> {
+    fn parse_trace_object(&mut self, parser: &mut Parser<'_>) -> Result<(), ParseError> {
         parser.expect("{")?;
-        parser.each("}", |parser| {
-            let name = parser.name()?;
+        parser.parse_comma_separated("}", |parser| {
+            let name = parser.parse_name()?;
             parser.expect(":")?;
-            self.part(&name, parser)
+            self.parse_trace_field(&name, parser)
         })
     }
 
     /// Parses the value of the field `name`. Unknown fields are skipped.
-    fn part(&mut self, name: &str, parser: &mut Parser<'_>) -> Result<(), Unexpected> {
+    fn parse_trace_field(&mut self, name: &str, parser: &mut Parser<'_>) -> Result<(), ParseError> {
         match name {
             // ITF numbers states from 0, and TLC from 1.
-            "states" if parser.takes("[") => self.states(parser, 0)?,
+            "states" if parser.consume_if_next("[") => self.parse_state_list(parser, 0)?,
             // TLC writes `state` and `action`; newer versions nest them in `counterexample`.
-            "counterexample" if parser.sees("{") => self.parts(parser)?,
-            "state" if parser.takes("[") => self.states(parser, 1)?,
-            "action" if parser.takes("[") => {
-                self.written.verdict = Verdict::Broken(None);
-                parser.each("]", |parser| self.action(parser))?;
+            "counterexample" if parser.is_next_token("{") => self.parse_trace_object(parser)?,
+            "state" if parser.consume_if_next("[") => self.parse_state_list(parser, 1)?,
+            "action" if parser.consume_if_next("[") => {
+                self.trace.verdict = TraceVerdict::Violation(None);
+                parser.parse_comma_separated("]", |parser| self.parse_transition(parser))?;
             }
             "loop" => {
-                let index = parser.value()?;
-                let index = index.atom().and_then(|index| index.parse().ok());
-                self.written.end = index.map_or(End::Open, End::Repeats);
+                let index = parser.parse_value()?;
+                let index = index.as_atom().and_then(|index| index.parse().ok());
+                self.trace.end = index.map_or(TraceEnd::Open, TraceEnd::Repeats);
             }
             "#meta" => {
-                let meta = parser.value()?;
+                let meta = parser.parse_value()?;
                 let meta_field = |name: &str| {
-                    meta.at(name)
-                        .map_or(String::new(), |value| value.in_short())
+                    meta.lookup_key(name)
+                        .map_or(String::new(), |value| value.to_flat_string())
                 };
 
                 let is_broken = meta_field("status") == "violation"
                     || apalache::is_counterexample(
                         &meta_field("description"),
-                        &self.written.source.path,
+                        &self.trace.source.path,
                     );
                 if is_broken {
-                    self.written.verdict = Verdict::Broken(None);
+                    self.trace.verdict = TraceVerdict::Violation(None);
                 }
             }
             _ => {
-                parser.skip()?;
+                parser.skip_value()?;
             }
         }
         Ok(())
@@ -109,23 +109,27 @@ impl Trace {
 
     /// Parses a list of states after its opening bracket. They are numbered from `first_number`,
     /// unless each is a pair `[number, state]`.
-    fn states(&mut self, parser: &mut Parser<'_>, first_number: usize) -> Result<(), Unexpected> {
-        parser.each("]", |parser| {
-            let is_numbered = parser.takes("[");
+    fn parse_state_list(
+        &mut self,
+        parser: &mut Parser<'_>,
+        first_number: usize,
+    ) -> Result<(), ParseError> {
+        parser.parse_comma_separated("]", |parser| {
+            let is_numbered = parser.consume_if_next("[");
             let number = if is_numbered {
-                number(parser)?
+                parse_state_number(parser)?
             } else {
-                first_number + self.written.states.len()
+                first_number + self.trace.states.len()
             };
 
             parser.expect("{")?;
-            let mut variables = fields(parser, &mut self.names)?;
+            let mut variables = parse_field_ranges(parser, &mut self.names)?;
             variables.retain(|(name, _)| &**name != "#meta");
 
             if is_numbered {
                 parser.expect("]")?;
             }
-            self.written.states.push(WrittenState {
+            self.trace.states.push(RawState {
                 number,
                 action: None,
                 variables,
@@ -136,38 +140,41 @@ impl Trace {
 
     /// Parses one of TLC's transitions, `[state, action, next state]`. One that does not lead
     /// forward tells how the trace ends.
-    fn action(&mut self, parser: &mut Parser<'_>) -> Result<(), Unexpected> {
+    fn parse_transition(&mut self, parser: &mut Parser<'_>) -> Result<(), ParseError> {
         parser.expect("[")?;
-        let from = beside_state(parser)?;
+        let from = skip_numbered_state(parser)?;
         parser.expect(",")?;
-        let name = parser.value()?.at("name").map(|name| name.in_short());
+        let name = parser
+            .parse_value()?
+            .lookup_key("name")
+            .map(|name| name.to_flat_string());
         parser.expect(",")?;
-        let to = beside_state(parser)?;
+        let to = skip_numbered_state(parser)?;
         parser.expect("]")?;
         match to.cmp(&from) {
             Ordering::Greater => self.actions.extend(name.map(|name| (to, name))),
-            Ordering::Equal => self.written.end = End::Stutters,
-            Ordering::Less => self.written.end = End::Repeats(to),
+            Ordering::Equal => self.trace.end = TraceEnd::Stutters,
+            Ordering::Less => self.trace.end = TraceEnd::Repeats(to),
         }
         Ok(())
     }
 }
 
 /// Skips a pair `[number, state]`, and returns the number.
-fn beside_state(parser: &mut Parser<'_>) -> Result<usize, Unexpected> {
+fn skip_numbered_state(parser: &mut Parser<'_>) -> Result<usize, ParseError> {
     parser.expect("[")?;
-    let number = number(parser)?;
-    parser.skip()?;
+    let number = parse_state_number(parser)?;
+    parser.skip_value()?;
     parser.expect("]")?;
     Ok(number)
 }
 
 /// Parses the number of a state, and the comma after it.
-fn number(parser: &mut Parser<'_>) -> Result<usize, Unexpected> {
-    let value = parser.value()?;
-    let number = value.atom().and_then(|number| number.parse().ok());
+fn parse_state_number(parser: &mut Parser<'_>) -> Result<usize, ParseError> {
+    let value = parser.parse_value()?;
+    let number = value.as_atom().and_then(|number| number.parse().ok());
     let Some(number) = number else {
-        return parser.unexpected("the number of a state");
+        return parser.fail_expecting("the number of a state");
     };
     parser.expect(",")?;
     Ok(number)

@@ -2,7 +2,7 @@
 //!
 //! TLC, Apalache and Quint write a counterexample as a list of states. [`read`] locates the states,
 //! [`guess`] and [`settings`] decide what matters in them, [`snapshot`] extracts that, [`narrate`]
-//! puts the differences into words, and [`deck`] writes slides and scenes.
+//! puts the differences into words, and [`generate_deck`] writes slides and scenes.
 
 mod apalache;
 pub mod deck;
@@ -26,11 +26,11 @@ mod tlc;
 pub mod value;
 pub mod written;
 
-use crate::diagnostic::{Diagnostics, any_mistake};
-use crate::trace::deck::Story;
-use crate::trace::plan::Plan;
-use crate::trace::settings::Settings;
-use crate::trace::written::{State, Written};
+use crate::diagnostic::{Diagnostics, has_errors};
+use crate::trace::deck::DeckGenerator;
+use crate::trace::plan::DisplayPlan;
+use crate::trace::settings::TraceSettings;
+use crate::trace::written::{RawTrace, State};
 use std::collections::BTreeMap;
 
 /// The maximum number of slides for steps. Of a longer trace, the deck shows the first state and
@@ -41,31 +41,31 @@ const SLIDES_MAX: usize = 30;
 const STATES_MAX: usize = 120;
 
 /// A generated deck, and the guesses that it is based on.
-pub struct Deck {
+pub struct GeneratedDeck {
     /// The files of the folder `content`.
     pub files: BTreeMap<String, Vec<u8>>,
     /// The number of states in the trace, and the number that the deck shows.
-    pub states: (usize, usize),
+    pub state_counts: (usize, usize),
     /// What the deck shows, and how.
-    pub plan: Plan,
+    pub plan: DisplayPlan,
 }
 
 /// Generates a deck from a trace. `name` names the trace where nothing better is known. Adds errors
 /// to `diagnostics`; returns `None` if there is one.
-pub fn deck(
-    written: &Written,
-    settings: &Settings,
+pub fn generate_deck(
+    written: &RawTrace,
+    settings: &TraceSettings,
     name: &str,
     diagnostics: &mut Diagnostics,
-) -> Option<Deck> {
-    diagnostics.extend(written.advice.iter().cloned());
-    let states = told(written, settings.from, diagnostics)?;
-    let plan = plan::plan(settings, &states, diagnostics);
-    if any_mistake(diagnostics) {
+) -> Option<GeneratedDeck> {
+    diagnostics.extend(written.warnings.iter().cloned());
+    let states = parse_relevant_states(written, settings.from, diagnostics)?;
+    let plan = plan::build_display_plan(settings, &states, diagnostics);
+    if has_errors(diagnostics) {
         return None;
     }
 
-    let mut snapshots = moment::moments(&plan, &states);
+    let mut snapshots = moment::build_snapshots(&plan, &states);
     if snapshots.len() > SLIDES_MAX && settings.from.is_none() {
         snapshots.drain(1..=snapshots.len() - SLIDES_MAX);
     }
@@ -76,36 +76,40 @@ pub fn deck(
     // otherwise.
     let shows_end = snapshots
         .last()
-        .is_some_and(|final_snapshot| final_snapshot.numbers.1 == last_number);
+        .is_some_and(|final_snapshot| final_snapshot.state_numbers.1 == last_number);
     let (end, verdict) = if shows_end {
         (written.end, &written.verdict)
     } else {
-        (written::End::Open, &written::Verdict::Fine)
+        (written::TraceEnd::Open, &written::TraceVerdict::NoViolation)
     };
 
-    let generator = Story {
+    let generator = DeckGenerator {
         settings,
         plan: &plan,
-        moments: &snapshots,
-        last: last_number,
+        snapshots: &snapshots,
+        last_state_number: last_number,
         end,
         verdict,
         name,
     };
     let n_shown = snapshots
         .iter()
-        .map(|moment| moment.numbers.1 - moment.numbers.0 + 1)
+        .map(|moment| moment.state_numbers.1 - moment.state_numbers.0 + 1)
         .sum();
-    Some(Deck {
-        files: generator.files(),
-        states: (written.states.len(), n_shown),
+    Some(GeneratedDeck {
+        files: generator.generate_files(),
+        state_counts: (written.states.len(), n_shown),
         plan,
     })
 }
 
 /// Parses the states that the deck may show: those from the number `from` on, or else the first one
 /// and the last ones.
-fn told(trace: &Written, from: Option<usize>, diagnostics: &mut Diagnostics) -> Option<Vec<State>> {
+fn parse_relevant_states(
+    trace: &RawTrace,
+    from: Option<usize>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<State>> {
     let n_states = trace.states.len();
     let first = if let Some(from) = from {
         trace
@@ -127,7 +131,7 @@ fn told(trace: &Written, from: Option<usize>, diagnostics: &mut Diagnostics) -> 
     {
         // Values can be shared only with the direct predecessor, so not across the gap.
         let previous = states.last().filter(|_| index > 0 && index != first);
-        match trace.state(index, previous) {
+        match trace.parse_state(index, previous) {
             Ok(state) => states.push(state),
             Err(error) => {
                 diagnostics.push(*error);

@@ -1,7 +1,7 @@
 //! Turns names from a model into words: `CanTakeCheckpoint` into `can take checkpoint`.
 
 /// Splits a camel-case or snake-case name into lower-case words.
-pub fn words_of(name: &str) -> Vec<String> {
+pub fn split_into_words(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut previous = ' ';
 
@@ -24,12 +24,12 @@ pub fn words_of(name: &str) -> Vec<String> {
 }
 
 /// Returns a name as lower-case words with spaces between them.
-pub fn as_words(name: &str) -> String {
-    words_of(name).join(" ")
+pub fn humanize_name(name: &str) -> String {
+    split_into_words(name).join(" ")
 }
 
 /// Returns `text` with its first letter in upper case.
-pub fn capitalized(text: &str) -> String {
+pub fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or(String::new(), |first| {
         first.to_uppercase().chain(letters).collect()
@@ -37,12 +37,12 @@ pub fn capitalized(text: &str) -> String {
 }
 
 /// Replaces control characters, which a deck cannot contain, with spaces.
-pub fn without_control(text: &str) -> String {
+pub fn replace_control_chars(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
 /// Joins items as `a`, `a and b`, or `a, b and c`.
-pub fn listed(items: &[String]) -> String {
+pub fn join_with_and(items: &[String]) -> String {
     match items {
         [] => String::new(),
         [only] => only.clone(),
@@ -52,7 +52,7 @@ pub fn listed(items: &[String]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::as_words;
+    use super::humanize_name;
 
     #[test]
     fn names_become_words() {
@@ -63,7 +63,7 @@ mod tests {
             ("pc", "pc"),
             ("TCPSession", "tcpsession"),
         ] {
-            assert_eq!(as_words(name), expected);
+            assert_eq!(humanize_name(name), expected);
         }
     }
 }

@@ -14,49 +14,50 @@ const ENTRIES_MAX: usize = 1_000;
 
 /// A syntax error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unexpected {
+pub struct ParseError {
     /// The range of the unexpected token.
-    pub at: Range<usize>,
+    pub range: Range<usize>,
     /// The expected token, or a description of it.
     pub expected: &'static str,
 }
 
-impl Unexpected {
+impl ParseError {
     /// Returns whether the error is caused by a truncated `text`.
-    pub fn is_end(&self, text: &str) -> bool {
-        let is_unterminated = || !text[self.at.end..].contains('"');
-        self.at.start >= text.trim_end().len() || self.expected == TEXT_END && is_unterminated()
+    pub fn is_unexpected_eof(&self, text: &str) -> bool {
+        let is_unterminated = || !text[self.range.end..].contains('"');
+        self.range.start >= text.trim_end().len()
+            || self.expected == EXPECTED_CLOSING_QUOTE && is_unterminated()
     }
 }
 
 /// The value of `expected` for an unterminated string.
-const TEXT_END: &str = "a text that ends with `\"`";
+const EXPECTED_CLOSING_QUOTE: &str = "a text that ends with `\"`";
 
-type Read<T> = Result<T, Unexpected>;
+type ParseResult<T> = Result<T, ParseError>;
 
 /// A recursive-descent parser for values.
 pub struct Parser<'a> {
     text: &'a str,
     /// The byte offset of the next character.
-    pub at: usize,
+    pub offset: usize,
     depth: usize,
 }
 
 /// Parses a text that consists of a single value.
 #[cfg(test)]
-pub fn value(text: &str) -> Read<Value> {
-    value_at(text, 0..text.len())
+pub fn parse_single_value(text: &str) -> ParseResult<Value> {
+    parse_value_in_range(text, 0..text.len())
 }
 
 /// Parses the value that fills `range` of `text`.
-pub fn value_at(text: &str, range: Range<usize>) -> Read<Value> {
+pub fn parse_value_in_range(text: &str, range: Range<usize>) -> ParseResult<Value> {
     let mut parser = Parser::new(&text[..range.end], range.start);
-    let value = parser.value()?;
-    parser.space();
-    if parser.rest().is_empty() {
+    let value = parser.parse_value()?;
+    parser.skip_whitespace();
+    if parser.remaining_text().is_empty() {
         Ok(value)
     } else {
-        parser.unexpected("nothing more")
+        parser.fail_expecting("nothing more")
     }
 }
 
@@ -65,127 +66,127 @@ impl<'a> Parser<'a> {
     pub fn new(text: &'a str, offset: usize) -> Parser<'a> {
         Parser {
             text,
-            at: offset,
+            offset,
             depth: 0,
         }
     }
 
-    fn rest(&self) -> &'a str {
-        &self.text[self.at..]
+    fn remaining_text(&self) -> &'a str {
+        &self.text[self.offset..]
     }
 
-    fn space(&mut self) {
-        self.at = self.text.len() - self.rest().trim_start().len();
+    fn skip_whitespace(&mut self) {
+        self.offset = self.text.len() - self.remaining_text().trim_start().len();
     }
 
     /// Skips whitespace, and returns whether `token` is next.
-    pub fn sees(&mut self, token: &str) -> bool {
-        self.space();
-        self.rest().starts_with(token)
+    pub fn is_next_token(&mut self, token: &str) -> bool {
+        self.skip_whitespace();
+        self.remaining_text().starts_with(token)
     }
 
     /// Consumes `token` if it is next, and returns whether it was.
-    pub fn takes(&mut self, token: &str) -> bool {
-        let is_next = self.sees(token);
-        self.at += if is_next { token.len() } else { 0 };
+    pub fn consume_if_next(&mut self, token: &str) -> bool {
+        let is_next = self.is_next_token(token);
+        self.offset += if is_next { token.len() } else { 0 };
         is_next
     }
 
     /// Consumes `token`, or fails if something else is next.
-    pub fn expect(&mut self, token: &'static str) -> Read<()> {
-        if self.takes(token) {
+    pub fn expect(&mut self, token: &'static str) -> ParseResult<()> {
+        if self.consume_if_next(token) {
             Ok(())
         } else {
-            self.unexpected(token)
+            self.fail_expecting(token)
         }
     }
 
     /// Returns an error that points to the next word or character.
-    pub fn unexpected<T>(&mut self, expected: &'static str) -> Read<T> {
-        self.space();
-        let rest = self.rest();
-        let word = rest.find(|letter| !is_of_word(letter));
+    pub fn fail_expecting<T>(&mut self, expected: &'static str) -> ParseResult<T> {
+        self.skip_whitespace();
+        let rest = self.remaining_text();
+        let word = rest.find(|letter| !is_name_char(letter));
         let first = rest.chars().next().map_or(0, char::len_utf8);
         let length = first.max(word.unwrap_or(rest.len()));
-        Err(Unexpected {
-            at: self.at..self.at + length,
+        Err(ParseError {
+            range: self.offset..self.offset + length,
             expected,
         })
     }
 
     /// Parses a value.
-    pub fn value(&mut self) -> Read<Value> {
-        self.space();
+    pub fn parse_value(&mut self) -> ParseResult<Value> {
+        self.skip_whitespace();
         if self.depth == DEPTH_MAX {
-            return self.unexpected("a value that is less deeply nested");
+            return self.fail_expecting("a value that is less deeply nested");
         }
 
         self.depth += 1;
-        let value = match self.rest().as_bytes().first() {
-            Some(b'"') => Value::Atom(self.string()?),
-            Some(b'{') => self.braces()?,
-            Some(b'[') => self.brackets()?,
-            Some(b'(') => self.parentheses()?,
-            _ if self.takes("<<") => self.sequence(">>")?,
-            _ => self.word()?,
+        let value = match self.remaining_text().as_bytes().first() {
+            Some(b'"') => Value::Atom(self.parse_string()?),
+            Some(b'{') => self.parse_set_or_record()?,
+            Some(b'[') => self.parse_record_or_list()?,
+            Some(b'(') => self.parse_function_or_tuple()?,
+            _ if self.consume_if_next("<<") => self.parse_sequence(">>")?,
+            _ => self.parse_atom_or_constructor()?,
         };
         self.depth -= 1;
         Ok(value)
     }
 
     /// Parses `{…}`: a set of TLC, or a record of Quint or JSON.
-    fn braces(&mut self) -> Read<Value> {
+    fn parse_set_or_record(&mut self) -> ParseResult<Value> {
         self.expect("{")?;
-        if self.sees_field(":") {
-            self.record(":", "}")
+        if self.is_field_next(":") {
+            self.parse_record(":", "}")
         } else {
-            self.list("}").map(set)
+            self.parse_value_list("}").map(make_sorted_set)
         }
     }
 
     /// Parses `[…]`: a record of TLC, or a list.
-    fn brackets(&mut self) -> Read<Value> {
+    fn parse_record_or_list(&mut self) -> ParseResult<Value> {
         self.expect("[")?;
-        if self.sees_field("|->") {
-            self.record("|->", "]")
+        if self.is_field_next("|->") {
+            self.parse_record("|->", "]")
         } else {
-            self.sequence("]")
+            self.parse_sequence("]")
         }
     }
 
     /// Parses `(…)`: a function of TLC, or a tuple of Quint.
-    fn parentheses(&mut self) -> Read<Value> {
+    fn parse_function_or_tuple(&mut self) -> ParseResult<Value> {
         self.expect("(")?;
-        if self.takes(")") {
+        if self.consume_if_next(")") {
             return Ok(Value::List(Vec::new()));
         }
 
-        let first = self.value()?;
-        if !self.takes(":>") {
+        let first = self.parse_value()?;
+        if !self.consume_if_next(":>") {
             let mut items = vec![first];
-            if self.takes(",") {
-                items.extend(self.list(")")?);
+            if self.consume_if_next(",") {
+                items.extend(self.parse_value_list(")")?);
             } else {
                 self.expect(")")?;
             }
             return Ok(Value::List(items));
         }
 
-        let mut pairs = vec![(first, self.value()?)];
-        while self.takes("@@") {
-            let key = self.value()?;
+        let mut pairs = vec![(first, self.parse_value()?)];
+        while self.consume_if_next("@@") {
+            let key = self.parse_value()?;
             self.expect(":>")?;
-            pairs.push((key, self.value()?));
+            pairs.push((key, self.parse_value()?));
         }
         self.expect(")")?;
         Ok(Value::Map(pairs))
     }
 
     /// Parses the entries of a sequence up to `closing`, and keeps only the end of a long one.
-    fn sequence(&mut self, closing: &'static str) -> Read<Value> {
+    fn parse_sequence(&mut self, closing: &'static str) -> ParseResult<Value> {
         let mut items = Vec::new();
-        self.each(closing, |parser| {
-            items.push(parser.value()?);
+        self.parse_comma_separated(closing, |parser| {
+            items.push(parser.parse_value()?);
             // Dropping entries in batches keeps the total cost linear.
             if items.len() > 2 * ENTRIES_MAX {
                 items.drain(..ENTRIES_MAX);
@@ -195,20 +196,24 @@ impl<'a> Parser<'a> {
         Ok(Value::List(items))
     }
 
-    fn list(&mut self, closing: &'static str) -> Read<Vec<Value>> {
+    fn parse_value_list(&mut self, closing: &'static str) -> ParseResult<Vec<Value>> {
         let mut items = Vec::new();
-        self.each(closing, |parser| {
-            parser.value().map(|item| items.push(item))
+        self.parse_comma_separated(closing, |parser| {
+            parser.parse_value().map(|item| items.push(item))
         })?;
         Ok(items)
     }
 
-    fn record(&mut self, separator: &'static str, closing: &'static str) -> Read<Value> {
+    fn parse_record(
+        &mut self,
+        separator: &'static str,
+        closing: &'static str,
+    ) -> ParseResult<Value> {
         let mut fields = Vec::new();
-        self.each(closing, |parser| {
-            let name = parser.name()?;
+        self.parse_comma_separated(closing, |parser| {
+            let name = parser.parse_name()?;
             parser.expect(separator)?;
-            fields.push((name, parser.value()?));
+            fields.push((name, parser.parse_value()?));
             Ok(())
         })?;
         Ok(Value::Record(fields))
@@ -216,14 +221,14 @@ impl<'a> Parser<'a> {
 
     /// Calls `parse_item` for each comma-separated item, and consumes `closing`. Allows a trailing
     /// comma.
-    pub fn each(
+    pub fn parse_comma_separated(
         &mut self,
         closing: &'static str,
-        mut parse_item: impl FnMut(&mut Self) -> Read<()>,
-    ) -> Read<()> {
-        while !self.takes(closing) {
+        mut parse_item: impl FnMut(&mut Self) -> ParseResult<()>,
+    ) -> ParseResult<()> {
+        while !self.consume_if_next(closing) {
             parse_item(self)?;
-            if !self.takes(",") {
+            if !self.consume_if_next(",") {
                 return self.expect(closing);
             }
         }
@@ -231,53 +236,54 @@ impl<'a> Parser<'a> {
     }
 
     /// Returns whether a field name and `separator` are next, without consuming them.
-    fn sees_field(&mut self, separator: &str) -> bool {
-        let (offset, depth) = (self.at, self.depth);
+    fn is_field_next(&mut self, separator: &str) -> bool {
+        let (offset, depth) = (self.offset, self.depth);
         // `a :>` begins a pair of a function, not a field.
-        let is_field =
-            self.name().is_ok() && self.takes(separator) && !self.rest().starts_with('>');
-        (self.at, self.depth) = (offset, depth);
+        let is_field = self.parse_name().is_ok()
+            && self.consume_if_next(separator)
+            && !self.remaining_text().starts_with('>');
+        (self.offset, self.depth) = (offset, depth);
         is_field
     }
 
     /// Parses a name, with or without quotes.
-    pub fn name(&mut self) -> Read<String> {
-        self.space();
-        if self.rest().starts_with('"') {
-            return self.string();
+    pub fn parse_name(&mut self) -> ParseResult<String> {
+        self.skip_whitespace();
+        if self.remaining_text().starts_with('"') {
+            return self.parse_string();
         }
 
         let mut length = 0;
         // `::` joins a module and a name, but a single `:` ends the name.
         loop {
-            let rest = &self.rest()[length..];
-            let word = rest.find(|letter| !is_of_word(letter));
+            let rest = &self.remaining_text()[length..];
+            let word = rest.find(|letter| !is_name_char(letter));
             length += word.unwrap_or(rest.len());
 
-            if !self.rest()[length..].starts_with("::") {
+            if !self.remaining_text()[length..].starts_with("::") {
                 break;
             }
             length += 2;
         }
 
         if length == 0 {
-            return self.unexpected("a name");
+            return self.fail_expecting("a name");
         }
 
-        let name = self.rest()[..length].to_string();
-        self.at += length;
+        let name = self.remaining_text()[..length].to_string();
+        self.offset += length;
         Ok(name)
     }
 
     /// Parses a quoted string. Escape sequences are decoded as in JSON, which has the most of them;
     /// a string that is not valid JSON is taken as it is.
-    fn string(&mut self) -> Read<String> {
-        let start = self.at;
-        let Some(end) = string_end(self.text, start) else {
-            return self.unexpected(TEXT_END);
+    fn parse_string(&mut self) -> ParseResult<String> {
+        let start = self.offset;
+        let Some(end) = find_string_end(self.text, start) else {
+            return self.fail_expecting(EXPECTED_CLOSING_QUOTE);
         };
 
-        self.at = end;
+        self.offset = end;
         let inner = &self.text[start + 1..end - 1];
         if inner.contains('\\')
             && let Ok(decoded) = serde_json::from_str(&self.text[start..end])
@@ -288,69 +294,69 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses a number, a name, or one of Quint's constructors, such as `Set(1, 2)`.
-    fn word(&mut self) -> Read<Value> {
-        let sign = if self.takes("-") { "-" } else { "" };
-        let Ok(word) = self.name() else {
-            return self.unexpected("a value");
+    fn parse_atom_or_constructor(&mut self) -> ParseResult<Value> {
+        let sign = if self.consume_if_next("-") { "-" } else { "" };
+        let Ok(word) = self.parse_name() else {
+            return self.fail_expecting("a value");
         };
-        if !self.rest().starts_with('(') {
+        if !self.remaining_text().starts_with('(') {
             return Ok(Value::Atom(format!("{sign}{word}")));
         }
 
-        self.at += 1;
+        self.offset += 1;
 
         if word == "Map" {
             let mut pairs = Vec::new();
-            self.each(")", |parser| {
-                let key = parser.value()?;
+            self.parse_comma_separated(")", |parser| {
+                let key = parser.parse_value()?;
                 parser.expect("->")?;
-                pairs.push((key, parser.value()?));
+                pairs.push((key, parser.parse_value()?));
                 Ok(())
             })?;
             return Ok(Value::Map(pairs));
         }
 
-        let mut items = self.list(")")?;
+        let mut items = self.parse_value_list(")")?;
         Ok(match word.as_str() {
-            "Set" => set(items),
+            "Set" => make_sorted_set(items),
             "List" | "Tup" => Value::List(items),
             _ if items.is_empty() => Value::Atom(word),
-            _ if items.len() > 1 => tagged(word, Value::List(items)),
-            _ => tagged(word, items.remove(0)),
+            _ if items.len() > 1 => make_tagged_value(word, Value::List(items)),
+            _ => make_tagged_value(word, items.remove(0)),
         })
     }
 
     /// Skips a value by matching brackets, without validating it, and returns its range.
-    pub fn skip(&mut self) -> Read<Range<usize>> {
-        self.space();
-        let start = self.at;
+    pub fn skip_value(&mut self) -> ParseResult<Range<usize>> {
+        self.skip_whitespace();
+        let start = self.offset;
         let mut depth = 0;
         let bytes = self.text.as_bytes();
 
-        while let Some(byte) = bytes.get(self.at) {
+        while let Some(byte) = bytes.get(self.offset) {
             match byte {
-                b'"' => match string_end(self.text, self.at) {
-                    Some(end) => self.at = end - 1,
-                    None => return self.unexpected(TEXT_END),
+                b'"' => match find_string_end(self.text, self.offset) {
+                    Some(end) => self.offset = end - 1,
+                    None => return self.fail_expecting(EXPECTED_CLOSING_QUOTE),
                 },
-                b'<' | b'>' if bytes.get(self.at + 1) == Some(byte) => {
+                b'<' | b'>' if bytes.get(self.offset + 1) == Some(byte) => {
                     if *byte == b'>' && depth == 0 {
                         break;
                     }
                     depth = if *byte == b'<' { depth + 1 } else { depth - 1 };
-                    self.at += 1;
+                    self.offset += 1;
                 }
                 b'{' | b'[' | b'(' => depth += 1,
                 b'}' | b']' | b')' | b',' if depth == 0 => break,
                 b'}' | b']' | b')' => depth -= 1,
                 _ => {}
             }
-            self.at += 1;
+            self.offset += 1;
         }
 
-        let end = start + self.text[start..self.at].trim_end().len();
+        let end = start + self.text[start..self.offset].trim_end().len();
         if end == start || depth > 0 {
-            self.unexpected("a value")
+            self.fail_expecting("a value")
         } else {
             Ok(start..end)
         }
@@ -358,7 +364,7 @@ impl<'a> Parser<'a> {
 }
 
 /// Returns a tagged value. `Some` is unwrapped, because it tells readers nothing.
-pub fn tagged(tag: String, value: Value) -> Value {
+pub fn make_tagged_value(tag: String, value: Value) -> Value {
     if tag == "Some" {
         value
     } else {
@@ -367,18 +373,18 @@ pub fn tagged(tag: String, value: Value) -> Value {
 }
 
 /// Returns the set of these elements, in canonical order.
-pub fn set(mut items: Vec<Value>) -> Value {
+pub fn make_sorted_set(mut items: Vec<Value>) -> Value {
     items.sort();
     Value::Set(items)
 }
 
-fn is_of_word(letter: char) -> bool {
+fn is_name_char(letter: char) -> bool {
     letter.is_alphanumeric() || matches!(letter, '_' | '.' | '!' | '#' | '$' | '\'')
 }
 
 /// Returns the offset after the quoted string that begins at `start`, or `None` if it is
 /// unterminated.
-fn string_end(text: &str, start: usize) -> Option<usize> {
+fn find_string_end(text: &str, start: usize) -> Option<usize> {
     let mut is_escaped = false;
     let length = text.as_bytes()[start + 1..].iter().take_while(|byte| {
         let ends = **byte == b'"' && !is_escaped;
@@ -392,10 +398,10 @@ fn string_end(text: &str, start: usize) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Parser, Unexpected, value};
+    use super::{ParseError, Parser, parse_single_value};
 
     #[test]
-    fn values_of_all_tools_are_read() {
+    fn values_of_all_tools_are_parsed() {
         for (text, expected) in [
             ("<<n2, NoNode>>", "⟨n2, NoNode⟩"),
             (
@@ -423,17 +429,19 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                value(text).map(|value| value.in_full()).as_deref(),
+                parse_single_value(text)
+                    .map(|value| value.to_math_notation())
+                    .as_deref(),
                 Ok(expected),
                 "{text}"
             );
-            let skipped = Parser::new(text, 0).skip();
+            let skipped = Parser::new(text, 0).skip_value();
             assert_eq!(skipped, Ok(0..text.len()), "{text}");
         }
     }
 
     #[test]
-    fn a_mistake_has_a_place() {
+    fn errors_have_a_range() {
         for (text, at, expected) in [
             ("{1, 2", 5..5, "}"),
             ("[a |-> ]", 7..8, "a value"),
@@ -441,9 +449,16 @@ mod tests {
             ("{\"a\": \"b}", 6..7, "a text that ends with `\"`"),
             ("{1} rest", 4..8, "nothing more"),
         ] {
-            assert_eq!(value(text), Err(Unexpected { at, expected }), "{text}");
+            assert_eq!(
+                parse_single_value(text),
+                Err(ParseError {
+                    range: at,
+                    expected
+                }),
+                "{text}"
+            );
         }
         let deep = "{".repeat(100_000);
-        assert!(value(&deep).is_err());
+        assert!(parse_single_value(&deep).is_err());
     }
 }

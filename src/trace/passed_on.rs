@@ -9,62 +9,63 @@ use std::borrow::Cow;
 
 /// Removes terminal colours, unusual spaces, typographic quotes and line prefixes. A clean text is
 /// not copied.
-pub fn printed(text: &str) -> Cow<'_, str> {
+pub fn restore_tool_output(text: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(text);
     if text.contains('\u{1b}') {
         text = anstream::adapter::strip_str(&text).to_string().into();
     }
-    if text.contains(is_odd) {
-        text = text.split_inclusive('\n').map(with_plain_spaces).collect();
+    if text.contains(is_unusual_space) {
+        text = text.split_inclusive('\n').map(normalize_spaces).collect();
     }
     // If the text also has straight quotes, the typographic ones are part of the data.
-    if text.contains(is_quotation_mark) && !text.contains('"') {
-        text = text.replace(is_quotation_mark, "\"").into();
+    if text.contains(is_typographic_quote) && !text.contains('"') {
+        text = text.replace(is_typographic_quote, "\"").into();
     }
 
     // Whatever precedes the trace on its first line is the prefix of all lines.
-    let first = before(&text, state).or_else(|| before(&text, whole_trace));
+    let first = find_line_prefix(&text, find_state_header)
+        .or_else(|| find_line_prefix(&text, find_opening_bracket));
     let Some(before) = first.filter(|before| !before.trim().is_empty()) else {
         return text;
     };
 
-    let prefix = Prefix::of(before);
+    let prefix = PrefixPattern::from_example(before);
     text.split_inclusive('\n')
-        .map(|line| prefix.cut(line))
+        .map(|line| prefix.strip_from_line(line))
         .collect::<String>()
         .into()
 }
 
 /// Returns the text before the trace on the first line in which `find_start` finds one.
-fn before(text: &str, find_start: fn(&str) -> Option<usize>) -> Option<&str> {
+fn find_line_prefix(text: &str, find_start: fn(&str) -> Option<usize>) -> Option<&str> {
     text.lines()
         .find_map(|line| Some(&line[..find_start(line)?]))
 }
 
-fn is_quotation_mark(letter: char) -> bool {
+fn is_typographic_quote(letter: char) -> bool {
     matches!(letter, '“' | '”' | '„' | '‟' | '«' | '»')
 }
 
 /// Returns whether a character is invisible or a non-ASCII space. No tool prints those.
-fn is_odd(letter: char) -> bool {
-    is_unseen(letter) || letter.is_whitespace() && !letter.is_ascii()
+fn is_unusual_space(letter: char) -> bool {
+    is_zero_width(letter) || letter.is_whitespace() && !letter.is_ascii()
 }
 
 /// Returns whether a character is a zero-width space or joiner, a direction mark, or a byte order
 /// mark.
-fn is_unseen(letter: char) -> bool {
+fn is_zero_width(letter: char) -> bool {
     matches!(letter, '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
 }
 
 /// Replaces unusual spaces with plain ones and drops invisible characters, except inside strings.
-fn with_plain_spaces(line: &str) -> String {
+fn normalize_spaces(line: &str) -> String {
     let mut is_in_string = false;
     line.chars()
         .filter_map(|letter| {
             is_in_string ^= letter == '"';
             match letter {
-                _ if is_in_string || !is_odd(letter) => Some(letter),
-                _ if is_unseen(letter) => None,
+                _ if is_in_string || !is_unusual_space(letter) => Some(letter),
+                _ if is_zero_width(letter) => None,
                 _ => Some(' '),
             }
         })
@@ -72,48 +73,50 @@ fn with_plain_spaces(line: &str) -> String {
 }
 
 /// The pattern of a line prefix. Numbers and runs of spaces may differ from line to line.
-struct Prefix(Vec<Part>);
+struct PrefixPattern(Vec<PrefixToken>);
 
 /// A part of a prefix.
 #[derive(Debug, PartialEq, Eq)]
-enum Part {
+enum PrefixToken {
     Number,
     Space,
-    Sign(char),
+    Literal(char),
 }
 
-impl Prefix {
+impl PrefixPattern {
     /// Derives the pattern from the prefix of one line.
-    fn of(example: &str) -> Prefix {
+    fn from_example(example: &str) -> PrefixPattern {
         let mut parts = Vec::new();
 
         for letter in example.chars() {
             let part = match letter {
-                _ if letter.is_ascii_digit() => Part::Number,
-                _ if letter.is_whitespace() => Part::Space,
-                _ => Part::Sign(letter),
+                _ if letter.is_ascii_digit() => PrefixToken::Number,
+                _ if letter.is_whitespace() => PrefixToken::Space,
+                _ => PrefixToken::Literal(letter),
             };
 
-            if matches!(part, Part::Sign(_)) || parts.last() != Some(&part) {
+            if matches!(part, PrefixToken::Literal(_)) || parts.last() != Some(&part) {
                 parts.push(part);
             }
         }
 
-        Prefix(parts)
+        PrefixPattern(parts)
     }
 
     /// Removes the prefix from a line. A line without it continues the previous one, and is
     /// unchanged.
-    fn cut<'l>(&self, line: &'l str) -> &'l str {
+    fn strip_from_line<'l>(&self, line: &'l str) -> &'l str {
         let mut rest = line;
         for part in &self.0 {
             let shorter = match part {
-                Part::Number => rest.trim_start_matches(|letter: char| letter.is_ascii_digit()),
-                Part::Space => {
+                PrefixToken::Number => {
+                    rest.trim_start_matches(|letter: char| letter.is_ascii_digit())
+                }
+                PrefixToken::Space => {
                     rest = rest.trim_start_matches([' ', '\t']);
                     continue;
                 }
-                Part::Sign(literal) => rest.strip_prefix(*literal).unwrap_or(rest),
+                PrefixToken::Literal(literal) => rest.strip_prefix(*literal).unwrap_or(rest),
             };
 
             if shorter.len() == rest.len() {
@@ -127,7 +130,7 @@ impl Prefix {
 
 /// Returns the offset of a state header in a line: `State 1:`, `[State 1]`, or a message marker of
 /// `tlc -tool`.
-fn state(line: &str) -> Option<usize> {
+fn find_state_header(line: &str) -> Option<usize> {
     if let Some(offset) = line.find("@!@!@STARTMSG") {
         return Some(offset);
     }
@@ -143,7 +146,7 @@ fn state(line: &str) -> Option<usize> {
 
 /// Returns the offset at which a trace that is a single value begins: `{` in JSON, or `<<` for a
 /// sequence of records.
-fn whole_trace(line: &str) -> Option<usize> {
+fn find_opening_bracket(line: &str) -> Option<usize> {
     let line = line.trim_end();
     let opens = |bracket: &str| line.ends_with(bracket).then(|| line.len() - bracket.len());
     let whole = line.find("{\"").or_else(|| opens("{"));
@@ -152,10 +155,10 @@ fn whole_trace(line: &str) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::printed;
+    use super::restore_tool_output;
 
     #[test]
-    fn a_trace_is_the_same_however_it_was_passed_on() {
+    fn prefixes_and_typography_are_removed() {
         let trace = "Error: x\nState 1: <Init>\n/\\ a = \"b c\"\n\n/\\ c = {1,\n  2}\n";
         let with_prefix = |prefix: &dyn Fn(usize) -> String| -> String {
             let lines = trace.lines().enumerate();
@@ -180,9 +183,17 @@ mod tests {
             let words = |text: &str| -> Vec<String> {
                 text.lines().map(|line| line.trim().to_string()).collect()
             };
-            assert_eq!(words(&printed(&copied)), words(trace), "{copied}");
+            assert_eq!(
+                words(&restore_tool_output(&copied)),
+                words(trace),
+                "{copied}"
+            );
         }
         let text = "/\\ a = \"10\u{a0}000\"\n";
-        assert_eq!(printed(text), text, "what the model says stays as it is");
+        assert_eq!(
+            restore_tool_output(text),
+            text,
+            "what the model says stays as it is"
+        );
     }
 }

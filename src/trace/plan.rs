@@ -1,11 +1,11 @@
 //! Decides what the deck of a trace shows, from the author's settings and guesses about the rest.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
-use crate::scene::cast::ACTORS_OF_A_ROLE_MAX;
-use crate::table::keyed::Placed;
-use crate::trace::guess::{self, Path, Paths};
-use crate::trace::names::{as_words, without_control};
-use crate::trace::settings::Settings;
+use crate::scene::cast::ACTORS_PER_ROLE_MAX;
+use crate::table::keyed::Spanned;
+use crate::trace::guess::{self, CandidatePaths, ValuePath};
+use crate::trace::names::{humanize_name, replace_control_chars};
+use crate::trace::settings::TraceSettings;
 use crate::trace::value::Value;
 use crate::trace::written::State;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +18,7 @@ const NAME_MAX: usize = 12;
 
 /// Which parts of a trace the deck shows, and under which names.
 #[derive(Debug)]
-pub struct Plan {
+pub struct DisplayPlan {
     /// The role name of the actors.
     pub role: String,
     /// All actors of the model: the domain of its per-actor functions.
@@ -26,13 +26,13 @@ pub struct Plan {
     /// The actors that the picture shows.
     pub actors: Vec<String>,
     /// The values shown for each actor.
-    pub own: Vec<ShownValue>,
+    pub per_actor: Vec<DisplayedValue>,
     /// The global values shown.
-    pub shared: Vec<ShownValue>,
+    pub shared: Vec<DisplayedValue>,
     /// The path that says who is up or down.
-    pub down: Option<Path>,
+    pub crash_status_path: Option<ValuePath>,
     /// The path to the messages.
-    pub messages: Option<Path>,
+    pub messages: Option<ValuePath>,
     /// Display texts that replace some values.
     pub words: BTreeMap<String, String>,
     /// The actions whose names say what happens.
@@ -41,78 +41,90 @@ pub struct Plan {
 
 /// A value that the picture shows.
 #[derive(Debug)]
-pub struct ShownValue {
+pub struct DisplayedValue {
     /// Its path in a state.
-    pub path: Path,
+    pub path: ValuePath,
     /// Its display name.
     pub label: String,
 }
 
 /// Creates the plan for these states. Adds errors in the settings to `diagnostics`.
-pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics) -> Plan {
-    let domain = guess::actors(states);
-    let paths = guess::paths(states, &domain);
+pub fn build_display_plan(
+    settings: &TraceSettings,
+    states: &[State],
+    diagnostics: &mut Diagnostics,
+) -> DisplayPlan {
+    let domain = guess::guess_actors(states);
+    let paths = guess::find_candidate_paths(states, &domain);
 
     let down = match &settings.down {
-        Some(down) => known(down, &paths, diagnostics),
-        None => guess::down(&paths, states, &domain),
+        Some(down) => resolve_path(down, &paths, diagnostics),
+        None => guess::guess_crash_status_path(&paths, states, &domain),
     };
 
     let messages = match &settings.messages {
-        Some(messages) => known(messages, &paths, diagnostics),
+        Some(messages) => resolve_path(messages, &paths, diagnostics),
         None => paths.messages.first().cloned(),
     };
 
     // Crashes and messages are drawn, so they are not also shown as values.
-    let is_unused = |path: &&Path| Some(*path) != down.as_ref() && Some(*path) != messages.as_ref();
-    let unused = |all: &[Path]| all.iter().filter(is_unused).cloned().collect::<Vec<Path>>();
+    let is_unused =
+        |path: &&ValuePath| Some(*path) != down.as_ref() && Some(*path) != messages.as_ref();
+    let unused = |all: &[ValuePath]| {
+        all.iter()
+            .filter(is_unused)
+            .cloned()
+            .collect::<Vec<ValuePath>>()
+    };
 
     let mut own = Vec::new();
     let mut shared = Vec::new();
     if settings.show.is_empty() {
-        own = guess::telling_own(&unused(&paths.own), states, &domain);
-        shared = guess::telling_shared(&unused(&paths.shared), states, &domain);
+        own = guess::choose_actor_paths(&unused(&paths.per_actor), states, &domain);
+        shared = guess::choose_shared_paths(&unused(&paths.shared), states, &domain);
     }
 
     let role = settings.role.as_ref().map(|role| role.value.clone());
-    let mut plan = Plan {
-        role: role.unwrap_or_else(|| guess::role(&domain)),
-        actors: chosen(settings, &domain, states, diagnostics),
-        own: labelled(own),
-        shared: labelled(shared),
-        down,
+    let mut plan = DisplayPlan {
+        role: role.unwrap_or_else(|| guess::guess_role_name(&domain)),
+        actors: choose_actors(settings, &domain, states, diagnostics),
+        per_actor: label_paths(own),
+        shared: label_paths(shared),
+        crash_status_path: down,
         messages,
         words: settings.words.clone(),
-        actions: telling(states),
+        actions: informative_action_names(states),
         domain,
     };
 
     for (path, label) in &settings.show {
-        let mut shown = plan.own.iter().chain(&plan.shared);
+        let mut shown = plan.per_actor.iter().chain(&plan.shared);
         if shown.any(|shown| shown.label == label.value) {
             let message = format!("two values are called `{}`", label.value);
             let help = "give each of them a name of its own";
-            diagnostics.push(Diagnostic::mistake(label.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(label.span.clone(), message).help(help));
             continue;
         }
 
-        let shown = ShownValue {
-            path: split(&path.value),
-            label: shortened(&label.value),
+        let shown = DisplayedValue {
+            path: parse_dotted_path(&path.value),
+            label: truncate_label(&label.value),
         };
 
         let is_own = |state: &State| {
             let first = plan.domain.first();
-            first.is_some_and(|actor| guess::own(state, &shown.path, &plan.domain, actor).is_some())
+            first.is_some_and(|actor| {
+                guess::lookup_actor_value(state, &shown.path, &plan.domain, actor).is_some()
+            })
         };
-        let is_shared = |state: &State| guess::shared(state, &shown.path).is_some();
+        let is_shared = |state: &State| guess::lookup_shared_value(state, &shown.path).is_some();
 
         if states.iter().any(is_own) {
-            plan.own.push(shown);
+            plan.per_actor.push(shown);
         } else if states.iter().any(is_shared) {
             plan.shared.push(shown);
         } else {
-            unknown(path, &paths, diagnostics);
+            report_unknown_path(path, &paths, diagnostics);
         }
     }
 
@@ -121,21 +133,21 @@ pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics
 
 /// Chooses the actors to show: those in the settings, or else as many as fit, preferring those
 /// whose state changes.
-fn chosen(
-    settings: &Settings,
+fn choose_actors(
+    settings: &TraceSettings,
     domain: &[String],
     states: &[State],
     diagnostics: &mut Diagnostics,
 ) -> Vec<String> {
-    for Placed { value, place } in &settings.actors {
+    for Spanned { value, span: place } in &settings.actors {
         if !domain.contains(value) {
             let message = format!("no function in this trace is defined for `{value}`");
-            let remedy = suggest::remedy(value, domain.iter().map(String::as_str));
-            diagnostics.push(Diagnostic::mistake(place.clone(), message).help(remedy));
+            let remedy = suggest::unknown_name_help(value, domain.iter().map(String::as_str));
+            diagnostics.push(Diagnostic::error(place.clone(), message).help(remedy));
         }
     }
 
-    let count_max = usize::from(ACTORS_OF_A_ROLE_MAX);
+    let count_max = usize::from(ACTORS_PER_ROLE_MAX);
 
     if !settings.actors.is_empty() {
         let chosen = settings.actors.iter().take(count_max);
@@ -148,7 +160,9 @@ fn chosen(
 
     let (changing, constant): (Vec<&String>, Vec<&String>) = domain.iter().partition(|actor| {
         let mut steps = states.windows(2);
-        steps.any(|pair| held(&pair[0], domain, actor) != held(&pair[1], domain, actor))
+        steps.any(|pair| {
+            all_actor_values(&pair[0], domain, actor) != all_actor_values(&pair[1], domain, actor)
+        })
     });
     let mut chosen: Vec<&String> = changing
         .into_iter()
@@ -160,44 +174,58 @@ fn chosen(
 }
 
 /// Returns the value of `actor` in each variable that is a function over the actors.
-fn held(state: &State, domain: &[String], actor: &str) -> Vec<Value> {
-    let all = state.own().filter(|(_, value)| value.is_over(domain));
-    all.filter_map(|(_, value)| Some(value.at(actor)?.into_owned()))
+fn all_actor_values(state: &State, domain: &[String], actor: &str) -> Vec<Value> {
+    let all = state
+        .model_variables()
+        .filter(|(_, value)| value.has_domain(domain));
+    all.filter_map(|(_, value)| Some(value.lookup_key(actor)?.into_owned()))
         .collect()
 }
 
-fn split(path: &str) -> Path {
+fn parse_dotted_path(path: &str) -> ValuePath {
     path.split('.').map(str::to_string).collect()
 }
 
 /// Parses a path from the settings. Reports an error if it matches nothing in the trace.
-fn known(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) -> Option<Path> {
-    let parsed = split(&path.value);
-    let all = paths.own.iter().chain(&paths.shared).chain(&paths.messages);
+fn resolve_path(
+    path: &Spanned<String>,
+    paths: &CandidatePaths,
+    diagnostics: &mut Diagnostics,
+) -> Option<ValuePath> {
+    let parsed = parse_dotted_path(&path.value);
+    let all = paths
+        .per_actor
+        .iter()
+        .chain(&paths.shared)
+        .chain(&paths.messages);
     let is_known = all.into_iter().any(|known| known.starts_with(&parsed));
     if !is_known {
-        unknown(path, paths, diagnostics);
+        report_unknown_path(path, paths, diagnostics);
     }
     is_known.then_some(parsed)
 }
 
 /// Reports a path that matches nothing in the trace.
-fn unknown(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) {
+fn report_unknown_path(
+    path: &Spanned<String>,
+    paths: &CandidatePaths,
+    diagnostics: &mut Diagnostics,
+) {
     let all: Vec<String> = paths
-        .own
+        .per_actor
         .iter()
         .chain(&paths.shared)
         .chain(&paths.messages)
         .map(|path| path.join("."))
         .collect();
     let message = format!("the states of this trace have no `{}`", path.value);
-    let remedy = suggest::remedy(&path.value, all.iter().map(String::as_str));
-    diagnostics.push(Diagnostic::mistake(path.place.clone(), message).help(remedy));
+    let remedy = suggest::unknown_name_help(&path.value, all.iter().map(String::as_str));
+    diagnostics.push(Diagnostic::error(path.span.clone(), message).help(remedy));
 }
 
 /// Labels each path with its last component, or with more of them if that is ambiguous.
-fn labelled(paths: Vec<Path>) -> Vec<ShownValue> {
-    let last = |path: &Path| path[path.len() - 1].clone();
+fn label_paths(paths: Vec<ValuePath>) -> Vec<DisplayedValue> {
+    let last = |path: &ValuePath| path[path.len() - 1].clone();
     let mut labels: Vec<String> = Vec::new();
     for path in &paths {
         let last_part = last(path);
@@ -211,22 +239,22 @@ fn labelled(paths: Vec<Path>) -> Vec<ShownValue> {
         let count = if is_unique && is_name { 1 } else { 2 };
 
         let from = path.len().saturating_sub(count);
-        let mut label = shortened(&as_words(&path[from..].join(" ")));
+        let mut label = truncate_label(&humanize_name(&path[from..].join(" ")));
         if label.is_empty() || labels.contains(&label) {
-            label = shortened(&path.join("."));
+            label = truncate_label(&path.join("."));
         }
         labels.push(label);
     }
 
     let shown = paths.into_iter().zip(labels);
     shown
-        .map(|(path, label)| ShownValue { path, label })
+        .map(|(path, label)| DisplayedValue { path, label })
         .collect()
 }
 
 /// Returns the action names that say what happens. Generic names do not, and neither does a name
 /// that all steps share.
-fn telling(states: &[State]) -> BTreeSet<String> {
+fn informative_action_names(states: &[State]) -> BTreeSet<String> {
     let mut actions: BTreeSet<String> = states[1..]
         .iter()
         .filter_map(|state| state.action.clone())
@@ -239,30 +267,30 @@ fn telling(states: &[State]) -> BTreeSet<String> {
 }
 
 /// Removes the parameters that TLC may print after an action: `Request(c1, {r1})`.
-pub fn action_name(action: &str) -> String {
+pub fn strip_action_parameters(action: &str) -> String {
     action.split('(').next().unwrap_or(action).to_string()
 }
 
 /// Truncates a text to [`TEXT_MAX`] characters, and replaces control characters.
-pub fn shortened(text: &str) -> String {
-    let text = without_control(text);
+pub fn truncate_label(text: &str) -> String {
+    let text = replace_control_chars(text);
     match text.char_indices().nth(TEXT_MAX) {
         Some(_) => text.chars().take(TEXT_MAX - 1).chain(['…']).collect(),
         None => text,
     }
 }
 
-impl Plan {
+impl DisplayPlan {
     /// Returns the display name of an actor. A bare number would look like a value, so it gets the
     /// role's initial.
-    pub fn name(&self, actor: &str) -> String {
+    pub fn actor_label(&self, actor: &str) -> String {
         let name = self.words.get(actor).map_or(actor, String::as_str);
         let mut letters: Vec<char> = Vec::new();
 
         if name.bytes().all(|byte| byte.is_ascii_digit()) {
             letters.extend(self.role.chars().take(1).flat_map(char::to_uppercase));
         }
-        letters.extend(without_control(name).chars());
+        letters.extend(replace_control_chars(name).chars());
 
         if letters.len() <= NAME_MAX {
             return letters.into_iter().collect();
@@ -274,13 +302,16 @@ impl Plan {
     }
 
     /// Formats a value for the picture: `none` if it is empty.
-    pub fn text(&self, value: &Value) -> String {
+    pub fn format_value(&self, value: &Value) -> String {
         let mut text = match value {
             Value::Set(items) | Value::List(items) => {
-                let all: Vec<String> = items.iter().map(|item| self.in_short(item)).collect();
+                let all: Vec<String> = items
+                    .iter()
+                    .map(|item| self.format_flattened(item))
+                    .collect();
                 all.join(", ")
             }
-            value => self.in_short(value),
+            value => self.format_flattened(value),
         };
 
         // New entries are at the end of a sequence, so cut its beginning, if possible between two
@@ -299,14 +330,14 @@ impl Plan {
 
         match text.trim() {
             "" => "none".to_string(),
-            text => shortened(text),
+            text => truncate_label(text),
         }
     }
 
     /// Returns the display texts of all atoms in a value, separated by spaces.
-    fn in_short(&self, value: &Value) -> String {
+    fn format_flattened(&self, value: &Value) -> String {
         let all = |items: &mut dyn Iterator<Item = &Value>| {
-            let all: Vec<String> = items.map(|item| self.in_short(item)).collect();
+            let all: Vec<String> = items.map(|item| self.format_flattened(item)).collect();
             if all.is_empty() {
                 "none".to_string()
             } else {
@@ -314,17 +345,19 @@ impl Plan {
             }
         };
         match value {
-            Value::Atom(text) => self.word(text),
+            Value::Atom(text) => self.format_atom(text),
             Value::Set(items) | Value::List(items) => all(&mut items.iter()),
             Value::Record(fields) => all(&mut fields.iter().map(|(_, value)| value)),
             Value::Map(pairs) => all(&mut pairs.iter().flat_map(|(key, value)| [key, value])),
-            Value::Tagged(tag, value) => format!("{} {}", self.word(tag), self.in_short(value)),
+            Value::Tagged(tag, value) => {
+                format!("{} {}", self.format_atom(tag), self.format_flattened(value))
+            }
         }
     }
 
     /// Returns the display text of an atom: the author's replacement, or else `yes`, `no`, `none`
     /// or the atom itself.
-    fn word(&self, text: &str) -> String {
+    fn format_atom(&self, text: &str) -> String {
         if let Some(word) = self.words.get(text) {
             return word.clone();
         }

@@ -1,46 +1,48 @@
 //! Locates the states in the output of `quint run`.
 
 use crate::diagnostic::Source;
-use crate::trace::parse::{Parser, Unexpected};
-use crate::trace::written::{Names, Places, Verdict, Written, WrittenState, short_name};
+use crate::trace::parse::{ParseError, Parser};
+use crate::trace::written::{
+    NameInterner, RawState, RawTrace, TraceVerdict, VariableRanges, strip_module_prefix,
+};
 use std::sync::Arc;
 
 /// The text before the number of a state.
-const HEADER: &str = "[State ";
+const STATE_HEADER_PREFIX: &str = "[State ";
 
 /// Returns whether a state begins on one of these lines.
-pub fn is_header<'l>(mut lines: impl Iterator<Item = &'l str>) -> bool {
-    lines.any(|line| line.trim_start().starts_with(HEADER))
+pub fn has_state_header<'l>(mut lines: impl Iterator<Item = &'l str>) -> bool {
+    lines.any(|line| line.trim_start().starts_with(STATE_HEADER_PREFIX))
 }
 
 /// Parses Quint's output. If it has several traces, the last one counts.
-pub fn read(source: &Arc<Source>) -> Result<Written, Unexpected> {
+pub fn parse_quint_output(source: &Arc<Source>) -> Result<RawTrace, ParseError> {
     let text = &source.text;
-    let mut trace = Written::new(source);
-    trace.verdict = verdict(text);
+    let mut trace = RawTrace::new(source);
+    trace.verdict = parse_verdict(text);
 
-    let mut names = Names::default();
+    let mut names = NameInterner::default();
     let mut offset = 0;
-    while let Some(found) = text[offset..].find(HEADER) {
-        let start = offset + found + HEADER.len();
+    while let Some(found) = text[offset..].find(STATE_HEADER_PREFIX) {
+        let start = offset + found + STATE_HEADER_PREFIX.len();
         let number = text[start..].split(']').next().unwrap_or_default().parse();
         offset = start;
         // Something else in the text may look similar.
         let Ok(number) = number else { continue };
 
         let mut parser = Parser::new(text, start);
-        let variables = match state(&mut parser, &mut names) {
+        let variables = match parse_state_variables(&mut parser, &mut names) {
             Ok(variables) => variables,
-            Err(unexpected) => return trace.until(Err(unexpected)),
+            Err(unexpected) => return trace.finish_parsing(Err(unexpected)),
         };
-        offset = parser.at;
+        offset = parser.offset;
 
         // A number that is no larger than the last one begins another trace.
         let last = trace.states.last();
         if last.is_some_and(|last| last.number >= number) {
             trace.states.clear();
         }
-        trace.states.push(WrittenState {
+        trace.states.push(RawState {
             number,
             action: None,
             variables,
@@ -50,35 +52,44 @@ pub fn read(source: &Arc<Source>) -> Result<Written, Unexpected> {
 }
 
 /// Parses the rest of `[State 1] { … }`, starting at the number.
-fn state(parser: &mut Parser<'_>, names: &mut Names) -> Result<Places, Unexpected> {
-    parser.name()?;
+fn parse_state_variables(
+    parser: &mut Parser<'_>,
+    names: &mut NameInterner,
+) -> Result<VariableRanges, ParseError> {
+    parser.parse_name()?;
     parser.expect("]")?;
     parser.expect("{")?;
-    fields(parser, names)
+    parse_field_ranges(parser, names)
 }
 
 /// Parses the verdict that Quint prints below the last state. Newer versions name the violated
 /// invariant.
-fn verdict(text: &str) -> Verdict {
+fn parse_verdict(text: &str) -> TraceVerdict {
     let mut markers = ["[violation]", "Invariant violated"].iter();
     if !markers.any(|markers| text.contains(markers)) {
-        return Verdict::Fine;
+        return TraceVerdict::NoViolation;
     }
 
     let mut names = text
         .lines()
         .filter_map(|line| line.trim().strip_prefix('❌'));
-    Verdict::Broken(names.next_back().map(|name| name.trim().to_string()))
+    TraceVerdict::Violation(names.next_back().map(|name| name.trim().to_string()))
 }
 
 /// Parses a record after its opening brace, and returns the range of each field's value without
 /// parsing it.
-pub fn fields(parser: &mut Parser<'_>, names: &mut Names) -> Result<Places, Unexpected> {
+pub fn parse_field_ranges(
+    parser: &mut Parser<'_>,
+    names: &mut NameInterner,
+) -> Result<VariableRanges, ParseError> {
     let mut fields = Vec::new();
-    parser.each("}", |parser| {
-        let name = parser.name()?;
+    parser.parse_comma_separated("}", |parser| {
+        let name = parser.parse_name()?;
         parser.expect(":")?;
-        fields.push((names.get(short_name(&name)), parser.skip()?));
+        fields.push((
+            names.intern(strip_module_prefix(&name)),
+            parser.skip_value()?,
+        ));
         Ok(())
     })?;
     Ok(fields)

@@ -1,27 +1,27 @@
 //! Detects the format of a trace, and locates its states.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::trace::parse::Unexpected;
-use crate::trace::passed_on::printed;
-use crate::trace::written::{Written, mistake};
+use crate::trace::parse::ParseError;
+use crate::trace::passed_on::restore_tool_output;
+use crate::trace::written::{RawTrace, parse_error_diagnostic};
 use crate::trace::{json, quint, records, tlc};
 use std::borrow::Cow;
 use std::sync::Arc;
 
 /// Decodes a trace file, and removes what logs and mail have added to it. A text that needs neither
 /// is not copied, because traces can be large.
-pub fn source(path: &str, bytes: Vec<u8>) -> Arc<Source> {
+pub fn decode_trace_file(path: &str, bytes: Vec<u8>) -> Arc<Source> {
     let text = match String::from_utf8(bytes) {
         Ok(text) => text,
         // PowerShell writes UTF-16. Other invalid bytes do no harm here, so their errors are
         // dropped.
         Err(error) => {
-            let source = Source::read(path, error.as_bytes(), &mut Diagnostics::new());
+            let source = Source::from_bytes(path, error.as_bytes(), &mut Diagnostics::new());
             source.text.clone()
         }
     };
 
-    let cleaned = match printed(&text) {
+    let cleaned = match restore_tool_output(&text) {
         Cow::Owned(cleaned) => Some(cleaned),
         Cow::Borrowed(_) => None,
     };
@@ -30,42 +30,43 @@ pub fn source(path: &str, bytes: Vec<u8>) -> Arc<Source> {
 
 /// Locates the states in the output of TLC or Quint, in a JSON trace, or in a sequence of TLA+
 /// records.
-pub fn read(source: &Arc<Source>) -> Result<Written, Box<Diagnostic>> {
-    let mut trace = find(source).map_err(|unexpected| mistake(source, unexpected))?;
-    trace.inherit();
+pub fn parse_trace(source: &Arc<Source>) -> Result<RawTrace, Box<Diagnostic>> {
+    let mut trace = parse_any_format(source)
+        .map_err(|unexpected| parse_error_diagnostic(source, unexpected))?;
+    trace.fill_omitted_variables();
     if trace.states.is_empty() {
-        return Err(no_trace(source));
+        return Err(no_trace_error(source));
     }
 
-    trace.drop_incomplete();
-    trace.miss_states();
+    trace.drop_truncated_last_state();
+    trace.warn_about_missing_states();
     Ok(trace)
 }
 
 /// Parses a trace in whichever format it has. The result has no states if there is none.
-fn find(source: &Arc<Source>) -> Result<Written, Unexpected> {
+fn parse_any_format(source: &Arc<Source>) -> Result<RawTrace, ParseError> {
     let text = &source.text;
-    if quint::is_header(text.lines()) {
-        return quint::read(source);
+    if quint::has_state_header(text.lines()) {
+        return quint::parse_quint_output(source);
     }
 
     // TLC's output goes before the other formats, because its values may look like them.
-    let trace = tlc::read(source);
+    let trace = tlc::parse_tlc_output(source);
     if !trace.states.is_empty() {
         return Ok(trace);
     }
 
-    if let Some(offset) = records::start(text) {
-        records::read(source, offset)
-    } else if let Some(offset) = json::start(text) {
-        json::read(source, offset)
+    if let Some(offset) = records::find_record_sequence(text) {
+        records::parse_record_sequence(source, offset)
+    } else if let Some(offset) = json::find_json_start(text) {
+        json::parse_json_trace(source, offset)
     } else {
         Ok(trace)
     }
 }
 
 /// Returns the error for a file without any state.
-fn no_trace(source: &Arc<Source>) -> Box<Diagnostic> {
+fn no_trace_error(source: &Arc<Source>) -> Box<Diagnostic> {
     let text = &source.text;
     let at = ["No error has been found", "[ok] No violation found"]
         .iter()
@@ -80,6 +81,6 @@ fn no_trace(source: &Arc<Source>) -> Box<Diagnostic> {
         }
     };
 
-    let span = source.place(at.unwrap_or(0..0));
-    Box::new(Diagnostic::mistake(span, format!("`{}` contains no trace", source.path)).help(help))
+    let span = source.span(at.unwrap_or(0..0));
+    Box::new(Diagnostic::error(span, format!("`{}` contains no trace", source.path)).help(help))
 }

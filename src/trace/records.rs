@@ -2,64 +2,66 @@
 //! in trace exploration modules.
 
 use crate::diagnostic::Source;
-use crate::trace::parse::{Parser, Unexpected};
-use crate::trace::written::{Names, Verdict, Written, WrittenState};
+use crate::trace::parse::{ParseError, Parser};
+use crate::trace::written::{NameInterner, RawState, RawTrace, TraceVerdict};
 use std::sync::Arc;
 
 /// The field in which the Toolbox keeps the number of a state and its action.
-const ACTION: &str = "_TEAction";
+const ACTION_FIELD: &str = "_TEAction";
 
 /// Returns the offset of the first `<<` that opens a sequence of records.
-pub fn start(text: &str) -> Option<usize> {
+pub fn find_record_sequence(text: &str) -> Option<usize> {
     let mut candidates = text.match_indices("<<").map(|(offset, _)| offset);
     candidates.find(|offset| {
         let mut parser = Parser::new(text, *offset + 2);
-        parser.takes("(");
-        parser.takes("[") && parser.name().is_ok() && parser.takes("|->")
+        parser.consume_if_next("(");
+        parser.consume_if_next("[") && parser.parse_name().is_ok() && parser.consume_if_next("|->")
     })
 }
 
 /// Parses the sequence that begins at `offset`.
-pub fn read(source: &Arc<Source>, offset: usize) -> Result<Written, Unexpected> {
+pub fn parse_record_sequence(source: &Arc<Source>, offset: usize) -> Result<RawTrace, ParseError> {
     let mut parser = Parser::new(&source.text, offset);
-    let mut names = Names::default();
-    let mut trace = Written::new(source);
+    let mut names = NameInterner::default();
+    let mut trace = RawTrace::new(source);
     // Only counterexamples can be copied.
-    trace.verdict = Verdict::Broken(None);
+    trace.verdict = TraceVerdict::Violation(None);
 
     parser.expect("<<")?;
-    let result = parser.each(">>", |parser| {
-        let state = state(parser, &mut names, trace.states.len() + 1)?;
+    let result = parser.parse_comma_separated(">>", |parser| {
+        let state = parse_state_record(parser, &mut names, trace.states.len() + 1)?;
         trace.states.push(state);
         Ok(())
     });
-    trace.until(result)
+    trace.finish_parsing(result)
 }
 
 /// Parses one record, which may be in parentheses, as a state.
-fn state(
+fn parse_state_record(
     parser: &mut Parser<'_>,
-    names: &mut Names,
+    names: &mut NameInterner,
     number: usize,
-) -> Result<WrittenState, Unexpected> {
-    let mut state = WrittenState {
+) -> Result<RawState, ParseError> {
+    let mut state = RawState {
         number,
-        ..WrittenState::default()
+        ..RawState::default()
     };
 
-    let is_in_parentheses = parser.takes("(");
+    let is_in_parentheses = parser.consume_if_next("(");
     parser.expect("[")?;
 
-    parser.each("]", |parser| {
-        let name = parser.name()?;
+    parser.parse_comma_separated("]", |parser| {
+        let name = parser.parse_name()?;
         parser.expect("|->")?;
 
-        if name == ACTION {
-            let action = parser.value()?;
-            let name = action.at("name").map(|name| name.in_short());
+        if name == ACTION_FIELD {
+            let action = parser.parse_value()?;
+            let name = action.lookup_key("name").map(|name| name.to_flat_string());
             state.action = name.filter(|name| name != "Initial predicate");
         } else {
-            state.variables.push((names.get(&name), parser.skip()?));
+            state
+                .variables
+                .push((names.intern(&name), parser.skip_value()?));
         }
         Ok(())
     })?;

@@ -1,19 +1,19 @@
 //! Turns the difference between two snapshots into sentences.
 
-use crate::protocol::show::with_dashes;
+use crate::protocol::show::replace_none_with_dash;
 use crate::trace::message::Message;
-use crate::trace::moment::Moment;
-use crate::trace::names::{as_words, capitalized, listed};
-use crate::trace::plan::{Plan, action_name};
+use crate::trace::moment::Snapshot;
+use crate::trace::names::{capitalize, humanize_name, join_with_and};
+use crate::trace::plan::{DisplayPlan, strip_action_parameters};
 use std::collections::BTreeMap;
 
 /// The maximum number of changes that a caption lists.
 const CHANGES_MAX: usize = 3;
 /// The placeholder for the actors that a step changes.
-const WHO: &str = "{who}";
+const WHO_PLACEHOLDER: &str = "{who}";
 
 /// The headline of a step and the sentence below its picture, both in plain text.
-pub struct Wording {
+pub struct StepText {
     /// What happens.
     pub headline: String,
     /// What it changes.
@@ -22,40 +22,42 @@ pub struct Wording {
 
 /// Describes the step from `before` to `after`. `sentences` has the author's sentence for each
 /// action. Without an informative action name, the first change becomes the headline.
-pub fn step(
-    plan: &Plan,
+pub fn narrate_step(
+    plan: &DisplayPlan,
     sentences: &BTreeMap<String, String>,
-    before: &Moment,
-    after: &Moment,
-) -> Wording {
-    let who = who(plan, before, after);
+    before: &Snapshot,
+    after: &Snapshot,
+) -> StepText {
+    let who = changed_actor_names(plan, before, after);
     let action = after.action.as_deref();
-    let custom_sentence = action.and_then(|action| sentences.get(&action_name(action)));
+    let custom_sentence = action.and_then(|action| sentences.get(&strip_action_parameters(action)));
 
     let action_headline = match (custom_sentence, action) {
-        (Some(custom_sentence), _) => Some(custom_sentence.replace(WHO, &listed(&who))),
+        (Some(custom_sentence), _) => {
+            Some(custom_sentence.replace(WHO_PLACEHOLDER, &join_with_and(&who)))
+        }
         (None, Some(action)) => Some(match &who[..] {
-            [only] => format!("{only}: {}", as_words(action)),
-            _ => capitalized(&as_words(action)),
+            [only] => format!("{only}: {}", humanize_name(action)),
+            _ => capitalize(&humanize_name(action)),
         }),
         (None, None) => None,
     };
 
-    let mut changes = messages(plan, before, after);
-    changes.extend(crashes(plan, before, after));
+    let mut changes = describe_message_changes(plan, before, after);
+    changes.extend(describe_crashes_and_restarts(plan, before, after));
 
     // The headline has already named the only actor.
     let is_named = action_headline.is_some() && who.len() == 1 && custom_sentence.is_none();
-    for (actors, change) in values(plan, before, after) {
+    for (actors, change) in describe_value_changes(plan, before, after) {
         changes.push(if actors.is_empty() || is_named {
             change
         } else {
-            format!("{}: {change}", listed(&actors))
+            format!("{}: {change}", join_with_and(&actors))
         });
     }
 
     if changes.is_empty() {
-        changes.push(unseen(after));
+        changes.push(describe_invisible_step(after));
     }
 
     let headline = action_headline.unwrap_or_else(|| changes.remove(0));
@@ -64,81 +66,95 @@ pub fn step(
     if more > 0 {
         changes.push(format!("and {more} more"));
     }
-    Wording {
+    StepText {
         headline,
         caption: changes.join("; "),
     }
 }
 
 /// Returns the display names of the actors whose state has changed.
-fn who(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
-    changed(before, after)
+fn changed_actor_names(plan: &DisplayPlan, before: &Snapshot, after: &Snapshot) -> Vec<String> {
+    changed_actor_indices(before, after)
         .into_iter()
-        .map(|index| plan.name(&plan.actors[index]))
+        .map(|index| plan.actor_label(&plan.actors[index]))
         .collect()
 }
 
 /// Returns the indices of the actors whose state has changed.
-pub fn changed(before: &Moment, after: &Moment) -> Vec<usize> {
-    let mut changed: Vec<usize> = (0..after.own.len()).collect();
+pub fn changed_actor_indices(before: &Snapshot, after: &Snapshot) -> Vec<usize> {
+    let mut changed: Vec<usize> = (0..after.per_actor.len()).collect();
     changed.retain(|index| {
-        before.own[*index] != after.own[*index] || before.down[*index] != after.down[*index]
+        before.per_actor[*index] != after.per_actor[*index]
+            || before.down[*index] != after.down[*index]
     });
     changed
 }
 
 /// Returns the messages that are new in `after`.
-pub fn sent<'m>(before: &Moment, after: &'m Moment) -> Vec<&'m Message> {
+pub fn newly_sent_messages<'m>(before: &Snapshot, after: &'m Snapshot) -> Vec<&'m Message> {
     after
         .messages
         .iter()
-        .filter(|message| !before.left.contains(message))
+        .filter(|message| !before.final_messages.contains(message))
         .collect()
 }
 
 /// Describes who receives and sends which messages. A message that has disappeared counts as
 /// received.
-fn messages(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
-    let names =
-        |all: &[String]| listed(&all.iter().map(|actor| plan.name(actor)).collect::<Vec<_>>());
-    let mut all: Vec<MessageView> = Vec::new();
+fn describe_message_changes(
+    plan: &DisplayPlan,
+    before: &Snapshot,
+    after: &Snapshot,
+) -> Vec<String> {
+    let names = |all: &[String]| {
+        join_with_and(
+            &all.iter()
+                .map(|actor| plan.actor_label(actor))
+                .collect::<Vec<_>>(),
+        )
+    };
+    let mut all: Vec<MessageClause> = Vec::new();
 
-    for message in &before.left {
+    for message in &before.final_messages {
         if after.messages.contains(message) {
             continue;
         }
         for to in &message.to {
             let from = vec![message.from.clone()];
-            all.push(MessageView::of(to, "gets", &message.text, "from", from));
+            all.push(MessageClause::new(to, "gets", &message.text, "from", from));
         }
     }
 
-    for Message { from, to, text, .. } in sent(before, after) {
-        all.push(MessageView::of(from, "sends", text, "to", to.clone()));
+    for Message { from, to, text, .. } in newly_sent_messages(before, after) {
+        all.push(MessageClause::new(from, "sends", text, "to", to.clone()));
     }
 
-    let mut merged: Vec<MessageView> = Vec::new();
+    let mut merged: Vec<MessageClause> = Vec::new();
     for next in all {
-        match merged.iter_mut().find(|known| known.is_like(&next)) {
+        match merged.iter_mut().find(|known| known.can_merge_with(&next)) {
             Some(known) => known.others.extend(next.others),
             None => merged.push(next),
         }
     }
     // Many models let everybody broadcast in one step, which gets a single sentence.
-    let senders: Vec<String> = merged.iter().map(|view| view.who.clone()).collect();
+    let senders: Vec<String> = merged.iter().map(|view| view.subject.clone()).collect();
     if merged.len() > 2 && merged.iter().all(|view| view.others.is_empty()) {
         let mut texts: Vec<String> = merged.into_iter().map(|view| view.text).collect();
         texts.dedup();
-        return vec![format!("{} send {}", names(&senders), listed(&texts))];
+        return vec![format!(
+            "{} send {}",
+            names(&senders),
+            join_with_and(&texts)
+        )];
     }
 
     let mut sentences: Vec<(String, String)> = Vec::new();
 
-    for MessageView {
-        who,
-        does,
+    for MessageClause {
+        subject: who,
+        verb: does,
         text,
-        way,
+        preposition: way,
         others,
     } in merged
     {
@@ -151,7 +167,7 @@ fn messages(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
             // An actor often gets a message and sends an answer.
             Some((_, sentence)) => sentence.push_str(&format!(" and {does} {text}{ends}")),
             None => {
-                let sentence = format!("{} {does} {text}{ends}", plan.name(&who));
+                let sentence = format!("{} {does} {text}{ends}", plan.actor_label(&who));
                 sentences.push((who, sentence));
             }
         }
@@ -164,52 +180,56 @@ fn messages(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
 
 /// A message from one actor's point of view, as the parts of a sentence: `p1` `gets` `vote` `from`
 /// the others.
-struct MessageView {
-    who: String,
-    does: &'static str,
+struct MessageClause {
+    subject: String,
+    verb: &'static str,
     text: String,
-    way: &'static str,
+    preposition: &'static str,
     others: Vec<String>,
 }
 
-impl MessageView {
-    fn of(
+impl MessageClause {
+    fn new(
         subject: &str,
         verb: &'static str,
         text: &str,
         preposition: &'static str,
         others: Vec<String>,
-    ) -> MessageView {
-        MessageView {
-            who: subject.to_string(),
-            does: verb,
+    ) -> MessageClause {
+        MessageClause {
+            subject: subject.to_string(),
+            verb,
             text: text.to_string(),
-            way: preposition,
+            preposition,
             others,
         }
     }
 
-    fn is_like(&self, other: &MessageView) -> bool {
-        (&self.who, self.does, &self.text) == (&other.who, other.does, &other.text)
+    fn can_merge_with(&self, other: &MessageClause) -> bool {
+        (&self.subject, self.verb, &self.text) == (&other.subject, other.verb, &other.text)
     }
 }
 
 /// Describes who has crashed or recovered.
-fn crashes(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
+fn describe_crashes_and_restarts(
+    plan: &DisplayPlan,
+    before: &Snapshot,
+    after: &Snapshot,
+) -> Vec<String> {
     let mut sentences = Vec::new();
 
     for (is_down, singular, plural) in [(true, "is down", "are down"), (false, "is up", "are up")] {
         let mut who = Vec::new();
         for (index, actor) in plan.actors.iter().enumerate() {
             if after.down[index] == is_down && before.down[index] != is_down {
-                who.push(plan.name(actor));
+                who.push(plan.actor_label(actor));
             }
         }
 
         match who.as_slice() {
             [] => {}
             [only] => sentences.push(format!("{only} {singular}")),
-            _ => sentences.push(format!("{} {plural}", listed(&who))),
+            _ => sentences.push(format!("{} {plural}", join_with_and(&who))),
         }
     }
 
@@ -218,25 +238,29 @@ fn crashes(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
 
 /// Describes the new values, such as `decision → 1`, each with the actors that it applies to.
 /// Changes of the same actors are joined. Shared values have no actors.
-fn values(plan: &Plan, before: &Moment, after: &Moment) -> Vec<(Vec<String>, String)> {
+fn describe_value_changes(
+    plan: &DisplayPlan,
+    before: &Snapshot,
+    after: &Snapshot,
+) -> Vec<(Vec<String>, String)> {
     let mut changes: Vec<(Vec<String>, String)> = Vec::new();
 
-    for (value_index, shown) in plan.own.iter().enumerate() {
+    for (value_index, shown) in plan.per_actor.iter().enumerate() {
         let mut by_value: Vec<(&str, Vec<String>)> = Vec::new();
         for (actor_index, actor) in plan.actors.iter().enumerate() {
-            let value = after.own[actor_index][value_index].as_str();
-            if value == before.own[actor_index][value_index] {
+            let value = after.per_actor[actor_index][value_index].as_str();
+            if value == before.per_actor[actor_index][value_index] {
                 continue;
             }
 
             match by_value.iter_mut().find(|(known, _)| *known == value) {
-                Some((_, who)) => who.push(plan.name(actor)),
-                None => by_value.push((value, vec![plan.name(actor)])),
+                Some((_, who)) => who.push(plan.actor_label(actor)),
+                None => by_value.push((value, vec![plan.actor_label(actor)])),
             }
         }
 
         for (value, who) in by_value {
-            let change = format!("{} → {}", shown.label, with_dashes(value));
+            let change = format!("{} → {}", shown.label, replace_none_with_dash(value));
             match changes.iter_mut().find(|(known, _)| *known == who) {
                 Some((_, text)) => text.push_str(&format!(", {change}")),
                 None => changes.push((who, change)),
@@ -249,7 +273,7 @@ fn values(plan: &Plan, before: &Moment, after: &Moment) -> Vec<(Vec<String>, Str
             let change = format!(
                 "{} → {}",
                 shown.label,
-                with_dashes(&after.shared[value_index])
+                replace_none_with_dash(&after.shared[value_index])
             );
             changes.push((Vec::new(), change));
         }
@@ -258,10 +282,10 @@ fn values(plan: &Plan, before: &Moment, after: &Moment) -> Vec<(Vec<String>, Str
 }
 
 /// Describes a step that changes nothing in the picture.
-fn unseen(snapshot: &Moment) -> String {
-    match &snapshot.changed[..] {
+fn describe_invisible_step(snapshot: &Snapshot) -> String {
+    match &snapshot.changed_variables[..] {
         [] => "Nothing changes".to_string(),
         [only] => format!("Only {only} changes"),
-        all => format!("Only {} change", listed(all)),
+        all => format!("Only {} change", join_with_and(all)),
     }
 }

@@ -21,12 +21,12 @@ pub enum Value {
 
 impl Value {
     /// Returns `TRUE` or `FALSE`.
-    pub fn truth(value: bool) -> Value {
+    pub fn from_bool(value: bool) -> Value {
         Value::Atom(if value { "TRUE" } else { "FALSE" }.to_string())
     }
 
     /// Returns the text of an atom.
-    pub fn atom(&self) -> Option<&str> {
+    pub fn as_atom(&self) -> Option<&str> {
         match self {
             Value::Atom(text) => Some(text),
             _ => None,
@@ -34,8 +34,8 @@ impl Value {
     }
 
     /// Returns the value of a boolean, in the spelling of any tool.
-    pub fn holds(&self) -> Option<bool> {
-        match self.atom()? {
+    pub fn as_bool(&self) -> Option<bool> {
+        match self.as_atom()? {
             "TRUE" | "true" => Some(true),
             "FALSE" | "false" => Some(false),
             _ => None,
@@ -43,7 +43,7 @@ impl Value {
     }
 
     /// Returns the elements of a set or a sequence.
-    pub fn items(&self) -> Option<&[Value]> {
+    pub fn as_elements(&self) -> Option<&[Value]> {
         match self {
             Value::Set(items) | Value::List(items) => Some(items),
             _ => None,
@@ -58,7 +58,7 @@ impl Value {
             Value::Record(fields) => Some(fields.iter().map(|(name, _)| name.into()).collect()),
             Value::List(items) => Some((1..=items.len()).map(|n| n.to_string().into()).collect()),
             Value::Map(pairs) => {
-                let keys = pairs.iter().map(|(key, _)| key.atom());
+                let keys = pairs.iter().map(|(key, _)| key.as_atom());
                 keys.map(|key| key.map(Cow::from)).collect()
             }
             _ => None,
@@ -66,7 +66,7 @@ impl Value {
     }
 
     /// Returns whether this is a function with exactly this domain, in the same order.
-    pub fn is_over(&self, domain: &[String]) -> bool {
+    pub fn has_domain(&self, domain: &[String]) -> bool {
         let length = match self {
             Value::Record(fields) => fields.len(),
             Value::List(items) => items.len(),
@@ -78,16 +78,16 @@ impl Value {
 
     /// Looks up a record field, a function key, a sequence position (from 1), or the payload of a
     /// tag. An atom counts as a tag without a payload, and gives `TRUE`.
-    pub fn at(&self, key: &str) -> Option<Cow<'_, Value>> {
+    pub fn lookup_key(&self, key: &str) -> Option<Cow<'_, Value>> {
         let found = match self {
             Value::Record(fields) => fields
                 .iter()
                 .find(|(name, _)| name == key)
                 .map(|(_, entry)| entry),
             Value::Map(pairs) => {
-                let pair = pairs
-                    .iter()
-                    .find(|(entry, _)| entry.atom() == Some(key) || entry.in_short() == key);
+                let pair = pairs.iter().find(|(entry, _)| {
+                    entry.as_atom() == Some(key) || entry.to_flat_string() == key
+                });
                 pair.map(|(_, value)| value)
             }
             Value::List(items) => {
@@ -98,8 +98,8 @@ impl Value {
                 index.and_then(|index| items.get(index))
             }
             Value::Tagged(tag, value) if tag == key => Some(&**value),
-            Value::Atom(text) if text == key => return Some(Cow::Owned(Value::truth(true))),
-            Value::Tagged(_, value) => return value.at(key),
+            Value::Atom(text) if text == key => return Some(Cow::Owned(Value::from_bool(true))),
+            Value::Tagged(_, value) => return value.lookup_key(key),
             _ => None,
         };
         found.map(Cow::Borrowed)
@@ -107,18 +107,18 @@ impl Value {
 
     /// Returns the keys that [`Value::lookup_path`] can look up in the elements of a collection:
     /// field names, tags, and the names in sets.
-    pub fn parts(&self) -> Vec<&str> {
+    pub fn element_keys(&self) -> Vec<&str> {
         let is_set = matches!(self, Value::Set(_));
         let mut keys: Vec<&str> = Vec::new();
 
-        for item in self.items().unwrap_or_default() {
+        for item in self.as_elements().unwrap_or_default() {
             let item_keys: Vec<&str> = match item {
                 Value::Record(fields) => fields.iter().map(|(name, _)| name.as_str()).collect(),
                 Value::Tagged(tag, _) => vec![tag.as_str()],
                 Value::Atom(text) if is_set && text.starts_with(char::is_alphabetic) => {
                     vec![text.as_str()]
                 }
-                _ => item.parts(),
+                _ => item.element_keys(),
             };
 
             for key in item_keys {
@@ -132,17 +132,17 @@ impl Value {
 
     /// Returns the value at `path`. A key that a set or a sequence does not have is looked up in
     /// each of its elements, and the results are collected.
-    pub fn within(&self, path: &[String]) -> Option<Value> {
+    pub fn lookup_path(&self, path: &[String]) -> Option<Value> {
         let Some((first, rest)) = path.split_first() else {
             return Some(self.clone());
         };
-        if let Some(found) = self.at(first) {
-            return found.within(rest);
+        if let Some(found) = self.lookup_key(first) {
+            return found.lookup_path(rest);
         }
 
         let mut results = Vec::new();
-        for item in self.items()? {
-            item.gather(path, &mut results);
+        for item in self.as_elements()? {
+            item.collect_at_path(path, &mut results);
         }
 
         if matches!(self, Value::Set(_)) {
@@ -157,47 +157,58 @@ impl Value {
     }
 
     /// Appends the values at `path` to `matches`, descending into nested collections.
-    fn gather(&self, path: &[String], matches: &mut Vec<Value>) {
-        if let Some(found) = self.at(&path[0]) {
-            matches.extend(found.within(&path[1..]));
+    fn collect_at_path(&self, path: &[String], matches: &mut Vec<Value>) {
+        if let Some(found) = self.lookup_key(&path[0]) {
+            matches.extend(found.lookup_path(&path[1..]));
             return;
         }
-        for item in self.items().unwrap_or_default() {
-            item.gather(path, matches);
+        for item in self.as_elements().unwrap_or_default() {
+            item.collect_at_path(path, matches);
         }
     }
 
     /// Returns all atoms, separated by spaces: `c2 p3 1`.
-    pub fn in_short(&self) -> String {
+    pub fn to_flat_string(&self) -> String {
         let join = |items: &mut dyn Iterator<Item = &Value>| {
-            items.map(Value::in_short).collect::<Vec<_>>().join(" ")
+            items
+                .map(Value::to_flat_string)
+                .collect::<Vec<_>>()
+                .join(" ")
         };
         match self {
             Value::Atom(text) => text.clone(),
             Value::Set(items) | Value::List(items) => join(&mut items.iter()),
             Value::Record(fields) => join(&mut fields.iter().map(|(_, value)| value)),
             Value::Map(pairs) => join(&mut pairs.iter().flat_map(|(key, value)| [key, value])),
-            Value::Tagged(tag, value) => format!("{tag} {}", value.in_short()),
+            Value::Tagged(tag, value) => format!("{tag} {}", value.to_flat_string()),
         }
     }
 
     /// Formats the whole value in mathematical notation: `{⟨p3, 1⟩}`.
-    pub fn in_full(&self) -> String {
+    pub fn to_math_notation(&self) -> String {
         let (open, parts, close): (_, Vec<String>, _) = match self {
             Value::Atom(text) => return text.clone(),
-            Value::Tagged(tag, value) => return format!("{tag}({})", value.in_full()),
-            Value::Set(items) => ('{', items.iter().map(Value::in_full).collect(), '}'),
-            Value::List(items) => ('⟨', items.iter().map(Value::in_full).collect(), '⟩'),
+            Value::Tagged(tag, value) => return format!("{tag}({})", value.to_math_notation()),
+            Value::Set(items) => (
+                '{',
+                items.iter().map(Value::to_math_notation).collect(),
+                '}',
+            ),
+            Value::List(items) => (
+                '⟨',
+                items.iter().map(Value::to_math_notation).collect(),
+                '⟩',
+            ),
             Value::Record(fields) => {
                 let fields = fields
                     .iter()
-                    .map(|(name, value)| format!("{name}: {}", value.in_full()));
+                    .map(|(name, value)| format!("{name}: {}", value.to_math_notation()));
                 ('[', fields.collect(), ']')
             }
             Value::Map(pairs) => {
-                let pairs = pairs
-                    .iter()
-                    .map(|(key, entry)| format!("{} ↦ {}", key.in_full(), entry.in_full()));
+                let pairs = pairs.iter().map(|(key, entry)| {
+                    format!("{} ↦ {}", key.to_math_notation(), entry.to_math_notation())
+                });
                 ('[', pairs.collect(), ']')
             }
         };
@@ -208,7 +219,7 @@ impl Value {
 
 #[cfg(test)]
 mod tests {
-    use crate::trace::parse::value;
+    use crate::trace::parse::parse_single_value;
 
     #[test]
     fn a_path_leads_through_records_functions_and_sets() {
@@ -225,9 +236,11 @@ mod tests {
             ("[Set(), Set()]", "VotedFor", "⟨⟩"),
         ] {
             let path: Vec<String> = path.split('.').map(str::to_string).collect();
-            let found = value(text).expect("it can be read").within(&path);
+            let found = parse_single_value(text)
+                .expect("it can be read")
+                .lookup_path(&path);
             assert_eq!(
-                found.map(|value| value.in_full()).as_deref(),
+                found.map(|value| value.to_math_notation()).as_deref(),
                 Some(expected),
                 "{text}"
             );

@@ -3,8 +3,8 @@
 
 use crate::diagnostic::{Diagnostic, Source};
 use crate::trace::itf;
-use crate::trace::names::as_words;
-use crate::trace::parse::{self, Unexpected};
+use crate::trace::names::humanize_name;
+use crate::trace::parse::{self, ParseError};
 use crate::trace::value::Value;
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -14,36 +14,36 @@ use std::sync::Arc;
 
 /// A trace with unparsed values.
 #[derive(Debug)]
-pub struct Written {
+pub struct RawTrace {
     /// The text.
     pub source: Arc<Source>,
     /// The states, in their order.
-    pub states: Vec<WrittenState>,
+    pub states: Vec<RawState>,
     /// What happens after the last one.
-    pub end: End,
+    pub end: TraceEnd,
     /// What the tool says about the trace.
-    pub verdict: Verdict,
+    pub verdict: TraceVerdict,
     /// Warnings about states that are missing or incomplete.
-    pub advice: Vec<Diagnostic>,
+    pub warnings: Vec<Diagnostic>,
 }
 
 /// The names of variables, each with the range of its value in the text.
-pub type Places = Vec<(Rc<str>, Range<usize>)>;
+pub type VariableRanges = Vec<(Rc<str>, Range<usize>)>;
 
 /// A state with unparsed values.
 #[derive(Clone, Debug, Default)]
-pub struct WrittenState {
+pub struct RawState {
     /// The number that the tool gives to it.
     pub number: usize,
     /// The name of the action that led to it, if there is one.
     pub action: Option<String>,
     /// The variables with the ranges of their values.
-    pub variables: Places,
+    pub variables: VariableRanges,
 }
 
 /// What happens after the last state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum TraceEnd {
     /// The trace does not say.
     Open,
     /// The last state repeats forever.
@@ -54,11 +54,11 @@ pub enum End {
 
 /// The tool's verdict on a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum TraceVerdict {
     /// Nothing is wrong, or the tool does not say.
-    Fine,
+    NoViolation,
     /// A claim is violated. Holds its name, if the tool prints it.
-    Broken(Option<String>),
+    Violation(Option<String>),
     /// There is no next state.
     Deadlock,
 }
@@ -75,9 +75,12 @@ pub struct State {
 }
 
 /// Converts a syntax error in a trace into a diagnostic.
-pub fn mistake(source: &Arc<Source>, unexpected: Unexpected) -> Box<Diagnostic> {
-    let is_truncated = unexpected.is_end(&source.text);
-    let Unexpected { at, expected } = unexpected;
+pub fn parse_error_diagnostic(source: &Arc<Source>, unexpected: ParseError) -> Box<Diagnostic> {
+    let is_truncated = unexpected.is_unexpected_eof(&source.text);
+    let ParseError {
+        range: at,
+        expected,
+    } = unexpected;
     let is_token = expected.chars().all(|letter| letter.is_ascii_punctuation());
     let quote = if is_token { "`" } else { "" };
     let message = format!("this trace cannot be read: expected {quote}{expected}{quote}");
@@ -86,29 +89,34 @@ pub fn mistake(source: &Arc<Source>, unexpected: Unexpected) -> Box<Diagnostic> 
     } else {
         "give the file as the tool has written it; if it is, please report this"
     };
-    Box::new(Diagnostic::mistake(source.place(at), message).help(help))
+    Box::new(Diagnostic::error(source.span(at), message).help(help))
 }
 
-impl Written {
+impl RawTrace {
     /// Creates a trace without states.
-    pub fn new(source: &Arc<Source>) -> Written {
-        Written {
+    pub fn new(source: &Arc<Source>) -> RawTrace {
+        RawTrace {
             source: source.clone(),
             states: Vec::new(),
-            end: End::Open,
-            verdict: Verdict::Fine,
-            advice: Vec::new(),
+            end: TraceEnd::Open,
+            verdict: TraceVerdict::NoViolation,
+            warnings: Vec::new(),
         }
     }
 
     /// Returns the trace, given the result of parsing it. A text that is truncated after at least
     /// one state causes a warning instead of an error.
-    pub fn until(mut self, result: Result<(), Unexpected>) -> Result<Written, Unexpected> {
+    pub fn finish_parsing(
+        mut self,
+        result: Result<(), ParseError>,
+    ) -> Result<RawTrace, ParseError> {
         match result {
-            Err(unexpected) if self.states.is_empty() || !unexpected.is_end(&self.source.text) => {
+            Err(unexpected)
+                if self.states.is_empty() || !unexpected.is_unexpected_eof(&self.source.text) =>
+            {
                 return Err(unexpected);
             }
-            Err(unexpected) => self.cut_off(unexpected.at),
+            Err(unexpected) => self.mark_truncated(unexpected.range),
             Ok(()) => {}
         }
         Ok(self)
@@ -116,34 +124,36 @@ impl Written {
 
     /// Warns that the text ends in the middle of a state, and resets the verdict, which the
     /// remaining states do not support.
-    pub fn cut_off(&mut self, range: Range<usize>) {
-        self.end = End::Open;
-        self.verdict = Verdict::Fine;
+    pub fn mark_truncated(&mut self, range: Range<usize>) {
+        self.end = TraceEnd::Open;
+        self.verdict = TraceVerdict::NoViolation;
 
         let message = "this trace ends in the middle of a state, which is not told";
         let help = "to tell how it ends, save the whole output of the tool";
-        let warning = Diagnostic::warning(self.source.place(range), message);
-        self.advice.push(warning.help(help));
+        let warning = Diagnostic::warning(self.source.span(range), message);
+        self.warnings.push(warning.help(help));
     }
 
     /// Drops the last state if the text ends before it does.
-    pub fn drop_incomplete(&mut self) {
+    pub fn drop_truncated_last_state(&mut self) {
         let last = self.states.len() - 1;
         let text = &self.source.text;
         let cut = self.states[last].variables.iter().find_map(|(_, range)| {
-            let unexpected = parse::value_at(text, range.clone()).err()?;
-            unexpected.is_end(text).then_some(unexpected.at)
+            let unexpected = parse::parse_value_in_range(text, range.clone()).err()?;
+            unexpected
+                .is_unexpected_eof(text)
+                .then_some(unexpected.range)
         });
         if let Some(error_range) = cut.filter(|_| last > 0) {
             self.states.pop();
-            self.cut_off(error_range);
+            self.mark_truncated(error_range);
         }
     }
 
     /// Fills in the variables that a state omits because they have not changed. Drops the states
     /// before the first one with variables.
-    pub fn inherit(&mut self) {
-        let mut previous: Places = Vec::new();
+    pub fn fill_omitted_variables(&mut self) {
+        let mut previous: VariableRanges = Vec::new();
 
         for state in &mut self.states {
             if state.variables.len() < previous.len() {
@@ -162,7 +172,7 @@ impl Written {
     }
 
     /// Warns about gaps in the numbers of the states.
-    pub fn miss_states(&mut self) {
+    pub fn warn_about_missing_states(&mut self) {
         let first = &self.states[0];
         // Tools begin at 0 or 1, so only a larger first number is a gap.
         let before = (first.number > 1).then_some((0, first));
@@ -182,16 +192,20 @@ impl Written {
                 Ordering::Greater => format!("states {from} to {to} are missing"),
             };
 
-            let span = self.source.place(state.variables[0].1.clone());
+            let span = self.source.span(state.variables[0].1.clone());
             let help = "the trace has lost some lines; save the output of the tool again";
             let warning = Diagnostic::warning(span, message);
-            self.advice.push(warning.help(help));
+            self.warnings.push(warning.help(help));
         }
     }
 
     /// Parses the state at `index`. `previous` is the parsed state before it, if available; values
     /// with the same text are shared with it instead of being parsed again.
-    pub fn state(&self, index: usize, previous: Option<&State>) -> Result<State, Box<Diagnostic>> {
+    pub fn parse_state(
+        &self,
+        index: usize,
+        previous: Option<&State>,
+    ) -> Result<State, Box<Diagnostic>> {
         let raw = &self.states[index];
         let text = &self.source.text;
         let earlier = previous
@@ -210,9 +224,9 @@ impl Written {
             let value = match same {
                 Some((_, previous)) => previous.variables[position].1.clone(),
                 None => {
-                    let value = parse::value_at(text, range.clone())
-                        .map_err(|unexpected| mistake(&self.source, unexpected))?;
-                    Rc::new(itf::plain(value))
+                    let value = parse::parse_value_in_range(text, range.clone())
+                        .map_err(|unexpected| parse_error_diagnostic(&self.source, unexpected))?;
+                    Rc::new(itf::decode_itf_value(value))
                 }
             };
             variables.push((name.clone(), value));
@@ -224,19 +238,19 @@ impl Written {
             variables,
         };
 
-        state.take_action();
+        state.infer_action_from_variables();
         Ok(state)
     }
 }
 
 /// The variables in which Quint records the name of the action, and its nondeterministic choices.
-const ACTIONS: [&str; 2] = ["mbt::actionTaken", "action_taken"];
-const CHOICES: [&str; 2] = ["mbt::nondetPicks", "nondet_picks"];
+const ACTION_VARIABLES: [&str; 2] = ["mbt::actionTaken", "action_taken"];
+const CHOICE_VARIABLES: [&str; 2] = ["mbt::nondetPicks", "nondet_picks"];
 
 impl State {
     /// Sets the action from the variable in which Quint or the model records it, unless the tool
     /// has given a more specific name than `Next`.
-    fn take_action(&mut self) {
+    fn infer_action_from_variables(&mut self) {
         if self
             .action
             .as_deref()
@@ -246,50 +260,50 @@ impl State {
         }
 
         let action = self.variables.iter().rev().find_map(|(name, value)| {
-            if !ACTIONS.contains(&&**name) && !names_action(name) {
+            if !ACTION_VARIABLES.contains(&&**name) && !is_action_variable(name) {
                 return None;
             }
-            let named = value.at("name").unwrap_or(Cow::Borrowed(&**value));
-            named.atom().map(str::to_string)
+            let named = value.lookup_key("name").unwrap_or(Cow::Borrowed(&**value));
+            named.as_atom().map(str::to_string)
         });
         self.action = action.or(self.action.take());
     }
 
     /// Returns the value of a variable.
-    pub fn get(&self, name: &str) -> Option<&Value> {
+    pub fn variable_value(&self, name: &str) -> Option<&Value> {
         let (_, value) = self.variables.iter().find(|(known, _)| &**known == name)?;
         Some(value)
     }
 
     /// Returns the variables of the model, without those that tools add or that only name the
     /// action.
-    pub fn own(&self) -> impl Iterator<Item = &(Rc<str>, Rc<Value>)> {
+    pub fn model_variables(&self) -> impl Iterator<Item = &(Rc<str>, Rc<Value>)> {
         let own = self
             .variables
             .iter()
-            .filter(|(name, _)| !is_added(name) && !name.starts_with("__"));
-        own.filter(|(name, _)| !names_action(name))
+            .filter(|(name, _)| !is_added_by_quint(name) && !name.starts_with("__"));
+        own.filter(|(name, _)| !is_action_variable(name))
     }
 }
 
 /// Returns whether Quint adds a variable of this name.
-fn is_added(name: &str) -> bool {
-    ACTIONS.contains(&name) || CHOICES.contains(&name)
+fn is_added_by_quint(name: &str) -> bool {
+    ACTION_VARIABLES.contains(&name) || CHOICE_VARIABLES.contains(&name)
 }
 
 /// Returns whether the name suggests that a variable records the last action. Many models have one,
 /// to make traces readable.
-fn names_action(name: &str) -> bool {
+fn is_action_variable(name: &str) -> bool {
     matches!(
-        &*as_words(name),
+        &*humanize_name(name),
         "event" | "action" | "last event" | "last action" | "action taken"
     )
 }
 
 /// Removes the module from the name of a variable: `consensus::ch` becomes `ch`. Quint's own
 /// variables keep theirs, by which they are recognized.
-pub fn short_name(name: &str) -> &str {
-    if is_added(name) {
+pub fn strip_module_prefix(name: &str) -> &str {
+    if is_added_by_quint(name) {
         return name;
     }
     name.rsplit("::").next().unwrap_or(name)
@@ -297,11 +311,11 @@ pub fn short_name(name: &str) -> &str {
 
 /// Interns the names of variables, which repeat in every state.
 #[derive(Default)]
-pub struct Names(Vec<Rc<str>>);
+pub struct NameInterner(Vec<Rc<str>>);
 
-impl Names {
+impl NameInterner {
     /// Returns the shared copy of `name`.
-    pub fn get(&mut self, name: &str) -> Rc<str> {
+    pub fn intern(&mut self, name: &str) -> Rc<str> {
         if let Some(known) = self.0.iter().find(|known| &***known == name) {
             return known.clone();
         }

@@ -36,9 +36,9 @@ use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
 /// The prefix of the header line. Format 1 has no header, and is otherwise the same as format 2.
-const FORMAT: &str = "format ";
+const HEADER_PREFIX: &str = "format ";
 /// The header of the format that this version writes.
-const FORMAT_NOW: &str = "format 2";
+const CURRENT_HEADER: &str = "format 2";
 /// Part of every key. Increase it when the checker's results change, to invalidate all entries.
 const VERSION: u32 = 6;
 
@@ -50,8 +50,8 @@ pub struct ResultCache {
 }
 
 /// Returns the cache key for a search. `input` must contain everything that its result depends on.
-pub fn key(input: &impl Serialize) -> String {
-    hash(&json(&(VERSION, input)))
+pub fn cache_key(input: &impl Serialize) -> String {
+    sha256_prefix(&to_json(&(VERSION, input)))
 }
 
 impl ResultCache {
@@ -59,19 +59,19 @@ impl ResultCache {
     /// format newer than ours.
     pub fn read(text: &str) -> ResultCache {
         let header = text.lines().next().unwrap_or_default();
-        let is_newer_format = header.starts_with(FORMAT) && header != FORMAT_NOW;
+        let is_newer_format = header.starts_with(HEADER_PREFIX) && header != CURRENT_HEADER;
         if is_newer_format {
             return ResultCache::default();
         }
         ResultCache {
             // The header has no valid checksum, so it is skipped like a damaged line.
-            facts: text.lines().filter_map(stored).collect(),
+            facts: text.lines().filter_map(parse_entry).collect(),
         }
     }
 
     /// Returns whether `text` has entries, but this version can parse none of them.
-    pub fn is_foreign(text: &str) -> bool {
-        let has_results = text.lines().any(|line| line != FORMAT_NOW);
+    pub fn is_unreadable(text: &str) -> bool {
+        let has_results = text.lines().any(|line| line != CURRENT_HEADER);
         has_results && ResultCache::read(text).facts.is_empty()
     }
 
@@ -80,12 +80,12 @@ impl ResultCache {
         let mut text = String::new();
 
         for entry in &self.facts {
-            let json = json(&entry);
+            let json = to_json(&entry);
             text.push_str(&format!("{} {json}\n", checksum(&json)));
         }
 
         if !text.is_empty() {
-            text.insert_str(0, &format!("{FORMAT_NOW}\n"));
+            text.insert_str(0, &format!("{CURRENT_HEADER}\n"));
         }
 
         text
@@ -93,7 +93,7 @@ impl ResultCache {
 }
 
 /// Parses a line into its key and result. Returns `None` if it is damaged.
-fn stored(line: &str) -> Option<(String, SearchResult)> {
+fn parse_entry(line: &str) -> Option<(String, SearchResult)> {
     let (sum, json) = line.split_once(' ')?;
     if sum != checksum(json) {
         return None;
@@ -101,29 +101,29 @@ fn stored(line: &str) -> Option<(String, SearchResult)> {
     serde_json::from_str(json).ok()
 }
 
-fn json(value: &impl Serialize) -> String {
+fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("no map in it has keys that are no text")
 }
 
 /// Returns the first 128 bits of the SHA-256 of `text`, as 32 hex digits.
-fn hash(text: &str) -> String {
+fn sha256_prefix(text: &str) -> String {
     let bytes = &Sha256::digest(text)[..16];
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn checksum(json: &str) -> String {
-    hash(json)[..8].to_string()
+    sha256_prefix(json)[..8].to_string()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{ResultCache, key};
+    use super::{ResultCache, cache_key};
     use crate::checker::finding::Unit;
     use crate::checker::growth::{Grows, Unbounded};
     use crate::checker::result::SearchResult;
 
     #[test]
-    fn what_is_kept_is_read_as_it_was_written() {
+    fn cache_round_trips() {
         let result = SearchResult {
             states: 7,
             transitions: 9,
@@ -145,7 +145,11 @@ mod tests {
             }),
         };
         let cache = ResultCache {
-            facts: [(key(&"a"), result), (key(&"b"), SearchResult::default())].into(),
+            facts: [
+                (cache_key(&"a"), result),
+                (cache_key(&"b"), SearchResult::default()),
+            ]
+            .into(),
         };
         assert_eq!(ResultCache::read(&cache.write()), cache);
         assert_eq!(
@@ -155,9 +159,9 @@ mod tests {
     }
 
     #[test]
-    fn earlier_formats_are_read_and_later_ones_are_told() {
+    fn older_formats_are_parsed_and_newer_ones_are_unreadable() {
         let cache = ResultCache {
-            facts: [(key(&"a"), SearchResult::default())].into(),
+            facts: [(cache_key(&"a"), SearchResult::default())].into(),
         };
         let text = cache.write();
         let (_, first_format) = text.split_once('\n').expect("it has a first line");
@@ -172,19 +176,19 @@ mod tests {
             ("format 2\n", false),
             ("", false),
         ] {
-            assert_eq!(ResultCache::is_foreign(text), is_foreign, "{text}");
+            assert_eq!(ResultCache::is_unreadable(text), is_foreign, "{text}");
         }
     }
 
     #[test]
-    fn a_damaged_line_is_not_there() {
+    fn damaged_lines_are_skipped() {
         let result = SearchResult {
             states: 77,
             run: vec![0, 12, 3],
             ..SearchResult::default()
         };
         let cache = ResultCache {
-            facts: [(key(&"a"), result)].into(),
+            facts: [(cache_key(&"a"), result)].into(),
         };
         let intact = cache.write();
         for damaged in [

@@ -1,20 +1,20 @@
 //! Turns a counterexample to an invariant into a scene that narrates it as a story.
 
 use crate::checker::finding::{Counterexample, Violation};
-use crate::checker::question::Question;
+use crate::checker::question::SearchSpec;
 use crate::protocol::claim::ClaimKind;
 use crate::scene::lines::{self, Sentence};
 use crate::simulation::moves;
-use crate::simulation::timeline::{Event, Stage};
+use crate::simulation::timeline::{Event, RunConfig};
 use crate::simulation::timing::Timing;
-use crate::story::record::{Part, record};
-use crate::verify::violations::sentences;
-use crate::words::capitalized;
+use crate::story::record::{RecordedBeat, write_beat_scripts};
+use crate::verify::violations::narrate_moves;
+use crate::words::capitalize_sentences;
 
 /// Returns the TOML of a scene that replays `counterexample`, with one sentence per move. Returns
 /// `None` if the run is empty, violates no invariant, or cannot be expressed as a story.
-pub fn scene(
-    spec: &Question<'_>,
+pub fn counterexample_to_toml(
+    spec: &SearchSpec<'_>,
     protocol: &str,
     counterexample: &Counterexample,
 ) -> Option<String> {
@@ -32,45 +32,50 @@ pub fn scene(
     let mut parts = Vec::new();
     for next_move in &counterexample.moves {
         let mut before = world.clone();
-        let steps = moves::steps(rules, &mut world, next_move, spec.drive).ok()?;
+        let steps = moves::apply_move(rules, &mut world, next_move, spec.drive).ok()?;
         let events = steps.into_iter().map(|step| {
             let outcome = before.apply(rules, step).ok()??;
             let at = 0;
             Some(Event {
-                at,
+                time_ms: at,
                 step,
-                happened: outcome,
+                outcome,
             })
         });
-        parts.push(Part {
+        parts.push(RecordedBeat {
             events: events.collect::<Option<_>>()?,
             end: 0,
-            earlier: None,
+            existing: None,
         });
     }
 
-    let config = Stage {
+    let config = RunConfig {
         rules,
         drive: spec.drive,
         opening: &spec.start,
-        timing: &Timing::drawn(1),
-        has_waits: true,
-        told: None,
-        is_varied: false,
+        timing: &Timing::from_seed(1),
+        has_timers: true,
+        story: None,
+        randomizes_initial_values: false,
     };
-    let scripts = record(config, false, &parts).ok()?;
-    let (sentences, _) = sentences(rules, &spec.start, &counterexample.moves, spec.drive);
+    let scripts = write_beat_scripts(config, false, &parts).ok()?;
+    let (sentences, _) = narrate_moves(rules, &spec.start, &counterexample.moves, spec.drive);
     let story: Vec<Sentence> = sentences
         .into_iter()
         .zip(scripts)
         .map(|(say, wording)| Sentence {
-            say: capitalized(&say),
+            say: capitalize_sentences(&say),
             wording,
         })
         .collect();
 
     let roles = rules.program.role_ids();
-    let cast = roles.map(|id| (&rules.program.roles[id].name, rules.cluster.of(id).count()));
+    let cast = roles.map(|id| {
+        (
+            &rules.program.roles[id].name,
+            rules.cluster.actors_of_role(id).count(),
+        )
+    });
     let limits = rules
         .program
         .limits
@@ -78,15 +83,15 @@ pub fn scene(
         .map(|(name, _)| name)
         .zip(&rules.cluster.limits);
     let mut scene = format!("[scene.{}]\nprotocol = \"{protocol}\"\n", claim.name);
-    scene += &format!("cast = {}\n", table(cast));
+    scene += &format!("cast = {}\n", format_inline_table(cast));
     if !rules.cluster.limits.is_empty() {
-        scene += &format!("limits = {}\n", table(limits));
+        scene += &format!("limits = {}\n", format_inline_table(limits));
     }
-    Some(scene + &lines::new(&story) + "\n")
+    Some(scene + &lines::format_story_key(&story) + "\n")
 }
 
 /// Formats an inline TOML table: `{ client = 1, server = 3 }`.
-fn table<N: ToString>(entries: impl Iterator<Item = (impl AsRef<str>, N)>) -> String {
+fn format_inline_table<N: ToString>(entries: impl Iterator<Item = (impl AsRef<str>, N)>) -> String {
     let entries =
         entries.map(|(name, number)| format!("{} = {}", name.as_ref(), number.to_string()));
     format!("{{ {} }}", entries.collect::<Vec<String>>().join(", "))

@@ -14,11 +14,11 @@ use crate::protocol::program::ClaimId;
 use crate::protocol::tree::Runs;
 use crate::scene::Scene;
 use crate::scene::answer::Answer;
-use crate::scene::findings::SceneFindings;
+use crate::scene::findings::SceneSearchResults;
 use crate::scene::play::Protocols;
 use crate::verify::cache::ResultCache;
-use crate::verify::protocols::Job;
-use crate::verify::session::{OnNews, Session, Verdict};
+use crate::verify::protocols::SearchJob;
+use crate::verify::session::{SearchCallback, Session, Verdict};
 use std::collections::BTreeSet;
 
 pub mod cache;
@@ -32,27 +32,27 @@ pub mod unsearched;
 mod violations;
 
 /// The state limit for the first, short pass of each exhaustive search.
-const SMALL: usize = 60_000;
+const FIRST_PASS_STATES_MAX: usize = 60_000;
 
 /// Whether a build runs the searches that have no cached result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Searches {
+pub enum SearchMode {
     /// Run them, so that nothing is published without a verdict.
     #[default]
-    Now,
+    Run,
     /// Use cached results only. The other searches count as postponed.
-    Later,
+    CachedOnly,
 }
 
 /// The results of all searches of a deck.
 #[derive(Debug, Default)]
-pub struct Verified {
+pub struct Verification {
     /// The result of each search.
     pub verdicts: Vec<Verdict>,
     /// The results for each scene, in the order of the scenes.
-    pub findings: Vec<SceneFindings>,
+    pub findings: Vec<SceneSearchResults>,
     /// The number of postponed searches.
-    pub unsearched: usize,
+    pub n_postponed: usize,
 }
 
 /// Searches all protocols and scenes. Violations go to `diagnostics`, and other results to `cache`,
@@ -61,93 +61,98 @@ pub fn verify(
     protocols: &Protocols,
     scenes: &[Scene],
     cache: &mut ResultCache,
-    mode: Searches,
-    on_event: &mut OnNews<'_>,
+    mode: SearchMode,
+    on_event: &mut SearchCallback<'_>,
     diagnostics: &mut Diagnostics,
-) -> Verified {
+) -> Verification {
     // Entries are copied back as they are used, which evicts the stale ones.
     let old_cache = std::mem::take(cache);
     let mut session = Session {
-        known: old_cache,
-        kept: cache,
-        news: on_event,
+        old_cache,
+        cache,
+        on_event,
         diagnostics,
         verdicts: Vec::new(),
-        broken: BTreeSet::new(),
-        is_over: mode == Searches::Later,
-        unsearched: 0,
+        failed_protocols: BTreeSet::new(),
+        is_stopped: mode == SearchMode::CachedOnly,
+        n_postponed: 0,
     };
 
     let programs: Vec<_> = protocols
         .iter()
         .filter_map(|(name, program)| {
             let program = program.as_ref()?;
-            Some((name, ablation::own(program)))
+            Some((name, ablation::without_off_lines(program)))
         })
         .collect();
 
-    let mut jobs: Vec<Job<'_>> = Vec::new();
+    let mut jobs: Vec<SearchJob<'_>> = Vec::new();
     for (name, program) in &programs {
-        jobs.extend(session.jobs(name, program));
+        jobs.extend(session.create_jobs(name, program));
     }
-    jobs.iter_mut().for_each(|job| session.recall(job));
+    jobs.iter_mut()
+        .for_each(|job| session.load_cached_result(job));
     for job in jobs.iter_mut().filter(|job| job.search.runs == Runs::Every) {
-        session.search(job, SMALL);
+        session.run_job(job, FIRST_PASS_STATES_MAX);
     }
-    jobs.iter_mut().for_each(|job| session.probe(job));
+    jobs.iter_mut()
+        .for_each(|job| session.probe_with_random_walks(job));
 
     let findings = scenes
         .iter()
-        .map(|scene| of_scene(&mut session, scene))
+        .map(|scene| search_scene_and_variants(&mut session, scene))
         .collect();
     jobs.iter_mut()
-        .for_each(|job| session.search(job, usize::MAX));
-    session.unreached(&jobs);
+        .for_each(|job| session.run_job(job, usize::MAX));
+    session.report_unreached_goals(&jobs);
 
-    let unsearched = session.unsearched + jobs.iter().filter(|job| job.facts.is_none()).count();
-    Verified {
+    let unsearched = session.n_postponed + jobs.iter().filter(|job| job.result.is_none()).count();
+    Verification {
         verdicts: session.verdicts,
         findings,
-        unsearched,
+        n_postponed: unsearched,
     }
 }
 
 /// Searches a scene, its variants, and the claims on which its quiz answers depend.
-fn of_scene(session: &mut Session<'_, '_>, scene: &Scene) -> SceneFindings {
+fn search_scene_and_variants(session: &mut Session<'_, '_>, scene: &Scene) -> SceneSearchResults {
     let Some(play) = &scene.play else {
-        return SceneFindings::default();
+        return SceneSearchResults::default();
     };
-    let own = session.scene(&scene.name, play);
+    let own = session.verify_scene(&scene.name, play);
 
     let mut switches = Vec::new();
 
-    for variant in &play.switches {
-        let suffix = variant.changed.as_ref().map_or(String::new(), |label| {
-            let is_added = variant.with.contains(label);
-            format!("{} {label}", if is_added { "with" } else { "without" })
-        });
-        switches.push(session.scene(&format!("{} {suffix}", scene.name), variant));
+    for variant in &play.switch_variants {
+        let suffix = variant
+            .variant_label
+            .as_ref()
+            .map_or(String::new(), |label| {
+                let is_added = variant.with.contains(label);
+                format!("{} {label}", if is_added { "with" } else { "without" })
+            });
+        switches.push(session.verify_scene(&format!("{} {suffix}", scene.name), variant));
     }
 
     let number_variants = play
-        .turned
+        .number_variants
         .iter()
-        .map(|scene| session.scene(&scene.name, scene.play.as_ref()?))
+        .map(|scene| session.verify_scene(&scene.name, scene.play.as_ref()?))
         .collect();
 
     let quiz_claims: BTreeSet<ClaimId> = play
         .answers
         .iter()
-        .filter_map(Answer::asks_search)
+        .filter_map(Answer::claim_to_search)
         .collect();
     let answers = quiz_claims.into_iter().filter_map(|claim| {
-        let result = session.answer(&scene.name, play, claim)?;
+        let result = session.verify_quiz_claim(&scene.name, play, claim)?;
         Some((claim, result))
     });
-    SceneFindings {
+    SceneSearchResults {
         own,
         switches,
-        turned: number_variants,
+        number_variants,
         answers: answers.collect(),
     }
 }

@@ -1,7 +1,7 @@
 //! Runs the searches that the `search` lines of protocols declare.
 
 use crate::checker::finding::{Counterexample, Finding};
-use crate::checker::question::{Bounds, Faults, Method, Question, Within};
+use crate::checker::question::{Faults, ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::checker::result::SearchResult;
 use crate::diagnostic::Diagnostic;
 use crate::protocol::claim::ClaimKind;
@@ -11,38 +11,38 @@ use crate::protocol::tree::Runs;
 use crate::simulation::settle::Drive;
 use crate::simulation::world::{Rules, World};
 use crate::story::mistakes;
-use crate::verify::cache::key;
-use crate::verify::session::{BYTES_MAX, STATES_MAX, Session, at_most, bounds};
+use crate::verify::cache::cache_key;
+use crate::verify::session::{BYTES_MAX, STATES_MAX, Session, describe_bounds, resource_limits};
 use crate::verify::{costs, kept, violations};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The memory limit in bytes for a search with an explicit `states` limit, which is meant to be
 /// large.
-const BYTES_MAX_ASKED: usize = 6 << 30;
+const LARGE_SEARCH_BYTES_MAX: usize = 6 << 30;
 /// The state limit once the state space is known to be infinite.
-const ENDLESS: usize = 300_000;
+const UNBOUNDED_STATES_MAX: usize = 300_000;
 /// The number of random walks in each cast before its full search.
-const PROBES: u32 = 2_000;
+const PROBE_WALKS: u32 = 2_000;
 /// The state limit when looking for a shorter counterexample than that of a random walk.
-const SHORTER: usize = 300_000;
+const SHORTENING_STATES_MAX: usize = 300_000;
 
 /// One `search` line of a protocol, and its result.
-pub(super) struct Job<'a> {
-    name: &'a str,
+pub(super) struct SearchJob<'a> {
+    protocol_name: &'a str,
     program: &'a Program,
     pub search: &'a Search,
     cluster: Cluster,
     /// A description of the search.
-    searched: String,
+    description: String,
     /// The cache key.
     key: String,
     /// The result, once the search has finished without a violation.
-    pub facts: Option<SearchResult>,
+    pub result: Option<SearchResult>,
 }
 
-impl Job<'_> {
+impl SearchJob<'_> {
     /// Returns the input for the checker, or `None` if the initial state causes a runtime error.
-    fn question(&self) -> Option<Question<'_>> {
+    fn search_spec(&self) -> Option<SearchSpec<'_>> {
         let rules = Rules {
             program: self.program,
             cluster: &self.cluster,
@@ -56,20 +56,20 @@ impl Job<'_> {
             ..
         } = *self.search;
         // Where a loss makes a difference, the search has to ask for it explicitly.
-        let losses = self.search.losses || self.program.arrives_once().is_none();
+        let losses = self.search.losses || self.program.reason_against_duplicates().is_none();
         let is_timed = matches!(runs, Runs::Timed(_));
-        Some(Question {
+        Some(SearchSpec {
             rules,
-            start: World::first(rules).ok()?,
+            start: World::initial(rules).ok()?,
             drive: if is_timed { Drive::Auto } else { Drive::Step },
             faults: Faults {
                 crashes,
-                restarts: crashes && !self.program.stays_down(),
+                restarts: crashes && !self.program.is_crash_stop(),
                 duplicates,
                 losses,
                 isolates,
             },
-            within: Within {
+            within: SearchBounds {
                 clicks: self.search.clicks,
                 per_channel: self.search.per_channel,
             },
@@ -82,12 +82,21 @@ impl Job<'_> {
 impl Session<'_, '_> {
     /// Creates a job for each search of a protocol. Reports and omits those that are too expensive
     /// or have no valid initial state.
-    pub fn jobs<'a>(&mut self, protocol_name: &'a str, program: &'a Program) -> Vec<Job<'a>> {
+    pub fn create_jobs<'a>(
+        &mut self,
+        protocol_name: &'a str,
+        program: &'a Program,
+    ) -> Vec<SearchJob<'a>> {
         let mut jobs = Vec::new();
         for search in &program.searches {
             let cluster = Cluster::new(&search.cast, search.limits.clone());
-            if costs::are_too_large(program, &cluster, &search.place, self.diagnostics) {
-                self.broken.insert(protocol_name.to_string());
+            if costs::report_expensive_claims_and_rules(
+                program,
+                &cluster,
+                &search.span,
+                self.diagnostics,
+            ) {
+                self.failed_protocols.insert(protocol_name.to_string());
                 continue;
             }
 
@@ -96,103 +105,130 @@ impl Session<'_, '_> {
                 cluster: &cluster,
             };
 
-            if let Err(fault) = World::first(rules) {
-                let error = mistakes::fault(program, &fault, &search.place);
+            if let Err(fault) = World::initial(rules) {
+                let error = mistakes::runtime_error_diagnostic(program, &fault, &search.span);
                 self.diagnostics.push(error);
-                self.broken.insert(protocol_name.to_string());
+                self.failed_protocols.insert(protocol_name.to_string());
                 continue;
             }
 
-            let searched = searched(program, search);
-            let mut job = Job {
-                name: protocol_name,
+            let searched = describe_search(program, search);
+            let mut job = SearchJob {
+                protocol_name,
                 program,
                 search,
                 cluster,
-                searched,
+                description: searched,
                 key: String::new(),
-                facts: None,
+                result: None,
             };
-            job.key = key(&(job.question(), search));
+            job.key = cache_key(&(job.search_spec(), search));
             jobs.push(job);
         }
         jobs
     }
 
     /// Completes a job from the cache, if its result is there.
-    pub fn recall(&mut self, job: &mut Job<'_>) {
-        job.facts = self.known.facts.get(&job.key).cloned();
-        if let Some(result) = &job.facts {
+    pub fn load_cached_result(&mut self, job: &mut SearchJob<'_>) {
+        job.result = self.old_cache.facts.get(&job.key).cloned();
+        if let Some(result) = &job.result {
             let result = result.clone();
-            self.report_gaps(job, &result);
-            self.conclude(job.name, &job.searched, &job.key, result, true);
+            self.warn_if_inconclusive(job, &result);
+            self.record_verdict(job.protocol_name, &job.description, &job.key, result, true);
         }
     }
 
     /// Warns about what a search left unchecked. A cached result gives the same warnings as a new
     /// one.
-    fn report_gaps(&mut self, job: &Job<'_>, result: &SearchResult) {
+    fn warn_if_inconclusive(&mut self, job: &SearchJob<'_>, result: &SearchResult) {
         let (program, search) = (job.program, job.search);
         let warnings = &mut *self.diagnostics;
-        warnings.extend(violations::never_ends(program, result, &search.place));
-        warnings.extend(violations::incomplete(program, result, search));
-        warnings.extend(violations::undecided(program, result, &search.place));
+        warnings.extend(violations::unbounded_search_warning(
+            program,
+            result,
+            &search.span,
+        ));
+        warnings.extend(violations::incomplete_search_warning(
+            program, result, search,
+        ));
+        warnings.extend(violations::undecided_claim_warnings(
+            program,
+            result,
+            &search.span,
+        ));
     }
 
     /// Runs a job unless it has a result. If `states_max` cuts it short of its own state limit, no
     /// result is recorded, so that a later call can run it in full.
-    pub fn search(&mut self, job: &mut Job<'_>, states_max: usize) {
-        let Some(spec) = self.open(job) else {
+    pub fn run_job(&mut self, job: &mut SearchJob<'_>, states_max: usize) {
+        let Some(spec) = self.spec_if_pending(job) else {
             return;
         };
 
         let Search { states, runs, .. } = *job.search;
         let own_states_max = states.map_or(STATES_MAX, |states| states as usize);
-        let bytes = states.map_or(BYTES_MAX, |_| BYTES_MAX_ASKED);
-        let endless = states.map_or(ENDLESS, |_| usize::MAX);
-        let name = format!("{}: {}", job.name, job.searched);
+        let bytes = states.map_or(BYTES_MAX, |_| LARGE_SEARCH_BYTES_MAX);
+        let endless = states.map_or(UNBOUNDED_STATES_MAX, |_| usize::MAX);
+        let name = format!("{}: {}", job.protocol_name, job.description);
 
         let finding = match runs {
             Runs::Every => {
-                let pass_limits = Bounds {
-                    bytes,
-                    endless,
-                    ..bounds(own_states_max.min(states_max))
+                let pass_limits = ResourceLimits {
+                    bytes_max: bytes,
+                    infinite_states_max: endless,
+                    ..resource_limits(own_states_max.min(states_max))
                 };
-                let finding = self.ask(&name, &spec, Method::Every, pass_limits);
-                let full_limits = Bounds {
-                    bytes,
-                    ..bounds(own_states_max)
+                let finding = self.run_checker(&name, &spec, SearchMethod::Exhaustive, pass_limits);
+                let full_limits = ResourceLimits {
+                    bytes_max: bytes,
+                    ..resource_limits(own_states_max)
                 };
-                self.eventually(job, &spec, full_limits, finding)
+                self.check_liveness(job, &spec, full_limits, finding)
             }
-            Runs::Orders(walks) => {
-                self.ask(&name, &spec, Method::Orders(walks), bounds(STATES_MAX))
-            }
-            Runs::Timed(runs) => self.ask(&name, &spec, Method::Timed(runs), bounds(STATES_MAX)),
+            Runs::Orders(walks) => self.run_checker(
+                &name,
+                &spec,
+                SearchMethod::RandomWalks(walks),
+                resource_limits(STATES_MAX),
+            ),
+            Runs::Timed(runs) => self.run_checker(
+                &name,
+                &spec,
+                SearchMethod::TimedRuns(runs),
+                resource_limits(STATES_MAX),
+            ),
         };
 
-        if let Some(counterexample) = &finding.broken {
-            self.report(job, &spec, counterexample, job.search.runs == Runs::Every);
-        } else if !self.is_over && (finding.complete || states_max >= own_states_max) {
-            let result = SearchResult::of(&finding, job.program);
-            self.report_gaps(job, &result);
-            self.conclude(job.name, &job.searched, &job.key, result.clone(), false);
-            job.facts = Some(result);
+        if let Some(counterexample) = &finding.counterexample {
+            self.report_violation(job, &spec, counterexample, job.search.runs == Runs::Every);
+        } else if !self.is_stopped && (finding.complete || states_max >= own_states_max) {
+            let result = SearchResult::from_finding(&finding, job.program);
+            self.warn_if_inconclusive(job, &result);
+            self.record_verdict(
+                job.protocol_name,
+                &job.description,
+                &job.key,
+                result.clone(),
+                false,
+            );
+            job.result = Some(result);
         }
     }
 
     /// Checks the `eventually` claims and adds the result to `finding`. This needs the whole state
     /// space, so they remain undecided after an incomplete search.
-    fn eventually(
+    fn check_liveness(
         &mut self,
-        job: &Job<'_>,
-        spec: &Question<'_>,
-        limits: Bounds,
+        job: &SearchJob<'_>,
+        spec: &SearchSpec<'_>,
+        limits: ResourceLimits,
         mut finding: Finding,
     ) -> Finding {
-        let mut claims = job.program.claims_of(&ClaimKind::Eventually).peekable();
-        if claims.peek().is_none() || job.search.duplicates || finding.broken.is_some() {
+        let mut claims = job
+            .program
+            .claims_of_kind(&ClaimKind::Eventually)
+            .peekable();
+        if claims.peek().is_none() || job.search.duplicates || finding.counterexample.is_some() {
             return finding;
         }
 
@@ -206,89 +242,104 @@ impl Session<'_, '_> {
             losses: job.search.losses,
             ..spec.faults
         };
-        let spec = Question {
+        let spec = SearchSpec {
             faults,
             ..spec.clone()
         };
 
-        let name = format!("{}: what must happen", job.name);
-        let method = Method::Fair {
+        let name = format!("{}: what must happen", job.protocol_name);
+        let method = SearchMethod::Liveness {
             fair_losses: job.search.fair_losses,
         };
 
         let Finding {
-            broken, undecided, ..
-        } = self.ask(&name, &spec, method, limits);
-        finding.broken = broken;
+            counterexample: broken,
+            undecided,
+            ..
+        } = self.run_checker(&name, &spec, method, limits);
+        finding.counterexample = broken;
         finding.undecided.extend(undecided);
         finding
     }
 
     /// Runs a few random walks, which are enough to find most errors. Timed searches are skipped:
     /// their protocols may rely on timing, and fail in arbitrary orders.
-    pub fn probe(&mut self, job: &mut Job<'_>) {
+    pub fn probe_with_random_walks(&mut self, job: &mut SearchJob<'_>) {
         if matches!(job.search.runs, Runs::Timed(_)) {
             return;
         }
-        let Some(spec) = self.open(job) else {
+        let Some(spec) = self.spec_if_pending(job) else {
             return;
         };
 
-        let name = format!("{}: {}", job.name, job.searched);
-        let finding = self.ask(&name, &spec, Method::Orders(PROBES), bounds(STATES_MAX));
-        if let Some(counterexample) = &finding.broken {
-            self.report(job, &spec, counterexample, false);
+        let name = format!("{}: {}", job.protocol_name, job.description);
+        let finding = self.run_checker(
+            &name,
+            &spec,
+            SearchMethod::RandomWalks(PROBE_WALKS),
+            resource_limits(STATES_MAX),
+        );
+        if let Some(counterexample) = &finding.counterexample {
+            self.report_violation(job, &spec, counterexample, false);
         }
     }
 
     /// Returns the spec of a job, unless the job is done, its protocol has failed, or searching has
     /// stopped.
-    fn open<'j>(&self, job: &'j Job<'_>) -> Option<Question<'j>> {
-        let is_pending = !self.is_over && job.facts.is_none() && !self.broken.contains(job.name);
-        is_pending.then(|| job.question()).flatten()
+    fn spec_if_pending<'j>(&self, job: &'j SearchJob<'_>) -> Option<SearchSpec<'j>> {
+        let is_pending = !self.is_stopped
+            && job.result.is_none()
+            && !self.failed_protocols.contains(job.protocol_name);
+        is_pending.then(|| job.search_spec()).flatten()
     }
 
     /// Reports a violation in a protocol, with the shortest counterexample that can be found
     /// quickly.
-    fn report(
+    fn report_violation(
         &mut self,
-        job: &Job<'_>,
-        spec: &Question<'_>,
+        job: &SearchJob<'_>,
+        spec: &SearchSpec<'_>,
         broken: &Counterexample,
         is_shortest: bool,
     ) {
-        self.broken.insert(job.name.to_string());
+        self.failed_protocols.insert(job.protocol_name.to_string());
 
         // Random walks find long runs. A small breadth-first search may find the shortest one.
         let may_be_shorter = !is_shortest && !matches!(job.search.runs, Runs::Timed(_));
         let shorter = may_be_shorter
             .then(|| {
-                let name = format!("{}: a shorter run", job.name);
-                let finding = self.ask(&name, spec, Method::Every, bounds(SHORTER));
-                finding.broken
+                let name = format!("{}: a shorter run", job.protocol_name);
+                let finding = self.run_checker(
+                    &name,
+                    spec,
+                    SearchMethod::Exhaustive,
+                    resource_limits(SHORTENING_STATES_MAX),
+                );
+                finding.counterexample
             })
             .flatten();
 
         let is_shortest = is_shortest || shorter.is_some();
         let broken = shorter.as_ref().unwrap_or(broken);
-        let mut error = violations::broken(spec, broken, &job.search.place, is_shortest);
-        error.scene = kept::scene(spec, job.name, broken);
+        let mut error =
+            violations::counterexample_error(spec, broken, &job.search.span, is_shortest);
+        error.scene = kept::counterexample_to_toml(spec, job.protocol_name, broken);
         self.diagnostics.push(error);
     }
 
     /// Reports goals that no search of their protocol reaches.
-    pub fn unreached(&mut self, jobs: &[Job<'_>]) {
-        let mut by_name: BTreeMap<&str, Vec<&Job<'_>>> = BTreeMap::new();
+    pub fn report_unreached_goals(&mut self, jobs: &[SearchJob<'_>]) {
+        let mut by_name: BTreeMap<&str, Vec<&SearchJob<'_>>> = BTreeMap::new();
         for job in jobs {
-            by_name.entry(job.name).or_default().push(job);
+            by_name.entry(job.protocol_name).or_default().push(job);
         }
 
         for (name, jobs) in by_name {
             // A search without a result might still reach the goal.
-            if self.broken.contains(name) || jobs.iter().any(|job| job.facts.is_none()) {
+            if self.failed_protocols.contains(name) || jobs.iter().any(|job| job.result.is_none()) {
                 continue;
             }
-            let results = jobs.iter().filter_map(|job| job.facts.as_ref());
+            let results = jobs.iter().filter_map(|job| job.result.as_ref());
             let reached: BTreeSet<&String> = results.flat_map(|results| &results.goals).collect();
 
             let goals = jobs[0]
@@ -300,7 +351,7 @@ impl Session<'_, '_> {
             for goal in goals.filter(|goal| !reached.contains(&goal.name)) {
                 let message = format!("no run reaches `{}`", goal.name);
                 let help = "search a larger cast, or change the goal to something that can happen";
-                let error = Diagnostic::mistake(goal.place.clone(), message);
+                let error = Diagnostic::error(goal.span.clone(), message);
                 self.diagnostics.push(error.help(help));
             }
         }
@@ -308,7 +359,7 @@ impl Session<'_, '_> {
 }
 
 /// Describes a search for display: `every order of 1 client, 3 servers, crashes`.
-fn searched(program: &Program, search: &Search) -> String {
+fn describe_search(program: &Program, search: &Search) -> String {
     let runs = match search.runs {
         Runs::Every => "every order".to_string(),
         Runs::Orders(count) => format!("{count} orders"),
@@ -342,9 +393,9 @@ fn searched(program: &Program, search: &Search) -> String {
 
     parts.extend(search.states.map(|states| format!("states {states}")));
 
-    let bounds = Within {
+    let bounds = SearchBounds {
         clicks: search.clicks,
         per_channel: search.per_channel,
     };
-    format!("{runs} of {}{}", parts.join(", "), at_most(bounds))
+    format!("{runs} of {}{}", parts.join(", "), describe_bounds(bounds))
 }

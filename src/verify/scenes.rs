@@ -1,12 +1,12 @@
 //! Searches everything that readers of a scene can do, and finds the runs that scenes ask for.
 
 use crate::checker;
-use crate::checker::counterexample::{goes_wrong, holds_after};
+use crate::checker::counterexample::{claim_holds_after, reproduces_violation};
 use crate::checker::finding::{Finding, Unit, Violation};
-use crate::checker::question::{Bounds, Faults, Method, Question, Within};
+use crate::checker::question::{Faults, ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::checker::result::SearchResult;
-use crate::diagnostic::grouped;
-use crate::protocol::ablation::with_claims;
+use crate::diagnostic::format_thousands;
+use crate::protocol::ablation::retain_claims;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{ClaimId, Program};
 use crate::protocol::tree::Runs;
@@ -16,11 +16,11 @@ use crate::scene::play::Play;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{self, Move};
 use crate::simulation::settle::Drive;
-use crate::simulation::timeline::hash_of;
+use crate::simulation::timeline::hash_world;
 use crate::simulation::world::Rules;
 use crate::story::Until;
-use crate::verify::cache::key;
-use crate::verify::session::{STATES_MAX, Session, at_most, bounds};
+use crate::verify::cache::cache_key;
+use crate::verify::session::{STATES_MAX, Session, describe_bounds, resource_limits};
 use crate::verify::{costs, violations};
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -28,164 +28,178 @@ use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 /// The memory limit in bytes for the exhaustive search of a scene, before random walks take over.
-const SCENE_BYTES: usize = 1 << 28;
+const SCENE_BYTES_MAX: usize = 1 << 28;
 /// The state limit for a scene with an infinite state space, before random walks take over.
-const SCENE_ENDLESS: usize = 20_000;
+const SCENE_UNBOUNDED_STATES_MAX: usize = 20_000;
 /// The state limit when looking for the run that a scene asks for with `find`.
-const FIND_STATES: usize = 3_000_000;
+const FIND_STATES_MAX: usize = 3_000_000;
 /// The number of runs for a scene whose protocol has only timed searches.
-const SCENE_RUNS: u32 = 2_000;
+const SCENE_TIMED_RUNS: u32 = 2_000;
 
 impl Session<'_, '_> {
     /// Returns the search result for a scene, from the cache if possible. Returns `None` after
     /// reporting an error or counting the search as postponed.
-    pub(super) fn scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
+    pub(super) fn verify_scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
         // `|` does not short-circuit, so both kinds of error are reported.
-        if costs::are_too_large(&play.program, &play.cluster, &play.place, self.diagnostics)
-            | costs::of_judges_are_too_large(play, self.diagnostics)
+        if costs::report_expensive_claims_and_rules(
+            &play.program,
+            &play.cluster,
+            &play.span,
+            self.diagnostics,
+        ) | costs::report_expensive_page_claims(play, self.diagnostics)
         {
             return None;
         }
 
         let subject = format!("{name} ({})", play.protocol);
-        let description = format!("what readers can do{}", at_most(within(play)));
-        let key = key_of(play);
+        let description = format!("what readers can do{}", describe_bounds(scene_bounds(play)));
+        let key = scene_cache_key(play);
 
         // An earlier scene of this build may have the same key.
         let cached = self
-            .known
+            .old_cache
             .facts
             .get(&key)
-            .or_else(|| self.kept.facts.get(&key));
-        if let Some(result) = cached.filter(|result| is_sound(play, result)).cloned() {
-            self.conclude(&subject, &description, &key, result.clone(), true);
+            .or_else(|| self.cache.facts.get(&key));
+        if let Some(result) = cached
+            .filter(|result| is_cached_result_valid(play, result))
+            .cloned()
+        {
+            self.record_verdict(&subject, &description, &key, result.clone(), true);
             return Some(result);
         }
 
         // If a protocol violates a claim, so do its scenes, and that has already been reported.
-        if self.is_over || (play.is_whole() && self.broken.contains(&play.protocol)) {
-            self.unsearched += 1;
+        if self.is_stopped
+            || (play.is_protocol_unmodified() && self.failed_protocols.contains(&play.protocol))
+        {
+            self.n_postponed += 1;
             return None;
         }
 
         let name = format!("{subject}: {description}");
 
-        let result = if play.changed.is_some() && play.find.is_none() {
-            self.search_struck(&name, play)
+        let result = if play.variant_label.is_some() && play.find.is_none() {
+            self.search_modified_variant(&name, play)
         } else {
             self.search_scene(&name, play)?
         };
 
         // A search that was cancelled midway has only a partial result, which must not be cached.
-        if self.is_over {
-            self.unsearched += 1;
+        if self.is_stopped {
+            self.n_postponed += 1;
             return None;
         }
 
-        self.conclude(&subject, &description, &key, result.clone(), false);
+        self.record_verdict(&subject, &description, &key, result.clone(), false);
         Some(result)
     }
 
     /// Searches all runs of a scene for a counterexample to a claim on which a quiz answer depends.
     /// Returns `None` after counting the search as postponed.
-    pub(super) fn answer(
+    pub(super) fn verify_quiz_claim(
         &mut self,
         name: &str,
         play: &Play,
         claim: ClaimId,
     ) -> Option<SearchResult> {
-        let program = about(&play.program, claim);
-        let question = Question {
-            within: Within::default(),
-            ..question(play, &program)
+        let program = without_competing_claims(&play.program, claim);
+        let question = SearchSpec {
+            within: SearchBounds::default(),
+            ..scene_search_spec(play, &program)
         };
 
         let claim_name = &play.program.claims[claim].name;
         let subject = format!("{name} ({})", play.protocol);
         let description = format!("whether `{claim_name}` always holds");
 
-        let key = key(&("answer", &question, play.budget.states));
+        let key = cache_key(&("answer", &question, play.budget.states));
         let cached = self
-            .known
+            .old_cache
             .facts
             .get(&key)
-            .or_else(|| self.kept.facts.get(&key))
+            .or_else(|| self.cache.facts.get(&key))
             .cloned();
         let is_cached = cached.is_some();
 
         let result = match cached {
             Some(result) => result,
-            None if self.is_over => {
-                self.unsearched += 1;
+            None if self.is_stopped => {
+                self.n_postponed += 1;
                 return None;
             }
             None => {
                 let name = format!("{subject}: {description}");
-                SearchResult::of(&self.search_far(&name, play, &question), &program)
+                SearchResult::from_finding(
+                    &self.search_with_large_budget(&name, play, &question),
+                    &program,
+                )
             }
         };
 
-        if self.is_over && !is_cached {
-            self.unsearched += 1;
+        if self.is_stopped && !is_cached {
+            self.n_postponed += 1;
             return None;
         }
 
-        self.conclude(&subject, &description, &key, result.clone(), is_cached);
+        self.record_verdict(&subject, &description, &key, result.clone(), is_cached);
         Some(result)
     }
 
     /// Searches a scene. Returns `None` after reporting a violation that the scene does not expect.
     fn search_scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
-        let mut program = program(play);
-        let mut finding = self.run_scene(name, play, &program);
+        let mut program = program_to_search(play);
+        let mut finding = self.search_with_best_method(name, play, &program);
         // A step claim may stop the search before the requested claim is violated; see
         // `program_to_search`.
         if matches!(program, Cow::Owned(_))
-            && breaks_a_step(&finding, &program)
-            && asked_for(play, &finding).is_none()
+            && violates_step_claim(&finding, &program)
+            && requested_run(play, &finding).is_none()
         {
-            program = Cow::Owned(with_claims(&program, |_, claim| claim.never().is_none()));
-            finding = self.run_scene(name, play, &program);
+            program = Cow::Owned(retain_claims(&program, |_, claim| {
+                claim.forbidden_change().is_none()
+            }));
+            finding = self.search_with_best_method(name, play, &program);
         }
 
-        let mut result = SearchResult::of(&finding, &program);
-        result.run = written(play, asked_for(play, &finding));
+        let mut result = SearchResult::from_finding(&finding, &program);
+        result.run = encode_run(play, requested_run(play, &finding));
 
-        if let Some(broken) = &finding.broken {
-            if !may_break(play, &broken.violation) {
-                self.report_scene(play, &program, &finding);
+        if let Some(broken) = &finding.counterexample {
+            if !is_violation_expected(play, &broken.violation) {
+                self.report_scene_violation(play, &program, &finding);
                 return None;
             }
-            result.repeats_from = broken.endless.as_ref().map(|endless| endless.repeats_from);
+            result.repeats_from = broken.lasso.as_ref().map(|endless| endless.loop_start);
 
             // The search stopped at the violation, so it has not seen the states beyond it.
             let is_missing = result.run.is_empty() && play.find.is_some();
             if is_missing || play.endings.is_some() {
-                result = self.search_beyond(name, play, &program, result);
+                result = self.search_past_violation(name, play, &program, result);
             }
         }
 
         if play.endings.is_some() {
-            result.endings = endings::find(play, &result.outcomes);
+            result.endings = endings::find_runs_for_endings(play, &result.outcomes);
         }
         Some(result)
     }
 
     /// Searches a scene again without the claims that may be violated, and merges the result with
     /// `first_result`.
-    fn search_beyond(
+    fn search_past_violation(
         &mut self,
         name: &str,
         play: &Play,
         program: &Program,
         first_result: SearchResult,
     ) -> SearchResult {
-        let program = with_claims(program, |_, claim| {
+        let program = retain_claims(program, |_, claim| {
             matches!(claim.kind, ClaimKind::Goal | ClaimKind::Possible)
         });
-        let finding = self.run_scene(name, play, &program);
+        let finding = self.search_with_best_method(name, play, &program);
         let run = if first_result.run.is_empty() {
-            written(play, asked_for(play, &finding))
+            encode_run(play, requested_run(play, &finding))
         } else {
             first_result.run
         };
@@ -193,25 +207,26 @@ impl Session<'_, '_> {
             run,
             broken: first_result.broken,
             repeats_from: first_result.repeats_from,
-            ..SearchResult::of(&finding, &program)
+            ..SearchResult::from_finding(&finding, &program)
         }
     }
 
     /// Reports a violation that a scene does not expect.
-    fn report_scene(&mut self, play: &Play, program: &Program, finding: &Finding) {
-        let Some(broken) = &finding.broken else {
+    fn report_scene_violation(&mut self, play: &Play, program: &Program, finding: &Finding) {
+        let Some(broken) = &finding.counterexample else {
             return;
         };
-        self.broken.insert(play.protocol.clone());
+        self.failed_protocols.insert(play.protocol.clone());
 
         // Only the exhaustive search is breadth-first.
-        let is_shortest = finding.counted == Unit::States;
-        let question = question(play, program);
-        let mut error = violations::broken(&question, broken, &play.place, is_shortest);
+        let is_shortest = finding.unit == Unit::States;
+        let question = scene_search_spec(play, program);
+        let mut error =
+            violations::counterexample_error(&question, broken, &play.span, is_shortest);
 
         if let Violation::Claim(claim) = broken.violation
             && play.find.is_none()
-            && finding.counted != Unit::Runs
+            && finding.unit != Unit::Runs
         {
             let name = &program.claims[claim].name;
             let hint = format!("\nTo show this run on the slide, write `find = \"{name}\"`");
@@ -224,51 +239,67 @@ impl Session<'_, '_> {
     /// Finds what goes wrong in a variant in which a reader has changed a line or a number. Prefers
     /// a state invariant, because protocols are designed around those; otherwise tries the step
     /// claims.
-    fn search_struck(&mut self, name: &str, play: &Play) -> SearchResult {
-        let without_step_claims = with_claims(&play.program, |_, claim| claim.never().is_none());
-        let mut finding = self.run_scene(name, play, &without_step_claims);
+    fn search_modified_variant(&mut self, name: &str, play: &Play) -> SearchResult {
+        let without_step_claims =
+            retain_claims(&play.program, |_, claim| claim.forbidden_change().is_none());
+        let mut finding = self.search_with_best_method(name, play, &without_step_claims);
         let mut claims = play.program.claims.iter();
-        if finding.broken.is_none() && claims.any(|claim| claim.never().is_some()) {
-            finding = self.run_scene(name, play, &play.program);
+        if finding.counterexample.is_none()
+            && claims.any(|claim| claim.forbidden_change().is_some())
+        {
+            finding = self.search_with_best_method(name, play, &play.program);
         }
 
-        let run = finding.broken.as_ref().map(|broken| &broken.moves[..]);
-        let run = written(play, run);
+        let run = finding
+            .counterexample
+            .as_ref()
+            .map(|broken| &broken.moves[..]);
+        let run = encode_run(play, run);
         SearchResult {
             run,
-            ..SearchResult::of(&finding, &play.program)
+            ..SearchResult::from_finding(&finding, &play.program)
         }
     }
 
     /// Looks for the requested run within the bounds of the protocol's own searches. Most such runs
     /// fit in them, and without bounds a search may never end. Returns `None` if this shortcut does
     /// not apply or finds nothing.
-    fn run_within(&mut self, name: &str, play: &Play, spec: &Question<'_>) -> Option<Finding> {
-        let search_bounds = bounds_of(play);
+    fn try_bounded_search(
+        &mut self,
+        name: &str,
+        play: &Play,
+        spec: &SearchSpec<'_>,
+    ) -> Option<Finding> {
+        let search_bounds = protocol_bounds(play);
 
         let needs_unbounded_search = play.find.as_ref().is_some_and(|find| {
             let kind = &spec.rules.program.claims[find.claim].kind;
             find.is_dare || matches!(kind, ClaimKind::Eventually | ClaimKind::Possible)
         });
 
-        if !looks_for_a_run(play) || search_bounds.is_everything() || needs_unbounded_search {
+        if !looks_for_a_run(play) || search_bounds.is_unrestricted() || needs_unbounded_search {
             return None;
         }
 
-        let spec = Question {
+        let spec = SearchSpec {
             within: search_bounds,
             ..spec.clone()
         };
-        let finding = self.ask(name, &spec, Method::Every, bounds(SCENE_ENDLESS));
-        let is_found = finding.broken.is_some() || asked_for(play, &finding).is_some();
+        let finding = self.run_checker(
+            name,
+            &spec,
+            SearchMethod::Exhaustive,
+            resource_limits(SCENE_UNBOUNDED_STATES_MAX),
+        );
+        let is_found = finding.counterexample.is_some() || requested_run(play, &finding).is_some();
         is_found.then_some(finding)
     }
 
     /// Chooses a search method for a scene and runs it: exhaustive if possible, random walks if
     /// there are too many states, or timed runs if that is how the protocol is searched.
-    fn run_scene(&mut self, name: &str, play: &Play, program: &Program) -> Finding {
-        let question = question(play, program);
-        if let Some(finding) = self.run_within(name, play, &question) {
+    fn search_with_best_method(&mut self, name: &str, play: &Play, program: &Program) -> Finding {
+        let question = scene_search_spec(play, program);
+        if let Some(finding) = self.try_bounded_search(name, play, &question) {
             return finding;
         }
 
@@ -277,15 +308,20 @@ impl Session<'_, '_> {
 
         match requested_kind {
             Some(ClaimKind::Eventually) => {
-                let method = Method::Fair { fair_losses: false };
-                return self.ask(name, &question, method, bounds(FIND_STATES));
+                let method = SearchMethod::Liveness { fair_losses: false };
+                return self.run_checker(name, &question, method, resource_limits(FIND_STATES_MAX));
             }
             Some(ClaimKind::Possible) => {
-                return self.ask(name, &question, Method::Every, bounds(FIND_STATES));
+                return self.run_checker(
+                    name,
+                    &question,
+                    SearchMethod::Exhaustive,
+                    resource_limits(FIND_STATES_MAX),
+                );
             }
-            _ if is_on_a_clock(play) => {
-                let method = Method::Timed(SCENE_RUNS);
-                return self.ask(name, &question, method, bounds(STATES_MAX));
+            _ if uses_timed_runs(play) => {
+                let method = SearchMethod::TimedRuns(SCENE_TIMED_RUNS);
+                return self.run_checker(name, &question, method, resource_limits(STATES_MAX));
             }
             _ if find.is_some_and(|find| find.is_dare) => {
                 return self.search_dare(name, play, &question);
@@ -293,52 +329,55 @@ impl Session<'_, '_> {
             _ => {}
         }
 
-        let scene_limits = Bounds {
-            bytes: SCENE_BYTES,
-            endless: requested_kind.map_or(SCENE_ENDLESS, |_| usize::MAX),
-            ..bounds(play.budget.states as usize)
+        let scene_limits = ResourceLimits {
+            bytes_max: SCENE_BYTES_MAX,
+            infinite_states_max: requested_kind.map_or(SCENE_UNBOUNDED_STATES_MAX, |_| usize::MAX),
+            ..resource_limits(play.budget.states as usize)
         };
-        let finding = self.ask(name, &question, Method::Every, scene_limits);
+        let finding = self.run_checker(name, &question, SearchMethod::Exhaustive, scene_limits);
 
-        if finding.complete || finding.broken.is_some() {
+        if finding.complete || finding.counterexample.is_some() {
             return finding;
         }
 
-        let walks = Method::Orders(play.budget.orders);
-        let walks = self.ask(name, &question, walks, bounds(STATES_MAX));
-        if play.find.is_none() || walks.broken.is_some() || asked_for(play, &walks).is_some() {
+        let walks = SearchMethod::RandomWalks(play.budget.orders);
+        let walks = self.run_checker(name, &question, walks, resource_limits(STATES_MAX));
+        if play.find.is_none()
+            || walks.counterexample.is_some()
+            || requested_run(play, &walks).is_some()
+        {
             return walks;
         }
 
         // Random walks have not found the run that the scene asks for, so it must be rare.
-        self.search_far(name, play, &question)
+        self.search_with_large_budget(name, play, &question)
     }
 
     /// Searches for the fewest moves that win a dare. If the state space is infinite, only the runs
     /// within the protocol's bounds are searched to their end.
-    fn search_dare(&mut self, name: &str, play: &Play, spec: &Question<'_>) -> Finding {
-        let search_bounds = bounds_of(play);
-        if search_bounds.is_everything() {
-            return self.search_far(name, play, spec);
+    fn search_dare(&mut self, name: &str, play: &Play, spec: &SearchSpec<'_>) -> Finding {
+        let search_bounds = protocol_bounds(play);
+        if search_bounds.is_unrestricted() {
+            return self.search_with_large_budget(name, play, spec);
         }
 
         // Readers are not bound by `clicks 4`, so only a search without bounds can prove that a run
         // is the shortest, or that there is none.
-        let budget = Bounds {
-            endless: SCENE_ENDLESS,
-            ..bounds(play.budget.states as usize)
+        let budget = ResourceLimits {
+            infinite_states_max: SCENE_UNBOUNDED_STATES_MAX,
+            ..resource_limits(play.budget.states as usize)
         };
-        let unbounded = self.ask(name, spec, Method::Every, budget);
-        if unbounded.complete || unbounded.broken.is_some() || self.is_over {
+        let unbounded = self.run_checker(name, spec, SearchMethod::Exhaustive, budget);
+        if unbounded.complete || unbounded.counterexample.is_some() || self.is_stopped {
             return unbounded;
         }
 
-        let spec = Question {
+        let spec = SearchSpec {
             within: search_bounds,
             ..spec.clone()
         };
-        let bounded = self.search_far(name, play, &spec);
-        if bounded.broken.is_none() && asked_for(play, &unbounded).is_some() {
+        let bounded = self.search_with_large_budget(name, play, &spec);
+        if bounded.counterexample.is_none() && requested_run(play, &unbounded).is_some() {
             return unbounded;
         }
 
@@ -353,38 +392,49 @@ impl Session<'_, '_> {
     /// Searches up to [`FIND_STATES_MAX`] states, or the scene's budget if that is larger. If the
     /// state space is infinite, it stops early once it has the requested run; otherwise it starts
     /// over with a progress line that says so.
-    fn search_far(&mut self, name: &str, play: &Play, spec: &Question<'_>) -> Finding {
-        let limits = bounds(FIND_STATES.max(play.budget.states as usize));
-        let early_limits = Bounds {
-            endless: SCENE_ENDLESS,
+    fn search_with_large_budget(
+        &mut self,
+        name: &str,
+        play: &Play,
+        spec: &SearchSpec<'_>,
+    ) -> Finding {
+        let limits = resource_limits(FIND_STATES_MAX.max(play.budget.states as usize));
+        let early_limits = ResourceLimits {
+            infinite_states_max: SCENE_UNBOUNDED_STATES_MAX,
             ..limits
         };
 
-        let finding = self.ask(name, spec, Method::Every, early_limits);
-        if finding.unbounded.is_none() || asked_for(play, &finding).is_some() || self.is_over {
+        let finding = self.run_checker(name, spec, SearchMethod::Exhaustive, early_limits);
+        if finding.unbounded.is_none() || requested_run(play, &finding).is_some() || self.is_stopped
+        {
             return finding;
         }
 
-        let states = grouped(limits.states as u64);
+        let states = format_thousands(limits.states_max as u64);
         let name = format!("{name} (endless; stops at {states} states)");
-        self.ask(&name, spec, Method::Every, limits)
+        self.run_checker(&name, spec, SearchMethod::Exhaustive, limits)
     }
 }
 
 /// Returns whether the finding violates a `never` claim, which is about a step, not a state.
-fn breaks_a_step(finding: &Finding, program: &Program) -> bool {
-    match finding.broken.as_ref().map(|broken| &broken.violation) {
-        Some(Violation::Claim(claim)) => program.claims[*claim].never().is_some(),
+fn violates_step_claim(finding: &Finding, program: &Program) -> bool {
+    match finding
+        .counterexample
+        .as_ref()
+        .map(|broken| &broken.violation)
+    {
+        Some(Violation::Claim(claim)) => program.claims[*claim].forbidden_change().is_some(),
         _ => false,
     }
 }
 
 /// Returns whether a scene is allowed this violation: it asks for it with `find`, or it removes or
 /// adds lines to show what goes wrong. Runtime errors are never allowed.
-fn may_break(play: &Play, violation: &Violation) -> bool {
+fn is_violation_expected(play: &Play, violation: &Violation) -> bool {
     match violation {
         Violation::Claim(claim) => {
-            !play.is_whole() || play.find.as_ref().is_some_and(|find| find.claim == *claim)
+            !play.is_protocol_unmodified()
+                || play.find.as_ref().is_some_and(|find| find.claim == *claim)
         }
         Violation::Error(_) => false,
     }
@@ -392,13 +442,13 @@ fn may_break(play: &Play, violation: &Violation) -> bool {
 
 /// Returns the cache key of a scene. The nesting and order of the tuples are part of the stored
 /// format; see [`crate::verify::cache`].
-fn key_of(play: &Play) -> String {
+fn scene_cache_key(play: &Play) -> String {
     let seeds: Vec<u32> = play.timings.iter().map(|timing| timing.seed).collect();
 
     // Keys predate the single list of claims, so a claim is identified by its kind and its index in
     // the JSON list for that kind.
     let input = play.find.as_ref().map(|find| {
-        let index = play.program.place_in_json(find.claim);
+        let index = play.program.claim_index_in_json(find.claim);
         match play.program.claims[find.claim].kind {
             ClaimKind::Never(_) => json!({ "step": index }),
             ClaimKind::Eventually => json!({ "eventually": index }),
@@ -408,8 +458,8 @@ fn key_of(play: &Play) -> String {
     });
 
     let search_input = (
-        question(play, &play.program),
-        is_on_a_clock(play),
+        scene_search_spec(play, &play.program),
+        uses_timed_runs(play),
         play.budget,
     );
     // Only the runs stored for endings depend on seeds, so other scenes keep their key when those
@@ -420,26 +470,26 @@ fn key_of(play: &Play) -> String {
         .map(|_| (seeds, &play.opening, play.faults));
     let input = (
         search_input,
-        (input, play.changed.is_some()),
-        (play.is_whole(), endings),
+        (input, play.variant_label.is_some()),
+        (play.is_protocol_unmodified(), endings),
     );
 
-    let expected_violations = shown_broken(play);
+    let expected_violations = claims_expected_to_fail(play);
     let names: Vec<&str> = expected_violations
         .iter()
         .map(|id| play.program.claims[*id].name.as_str())
         .collect();
     // An empty list is left out, not serialized as `[]`. Existing keys depend on that.
     if names.is_empty() {
-        key(&input)
+        cache_key(&input)
     } else {
-        key(&(input, names))
+        cache_key(&(input, names))
     }
 }
 
 /// Returns whether a scene is checked by timed runs: it plays automatically, and all searches of
 /// its protocol are timed, which means that the protocol relies on durations.
-pub(super) fn is_on_a_clock(play: &Play) -> bool {
+pub(super) fn uses_timed_runs(play: &Play) -> bool {
     let searches = &play.program.searches;
     let is_timed = searches
         .iter()
@@ -448,45 +498,47 @@ pub(super) fn is_on_a_clock(play: &Play) -> bool {
 }
 
 /// Encodes a run for the cache. The result is empty if there is no run.
-fn written(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
+fn encode_run(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
     let Some(run) = run else { return Vec::new() };
     let rules = play.rules();
-    let start = play.searched();
-    let run = moves::with_few_copies(rules, &start, play.drive, run);
-    moves::written(rules, &start, play.drive, &run).unwrap_or_default()
+    let start = play.search_start_world();
+    let run = moves::remove_unused_duplicates(rules, &start, play.drive, run);
+    moves::encode_moves(rules, &start, play.drive, &run).unwrap_or_default()
 }
 
 /// Replays the runs in a cached result, and returns whether they still show what they were cached
 /// for.
-fn is_sound(play: &Play, result: &SearchResult) -> bool {
+fn is_cached_result_valid(play: &Play, result: &SearchResult) -> bool {
     let is_run_valid = play.find.as_ref().is_none_or(|find| {
-        let program = program(play);
-        let question = question(play, &program);
+        let program = program_to_search(play);
+        let question = scene_search_spec(play, &program);
 
-        let run = moves::read(question.rules, &question.start, question.drive, &result.run);
+        let run = moves::decode_moves(question.rules, &question.start, question.drive, &result.run);
         let Some(run) = run.filter(|run| !run.is_empty()) else {
             // Only a dare may have no run: then it cannot be won, or no win was found.
             return find.is_dare && result.run.is_empty();
         };
         match program.claims[find.claim].kind {
-            ClaimKind::Goal => holds_after(&question, find.claim, &run) == Some(true),
-            ClaimKind::Eventually => repeats(&question, &run, result.repeats_from),
-            ClaimKind::Possible => is_stuck(&question, find.claim, &run),
-            _ => goes_wrong(&question, &Violation::Claim(find.claim), &run),
+            ClaimKind::Goal => claim_holds_after(&question, find.claim, &run) == Some(true),
+            ClaimKind::Eventually => run_closes_loop(&question, &run, result.repeats_from),
+            ClaimKind::Possible => is_impossible_after_run(&question, find.claim, &run),
+            _ => reproduces_violation(&question, &Violation::Claim(find.claim), &run),
         }
     });
 
     let mut endings = result.endings.iter();
-    is_run_valid && endings.all(|(ending, run)| endings::of(play, run).as_ref() == Some(ending))
+    is_run_valid
+        && endings
+            .all(|(ending, run)| endings::replay_to_outcome(play, run).as_ref() == Some(ending))
 }
 
 /// Returns whether a run ends in the state in which it was after `loop_start` moves.
-fn repeats(spec: &Question<'_>, run: &[Move], loop_start: Option<usize>) -> bool {
+fn run_closes_loop(spec: &SearchSpec<'_>, run: &[Move], loop_start: Option<usize>) -> bool {
     let Some((prefix, cycle)) = loop_start.and_then(|loop_start| run.split_at_checked(loop_start))
     else {
         return false;
     };
-    let Question {
+    let SearchSpec {
         rules,
         start,
         drive,
@@ -495,8 +547,8 @@ fn repeats(spec: &Question<'_>, run: &[Move], loop_start: Option<usize>) -> bool
 
     let mut world = start.clone();
     let mut hash_after = |moves: &[Move]| {
-        let is_played = moves::replay(*rules, &mut world, moves, *drive).is_ok();
-        is_played.then(|| hash_of(&world, rules.program.keeps_order()))
+        let is_played = moves::replay_moves(*rules, &mut world, moves, *drive).is_ok();
+        is_played.then(|| hash_world(&world, rules.program.has_fifo_channels()))
     };
 
     let before = hash_after(prefix);
@@ -504,37 +556,45 @@ fn repeats(spec: &Question<'_>, run: &[Move], loop_start: Option<usize>) -> bool
 }
 
 /// Returns whether a `possible` claim can no longer come true at the end of a run.
-fn is_stuck(spec: &Question<'_>, claim: ClaimId, run: &[Move]) -> bool {
+fn is_impossible_after_run(spec: &SearchSpec<'_>, claim: ClaimId, run: &[Move]) -> bool {
     let mut start = spec.start.clone();
-    if moves::replay(spec.rules, &mut start, run, spec.drive).is_err() {
+    if moves::replay_moves(spec.rules, &mut start, run, spec.drive).is_err() {
         return false;
     }
 
-    let program = with_claims(spec.rules.program, |id, _| id == claim);
+    let program = retain_claims(spec.rules.program, |id, _| id == claim);
 
     let rules = Rules {
         program: &program,
         ..spec.rules
     };
-    let spec = Question {
+    let spec = SearchSpec {
         rules,
         start,
         ..spec.clone()
     };
 
     let never_cancel = &mut |_, _| ControlFlow::Continue(());
-    let finding = checker::search(&spec, Method::Every, bounds(FIND_STATES), never_cancel);
+    let finding = checker::search(
+        &spec,
+        SearchMethod::Exhaustive,
+        resource_limits(FIND_STATES_MAX),
+        never_cancel,
+    );
 
     // An empty counterexample means that the state at the end of the run is itself the dead end.
-    finding.broken.as_ref().is_some_and(|counterexample| {
-        counterexample.violation == Violation::Claim(claim) && counterexample.moves.is_empty()
-    })
+    finding
+        .counterexample
+        .as_ref()
+        .is_some_and(|counterexample| {
+            counterexample.violation == Violation::Claim(claim) && counterexample.moves.is_empty()
+        })
 }
 
 /// Returns the run that reaches the goal, or violates the claim, that the scene names in `find`.
-fn asked_for<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
+fn requested_run<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
     let claim = play.find.as_ref()?.claim;
-    match &finding.broken {
+    match &finding.counterexample {
         Some(broken) if broken.violation == Violation::Claim(claim) => Some(&broken.moves),
         _ => finding.goals.get(&claim).map(Vec::as_slice),
     }
@@ -550,28 +610,28 @@ fn asked_for<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
 /// messages that are really dead, and its answer is right: a shortest run, or none at all. If a
 /// step violates one of them first, as may happen in a scene that leaves out lines, nothing is
 /// known about what follows, and the search is repeated without them.
-fn program(play: &Play) -> Cow<'_, Program> {
+fn program_to_search(play: &Play) -> Cow<'_, Program> {
     let requested = play.find.as_ref().map(|find| find.claim);
     if let Some(requested) = requested
         && play.program.claims[requested].kind != ClaimKind::Goal
     {
-        return Cow::Owned(about(&play.program, requested));
+        return Cow::Owned(without_competing_claims(&play.program, requested));
     }
 
-    let expected_violations = shown_broken(play);
+    let expected_violations = claims_expected_to_fail(play);
     if expected_violations.is_empty() {
         return Cow::Borrowed(&play.program);
     }
-    Cow::Owned(with_claims(&play.program, |id, _| {
+    Cow::Owned(retain_claims(&play.program, |id, _| {
         !expected_violations.contains(&id)
     }))
 }
 
 /// Returns the program without the claims whose violation might stop the search before that of
 /// `target` is found.
-fn about(program: &Program, target: ClaimId) -> Program {
+fn without_competing_claims(program: &Program, target: ClaimId) -> Program {
     let kind = &program.claims[target].kind;
-    with_claims(program, |id, claim| match claim.kind {
+    retain_claims(program, |id, claim| match claim.kind {
         _ if id == target => true,
         ClaimKind::Invariant => false,
         ClaimKind::Never(_) => *kind == ClaimKind::Invariant && claim.register.is_some(),
@@ -581,70 +641,70 @@ fn about(program: &Program, target: ClaimId) -> Program {
 
 /// Returns the claims that a scene with an unmodified protocol is meant to violate: a sentence of
 /// its story waits for the violation, or a quiz answer depends on it.
-fn shown_broken(play: &Play) -> BTreeSet<ClaimId> {
-    if !play.is_whole() {
+fn claims_expected_to_fail(play: &Play) -> BTreeSet<ClaimId> {
+    if !play.is_protocol_unmodified() {
         return BTreeSet::new();
     }
 
     let narrated = play.story.beats.iter().filter(|beat| beat.say.is_some());
     let until = narrated.flat_map(|beat| &beat.until);
     let broken = until.filter_map(|until| match until {
-        Until::Holds(claim, false) => play.program.claim(&claim.name),
+        Until::Holds(claim, false) => play.program.find_claim(&claim.name),
         _ => None,
     });
 
-    let quiz_claims = play.answers.iter().filter_map(Answer::asks_search);
+    let quiz_claims = play.answers.iter().filter_map(Answer::claim_to_search);
     broken.chain(quiz_claims).collect()
 }
 
 /// Returns the search bounds of a scene: those of its protocol, or none if it looks for a run.
-fn within(play: &Play) -> Within {
+fn scene_bounds(play: &Play) -> SearchBounds {
     if looks_for_a_run(play) {
-        Within::default()
+        SearchBounds::default()
     } else {
-        bounds_of(play)
+        protocol_bounds(play)
     }
 }
 
 /// Returns whether the search has to produce a run: one named by `find`, or one that shows what
 /// goes wrong in a variant.
 fn looks_for_a_run(play: &Play) -> bool {
-    play.find.is_some() || play.changed.is_some()
+    play.find.is_some() || play.variant_label.is_some()
 }
 
 /// Returns the loosest bounds among the exhaustive searches of the scene's protocol.
-fn bounds_of(play: &Play) -> Within {
+fn protocol_bounds(play: &Play) -> SearchBounds {
     let searches = play
         .program
         .searches
         .iter()
         .filter(|search| search.runs == Runs::Every);
-    Within {
+    SearchBounds {
         clicks: searches.clone().filter_map(|search| search.clicks).max(),
         per_channel: searches.filter_map(|search| search.per_channel).max(),
     }
 }
 
 /// Returns the spec for searching everything that the readers of a scene can do.
-fn question<'a>(play: &'a Play, program: &'a Program) -> Question<'a> {
+fn scene_search_spec<'a>(play: &'a Play, program: &'a Program) -> SearchSpec<'a> {
     let find = play.find.as_ref();
     let requested_kind = find.map(|find| &play.program.claims[find.claim].kind);
-    Question {
+    SearchSpec {
         rules: Rules {
             program,
             cluster: &play.cluster,
         },
-        start: play.searched(),
+        start: play.search_start_world(),
         drive: play.drive,
         faults: Faults {
-            crashes: play.faults.has(Fault::Kill),
-            restarts: play.faults.has(Fault::Restart),
-            duplicates: play.faults.has(Fault::Duplicate),
+            crashes: play.faults.contains(Fault::Kill),
+            restarts: play.faults.contains(Fault::Restart),
+            duplicates: play.faults.contains(Fault::Duplicate),
             // An isolated actor loses messages, and a reader can arrange for it to lose just one.
-            losses: play.faults.has(Fault::Drop) || play.faults.has(Fault::Heal),
-            isolates: play.faults.has(Fault::Isolate) || play.faults.has(Fault::Split),
+            losses: play.faults.contains(Fault::Drop) || play.faults.contains(Fault::Heal),
+            isolates: play.faults.contains(Fault::Isolate) || play.faults.contains(Fault::Split),
         },
-        within: within(play),
+        within: scene_bounds(play),
         possibles: requested_kind == Some(&ClaimKind::Possible),
         reduced: true,
     }

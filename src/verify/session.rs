@@ -2,9 +2,9 @@
 
 use crate::checker;
 use crate::checker::finding::Finding;
-use crate::checker::question::{Bounds, Method, Question, Within};
+use crate::checker::question::{ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::checker::result::SearchResult;
-use crate::diagnostic::{Diagnostics, counted};
+use crate::diagnostic::{Diagnostics, format_count};
 use crate::verify::cache::ResultCache;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -31,7 +31,7 @@ pub struct Verdict {
 
 /// A progress event of the searches.
 #[derive(Clone, Copy, Debug)]
-pub enum News<'a> {
+pub enum SearchEvent<'a> {
     /// A search is running.
     Search {
         /// The name of the search, for display.
@@ -46,53 +46,56 @@ pub enum News<'a> {
 }
 
 /// A callback for search events. Returning `Break` cancels all remaining searches.
-pub type OnNews<'a> = dyn FnMut(News<'_>) -> ControlFlow<()> + 'a;
+pub type SearchCallback<'a> = dyn FnMut(SearchEvent<'_>) -> ControlFlow<()> + 'a;
 
 /// The state of the searches of one build.
 pub(super) struct Session<'a, 'n> {
     /// The results of earlier builds.
-    pub known: ResultCache,
+    pub old_cache: ResultCache,
     /// The results that this build has reused or computed.
-    pub kept: &'a mut ResultCache,
-    pub news: &'a mut OnNews<'n>,
+    pub cache: &'a mut ResultCache,
+    pub on_event: &'a mut SearchCallback<'n>,
     pub diagnostics: &'a mut Diagnostics,
     pub verdicts: Vec<Verdict>,
     /// The names of the protocols that have an error, and so are not searched any further.
-    pub broken: BTreeSet<String>,
+    pub failed_protocols: BTreeSet<String>,
     /// Whether searching was cancelled or is disabled. Cached results are still used.
-    pub is_over: bool,
+    pub is_stopped: bool,
     /// The number of postponed searches of scenes. Those of protocols are counted by their jobs.
-    pub unsearched: usize,
+    pub n_postponed: usize,
 }
 
 impl Session<'_, '_> {
     /// Runs the model checker, and reports its progress under `name`.
-    pub fn ask(
+    pub fn run_checker(
         &mut self,
         name: &str,
-        spec: &Question<'_>,
-        method: Method,
-        limits: Bounds,
+        spec: &SearchSpec<'_>,
+        method: SearchMethod,
+        limits: ResourceLimits,
     ) -> Finding {
         // A random walk needs little memory, but one runs on each thread.
         let bytes = match method {
-            Method::Orders(_) => WALK_BYTES_MAX,
-            _ => limits.bytes,
+            SearchMethod::RandomWalks(_) => WALK_BYTES_MAX,
+            _ => limits.bytes_max,
         };
-        let limits = Bounds { bytes, ..limits };
+        let limits = ResourceLimits {
+            bytes_max: bytes,
+            ..limits
+        };
         checker::search(spec, method, limits, &mut |states, transitions| {
-            let flow = (self.news)(News::Search {
+            let flow = (self.on_event)(SearchEvent::Search {
                 of: name,
                 states,
                 transitions,
             });
-            self.is_over |= flow.is_break();
+            self.is_stopped |= flow.is_break();
             flow
         })
     }
 
     /// Caches the result of a search, adds it to the verdicts and reports it to the callback.
-    pub fn conclude(
+    pub fn record_verdict(
         &mut self,
         subject: &str,
         description: &str,
@@ -100,24 +103,24 @@ impl Session<'_, '_> {
         result: SearchResult,
         is_cached: bool,
     ) {
-        self.kept.facts.insert(key.to_string(), result.clone());
+        self.cache.facts.insert(key.to_string(), result.clone());
         let verdict = Verdict {
             subject: subject.to_string(),
             searched: description.to_string(),
             facts: result,
             kept: is_cached,
         };
-        self.is_over |= (self.news)(News::Verdict(&verdict)).is_break();
+        self.is_stopped |= (self.on_event)(SearchEvent::Verdict(&verdict)).is_break();
         self.verdicts.push(verdict);
     }
 }
 
 /// Describes the bounds as a suffix: `, with at most 4 clicks`. It is empty if there are none.
-pub(super) fn at_most(bounds: Within) -> String {
-    let clicks = bounds.clicks.map(|most| counted(most, "click"));
+pub(super) fn describe_bounds(bounds: SearchBounds) -> String {
+    let clicks = bounds.clicks.map(|most| format_count(most, "click"));
     let messages = bounds
         .per_channel
-        .map(|most| counted(most, "message") + " per channel");
+        .map(|most| format_count(most, "message") + " per channel");
 
     let most: Vec<String> = clicks.into_iter().chain(messages).collect();
     if most.is_empty() {
@@ -127,12 +130,12 @@ pub(super) fn at_most(bounds: Within) -> String {
 }
 
 /// Returns the default resource limits for a search of up to `states_max` states on all cores.
-pub(super) fn bounds(states_max: usize) -> Bounds {
+pub(super) fn resource_limits(states_max: usize) -> ResourceLimits {
     let threads = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    Bounds {
-        states: states_max,
-        bytes: BYTES_MAX,
-        endless: usize::MAX,
+    ResourceLimits {
+        states_max,
+        bytes_max: BYTES_MAX,
+        infinite_states_max: usize::MAX,
         threads,
     }
 }

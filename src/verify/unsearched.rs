@@ -1,17 +1,21 @@
 //! Warns about claims that no search checks.
 
 use crate::diagnostic::{Diagnostic, Diagnostics};
-use crate::protocol::claim::{ClaimKind, DecidedBy};
+use crate::protocol::claim::{ClaimKind, ClaimScope};
 use crate::protocol::cluster::Cluster;
 use crate::protocol::program::{Claim, ClaimId, Program, RoleId};
 use crate::protocol::tree::Runs;
 use crate::scene::Scene;
 use crate::scene::play::{Play, Protocols};
 use crate::simulation::claims;
-use crate::verify::violations::claimed;
+use crate::verify::violations::describe_claim;
 
 /// Warns about claims that no search and no scene checks.
-pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnostics) {
+pub fn warn_about_unchecked_claims(
+    protocols: &Protocols,
+    scenes: &[Scene],
+    diagnostics: &mut Diagnostics,
+) {
     for (name, program) in protocols {
         let Some(program) = program else { continue };
         let plays: Vec<&Play> = scenes
@@ -20,11 +24,11 @@ pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnosti
             .filter(|play| play.protocol == *name)
             .collect();
 
-        for (id, claim) in program.numbered_claims() {
-            if !is_checked(program, &plays, id) {
-                let message = format!("no search checks whether {}", claimed(program, id));
-                let warning = Diagnostic::warning(claim.place.clone(), message);
-                diagnostics.push(warning.help(what_to_add(program, claim)));
+        for (id, claim) in program.claims_with_ids() {
+            if !is_claim_checked(program, &plays, id) {
+                let message = format!("no search checks whether {}", describe_claim(program, id));
+                let warning = Diagnostic::warning(claim.span.clone(), message);
+                diagnostics.push(warning.help(suggest_search(program, claim)));
             }
         }
     }
@@ -36,32 +40,33 @@ pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnosti
 /// everything that its readers can do, with two exceptions: if it changes lines, it is allowed to
 /// violate claims; and if it asks for a counterexample to one claim, it checks only that one. A
 /// goal is checked only by a scene that asks for it.
-fn is_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
+fn is_claim_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
     let claim = &program.claims[id];
     let is_goal = |claim: ClaimId| program.claims[claim].kind == ClaimKind::Goal;
 
-    match claim.kind.decided_by() {
-        DecidedBy::Nothing => true,
-        DecidedBy::Futures => program.searches.iter().any(|search| {
+    match claim.kind.scope() {
+        ClaimScope::Nothing => true,
+        ClaimScope::Futures => program.searches.iter().any(|search| {
             // A search with `duplicates` does not check `eventually` claims.
             let is_skipped = search.duplicates && claim.kind == ClaimKind::Eventually;
             search.runs == Runs::Every && !is_skipped
         }),
-        DecidedBy::States | DecidedBy::Steps if !program.searches.is_empty() => true,
-        DecidedBy::States | DecidedBy::Steps => plays.iter().any(|play| {
+        ClaimScope::States | ClaimScope::Steps if !program.searches.is_empty() => true,
+        ClaimScope::States | ClaimScope::Steps => plays.iter().any(|play| {
             let requested = play.find.as_ref().map(|find| find.claim);
             if is_goal(id) {
                 return requested == Some(id);
             }
 
-            let is_applicable = play.is_whole() && is_about(claim, &play.cluster);
+            let is_applicable =
+                play.is_protocol_unmodified() && cast_covers_claim(claim, &play.cluster);
             is_applicable && (requested == Some(id) || requested.is_none_or(is_goal))
         }),
     }
 }
 
 /// Returns a hint that names the search that would check a claim.
-fn what_to_add(program: &Program, claim: &Claim) -> String {
+fn suggest_search(program: &Program, claim: &Claim) -> String {
     match claim.kind {
         ClaimKind::Eventually => {
             "add a search of every order without `duplicates`: `search every order of …`".into()
@@ -82,8 +87,8 @@ fn what_to_add(program: &Program, claim: &Claim) -> String {
 }
 
 /// Returns whether the cast has an actor of every role that a claim reads.
-fn is_about(claim: &Claim, cluster: &Cluster) -> bool {
+fn cast_covers_claim(claim: &Claim, cluster: &Cluster) -> bool {
     // Both the roles of a claim and the actors of a role are 64-bit sets.
-    let roles = claims::looks_at(claim);
-    (0..64).all(|role| roles >> role & 1 == 0 || cluster.set(RoleId(role)) != 0)
+    let roles = claims::observed_roles_mask(claim);
+    (0..64).all(|role| roles >> role & 1 == 0 || cluster.role_mask(RoleId(role)) != 0)
 }

@@ -2,37 +2,37 @@
 //! warnings.
 
 use crate::checker;
-use crate::checker::finding::{Counterexample, Endless, Violation};
+use crate::checker::finding::{Counterexample, Lasso, Violation};
 use crate::checker::growth::{Grows, Unbounded};
-use crate::checker::question::{Method, Question};
+use crate::checker::question::{SearchMethod, SearchSpec};
 use crate::checker::reads;
-use crate::checker::result::{SearchResult, description};
-use crate::diagnostic::{Diagnostic, Place, with_article};
-use crate::protocol::ablation::with_claims;
-use crate::protocol::claim::{ClaimKind, DecidedBy};
+use crate::checker::result::{SearchResult, describe_violated_claim};
+use crate::diagnostic::{Diagnostic, Span, with_article};
+use crate::protocol::ablation::retain_claims;
+use crate::protocol::claim::{ClaimKind, ClaimScope};
 use crate::protocol::program::{Claim, ClaimId, Program, Search, Trigger};
 use crate::protocol::show;
 use crate::protocol::value::{ActorId, Value};
 use crate::protocol::visit;
 use crate::scene::verdict;
 use crate::simulation::fault::Fault;
-use crate::simulation::moves::{Move, replay};
+use crate::simulation::moves::{Move, replay_moves};
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::Event;
-use crate::simulation::world::{Envelope, Happened, Rules, Step, World, is_queued};
-use crate::verify::outside::why;
-use crate::verify::session::bounds;
+use crate::simulation::world::{Envelope, Rules, Step, StepOutcome, World, is_queued};
+use crate::verify::outside::client_crash_hint;
+use crate::verify::session::resource_limits;
 use std::ops::ControlFlow;
 
 /// The maximum number of steps of a run that an error lists.
 const SENTENCES_MAX: usize = 60;
 /// The state limit for checking that a suggested weaker claim holds.
-const INSTEAD_STATES: usize = 100_000;
+const SUGGESTION_STATES_MAX: usize = 100_000;
 
 /// A counterexample as text for an error message.
-struct RunInWords {
+struct RunDescription {
     /// The line that introduces the list of steps.
-    how: String,
+    heading: String,
     sentences: Vec<String>,
     /// The world at its end.
     end: World,
@@ -42,38 +42,38 @@ struct RunInWords {
 
 /// Returns the error for a counterexample. `search_span` points to the search or scene that found
 /// it, and `is_shortest` says whether no shorter one exists.
-pub fn broken(
-    spec: &Question<'_>,
+pub fn counterexample_error(
+    spec: &SearchSpec<'_>,
     counterexample: &Counterexample,
-    search_span: &Place,
+    search_span: &Span,
     is_shortest: bool,
 ) -> Diagnostic {
     let Counterexample {
         violation,
         moves,
         events,
-        endless: lasso,
+        lasso,
     } = counterexample;
     // Only timed runs have events.
     let run = if events.is_empty() {
-        of_moves(spec, moves, is_shortest)
+        describe_untimed_run(spec, moves, is_shortest)
     } else {
-        of_events(spec, events)
+        describe_timed_run(spec, events)
     };
 
     let mut mistake = match (violation, lasso) {
         (Violation::Claim(claim), Some(lasso)) => {
-            let mut mistake = never_happens(spec.rules, *claim, lasso, search_span, &run);
-            if lasso.repeats_from < moves.len() {
+            let mut mistake = liveness_error(spec.rules, *claim, lasso, search_span, &run);
+            if lasso.loop_start < moves.len() {
                 let help = mistake.help.get_or_insert_default();
-                help.text.push_str(&what_holds(spec, *claim));
+                help.text.push_str(&suggest_liveness_fix(spec, *claim));
             }
             mistake
         }
-        _ => mistake(spec.rules, violation, search_span, &run),
+        _ => finite_violation_error(spec.rules, violation, search_span, &run),
     };
 
-    if waits(spec.rules.program) && !moves.is_empty() {
+    if has_delayed_action(spec.rules.program) && !moves.is_empty() {
         let help = mistake.help.get_or_insert_default();
         help.text.push_str(
             "\nIn this search, an action can happen at any time, no matter what its `after` \
@@ -84,8 +84,12 @@ pub fn broken(
 }
 
 /// Describes a run that consists of the checker's moves.
-fn of_moves(spec: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunInWords {
-    let (sentences, end) = sentences(spec.rules, &spec.start, moves, spec.drive);
+fn describe_untimed_run(
+    spec: &SearchSpec<'_>,
+    moves: &[Move],
+    is_shortest: bool,
+) -> RunDescription {
+    let (sentences, end) = narrate_moves(spec.rules, &spec.start, moves, spec.drive);
     let count = moves.len();
     let steps = if count == 1 { "step" } else { "steps" };
     let heading = if moves.is_empty() {
@@ -103,8 +107,8 @@ fn of_moves(spec: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunInWord
         Move::Crash(actor) | Move::CrashAndRestart(actor) => Some(*actor),
         _ => None,
     });
-    RunInWords {
-        how: heading,
+    RunDescription {
+        heading,
         sentences,
         end,
         crashed: crashed.collect(),
@@ -112,27 +116,34 @@ fn of_moves(spec: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunInWord
 }
 
 /// Describes a timed run, with the time of each event.
-fn of_events(spec: &Question<'_>, events: &[Event]) -> RunInWords {
+fn describe_timed_run(spec: &SearchSpec<'_>, events: &[Event]) -> RunDescription {
     let rules = spec.rules;
     let mut end = spec.start.clone();
     let mut sentences = Vec::new();
 
-    for Event { at, step, happened } in events {
-        let sentence = if happened.said.is_empty() {
-            event_in_words(rules, *step, happened)
+    for Event {
+        time_ms: at,
+        step,
+        outcome: happened,
+    } in events
+    {
+        let sentence = if happened.sentence.is_empty() {
+            default_event_sentence(rules, *step, happened)
         } else {
-            happened.said.clone()
+            happened.sentence.clone()
         };
         sentences.push(format!("{at} ms: {sentence}"));
         end.apply(rules, *step).expect("it was taken before");
     }
 
     let crashed = events.iter().filter_map(|event| match event.step {
-        Step::Actor(Fault::Kill, actor) | Step::Actor(Fault::Isolate, actor) => Some(actor),
+        Step::ActorFault(Fault::Kill, actor) | Step::ActorFault(Fault::Isolate, actor) => {
+            Some(actor)
+        }
         _ => None,
     });
-    RunInWords {
-        how: "this run breaks it; there may be a shorter one:".to_string(),
+    RunDescription {
+        heading: "this run breaks it; there may be a shorter one:".to_string(),
         sentences,
         end,
         crashed: crashed.collect(),
@@ -140,28 +151,33 @@ fn of_events(spec: &Question<'_>, events: &[Event]) -> RunInWords {
 }
 
 /// Describes an event for which no rule has a sentence.
-fn event_in_words(rules: Rules<'_>, step: Step, outcome: &Happened) -> String {
-    let who = |actor| name(rules, actor);
+fn default_event_sentence(rules: Rules<'_>, step: Step, outcome: &StepOutcome) -> String {
+    let who = |actor| actor_name(rules, actor);
     match step {
-        Step::Actor(Fault::Kill, actor) => format!("{} crashes.", who(actor)),
-        Step::Actor(Fault::Restart, actor) => format!("{} comes back.", who(actor)),
-        Step::Actor(Fault::Isolate, actor) => format!("{} is isolated.", who(actor)),
-        Step::Actor(Fault::Heal, actor) => format!("{} is no longer isolated.", who(actor)),
-        Step::Message(Fault::Drop, _) => "A message gets lost.".to_string(),
-        _ => acts(rules, outcome.actor, outcome.rule, outcome.chosen.as_ref()),
+        Step::ActorFault(Fault::Kill, actor) => format!("{} crashes.", who(actor)),
+        Step::ActorFault(Fault::Restart, actor) => format!("{} comes back.", who(actor)),
+        Step::ActorFault(Fault::Isolate, actor) => format!("{} is isolated.", who(actor)),
+        Step::ActorFault(Fault::Heal, actor) => format!("{} is no longer isolated.", who(actor)),
+        Step::MessageFault(Fault::Drop, _) => "A message gets lost.".to_string(),
+        _ => default_action_sentence(
+            rules,
+            outcome.actor,
+            outcome.rule,
+            outcome.argument.as_ref(),
+        ),
     }
 }
 
 /// Returns the error for a violated `eventually` claim.
-fn never_happens(
+fn liveness_error(
     rules: Rules<'_>,
     claim: ClaimId,
-    Endless {
-        members,
-        repeats_from,
-    }: &Endless,
-    search_span: &Place,
-    RunInWords { sentences, end, .. }: &RunInWords,
+    Lasso {
+        binding: members,
+        loop_start: repeats_from,
+    }: &Lasso,
+    search_span: &Span,
+    RunDescription { sentences, end, .. }: &RunDescription,
 ) -> Diagnostic {
     let claim = &rules.program.claims[claim];
     let loop_start = *repeats_from;
@@ -175,7 +191,7 @@ fn never_happens(
     if !members.is_empty() {
         let members = members
             .iter()
-            .map(|value| show::value(rules.program, rules.cluster, value));
+            .map(|value| show::format_value(rules.program, rules.cluster, value));
         message.push_str(&format!(" for {}", members.collect::<Vec<_>>().join(", ")));
     }
 
@@ -184,56 +200,63 @@ fn never_happens(
         (false, true) => "nothing has to happen at the start",
         (false, false) => "nothing more has to happen after this run:",
     };
-    let mut help = format!("{heading}{}", listed(sentences, Some(loop_start)));
+    let mut help = format!(
+        "{heading}{}",
+        format_numbered_steps(sentences, Some(loop_start))
+    );
 
-    let explanation = verdict::said_for(rules, claim, end, members.clone());
+    let explanation = verdict::claim_sentence_for_members(rules, claim, end, members.clone());
     if !explanation.is_empty() {
         help.push_str(&format!("\nThen: {explanation}"));
     } else if !sentences.is_empty() {
         help.push_str("\nThen");
     }
-    help.push_str(&values(rules, claim, end));
+    help.push_str(&format_claim_registers(rules, claim, end));
 
     // If the run ends instead of looping, explain why the steps that are still enabled do not
     // count.
     if loop_start == sentences.len() {
         let mut flying = end.flying.iter();
-        if flying.any(|envelope| could_be_handled(rules, end, envelope)) {
+        if flying.any(|envelope| can_handle_message(rules, end, envelope)) {
             help.push_str("\nThe messages in transit get lost");
         }
 
         if rules
             .cluster
             .actors()
-            .any(|actor| could_act(rules, end, actor))
+            .any(|actor| has_enabled_action(rules, end, actor))
         {
             help.push_str("\nNobody has to click: an action `by hand` may never happen");
         }
     }
 
-    Diagnostic::mistake(claim.place.clone(), message)
-        .also(search_span.clone(), "found here")
+    Diagnostic::error(claim.span.clone(), message)
+        .with_related_span(search_span.clone(), "found here")
         .help(help)
 }
 
-fn could_be_handled(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
+fn can_handle_message(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
     let Envelope {
         from, to, message, ..
     } = envelope;
-    !is_queued(rules, *to, message) || world.acting(rules, *to).takes(message, *from) == Ok(true)
+    !is_queued(rules, *to, message)
+        || world
+            .actor_context(rules, *to)
+            .accepts_message(message, *from)
+            == Ok(true)
 }
 
-fn could_act(rules: Rules<'_>, world: &World, actor: ActorId) -> bool {
-    let enabled = world.acting(rules, actor).enabled();
+fn has_enabled_action(rules: Rules<'_>, world: &World, actor: ActorId) -> bool {
+    let enabled = world.actor_context(rules, actor).enabled_actions();
     world.actors[actor].alive && enabled.is_ok_and(|all| !all.is_empty())
 }
 
 /// Suggests a fix for an `eventually` claim that is postponed forever: making actions fair, or
 /// weakening the claim to `possible`. Suggests only what a small search confirms; otherwise returns
 /// an empty string.
-fn what_holds(spec: &Question<'_>, claim: ClaimId) -> String {
+fn suggest_liveness_fix(spec: &SearchSpec<'_>, claim: ClaimId) -> String {
     let name = &spec.rules.program.claims[claim].name;
-    let single_claim = with_claims(spec.rules.program, |id, _| id == claim);
+    let single_claim = retain_claims(spec.rules.program, |id, _| id == claim);
 
     let mut fair = single_claim.clone();
     for rule in fair.roles.iter_mut().flat_map(|role| &mut role.rules) {
@@ -245,7 +268,7 @@ fn what_holds(spec: &Question<'_>, claim: ClaimId) -> String {
         }
     }
 
-    if holds(spec, &fair, Method::Fair { fair_losses: false }) {
+    if passes_small_search(spec, &fair, SearchMethod::Liveness { fair_losses: false }) {
         return "\nIt happens if chance is fair: write `fairly` at the end of the line of an action \
                 that is put off"
             .to_string();
@@ -255,7 +278,10 @@ fn what_holds(spec: &Question<'_>, claim: ClaimId) -> String {
     let claimed = &mut possible.claims[claim.0];
     claimed.kind = ClaimKind::Possible;
 
-    if !claimed.lasts && claimed.condition.depth == 0 && holds(spec, &possible, Method::Every) {
+    if !claimed.lasts
+        && claimed.condition.depth == 0
+        && passes_small_search(spec, &possible, SearchMethod::Exhaustive)
+    {
         return format!(
             "\nNothing forces it to happen, but it always can. If that is enough, write `possible \
              {name}` instead of `eventually {name}`"
@@ -266,8 +292,8 @@ fn what_holds(spec: &Question<'_>, claim: ClaimId) -> String {
 }
 
 /// Returns whether a small search proves all claims of `program`.
-fn holds(spec: &Question<'_>, program: &Program, method: Method) -> bool {
-    let spec = Question {
+fn passes_small_search(spec: &SearchSpec<'_>, program: &Program, method: SearchMethod) -> bool {
+    let spec = SearchSpec {
         rules: Rules {
             program,
             ..spec.rules
@@ -276,58 +302,66 @@ fn holds(spec: &Question<'_>, program: &Program, method: Method) -> bool {
         ..spec.clone()
     };
     let never_cancel = &mut |_, _| ControlFlow::Continue(());
-    let finding = checker::search(&spec, method, bounds(INSTEAD_STATES), never_cancel);
-    finding.broken.is_none() && finding.complete && finding.undecided.is_empty()
+    let finding = checker::search(
+        &spec,
+        method,
+        resource_limits(SUGGESTION_STATES_MAX),
+        never_cancel,
+    );
+    finding.counterexample.is_none() && finding.complete && finding.undecided.is_empty()
 }
 
 /// The end of the sentence about a lost message, by which such steps are recognized later.
-const LOST: &str = "gets lost.";
+const LOST_SUFFIX: &str = "gets lost.";
 
 /// Returns whether any action of a protocol has an `after` delay.
-fn waits(program: &Program) -> bool {
+fn has_delayed_action(program: &Program) -> bool {
     let mut rules = program.roles.iter().flat_map(|role| &role.rules);
     rules.any(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }))
 }
 
 /// Returns the error for a violation with a finite run: a runtime error, or any claim except
 /// `eventually`.
-fn mistake(
+fn finite_violation_error(
     rules: Rules<'_>,
     violation: &Violation,
-    search_span: &Place,
-    RunInWords {
-        how: heading,
+    search_span: &Span,
+    RunDescription {
+        heading,
         sentences,
         end,
         crashed,
-    }: &RunInWords,
+    }: &RunDescription,
 ) -> Diagnostic {
     let program = rules.program;
-    let mut help = format!("{heading}{}", listed(sentences, None));
+    let mut help = format!("{heading}{}", format_numbered_steps(sentences, None));
 
     let (place, message) = match violation {
         Violation::Error(error) if error.range.is_empty() => {
-            return Diagnostic::mistake(search_span.clone(), error.message.clone())
+            return Diagnostic::error(search_span.clone(), error.message.clone())
                 .help("search a smaller cast, or lower a limit");
         }
         Violation::Error(error) => (
-            program.source.place(error.range.clone()),
+            program.source.span(error.range.clone()),
             error.message.clone(),
         ),
         Violation::Claim(id) => {
             let claim = &program.claims[*id];
-            help.push_str(&why_broken(rules, claim, end));
+            help.push_str(&explain_violation(rules, claim, end));
             let name = &claim.name;
             let message = match claim.kind {
-                ClaimKind::Never(_) => description(program, *id),
+                ClaimKind::Never(_) => describe_violated_claim(program, *id),
                 ClaimKind::Possible => format!("`{name}` is no longer possible"),
                 _ => format!("`{name}` does not hold"),
             };
-            (claim.place.clone(), message)
+            (claim.span.clone(), message)
         }
     };
 
-    if sentences.iter().any(|sentence| sentence.ends_with(LOST)) {
+    if sentences
+        .iter()
+        .any(|sentence| sentence.ends_with(LOST_SUFFIX))
+    {
         help.push_str(if program.loses_nothing {
             "\nMessages get lost here because `faults` lets readers cut them off"
         } else {
@@ -337,25 +371,29 @@ fn mistake(
 
     let crashed: Vec<&String> = crashed
         .iter()
-        .map(|actor| rules.cluster.role(*actor))
+        .map(|actor| rules.cluster.role_of(*actor))
         .map(|role| &program.roles[role].name)
         .collect();
-    help.push_str(&why(program, |role| crashed.contains(&&role.name)));
+    help.push_str(&client_crash_hint(program, |role| {
+        crashed.contains(&&role.name)
+    }));
 
-    Diagnostic::mistake(place, message)
-        .also(search_span.clone(), "found here")
+    Diagnostic::error(place, message)
+        .with_related_span(search_span.clone(), "found here")
         .help(help)
 }
 
 /// Returns the claim's own sentence and the final values that violate it. It is empty for a claim
 /// about a single register, whose change is visible in the run itself.
-fn why_broken(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
+fn explain_violation(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     let intro = match claim.kind {
         _ if claim.register.is_some() => return String::new(),
         _ if !claim.say.is_empty() => {
-            let sentence = match claim.kind.decided_by() {
-                DecidedBy::Futures => verdict::said_for(rules, claim, end, Vec::new()),
-                _ => verdict::said(rules, claim, end),
+            let sentence = match claim.kind.scope() {
+                ClaimScope::Futures => {
+                    verdict::claim_sentence_for_members(rules, claim, end, Vec::new())
+                }
+                _ => verdict::claim_sentence(rules, claim, end),
             };
             format!("\nThen: {sentence}")
         }
@@ -367,11 +405,11 @@ fn why_broken(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
         }
         _ => "\nThen".to_string(),
     };
-    intro + &values(rules, claim, end)
+    intro + &format_claim_registers(rules, claim, end)
 }
 
 /// Formats the steps of a run as a numbered list, and marks where its loop begins.
-fn listed(sentences: &[String], repeats_from: Option<usize>) -> String {
+fn format_numbered_steps(sentences: &[String], repeats_from: Option<usize>) -> String {
     let mut text = String::new();
     // The violation is at the end, so a long run loses its beginning.
     let skipped = sentences.len().saturating_sub(SENTENCES_MAX);
@@ -390,18 +428,18 @@ fn listed(sentences: &[String], repeats_from: Option<usize>) -> String {
 }
 
 /// Formats the final values of the registers that a claim reads, one line per actor.
-fn values(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
+fn format_claim_registers(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     let mut text = String::new();
 
-    for (role, registers) in reads::read_by(claim) {
-        for actor in rules.cluster.of(role) {
+    for (role, registers) in reads::registers_read_by(claim) {
+        for actor in rules.cluster.actors_of_role(role) {
             let state = &end.actors[actor];
             let values = registers.iter().map(|register| {
                 let name = &rules.program.roles[role].registers[*register].name;
                 let value = &state.registers[*register];
                 format!(
                     "{name} {}",
-                    show::value(rules.program, rules.cluster, value)
+                    show::format_value(rules.program, rules.cluster, value)
                 )
             });
 
@@ -409,7 +447,7 @@ fn values(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
             let all: Vec<String> = down.into_iter().chain(values).collect();
             text.push_str(&format!(
                 "\n     {}: {}",
-                name(rules, actor),
+                actor_name(rules, actor),
                 all.join(", ")
             ));
         }
@@ -419,7 +457,11 @@ fn values(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
 
 /// Returns a warning if a search stopped before it had visited every state, unless it reached the
 /// `states` limit of its own line.
-pub fn incomplete(program: &Program, result: &SearchResult, search: &Search) -> Option<Diagnostic> {
+pub fn incomplete_search_warning(
+    program: &Program,
+    result: &SearchResult,
+    search: &Search,
+) -> Option<Diagnostic> {
     let states_max = search.states;
     let reached_own_limit = states_max.is_some_and(|states_max| result.states >= states_max.into());
     if result.complete || reached_own_limit || result.unbounded.is_some() {
@@ -436,12 +478,16 @@ pub fn incomplete(program: &Program, result: &SearchResult, search: &Search) -> 
         help.push_str(&format!("\n{values:>6} values: {what}"));
     }
 
-    help.push_str(&why(program, |_| search.crashes));
-    Some(Diagnostic::warning(search.place.clone(), message).help(help))
+    help.push_str(&client_crash_hint(program, |_| search.crashes));
+    Some(Diagnostic::warning(search.span.clone(), message).help(help))
 }
 
 /// Returns a warning if the state space is infinite, pointing to the rule that causes the growth.
-pub fn never_ends(program: &Program, result: &SearchResult, by: &Place) -> Option<Diagnostic> {
+pub fn unbounded_search_warning(
+    program: &Program,
+    result: &SearchResult,
+    by: &Span,
+) -> Option<Diagnostic> {
     let Unbounded {
         what,
         by: (role, rule),
@@ -481,38 +527,45 @@ pub fn never_ends(program: &Program, result: &SearchResult, by: &Place) -> Optio
     let progress = format!("{states} states, including all up to depth {depth}");
     let range = program.roles[*role].rules[*rule].range.clone();
     let warning = Diagnostic::warning(by.clone(), format!("this search would never end: {what}"))
-        .also(program.source.place(range), effect);
+        .with_related_span(program.source.span(range), effect);
 
     Some(warning.help(format!("{help}\nit has seen {progress}")))
 }
 
 /// Returns a warning for each `possible` or `eventually` claim that a search could not decide.
-pub fn undecided(program: &Program, result: &SearchResult, search_span: &Place) -> Vec<Diagnostic> {
-    let claims = program.numbered_claims();
+pub fn undecided_claim_warnings(
+    program: &Program,
+    result: &SearchResult,
+    search_span: &Span,
+) -> Vec<Diagnostic> {
+    let claims = program.claims_with_ids();
     let unknown = claims.filter(|(_, candidate)| result.undecided.contains(&candidate.name));
     unknown
         .map(|(id, claim)| {
-            let message = format!("the search could not tell whether {}", claimed(program, id));
-            Diagnostic::warning(claim.place.clone(), message)
-                .also(search_span.clone(), "this search has too many states")
+            let message = format!(
+                "the search could not tell whether {}",
+                describe_claim(program, id)
+            );
+            Diagnostic::warning(claim.span.clone(), message)
+                .with_related_span(search_span.clone(), "this search has too many states")
                 .help("search a smaller cast, or lower a limit")
         })
         .collect()
 }
 
 /// Describes a claim as a clause that can follow "whether".
-pub fn claimed(program: &Program, id: ClaimId) -> String {
+pub fn describe_claim(program: &Program, id: ClaimId) -> String {
     let claim = &program.claims[id];
-    match claim.never() {
-        Some(_) => description(program, id),
+    match claim.forbidden_change() {
+        Some(_) => describe_violated_claim(program, id),
         None if claim.lasts => format!("`{}` holds for good in the end", claim.name),
-        None => format!("`{}` {}", claim.name, claim.kind.says()),
+        None => format!("`{}` {}", claim.name, claim.kind.verdict_phrase()),
     }
 }
 
 /// Returns one text for each move, and the world at the end. Stops after a move that cannot be
 /// replayed.
-pub(super) fn sentences(
+pub(super) fn narrate_moves(
     rules: Rules<'_>,
     start: &World,
     moves: &[Move],
@@ -523,8 +576,9 @@ pub(super) fn sentences(
 
     for next_move in moves {
         let before = world.clone();
-        let Ok(steps) = replay(rules, &mut world, std::slice::from_ref(next_move), drive) else {
-            texts.push(plain(rules, next_move));
+        let Ok(steps) = replay_moves(rules, &mut world, std::slice::from_ref(next_move), drive)
+        else {
+            texts.push(default_move_sentence(rules, next_move));
             break;
         };
 
@@ -533,28 +587,28 @@ pub(super) fn sentences(
         let mut said = Vec::new();
 
         for step in steps {
-            let Ok(Some(Happened {
+            let Ok(Some(StepOutcome {
                 actor,
                 rule,
-                said: words,
+                sentence: words,
                 ..
             })) = world.apply(rules, step)
             else {
                 continue;
             };
 
-            let role = &rules.program.roles[rules.cluster.role(actor)];
-            let speaks = rule.is_some_and(|rule| visit::speaks(&role.rules[rule].body));
+            let role = &rules.program.roles[rules.cluster.role_of(actor)];
+            let speaks = rule.is_some_and(|rule| visit::contains_say(&role.rules[rule].body));
             if speaks && !words.is_empty() {
                 said.push(words);
             }
         }
 
         if let (Move::CrashAndRestart(actor), false) = (next_move, said.is_empty()) {
-            said.insert(0, format!("{} crashes.", name(rules, *actor)));
+            said.insert(0, format!("{} crashes.", actor_name(rules, *actor)));
         }
         texts.push(if said.is_empty() {
-            plain(rules, next_move)
+            default_move_sentence(rules, next_move)
         } else {
             said.join(" ")
         });
@@ -563,7 +617,7 @@ pub(super) fn sentences(
 }
 
 /// Describes a move for which no rule has a sentence.
-fn plain(rules: Rules<'_>, checker_move: &Move) -> String {
+fn default_move_sentence(rules: Rules<'_>, checker_move: &Move) -> String {
     match checker_move {
         Move::Receive {
             from, to, message, ..
@@ -574,44 +628,51 @@ fn plain(rules: Rules<'_>, checker_move: &Move) -> String {
             let carried = message
                 .carries
                 .iter()
-                .map(|value| show::value(rules.program, rules.cluster, value))
+                .map(|value| show::format_value(rules.program, rules.cluster, value))
                 .collect::<Vec<_>>()
                 .join(", ");
             let message = format!("{}({carried})", rules.program.messages[message.name]);
-            let (from, to) = (name(rules, *from), name(rules, *to));
+            let (from, to) = (actor_name(rules, *from), actor_name(rules, *to));
 
             match checker_move {
-                Move::Lose { .. } => format!("{message} from {from} to {to} {LOST}"),
+                Move::Lose { .. } => format!("{message} from {from} to {to} {LOST_SUFFIX}"),
                 _ => format!("{to} gets {message} from {from}."),
             }
         }
         Move::Act(actor, ran, chosen) => {
             let rule = ran.first().map(|rule| usize::from(*rule));
-            acts(rules, *actor, rule, chosen.as_ref())
+            default_action_sentence(rules, *actor, rule, chosen.as_ref())
         }
-        Move::Handle(actor) => acts(rules, *actor, None, None),
-        Move::Crash(actor) => format!("{} crashes.", name(rules, *actor)),
-        Move::Restart(actor) => format!("{} comes back.", name(rules, *actor)),
-        Move::CrashAndRestart(actor) => format!("{} crashes and comes back.", name(rules, *actor)),
+        Move::Handle(actor) => default_action_sentence(rules, *actor, None, None),
+        Move::Crash(actor) => format!("{} crashes.", actor_name(rules, *actor)),
+        Move::Restart(actor) => format!("{} comes back.", actor_name(rules, *actor)),
+        Move::CrashAndRestart(actor) => {
+            format!("{} crashes and comes back.", actor_name(rules, *actor))
+        }
     }
 }
 
 /// Describes an action, with its parameter if it has one: `door 1 acts: push.`
-fn acts(rules: Rules<'_>, actor: ActorId, rule: Option<usize>, chosen: Option<&Value>) -> String {
-    let role = &rules.program.roles[rules.cluster.role(actor)];
+fn default_action_sentence(
+    rules: Rules<'_>,
+    actor: ActorId,
+    rule: Option<usize>,
+    chosen: Option<&Value>,
+) -> String {
+    let role = &rules.program.roles[rules.cluster.role_of(actor)];
     let action = rule
-        .and_then(|rule| role.rules[rule].action())
+        .and_then(|rule| role.rules[rule].action_name())
         .map(str::to_string);
-    let chosen = chosen.map(|value| show::parameter(rules.program, rules.cluster, value));
+    let chosen = chosen.map(|value| show::format_parameter(rules.program, rules.cluster, value));
 
     let mut suffix: Vec<String> = action.into_iter().chain(chosen).collect();
     if !suffix.is_empty() {
         suffix.insert(0, ":".to_string());
     }
     let suffix = suffix.join(" ");
-    format!("{} acts{suffix}.", name(rules, actor))
+    format!("{} acts{suffix}.", actor_name(rules, actor))
 }
 
-fn name(rules: Rules<'_>, actor: ActorId) -> String {
-    show::actor(rules.program, rules.cluster, actor)
+fn actor_name(rules: Rules<'_>, actor: ActorId) -> String {
+    show::actor_display_name(rules.program, rules.cluster, actor)
 }

@@ -6,7 +6,7 @@
 use crate::archive::Files;
 use crate::deck::image;
 use crate::site::Inputs;
-use crate::site::content::{TABLES, TRANSLATIONS};
+use crate::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
 
 /// The folder of the deck in a project.
 pub const CONTENT_FOLDER: &str = "content/";
@@ -66,11 +66,13 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
     Some(match folder {
         "" if name == SEARCH_CACHE_FILE => FileKind::SearchCache,
         _ if is_hidden(path) => return None,
-        _ if depth <= image::DEPTH_MAX && has_extension(name, &image::ENDINGS) => FileKind::Image,
+        _ if depth <= image::DEPTH_MAX && has_extension(name, &image::EXTENSIONS) => {
+            FileKind::Image
+        }
         "" if MAIN_FILES.contains(&name) => FileKind::Main,
         PROTOCOLS_FOLDER if is_protocol => FileKind::Protocol,
-        TRANSLATIONS if has_extension(name, &TABLES) => FileKind::Translation,
-        "" | TRANSLATIONS if looks_like_table(name) => FileKind::Misnamed,
+        TRANSLATIONS_DIR if has_extension(name, &TABLE_EXTENSIONS) => FileKind::Translation,
+        "" | TRANSLATIONS_DIR if looks_like_table(name) => FileKind::Misnamed,
         "" if has_extension(name, &["toml"]) => FileKind::Unused,
         _ if depth == 1 && is_protocol => FileKind::Unused,
         _ => return None,
@@ -80,7 +82,8 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
 /// Returns whether a file name suggests a table. The lock files of spreadsheet programs, which
 /// begin with `.` or `~`, do not count.
 pub fn looks_like_table(name: &str) -> bool {
-    let is_table = has_extension(name, &TABLES) || has_extension(name, &UNREADABLE_TABLES);
+    let is_table =
+        has_extension(name, &TABLE_EXTENSIONS) || has_extension(name, &UNREADABLE_TABLES);
     (is_table || name.eq_ignore_ascii_case("slides")) && !name.starts_with(['.', '~'])
 }
 

@@ -147,7 +147,7 @@ impl DraftTarget {
         let slide = deck.find_slide(split_page_path(page).1);
         DraftTarget::Field {
             page: page.to_string(),
-            slide: slide.map(|slide| slide.name().to_string()),
+            slide: slide.map(|slide| slide.heading_text().to_string()),
             location: location.clone(),
         }
     }
@@ -175,7 +175,7 @@ impl DraftTarget {
         // Moving a slide can change its page, and editing its title changes its name. Several
         // slides may have the same name, so the one that also has the page wins.
         let slides = deck.find_slide(page).into_iter().chain(deck.slides());
-        let mut named = slides.filter(|it| Some(it.name()) == slide.as_deref());
+        let mut named = slides.filter(|it| Some(it.heading_text()) == slide.as_deref());
         let page = named.next().map_or(page, |slide| &slide.page);
 
         let fields = list_fields(inputs, deck, page).ok()?;

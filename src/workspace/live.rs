@@ -1,7 +1,7 @@
 //! Turns the pages of a deck into pages with live reload: they show errors, reload after a change,
 //! and can be edited. `web/live.js` is the other side.
 
-use crate::deck::code::escaped;
+use crate::deck::code::escape_html;
 use crate::diagnostic::{Diagnostics, report};
 use crate::page::contents::Contents;
 use crate::page::policy;
@@ -173,10 +173,10 @@ fn inject_live_script(name: &str, hash: &str, token: &str, page: &str) -> String
     } else {
         ("'self' ", format!(" data-token=\"{token}\""))
     };
-    let live_source = policy::source(LIVE_SCRIPT);
+    let live_source = policy::csp_hash(LIVE_SCRIPT);
     let directives = format!("connect-src 'self'; script-src {editor_source}{live_source} ");
     // The page of a translation is named after its file, which may have any name.
-    let name = escaped(name).replace('"', "&quot;");
+    let name = escape_html(name).replace('"', "&quot;");
     let script =
         format!("<script data-page=\"{name}\" data-build=\"{hash}\"{token}>{LIVE_SCRIPT}</script>");
     // A page without scripts has `'none'`, which cannot be combined with other sources.

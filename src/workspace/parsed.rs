@@ -1,13 +1,13 @@
 //! Parses the files of the workspace once per version, for all queries and edits.
 
-use crate::deck::slides::{self, Slide, WrittenSlide};
+use crate::deck::slides::{self, RawSlide, Slide};
 use crate::diagnostic::{Diagnostics, Source};
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::site::content::{self, Content};
 use crate::site::{Folder, Inputs};
 use crate::table::translation::Translation;
-use crate::verify::Searches;
+use crate::verify::SearchMode;
 use crate::words;
 use crate::workspace::error::EditError;
 use std::mem;
@@ -33,7 +33,7 @@ pub struct SlideTable {
     /// The path of its file within the deck.
     pub file: String,
     /// Its rows in the order of the slides, including hidden ones.
-    pub rows: Vec<WrittenSlide>,
+    pub rows: Vec<RawSlide>,
 }
 
 /// The parsed forms of the current files, one for each language that has been requested.
@@ -70,15 +70,16 @@ impl ParsedDeck {
     /// `inputs` is unchanged afterwards. It is mutable because the options of a build are part of
     /// it, and a copy with other options would copy every image.
     pub fn parse(inputs: &mut Inputs, language: Option<&str>) -> ParsedDeck {
-        let searches = mem::replace(&mut inputs.searches, Searches::Later);
+        let searches = mem::replace(&mut inputs.searches, SearchMode::CachedOnly);
         let extras = mem::take(&mut inputs.extras);
 
         let mut diagnostics = Diagnostics::new();
-        let translation = language
-            .and_then(|language| content::translation(&inputs.content, language, &mut diagnostics));
+        let translation = language.and_then(|language| {
+            content::load_translation(&inputs.content, language, &mut diagnostics)
+        });
         // No edit changes a template, so their errors must not block one.
-        let templates = content::template_files(&inputs.templates, &mut Diagnostics::new());
-        let content = content::read(
+        let templates = content::merge_templates(&inputs.templates, &mut Diagnostics::new());
+        let content = content::parse_and_verify(
             inputs,
             translation.as_ref(),
             &templates,
@@ -89,7 +90,7 @@ impl ParsedDeck {
 
         // Rows are matched with slides by their spans, so both must come from the same text.
         let table = match content.deck.as_ref().and_then(|deck| deck.slides.first()) {
-            Some(slide) => SlideTable::from_source(&inputs.content, &slide.place.source),
+            Some(slide) => SlideTable::from_source(&inputs.content, &slide.span.source),
             None => SlideTable::parse(&inputs.content),
         };
         ParsedDeck {
@@ -112,15 +113,15 @@ impl ParsedDeck {
     }
 
     /// Finds the row of the table that defines a slide.
-    pub fn find_row(&self, slide: &Slide) -> Option<&WrittenSlide> {
+    pub fn find_row(&self, slide: &Slide) -> Option<&RawSlide> {
         let rows = &self.table.as_ref()?.rows;
-        rows.iter().find(|row| row.place.range == slide.place.range)
+        rows.iter().find(|row| row.span.range == slide.span.range)
     }
 
     /// Finds the slide that a row defines. A hidden row has none.
-    pub fn find_slide_in_row(&self, row: &WrittenSlide) -> Option<&Slide> {
+    pub fn find_slide_in_row(&self, row: &RawSlide) -> Option<&Slide> {
         let mut slides = self.slides().iter();
-        slides.find(|slide| slide.place.range == row.place.range)
+        slides.find(|slide| slide.span.range == row.span.range)
     }
 
     /// Finds the scene that a slide shows.
@@ -144,14 +145,19 @@ impl ParsedDeck {
 impl SlideTable {
     /// Parses only the table of slides of a deck.
     pub fn parse(files: &Folder) -> Option<SlideTable> {
-        let source = content::table(files, "slides", words::LANGUAGE, &mut Diagnostics::new())?;
+        let source = content::load_table(
+            files,
+            "slides",
+            words::DEFAULT_LANGUAGE,
+            &mut Diagnostics::new(),
+        )?;
         SlideTable::from_source(files, &source)
     }
 
     fn from_source(files: &Folder, source: &Arc<Source>) -> Option<SlideTable> {
         Some(SlideTable {
-            file: content::table_file(files, "slides")?,
-            rows: slides::written(source),
+            file: content::find_table_file(files, "slides")?,
+            rows: slides::parse_raw_slides(source),
         })
     }
 }

@@ -12,8 +12,8 @@
 //! [`Workspace::finish_search`]: super::Workspace::finish_search
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, report};
-use crate::site::{self, Inputs, OnBuild, Progress, Site};
-use crate::verify::Searches;
+use crate::site::{self, Inputs, Progress, ProgressCallback, Site};
+use crate::verify::SearchMode;
 use crate::verify::cache::ResultCache;
 use anstream::adapter::strip_str;
 use serde::{Deserialize, Serialize};
@@ -44,7 +44,10 @@ pub struct Build {
 
 impl Build {
     /// Builds a deck. Also returns its search results, which are valid even if it has errors.
-    pub fn run(inputs: Arc<Inputs>, on_progress: &mut OnBuild<'_>) -> (Build, ResultCache) {
+    pub fn run(
+        inputs: Arc<Inputs>,
+        on_progress: &mut ProgressCallback<'_>,
+    ) -> (Build, ResultCache) {
         let (mut results, mut pending_searches) = (ResultCache::default(), 0);
         let mut collect = |progress: Progress<'_>| {
             if let Progress::Searched { found, left } = progress {
@@ -111,9 +114,9 @@ pub struct SearchJob {
 impl SearchJob {
     /// Runs the job, which may take minutes. If `on_progress` cancels it, the outcome is incomplete
     /// and must be discarded.
-    pub fn run(&self, on_progress: &mut OnBuild<'_>) -> SearchOutcome {
+    pub fn run(&self, on_progress: &mut ProgressCallback<'_>) -> SearchOutcome {
         let inputs = Inputs {
-            searches: Searches::Now,
+            searches: SearchMode::Run,
             ..Inputs::clone(&self.inputs)
         };
         let (build, results) = Build::run(Arc::new(inputs), on_progress);
@@ -124,9 +127,9 @@ impl SearchJob {
     /// not wait for a verdict that never comes.
     pub fn panic_outcome(&self) -> SearchOutcome {
         let path = format!("{}/scenes.toml", self.inputs.content.name);
-        let span = Source::new(path, "").place(0..0);
+        let span = Source::new(path, "").span(0..0);
         let build = Build {
-            diagnostics: vec![Diagnostic::mistake(span, "the search stopped unexpectedly")],
+            diagnostics: vec![Diagnostic::error(span, "the search stopped unexpectedly")],
             ..Build::default()
         };
         self.make_outcome(build, &ResultCache::default())
@@ -226,7 +229,7 @@ impl Rebuilder {
     /// Returns a copy of `inputs` that has the results of all jobs, and skips other searches.
     pub fn with_cached_results(&self, inputs: &Inputs) -> Arc<Inputs> {
         let mut inputs = inputs.clone();
-        inputs.searches = Searches::Later;
+        inputs.searches = SearchMode::CachedOnly;
         if !self.results.facts.is_empty() {
             let mut cache = ResultCache::read(&inputs.checks);
             cache.facts.extend(self.results.facts.clone());
@@ -279,7 +282,7 @@ fn is_same_deck(left: &Inputs, right: &Inputs) -> bool {
 
 /// Returns whether two decks have the same protocols and scenes.
 fn need_same_searches(left: &Inputs, right: &Inputs) -> bool {
-    left.searched().eq(right.searched())
+    left.search_input_files().eq(right.search_input_files())
 }
 
 #[cfg(test)]
@@ -294,7 +297,7 @@ mod tests {
 
     fn starter_deck() -> Inputs {
         let mut inputs = Inputs::default();
-        inputs.content.files.extend(starter::files(None));
+        inputs.content.files.extend(starter::new_deck_files(None));
         inputs
     }
 

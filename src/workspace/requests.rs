@@ -39,7 +39,8 @@ impl Workspace {
             },
             Request::Slides => self.list_all_slides(),
             Request::File { file } => Response::File {
-                text: slice::text(&self.inputs, &file).map(|source| source.text.clone()),
+                text: slice::decode_text_file(&self.inputs, &file)
+                    .map(|source| source.text.clone()),
                 draft: self.drafts.find_for_file(&file).cloned(),
             },
             Request::Code(request) => Response::Code {
@@ -232,7 +233,7 @@ mod tests {
             &SLIDES.replace("One", "Two")
         ));
         assert_eq!(image_address(&workspace), image);
-        assert_eq!(workspace.parsed_deck().slides()[0].name(), "Two");
+        assert_eq!(workspace.parsed_deck().slides()[0].heading_text(), "Two");
 
         let words = workspace.parsed_deck().content.words.clone();
         workspace.set_inputs(workspace.inputs().clone());

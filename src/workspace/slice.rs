@@ -4,34 +4,35 @@
 use crate::deck::columns::{Presence, SlideColumn};
 use crate::diagnostic::Source;
 use crate::site::Inputs;
-use crate::table::keyed::quoted;
+use crate::table::keyed::quote_string;
 use crate::table::toml_syntax::{Section, sections};
-use crate::verify::Searches;
+use crate::verify::SearchMode;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 /// The file of all scenes.
-pub const SCENES: &str = "scenes.toml";
+pub const SCENES_FILE: &str = "scenes.toml";
 
 /// Decodes a text file of a deck. Its source has the path that messages show.
-pub fn text(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
+pub fn decode_text_file(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
     let bytes = deck.content.files.get(file)?;
     let path = format!("{}/{file}", deck.content.name);
-    Some(Source::read(&path, bytes, &mut Vec::new()))
+    Some(Source::from_bytes(&path, bytes, &mut Vec::new()))
 }
 
 /// Returns the deck without the stories and slides that do not affect the text at an offset in
 /// `file`. Offsets in `file` stay valid.
-pub fn near(deck: &Inputs, file: &str, offset: usize) -> Inputs {
+pub fn slice_deck_around(deck: &Inputs, file: &str, offset: usize) -> Inputs {
     let mut slice = Inputs {
-        searches: Searches::Later,
+        searches: SearchMode::CachedOnly,
         ..deck.clone()
     };
-    let scenes = text(deck, SCENES).map_or(String::new(), |source| source.text.clone());
+    let scenes =
+        decode_text_file(deck, SCENES_FILE).map_or(String::new(), |source| source.text.clone());
     let files = &mut slice.content.files;
 
-    let scenes = if file == SCENES {
+    let scenes = if file == SCENES_FILE {
         files.retain(|name, _| !name.starts_with("slides."));
         files.insert("slides.tsv".to_string(), slides_stub().into_bytes());
         // The cursor may be at the very end of its scene.
@@ -42,7 +43,7 @@ pub fn near(deck: &Inputs, file: &str, offset: usize) -> Inputs {
         // Slides may name any scene, but what happens in it makes no difference to them.
         scene_stubs(&scenes)
     };
-    files.insert(SCENES.to_string(), scenes.into_bytes());
+    files.insert(SCENES_FILE.to_string(), scenes.into_bytes());
     slice
 }
 
@@ -76,7 +77,7 @@ pub fn scene_sections(text: &str) -> Vec<Section> {
 }
 
 /// Returns the name and the lines of each section of `scenes.toml`.
-pub fn all_scenes(text: &str) -> Vec<(String, Range<usize>)> {
+pub fn scene_names_and_ranges(text: &str) -> Vec<(String, Range<usize>)> {
     let sections = scene_sections(text).into_iter();
     sections
         .map(|section| (section.name, section.range))
@@ -100,6 +101,6 @@ fn scene_stubs(text: &str) -> String {
     let names = scene_sections(text).into_iter().map(|section| section.name);
     names
         .filter(|name| seen.insert(name.clone()))
-        .map(|name| format!("[scene.{}]\ncast = {{ client = 1 }}\n", quoted(&name)))
+        .map(|name| format!("[scene.{}]\ncast = {{ client = 1 }}\n", quote_string(&name)))
         .collect()
 }

@@ -4,14 +4,14 @@ use crate::archive::Files;
 use crate::deck::settings;
 use crate::diagnostic::{Diagnostics, Source};
 use crate::site::{Folder, Inputs};
-use crate::verify::Searches;
+use crate::verify::SearchMode;
 use crate::words;
 use include_dir::Dir;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
 /// The files of the starter deck.
-const SMALL: [(&str, &str); 5] = [
+const STARTER_FILES: [(&str, &str); 5] = [
     ("deck.toml", include_str!("starter/deck.toml")),
     ("slides.tsv", include_str!("starter/slides.tsv")),
     ("scenes.toml", include_str!("starter/scenes.toml")),
@@ -22,7 +22,7 @@ const SMALL: [(&str, &str); 5] = [
     ),
 ];
 /// The name of the deck about Paxos among the lessons.
-const FLAGSHIP: &str = "paxos";
+const PAXOS_LESSON: &str = "paxos";
 
 /// A deck that comes with Synod.
 #[derive(Clone)]
@@ -68,14 +68,17 @@ pub enum LessonChoice {
 
 /// Returns the lessons that are embedded in the program: the deck about Paxos in `content`, and one
 /// for each folder in `lessons`.
-pub fn lessons(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Vec<Lesson> {
+pub fn embedded_lessons(
+    content: &'static Dir<'static>,
+    lessons: &'static Dir<'static>,
+) -> Vec<Lesson> {
     let flagship = Lesson {
-        name: FLAGSHIP,
-        files: all_files(content),
+        name: PAXOS_LESSON,
+        files: list_embedded_files(content),
     };
     let others = lessons.dirs().map(|folder| Lesson {
         name: folder.path().to_str().expect("names are text"),
-        files: all_files(folder),
+        files: list_embedded_files(folder),
     });
     [flagship].into_iter().chain(others).collect()
 }
@@ -87,7 +90,7 @@ pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
     for (path, bytes) in files {
         let (name, path) = match path.strip_prefix("lessons/") {
             Some(path) => path.split_once('/').unwrap_or_default(),
-            None => (FLAGSHIP, path.trim_start_matches("content/")),
+            None => (PAXOS_LESSON, path.trim_start_matches("content/")),
         };
         // The paths are sorted, so the files of a lesson are adjacent.
         if lessons.last().is_none_or(|last| last.name != name) {
@@ -101,7 +104,7 @@ pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
 }
 
 /// Returns all files in a folder and its subfolders, with their relative paths.
-fn all_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
+fn list_embedded_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
     let name_of = |path: &Path| {
         let path = path
             .strip_prefix(folder.path())
@@ -121,10 +124,10 @@ fn all_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
 }
 
 /// Returns the files of a new deck: a copy of `lesson` if given, otherwise of the starter deck.
-pub fn files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
+pub fn new_deck_files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
     let mut files = match lesson {
-        Some(lesson) => lesson.all_files(),
-        None => SMALL
+        Some(lesson) => lesson.copy_files(),
+        None => STARTER_FILES
             .map(|(name, text)| (name.to_string(), text.into()))
             .to_vec(),
     };
@@ -138,13 +141,13 @@ pub fn files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
 
 impl Lesson {
     /// Returns the inputs for building the lesson without searches.
-    pub fn inputs(&self) -> Inputs {
+    pub fn to_inputs(&self) -> Inputs {
         Inputs {
             content: Folder {
                 name: self.name.to_string(),
-                files: self.all_files().into_iter().collect(),
+                files: self.copy_files().into_iter().collect(),
             },
-            searches: Searches::Later,
+            searches: SearchMode::CachedOnly,
             ..Inputs::default()
         }
     }
@@ -155,11 +158,11 @@ impl Lesson {
         let (_, bytes) = file.expect("a lesson has a deck.toml");
 
         let mut diagnostics = Diagnostics::new();
-        let source = Source::read("deck.toml", bytes, &mut diagnostics);
-        let settings = settings::read(
+        let source = Source::from_bytes("deck.toml", bytes, &mut diagnostics);
+        let settings = settings::parse_deck_settings(
             &source,
-            &[settings::THEME],
-            &[words::LANGUAGE],
+            &[settings::DEFAULT_THEME],
+            &[words::DEFAULT_LANGUAGE],
             &mut diagnostics,
         );
         settings.expect("a lesson has a title").title
@@ -173,7 +176,7 @@ impl Lesson {
         }
     }
 
-    fn all_files(&self) -> Vec<(String, Vec<u8>)> {
+    fn copy_files(&self) -> Vec<(String, Vec<u8>)> {
         self.files
             .iter()
             .map(|(name, bytes)| (name.clone(), bytes.to_vec()))

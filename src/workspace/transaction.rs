@@ -6,15 +6,15 @@
 //! Files are patched in place, and only the replaced versions are set aside. So the cost of a
 //! transaction does not depend on the images in the deck.
 
-use crate::diagnostic::{Diagnostics, Place, Source};
+use crate::diagnostic::{Diagnostics, Source, Span};
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
-use crate::table::change::{Change, changed};
+use crate::table::change::{Change, apply_change};
 use crate::table::header::Column;
-use crate::table::strings::{Edit, KeyValue, with_key};
+use crate::table::strings::{Edit, KeyValue, set_key_edit};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::path_in_deck;
-use crate::workspace::slice::{self, SCENES};
+use crate::workspace::slice::{self, SCENES_FILE};
 use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
@@ -60,7 +60,7 @@ impl<'w> Transaction<'w> {
     ///
     /// If the file does not exist.
     pub fn read_text(&self, file: &str) -> Result<Arc<Source>, EditError> {
-        slice::text(self.inputs, file).ok_or_else(|| missing_file_error(file))
+        slice::decode_text_file(self.inputs, file).ok_or_else(|| missing_file_error(file))
     }
 
     /// Replaces ranges of a text file. They must be sorted, and must not overlap.
@@ -70,7 +70,7 @@ impl<'w> Transaction<'w> {
     /// If the file does not exist, or is not text.
     pub fn edit_text(&mut self, file: &str, edits: &[Edit]) -> Result<(), EditError> {
         let edits = edits.iter().map(|(range, text)| (range.clone(), &**text));
-        let edited = Source::replaced(self.read_bytes(file)?, &edits.collect::<Vec<_>>());
+        let edited = Source::apply_edits(self.read_bytes(file)?, &edits.collect::<Vec<_>>());
         let edited = edited.ok_or_else(|| {
             EditError::from_message(format!("`{file}` is not UTF-8 text; save it as UTF-8"))
         })?;
@@ -84,7 +84,7 @@ impl<'w> Transaction<'w> {
     /// # Errors
     ///
     /// If one of the files does not exist, or is not text.
-    pub fn edit_spans(&mut self, edits: Vec<(Place, String)>) -> Result<(), EditError> {
+    pub fn edit_spans(&mut self, edits: Vec<(Span, String)>) -> Result<(), EditError> {
         let mut by_file: BTreeMap<String, Vec<Edit>> = BTreeMap::new();
         for (span, text) in edits {
             let file = path_in_deck(&self.inputs.content, &span.source.path).to_string();
@@ -110,8 +110,8 @@ impl<'w> Transaction<'w> {
         path: &[&str],
         value: &KeyValue,
     ) -> Result<(), EditError> {
-        let source = Source::read(file, self.read_bytes(file)?, &mut Diagnostics::new());
-        let edit = with_key(&source, path, value).ok_or_else(|| {
+        let source = Source::from_bytes(file, self.read_bytes(file)?, &mut Diagnostics::new());
+        let edit = set_key_edit(&source, path, value).ok_or_else(|| {
             let table = path[..path.len() - 1].join(".");
             EditError::from_message(format!("`{table}` in {file} is not a table"))
         })?;
@@ -129,7 +129,7 @@ impl<'w> Transaction<'w> {
         key: SceneKey,
         value: &KeyValue,
     ) -> Result<(), EditError> {
-        self.set_key(SCENES, &["scene", scene, key.name()], value)
+        self.set_key(SCENES_FILE, &["scene", scene, key.name()], value)
     }
 
     /// Changes a cell, a row or a heading of a table that has these columns.
@@ -143,7 +143,7 @@ impl<'w> Transaction<'w> {
         columns: &[Column],
         change: &Change,
     ) -> Result<(), EditError> {
-        let table = changed(file, self.read_bytes(file)?, columns, change);
+        let table = apply_change(file, self.read_bytes(file)?, columns, change);
         self.overwrite_file(file, Some(table.map_err(EditError::from_message)?));
         Ok(())
     }

@@ -5,7 +5,7 @@
 
 use crate::deck::columns::COLUMNS;
 use crate::deck::slides::Slide;
-use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, any_mistake};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Span, has_errors};
 use crate::scene::Scene;
 use crate::simulation::world::World;
 use crate::site::Inputs;
@@ -13,9 +13,9 @@ use crate::table::tsv;
 use crate::workspace::edit::Outcome;
 use crate::workspace::edit::model_check::search_scene;
 use crate::workspace::error::{EditError, Problem, Replacement, SlideLink};
-use crate::workspace::ide::diagnostics::offered;
+use crate::workspace::ide::diagnostics::suggested_replacements;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};
-use crate::workspace::slice::{SCENES, all_scenes};
+use crate::workspace::slice::{SCENES_FILE, scene_names_and_ranges};
 use crate::workspace::transaction::Transaction;
 
 /// Parses the patched deck and checks it. `page` is the file name of the page being edited.
@@ -60,13 +60,13 @@ pub fn validate_transaction(
 /// Errors are compared by their messages, because an edit shifts the spans behind it.
 fn select_new_errors(after: &[Diagnostic], before: &[Diagnostic]) -> Diagnostics {
     let is_known = |error: &Diagnostic| before.iter().any(|known| known.message == error.message);
-    let errors = after.iter().filter(|it| it.severity == Severity::Mistake);
+    let errors = after.iter().filter(|it| it.severity == Severity::Error);
     errors.filter(|error| !is_known(error)).cloned().collect()
 }
 
 fn search_for_new_errors(transaction: &mut Transaction<'_>, scene: &str) -> Diagnostics {
     let (_, after) = transaction.with_patched_deck(|inputs| search_scene(inputs, scene));
-    if !any_mistake(&after) {
+    if !has_errors(&after) {
         return Diagnostics::new();
     }
     let (_, before) = transaction.with_original_deck(|inputs| search_scene(inputs, scene));
@@ -108,14 +108,15 @@ impl ErrorLocator<'_> {
         };
         let slide = self.find_affected_slide(file, span).map(|slide| SlideLink {
             page: slide.page.clone(),
-            name: slide.name().to_string(),
+            name: slide.heading_text().to_string(),
         });
 
         let help = error.help.as_ref();
         let suggestion = help.and_then(|help| help.instead.as_ref());
         let replacement = suggestion.map(|suggestion| Replacement {
             word: suggestion.of.clone(),
-            candidates: offered(suggestion.meant.as_ref(), &suggestion.known).to_vec(),
+            candidates: suggested_replacements(suggestion.meant.as_ref(), &suggestion.known)
+                .to_vec(),
         });
         Problem {
             message: error.message.clone(),
@@ -127,27 +128,27 @@ impl ErrorLocator<'_> {
         }
     }
 
-    fn find_affected_slide(&self, file: &str, span: &Place) -> Option<&Slide> {
+    fn find_affected_slide(&self, file: &str, span: &Span) -> Option<&Slide> {
         if self.after.table.as_ref().is_some_and(|it| it.file == file) {
             return self.find_slide_by_cell(span);
         }
-        if file == SCENES {
-            let scenes = all_scenes(&span.source.text);
+        if file == SCENES_FILE {
+            let scenes = scene_names_and_ranges(&span.source.text);
             let mut scenes = scenes.iter();
             let (name, _) = scenes.find(|(_, range)| range.contains(&span.range.start))?;
             return self.find_slide_by_scene(|scene| scene.name == *name);
         }
         self.find_slide_by_scene(|scene| {
             let play = scene.play.as_ref();
-            play.is_some_and(|play| play.whole.source.path == span.source.path)
+            play.is_some_and(|play| play.full_program.source.path == span.source.path)
         })
     }
 
-    fn find_slide_by_cell(&self, span: &Place) -> Option<&Slide> {
-        let table = tsv::read(&span.source, COLUMNS, &mut Diagnostics::new());
+    fn find_slide_by_cell(&self, span: &Span) -> Option<&Slide> {
+        let table = tsv::parse(&span.source, COLUMNS, &mut Diagnostics::new());
         let index = table.rows.iter().position(|row| {
             let mut cells = (0..COLUMNS.len()).filter_map(|column| table.cell(row, column));
-            cells.any(|cell| cell.place.range.contains(&span.range.start))
+            cells.any(|cell| cell.span.range.contains(&span.range.start))
         })?;
         let rows = &self.after.table.as_ref()?.rows;
         let row = rows.iter().find(|row| row.row == index)?;

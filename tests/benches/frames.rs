@@ -22,7 +22,7 @@ use tempfile::TempDir;
 /// Clicks, measures 300 frames, and clicks once more. Returns the latency of the first click; the
 /// median, 99th percentile and maximum of the frame times; the latency of the last click; and the
 /// peak number of messages in flight.
-const MEASURE: &str = r#"
+const MEASURE_SCRIPT: &str = r#"
 const [actors, done] = arguments;
 const stage = document.querySelector('.stage');
 const click = (actor) => new Promise((shown) => {
@@ -52,7 +52,7 @@ requestAnimationFrame(frame);
 "#;
 
 /// A page with ten moving dots.
-const DOTS: &str = "<!doctype html><html lang=en><title>Dots</title><svg viewBox='0 0 1000 1000'></svg><script>\
+const DOTS_PAGE: &str = "<!doctype html><html lang=en><title>Dots</title><svg viewBox='0 0 1000 1000'></svg><script>\
     const svg = document.querySelector('svg'); for (let nth = 0; nth < 10; nth++) { const dot = \
     document.createElementNS(svg.namespaceURI, 'circle'); dot.setAttribute('r', 13); svg.append(dot); } \
     const move = (time) => { [...svg.children].forEach((dot, nth) => dot.setAttribute('transform', \
@@ -60,44 +60,45 @@ const DOTS: &str = "<!doctype html><html lang=en><title>Dots</title><svg viewBox
     requestAnimationFrame(move);</script>";
 
 /// A scene with many more actors than any slide of our deck.
-const CROWD: &str = "[scene.crowd]\nslides = [1]\nprotocol = \"paxos\"\ndrive = \"auto\"\n\
+const CROWD_SCENE: &str = "[scene.crowd]\nslides = [1]\nprotocol = \"paxos\"\ndrive = \"auto\"\n\
     cast = { client = 2, proposer = 4, acceptor = 9, learner = 1 }\nfaults = [\"kill\"]\n\
     demo = [\"kill learner 1\"]\n";
 
 /// Builds a deck whose slide 1 plays `CROWD_SCENE`, and returns its output folder.
-fn crowd() -> PathBuf {
+fn build_crowd_deck() -> PathBuf {
     let slides = format!("{}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t0\t1\n", deck::HEADER);
-    let protocols = deck::root().join("target/browser-tests/crowd/content/protocols");
+    let protocols = deck::repository_root().join("target/browser-tests/crowd/content/protocols");
     fs::create_dir_all(&protocols).expect("target can be written");
-    let paxos = fs::read_to_string(deck::root().join("content/protocols/paxos.protocol"));
+    let paxos =
+        fs::read_to_string(deck::repository_root().join("content/protocols/paxos.protocol"));
     // The searches are left out, because our deck already runs them.
     let paxos = paxos.expect("it is there");
     let lines = paxos.lines().filter(|line| !line.starts_with("search "));
     let paxos: String = lines.map(|line| format!("{line}\n")).collect();
     fs::write(protocols.join("paxos.protocol"), paxos).expect("target can be written");
-    deck::built("crowd", &slides, CROWD)
+    deck::build_test_deck("crowd", &slides, CROWD_SCENE)
 }
 
 fn main() {
-    engine::run(&CHROMIUM, Scripts::On, &async |browser: &mut Browser| {
+    engine::run_scenario(&CHROMIUM, Scripts::On, &async |browser: &mut Browser| {
         let folder = TempDir::new().expect("a folder can be made");
         let dots = folder.path().join("dots.html");
-        fs::write(&dots, DOTS).expect("it can be written");
-        let crowd = crowd();
+        fs::write(&dots, DOTS_PAGE).expect("it can be written");
+        let crowd = build_crowd_deck();
         println!(
             "{:<26} {:>8} {:>8} {:>8} {:>8} {:>8} {:>9}",
             "milliseconds", "click", "median", "99 %", "longest", "click", "messages"
         );
         for rate in [1, 4] {
             let both = vec!["client 1", "client 2"];
-            let ours = browser.deck().to_path_buf();
+            let ours = browser.shipped_deck_dir().to_path_buf();
             let pages = [
                 ("slide 22", &ours, 22, vec!["client 1"]),
                 ("slide 23", &ours, 23, both.clone()),
                 ("a crowd", &crowd, 1, both),
             ]
             .map(|(name, folder, state, actors)| {
-                let address = deck::address(folder, &deck::page(state));
+                let address = deck::file_url(folder, &deck::page_file_name(state));
                 (format!("{name}, {rate}× slowed"), address, actors)
             });
             let plain = format!("file://{}", dots.display());
@@ -107,11 +108,11 @@ fn main() {
             {
                 browser.open(&address).await;
                 browser
-                    .tell_page("Emulation.setCPUThrottlingRate", json!({ "rate": rate }))
+                    .send_cdp_command("Emulation.setCPUThrottlingRate", json!({ "rate": rate }))
                     .await;
                 let measured = browser
                     .client
-                    .execute_async(MEASURE, vec![json!(actors)])
+                    .execute_async(MEASURE_SCRIPT, vec![json!(actors)])
                     .await;
                 let measured = measured.expect("frames come");
                 let number = |nth: usize| measured[nth].as_f64().unwrap_or_default();

@@ -20,17 +20,19 @@ use std::fs;
 use tempfile::TempDir;
 
 /// The number of times that each page is loaded.
-const LOADS: usize = 15;
+const N_LOADS: usize = 15;
 /// The time of the first paint in milliseconds, or null if there has been none.
-const PAINTED: &str =
+const FIRST_PAINT_MS: &str =
     "performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? null";
 /// A page without style or script.
-const BARE: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Bare</title>\
+const BARE_PAGE: &str = "<!doctype html><html lang=en><meta charset=utf-8><title>Bare</title>\
     <h1>Bare</h1><p>A static page: a title and a sentence.</p>";
 
 /// The total time that scripts have run in the page's process, in milliseconds.
-async fn scripted_ms(browser: &Browser) -> f64 {
-    let measured = browser.tell_page("Performance.getMetrics", json!({})).await;
+async fn script_time_ms(browser: &Browser) -> f64 {
+    let measured = browser
+        .send_cdp_command("Performance.getMetrics", json!({}))
+        .await;
     let metrics = measured["metrics"].as_array().expect("Chromium measures");
     let of = |name: &str| {
         let metric = metrics.iter().find(|metric| metric["name"] == name);
@@ -43,26 +45,28 @@ async fn scripted_ms(browser: &Browser) -> f64 {
 
 /// Loads a page. Returns the time of its first paint, and how long its scripts ran until it was
 /// ready.
-async fn load(browser: &Browser, url: &str, cpu_slowdown: u32) -> (f64, f64) {
+async fn measure_load(browser: &Browser, url: &str, cpu_slowdown: u32) -> (f64, f64) {
     browser.open("about:blank").await;
     browser
-        .tell_page(
+        .send_cdp_command(
             "Emulation.setCPUThrottlingRate",
             json!({ "rate": cpu_slowdown }),
         )
         .await;
-    browser.tell_page("Performance.enable", json!({})).await;
+    browser
+        .send_cdp_command("Performance.enable", json!({}))
+        .await;
     browser.open(url).await;
-    let is_there = format!("document.readyState === 'complete' && ({PAINTED}) !== null");
+    let is_there = format!("document.readyState === 'complete' && ({FIRST_PAINT_MS}) !== null");
     browser.wait_for(&is_there).await;
-    let painted = browser.ask(PAINTED).await;
+    let painted = browser.eval(FIRST_PAINT_MS).await;
     (
         painted.as_f64().unwrap_or_default(),
-        scripted_ms(browser).await,
+        script_time_ms(browser).await,
     )
 }
 
-fn without_scripts(html: &str) -> String {
+fn strip_scripts(html: &str) -> String {
     let mut parts = html.split("<script");
     let first = parts.next().unwrap_or_default().to_string();
     parts.fold(first, |still, part| {
@@ -70,21 +74,23 @@ fn without_scripts(html: &str) -> String {
     })
 }
 
-fn middle(mut values: Vec<f64>) -> f64 {
+fn median(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);
     values[values.len() / 2]
 }
 
 fn main() {
-    engine::run(&CHROMIUM, Scripts::On, &async |browser: &mut Browser| {
+    engine::run_scenario(&CHROMIUM, Scripts::On, &async |browser: &mut Browser| {
         let folder = TempDir::new().expect("a folder can be made");
         let bare = folder.path().join("bare.html");
-        fs::write(&bare, BARE).expect("it can be written");
-        let slide = |state| deck::address(browser.deck(), &deck::page(state));
+        fs::write(&bare, BARE_PAGE).expect("it can be written");
+        let slide =
+            |state| deck::file_url(browser.shipped_deck_dir(), &deck::page_file_name(state));
         let still = |state| {
-            let page = fs::read_to_string(browser.deck().join(deck::page(state)));
-            let file = folder.path().join(deck::page(state));
-            fs::write(&file, without_scripts(&page.expect("the deck has it")))
+            let page =
+                fs::read_to_string(browser.shipped_deck_dir().join(deck::page_file_name(state)));
+            let file = folder.path().join(deck::page_file_name(state));
+            fs::write(&file, strip_scripts(&page.expect("the deck has it")))
                 .expect("it can be written");
             format!("file://{}", file.display())
         };
@@ -105,11 +111,11 @@ fn main() {
             let mut bare_script_ms = None;
             for (name, address) in &pages {
                 let mut loads = Vec::new();
-                for _ in 0..LOADS {
-                    loads.push(load(browser, address, rate).await);
+                for _ in 0..N_LOADS {
+                    loads.push(measure_load(browser, address, rate).await);
                 }
-                let painted = middle(loads.iter().map(|(painted, _)| *painted).collect());
-                let scripted = middle(loads.iter().map(|(_, scripted)| *scripted).collect());
+                let painted = median(loads.iter().map(|(painted, _)| *painted).collect());
+                let scripted = median(loads.iter().map(|(_, scripted)| *scripted).collect());
                 let bare = *bare_paint_ms.get_or_insert(painted);
                 // The time of the scripts that the driver itself runs in every page.
                 let driver_ms = *bare_script_ms.get_or_insert(scripted);

@@ -16,21 +16,22 @@ mod engine;
 #[allow(dead_code, reason = "the tests use all of it")]
 mod watched;
 
-use deck::{HEADER, root};
+use deck::{HEADER, repository_root};
 use engine::{Browser, CHROMIUM, Scripts};
 use std::fs;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use watched::Watched;
+use watched::WatchProcess;
 
-const SAVES: usize = 40;
+const N_SAVES: usize = 40;
 /// The time between two saves, unless a change takes longer to appear.
 const PAUSE: Duration = Duration::from_millis(400);
 /// The caption that each save replaces.
 const CAPTION: &str = "Save 0.";
 /// When the page began to load, in milliseconds since 1970.
-const BEGAN: &str = "performance.timeOrigin";
+const LOAD_START_MS: &str = "performance.timeOrigin";
 /// How long the page took to load, in milliseconds.
-const LOAD: &str = "performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd";
+const LOAD_DURATION_MS: &str =
+    "performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd";
 
 /// The files of a deck, by name.
 type Files = Vec<(String, String)>;
@@ -40,15 +41,21 @@ fn main() {
         "{:<28} {:>8} {:>8} {:>8} {:>10}",
         "milliseconds", "median", "95 %", "longest", "load alone"
     );
-    engine::run(&CHROMIUM, Scripts::On, &async |browser: &mut Browser| {
-        time(browser, "a slide", &texts(1), "index.html").await;
-        time(browser, "our deck, a slide that plays", &ours(), "22.html").await;
-        time(browser, "1,000 slides", &texts(1_000), "999.html").await;
+    engine::run_scenario(&CHROMIUM, Scripts::On, &async |browser: &mut Browser| {
+        measure_reloads(browser, "a slide", &text_deck_files(1), "index.html").await;
+        measure_reloads(
+            browser,
+            "our deck, a slide that plays",
+            &paxos_deck_files(),
+            "22.html",
+        )
+        .await;
+        measure_reloads(browser, "1,000 slides", &text_deck_files(1_000), "999.html").await;
     });
 }
 
 /// Returns a text-only deck, whose last caption is the one that changes.
-fn texts(n_slides: usize) -> Files {
+fn text_deck_files(n_slides: usize) -> Files {
     let mut table = HEADER.to_string();
     for nth in 0..n_slides {
         let caption = if nth + 1 == n_slides {
@@ -66,14 +73,19 @@ fn texts(n_slides: usize) -> Files {
 }
 
 /// Returns the deck about Paxos, in which the caption of slide 22 changes.
-fn ours() -> Files {
-    let protocols = fs::read_dir(root().join("content/protocols")).expect("it is there");
+fn paxos_deck_files() -> Files {
+    let protocols = fs::read_dir(repository_root().join("content/protocols")).expect("it is there");
     let protocols = protocols.map(|file| file.expect("it can be read").file_name());
     let mut files: Files = ["slides.tsv", "deck.toml", "scenes.toml", ".checks"]
         .map(str::to_string)
         .into_iter()
         .chain(protocols.map(|name| format!("protocols/{}", name.display())))
-        .map(|name| (fs::read_to_string(root().join("content").join(&name)), name))
+        .map(|name| {
+            (
+                fs::read_to_string(repository_root().join("content").join(&name)),
+                name,
+            )
+        })
         .map(|(text, name)| (name, text.expect("it is there")))
         .collect();
 
@@ -86,21 +98,21 @@ fn ours() -> Files {
 }
 
 /// Changes a caption in the first of these files repeatedly, and prints a row of the table.
-async fn time(browser: &Browser, name: &str, files: &Files, page: &str) {
+async fn measure_reloads(browser: &Browser, name: &str, files: &Files, page: &str) {
     let files: Vec<(&str, &str)> = files
         .iter()
         .map(|(name, text)| (&**name, &**text))
         .collect();
     let (file, table) = files[0];
-    let watched = Watched::of(&files);
-    browser.open(&watched.address(page)).await;
+    let watched = WatchProcess::from_files(&files);
+    browser.open(&watched.page_url(page)).await;
 
     let (mut took, mut loads) = (Vec::new(), Vec::new());
-    for nth in 1..=SAVES {
+    for nth in 1..=N_SAVES {
         let caption = format!("Save {nth}.");
         let table = table.replace(CAPTION, &caption);
         let saved = SystemTime::now().duration_since(UNIX_EPOCH);
-        watched.save(file, &table);
+        watched.save_file(file, &table);
 
         // Polling the page would take processor time away from the reload that is being measured.
         tokio::time::sleep(PAUSE).await;
@@ -110,8 +122,12 @@ async fn time(browser: &Browser, name: &str, files: &Files, page: &str) {
         );
         browser.wait_for(&is_there).await;
 
-        let began = browser.ask(BEGAN).await.as_f64().expect("a time");
-        let load = browser.ask(LOAD).await.as_f64().expect("a time");
+        let began = browser.eval(LOAD_START_MS).await.as_f64().expect("a time");
+        let load = browser
+            .eval(LOAD_DURATION_MS)
+            .await
+            .as_f64()
+            .expect("a time");
         took.push(began + load - saved.expect("it is past 1970").as_secs_f64() * 1000.0);
         loads.push(load);
     }
@@ -122,9 +138,9 @@ async fn time(browser: &Browser, name: &str, files: &Files, page: &str) {
     loads.sort_by(f64::total_cmp);
     println!(
         "{name:<28} {:>8.0} {:>8.0} {:>8.0} {:>10.0}",
-        took[SAVES / 2],
-        took[SAVES * 95 / 100],
-        took[SAVES - 1],
-        loads[SAVES / 2]
+        took[N_SAVES / 2],
+        took[N_SAVES * 95 / 100],
+        took[N_SAVES - 1],
+        loads[N_SAVES / 2]
     );
 }

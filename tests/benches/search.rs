@@ -16,7 +16,7 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 use synod::checker::breadth;
 use synod::checker::finding::Finding;
-use synod::checker::question::{Bounds, Faults, Question, Within};
+use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::diagnostic::{Diagnostics, Source};
 use synod::protocol;
 use synod::protocol::cluster::Cluster;
@@ -43,7 +43,7 @@ const SMALLEST: Cast = Cast {
     ..MODEL
 };
 /// The deck's search that is measured with reductions.
-const LINE: Cast = Cast {
+const REDUCED_MODEL: Cast = Cast {
     clients: 2,
     crashes: true,
     ..MODEL
@@ -51,14 +51,14 @@ const LINE: Cast = Cast {
 
 /// The result of one timed search.
 #[derive(Clone, Copy)]
-struct Measured {
+struct Measurement {
     states: u64,
     transitions: u64,
     seconds: f64,
 }
 
-impl Measured {
-    fn transitions_a_second(self) -> f64 {
+impl Measurement {
+    fn transitions_per_second(self) -> f64 {
         self.transitions as f64 / self.seconds
     }
 }
@@ -70,38 +70,46 @@ fn main() {
         "stateright is compiled as a part of this benchmark, so the comparison would be unfair"
     );
 
-    let program = paxos();
+    let program = parse_paxos();
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get());
-    beside_others(&program, cores);
+    compare_with_other_checkers(&program, cores);
     println!();
-    reduced(&program, cores);
+    print_reduced_search(&program, cores);
 }
 
-fn beside_others(program: &Program, cores: usize) {
-    println!("Paxos: {}, every order, nothing reduced", described(MODEL));
+fn compare_with_other_checkers(program: &Program, cores: usize) {
+    println!(
+        "Paxos: {}, every order, nothing reduced",
+        describe_cast(MODEL)
+    );
     println!();
     println!(
         "{:<12} {:>7} {:>10} {:>12} {:>9} {:>11} {:>14} {:>12}",
         "", "cores", "states", "transitions", "seconds", "states/s", "transitions/s", "of synod's"
     );
-    let jar = tlc_jar();
-    let tlc = Tlc::written(program, MODEL);
-    for threads in both(cores) {
-        let ours = ours(&measure(program, MODEL, threads, false));
-        line("synod", threads, ours, "1");
-        let theirs = stateright(MODEL, threads);
+    let jar = find_tlc_jar();
+    let tlc = TlcModel::export(program, MODEL);
+    for threads in thread_counts(cores) {
+        let ours = to_measurement(&time_our_search(program, MODEL, threads, false));
+        print_row("synod", threads, ours, "1");
+        let theirs = time_stateright(MODEL, threads);
         assert_eq!(ours.states, theirs.states, "stateright sees other states");
-        line("stateright", threads, theirs, &part(theirs, ours));
+        print_row(
+            "stateright",
+            threads,
+            theirs,
+            &format_speed_ratio(theirs, ours),
+        );
         if let Ok(jar) = &jar {
             let theirs = tlc.run(jar, threads);
             assert_eq!(ours.states, theirs.states, "TLC sees other states");
-            line("TLC", threads, theirs, &part(theirs, ours));
+            print_row("TLC", threads, theirs, &format_speed_ratio(theirs, ours));
         }
     }
     println!();
     match jar {
         Ok(jar) => {
-            let start = Tlc::written(program, SMALLEST).run(&jar, 1);
+            let start = TlcModel::export(program, SMALLEST).run(&jar, 1);
             println!(
                 "TLC's seconds include the start of Java: for a model of {} states it takes {:.2} s.",
                 start.states, start.seconds
@@ -111,20 +119,28 @@ fn beside_others(program: &Program, cores: usize) {
     }
 }
 
-fn reduced(program: &Program, cores: usize) {
-    println!("Paxos: {}, reduced as `synod verify` does", described(LINE));
+fn print_reduced_search(program: &Program, cores: usize) {
+    println!(
+        "Paxos: {}, reduced as `synod verify` does",
+        describe_cast(REDUCED_MODEL)
+    );
     println!();
-    let runs = both(cores).map(|threads| (threads, measure(program, LINE, threads, true)));
+    let runs = thread_counts(cores).map(|threads| {
+        (
+            threads,
+            time_our_search(program, REDUCED_MODEL, threads, true),
+        )
+    });
     let all: Vec<(usize, (Finding, f64))> = runs.collect();
-    let first = ours(&all[0].1).transitions_a_second();
+    let first = to_measurement(&all[0].1).transitions_per_second();
     println!(
         "{:<12} {:>7} {:>10} {:>12} {:>9} {:>11} {:>14} {:>12}",
         "", "cores", "states", "transitions", "seconds", "states/s", "transitions/s", "of one core"
     );
     for (threads, measured) in &all {
-        let done = ours(measured);
-        let times = done.transitions_a_second() / first;
-        line("synod", *threads, done, &format!("{times:.2}"));
+        let done = to_measurement(measured);
+        let times = done.transitions_per_second() / first;
+        print_row("synod", *threads, done, &format!("{times:.2}"));
     }
     println!();
     let report = &all[0].1.0;
@@ -138,30 +154,30 @@ fn reduced(program: &Program, cores: usize) {
 }
 
 /// Returns 1, and the number of cores if there are several.
-fn both(cores: usize) -> impl Iterator<Item = usize> {
+fn thread_counts(cores: usize) -> impl Iterator<Item = usize> {
     [1, cores].into_iter().take(if cores > 1 { 2 } else { 1 })
 }
 
 /// Formats another checker's transitions per second as a fraction of ours.
-fn part(theirs: Measured, ours: Measured) -> String {
+fn format_speed_ratio(theirs: Measurement, ours: Measurement) -> String {
     format!(
         "1/{:.1}",
-        ours.transitions_a_second() / theirs.transitions_a_second()
+        ours.transitions_per_second() / theirs.transitions_per_second()
     )
 }
 
-fn line(name: &str, threads: usize, measurement: Measured, ratio: &str) {
+fn print_row(name: &str, threads: usize, measurement: Measurement, ratio: &str) {
     println!(
         "{name:<12} {threads:>7} {:>10} {:>12} {:>9.2} {:>11.0} {:>14.0} {ratio:>12}",
         measurement.states,
         measurement.transitions,
         measurement.seconds,
         measurement.states as f64 / measurement.seconds,
-        measurement.transitions_a_second(),
+        measurement.transitions_per_second(),
     );
 }
 
-fn described(cast: Cast) -> String {
+fn describe_cast(cast: Cast) -> String {
     let Cast {
         clients,
         proposers,
@@ -182,29 +198,29 @@ fn described(cast: Cast) -> String {
     )
 }
 
-fn paxos() -> Program {
+fn parse_paxos() -> Program {
     let mut found = Diagnostics::new();
     let text = include_bytes!("../../content/protocols/paxos.protocol");
-    let source = Source::read("paxos.protocol", text, &mut found);
-    protocol::read(&source).expect("the protocol is right")
+    let source = Source::from_bytes("paxos.protocol", text, &mut found);
+    protocol::compile(&source).expect("the protocol is right")
 }
 
-fn sizes(cast: Cast) -> Vec<u8> {
+fn role_sizes(cast: Cast) -> Vec<u8> {
     [cast.clients, cast.proposers, cast.acceptors, cast.learners]
         .map(|count| u8::try_from(count).expect("a small cast"))
         .to_vec()
 }
 
 /// Runs our search, and returns its report and its time in seconds.
-fn measure(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Finding, f64) {
-    let cluster = Cluster::new(&sizes(cast), vec![cast.tries]);
+fn time_our_search(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Finding, f64) {
+    let cluster = Cluster::new(&role_sizes(cast), vec![cast.tries]);
     let rules = Rules {
         program,
         cluster: &cluster,
     };
-    let spec = Question {
+    let spec = SearchSpec {
         rules,
-        start: World::first(rules).expect("it has first values"),
+        start: World::initial(rules).expect("it has first values"),
         drive: Drive::Step,
         faults: Faults {
             crashes: cast.crashes,
@@ -213,25 +229,28 @@ fn measure(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Fin
             losses: true,
             isolates: false,
         },
-        within: Within::default(),
+        within: SearchBounds::default(),
         possibles: false,
         reduced,
     };
-    let bounds = Bounds {
-        states: 100_000_000,
-        bytes: 8 << 30,
-        endless: usize::MAX,
+    let bounds = ResourceLimits {
+        states_max: 100_000_000,
+        bytes_max: 8 << 30,
+        infinite_states_max: usize::MAX,
         threads,
     };
     let started = Instant::now();
     let report = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
     let seconds = started.elapsed().as_secs_f64();
-    assert!(report.complete && report.broken.is_none(), "{cast:?}");
+    assert!(
+        report.complete && report.counterexample.is_none(),
+        "{cast:?}"
+    );
     (report, seconds)
 }
 
-fn ours((report, seconds): &(Finding, f64)) -> Measured {
-    Measured {
+fn to_measurement((report, seconds): &(Finding, f64)) -> Measurement {
+    Measurement {
         states: report.states,
         transitions: report.transitions,
         seconds: *seconds,
@@ -240,25 +259,28 @@ fn ours((report, seconds): &(Finding, f64)) -> Measured {
 
 /// Times both of stateright's searches, and returns the faster one. Only the breadth-first one
 /// finds shortest runs as ours does, but both visit every state.
-fn stateright(cast: Cast, threads: usize) -> Measured {
+fn time_stateright(cast: Cast, threads: usize) -> Measurement {
     let checker = || {
         // No property has this name, so the checker never stops early.
         let never = HasDiscoveries::AllOf(["none"].into());
-        cast.model().checker().finish_when(never).threads(threads)
+        cast.build_model()
+            .checker()
+            .finish_when(never)
+            .threads(threads)
     };
 
-    let breadth_first = timed(|| checker().spawn_bfs().join());
-    let depth_first = timed(|| checker().spawn_dfs().join());
+    let breadth_first = time_checker(|| checker().spawn_bfs().join());
+    let depth_first = time_checker(|| checker().spawn_dfs().join());
     assert_eq!(breadth_first.states, depth_first.states);
     std::cmp::min_by(breadth_first, depth_first, |a, b| {
         a.seconds.total_cmp(&b.seconds)
     })
 }
 
-fn timed<M: Model, C: Checker<M>>(search: impl FnOnce() -> C) -> Measured {
+fn time_checker<M: Model, C: Checker<M>>(search: impl FnOnce() -> C) -> Measurement {
     let started = Instant::now();
     let checker = search();
-    Measured {
+    Measurement {
         seconds: started.elapsed().as_secs_f64(),
         states: checker.unique_state_count() as u64,
         transitions: checker.state_count() as u64,
@@ -266,15 +288,15 @@ fn timed<M: Model, C: Checker<M>>(search: impl FnOnce() -> C) -> Measured {
 }
 
 /// A TLA+ module with its configuration, in a temporary folder.
-struct Tlc {
+struct TlcModel {
     folder: tempfile::TempDir,
 }
 
-impl Tlc {
-    fn written(program: &Program, cast: Cast) -> Tlc {
+impl TlcModel {
+    fn export(program: &Program, cast: Cast) -> TlcModel {
         let search = Search {
             runs: Runs::Every,
-            cast: sizes(cast),
+            cast: role_sizes(cast),
             limits: vec![cast.tries],
             crashes: cast.crashes,
             duplicates: false,
@@ -284,21 +306,21 @@ impl Tlc {
             states: None,
             clicks: None,
             per_channel: None,
-            place: program.source.place(0..0),
+            span: program.source.span(0..0),
         };
         let program = Program {
             searches: vec![search],
             ..program.clone()
         };
         let folder = tempfile::TempDir::new().expect("a folder can be made");
-        for (name, text) in tla::export("it", &program) {
+        for (name, text) in tla::export_module("it", &program) {
             std::fs::write(folder.path().join(name), text).expect("it can be written");
         }
-        Tlc { folder }
+        TlcModel { folder }
     }
 
     /// Runs TLC and measures the wall time, including the startup of Java.
-    fn run(&self, jar: &Path, workers: usize) -> Measured {
+    fn run(&self, jar: &Path, workers: usize) -> Measurement {
         let mut command = Command::new("java");
         command
             .current_dir(self.folder.path())
@@ -319,7 +341,7 @@ impl Tlc {
             Some((generated.parse().ok()?, states.parse().ok()?))
         });
         let (transitions, states) = counts.unwrap_or_else(|| panic!("{said}"));
-        Measured {
+        Measurement {
             states,
             transitions,
             seconds,
@@ -328,7 +350,7 @@ impl Tlc {
 }
 
 /// Returns the path of TLC's jar, or a message that says whether it or Java is missing.
-fn tlc_jar() -> Result<PathBuf, String> {
+fn find_tlc_jar() -> Result<PathBuf, String> {
     let jar = Path::new(env!("SYNOD_ROOT")).join("target/tools/tla2tools.jar");
     if !jar.is_file() {
         return Err(format!("{} is missing", jar.display()));

@@ -1,9 +1,9 @@
 //! Checks pages with axe-core, by the rules of WCAG 2.2, levels A and AA.
 
-use crate::deck::{address, page, root, rows};
+use crate::deck::{file_url, page_file_name, repository_root, shipped_slide_rows};
 use crate::engine::Browser;
-use crate::player::show;
-use crate::suite::sized;
+use crate::player::select_tab;
+use crate::suite::quick_or_full;
 use serde_json::{Value, json};
 use std::fs;
 
@@ -13,17 +13,17 @@ const RULES: &str = "{ iframes: false, runOnly: ['wcag2a', 'wcag2aa', 'wcag21a',
 /// The actors whose accessible names do not contain their visible initials, which users of voice
 /// control need. axe-core would require all visible values in the name, but some of these are shown
 /// as dots.
-const UNNAMED: &str = "[...document.querySelectorAll('.stage [data-actor][role=button]')]\
+const ACTORS_WITHOUT_INITIAL_IN_NAME: &str = "[...document.querySelectorAll('.stage [data-actor][role=button]')]\
     .filter((one) => !one.ariaLabel.split(' ').includes(one.querySelector('.initial').textContent))\
     .map((one) => one.ariaLabel)";
 /// Exempts actors from axe-core's rule about visible text; the script above checks them instead.
-const BUT_ACTORS: &str = "(axe.configure({ rules: [{ id: 'label-content-name-mismatch', \
+const EXEMPT_ACTORS: &str = "(axe.configure({ rules: [{ id: 'label-content-name-mismatch', \
     selector: ':not([data-actor])' }] }), true)";
 
 /// One page of each kind; the quick suite checks the first four. The full suite checks all pages in
 /// Chromium, but only these in the other engines. Those may compute styles differently, but these
 /// pages use all styles.
-const KINDS: [&str; 7] = [
+const SAMPLE_PAGES: [&str; 7] = [
     "index.html",
     "14.html",
     "22.html",
@@ -34,48 +34,51 @@ const KINDS: [&str; 7] = [
 ];
 
 /// axe-core finds no violations on any page, in light and in dark mode, and with the help open.
-pub async fn axe(browser: &mut Browser) {
-    let pages = rows()
+pub async fn shipped_deck_passes_axe(browser: &mut Browser) {
+    let pages = shipped_slide_rows()
         .into_iter()
-        .map(|row| page(row.state))
+        .map(|row| page_file_name(row.state))
         .chain(["overview.html".to_string()]);
-    let is_thorough = sized(false, browser.engine.name == "chromium");
-    let is_asked =
-        |name: &String| is_thorough || KINDS[..sized(4, KINDS.len())].contains(&name.as_str());
+    let is_thorough = quick_or_full(false, browser.engine.name == "chromium");
+    let is_asked = |name: &String| {
+        is_thorough || SAMPLE_PAGES[..quick_or_full(4, SAMPLE_PAGES.len())].contains(&name.as_str())
+    };
     for name in pages.filter(is_asked).collect::<Vec<_>>() {
-        browser.open(&address(browser.deck(), &name)).await;
+        browser
+            .open(&file_url(browser.shipped_deck_dir(), &name))
+            .await;
         browser
             .wait_for("document.documentElement.hasAttribute('data-ready')")
             .await;
-        start(browser).await;
+        load_axe(browser).await;
         for theme in ["light", "dark"] {
             assert_eq!(
-                findings_in(browser, theme).await,
+                run_axe_in_theme(browser, theme).await,
                 json!([]),
                 "{name}, {theme}"
             );
         }
         if name == "22.html" || is_thorough && name == "5.html" {
             let play = "(document.querySelector('[data-do=play]').click(), true)";
-            browser.ask(play).await;
+            browser.eval(play).await;
             browser
                 .wait_for("document.querySelector('.stage').dataset.time > 900")
                 .await;
-            browser.ask(play).await;
-            assert_eq!(findings(browser).await, json!([]), "{name}, during a run");
+            browser.eval(play).await;
+            assert_eq!(run_axe(browser).await, json!([]), "{name}, during a run");
             browser
-                .ask("(() => { const time = document.querySelector('[data-do=scrubber]'); time.value = time.max; time.dispatchEvent(new Event('input')); return true; })()")
+                .eval("(() => { const time = document.querySelector('[data-do=scrubber]'); time.value = time.max; time.dispatchEvent(new Event('input')); return true; })()")
                 .await;
             for tab in ["more", "steps", "lanes", "code"] {
-                show(browser, tab).await;
+                select_tab(browser, tab).await;
                 assert_eq!(
-                    findings(browser).await,
+                    run_axe(browser).await,
                     json!([]),
                     "{name}, after a run, {tab}"
                 );
             }
         }
-        let unnamed = browser.ask(UNNAMED).await;
+        let unnamed = browser.eval(ACTORS_WITHOUT_INITIAL_IN_NAME).await;
         assert_eq!(
             unnamed,
             json!([]),
@@ -86,13 +89,13 @@ pub async fn axe(browser: &mut Browser) {
             browser
                 .wait_for("document.querySelector('#menu').matches(':popover-open')")
                 .await;
-            assert_eq!(findings(browser).await, json!([]), "the menu");
+            assert_eq!(run_axe(browser).await, json!([]), "the menu");
             browser.click("[popovertarget=menu]").await;
-            browser.press("?").await;
+            browser.press_keys("?").await;
             browser
                 .wait_for("!!document.querySelector('dialog[open]')")
                 .await;
-            assert_eq!(findings(browser).await, json!([]), "the help");
+            assert_eq!(run_axe(browser).await, json!([]), "the help");
         }
     }
     for name in [
@@ -102,15 +105,19 @@ pub async fn axe(browser: &mut Browser) {
         "deck.html",
     ] {
         browser.open("about:blank").await;
-        browser.open(&address(browser.deck(), name)).await;
-        start(browser).await;
-        assert_eq!(findings(browser).await, json!([]), "{name}");
+        browser
+            .open(&file_url(browser.shipped_deck_dir(), name))
+            .await;
+        load_axe(browser).await;
+        assert_eq!(run_axe(browser).await, json!([]), "{name}");
     }
-    browser.open(&address(browser.deck(), "5.html")).await;
-    start(browser).await;
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "5.html"))
+        .await;
+    load_axe(browser).await;
     // Deliberate violations, to prove that axe-core would find some.
-    browser.ask("(document.querySelector('h1').style.color = '#ccc', document.documentElement.lang = '', true)").await;
-    let rules = findings(browser).await.to_string();
+    browser.eval("(document.querySelector('h1').style.color = '#ccc', document.documentElement.lang = '', true)").await;
+    let rules = run_axe(browser).await.to_string();
     assert!(
         rules.contains("html-has-lang") && rules.contains("color-contrast"),
         "{rules}"
@@ -118,14 +125,14 @@ pub async fn axe(browser: &mut Browser) {
 }
 
 /// Loads axe-core into the open page and returns the violations.
-pub async fn findings_with(browser: &Browser) -> Value {
-    start(browser).await;
-    findings(browser).await
+pub async fn load_and_run_axe(browser: &Browser) -> Value {
+    load_axe(browser).await;
+    run_axe(browser).await
 }
 
 /// Loads axe-core into a page.
-pub async fn start(browser: &Browser) {
-    let path = root().join("target/tools/node_modules/axe-core/axe.min.js");
+pub async fn load_axe(browser: &Browser) {
+    let path = repository_root().join("target/tools/node_modules/axe-core/axe.min.js");
     let axe = fs::read_to_string(&path).unwrap_or_else(|error| {
         panic!("{}: {error}; `tests/run` installs it", path.display());
     });
@@ -134,23 +141,23 @@ pub async fn start(browser: &Browser) {
         .execute(&axe, Vec::new())
         .await
         .expect("axe-core starts");
-    browser.ask(BUT_ACTORS).await;
+    browser.eval(EXEMPT_ACTORS).await;
 }
 
 /// Switches to a theme and returns the violations. The light theme is checked by all rules, and
 /// others only for contrast, because a theme only changes colours.
-pub async fn findings_in(browser: &Browser, theme: &str) -> Value {
+pub async fn run_axe_in_theme(browser: &Browser, theme: &str) -> Value {
     browser
-        .ask(&format!(
+        .eval(&format!(
             "(document.documentElement.dataset.theme = '{theme}', true)"
         ))
         .await;
     let colours = "{ iframes: false, runOnly: { type: 'rule', values: ['color-contrast'] } }";
-    findings_by(browser, if theme == "light" { RULES } else { colours }).await
+    run_axe_with_rules(browser, if theme == "light" { RULES } else { colours }).await
 }
 
-async fn findings(browser: &Browser) -> Value {
-    findings_by(browser, RULES).await
+async fn run_axe(browser: &Browser) -> Value {
+    run_axe_with_rules(browser, RULES).await
 }
 
 /// Returns the violations of `rules`.
@@ -158,7 +165,7 @@ async fn findings(browser: &Browser) -> Value {
 /// The accessible name of a control must contain its visible text. For an actor, only its initial
 /// and its speech bubble count: the name describes the values on its card in words, such as "none"
 /// for a dash.
-async fn findings_by(browser: &Browser, rules: &str) -> Value {
+async fn run_axe_with_rules(browser: &Browser, rules: &str) -> Value {
     let script = format!(
         "const done = arguments[arguments.length - 1];
          const isNamed = ({{ target }}) => {{

@@ -1,18 +1,20 @@
 //! Tests that after a reader has changed a line or a number, a slide shows no sentence that was
 //! written for another run.
 
-use crate::deck::{HEADER, address, built_with, lesson, lessons};
+use crate::deck::{HEADER, build_with_protocols, file_url, lesson_output_dir, list_lessons};
 use crate::engine::Browser;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 
 /// Tries every switch and every combination of numbers on every slide of our decks.
-pub async fn in_every_deck(browser: &mut Browser) {
-    let lessons = lessons().into_iter().map(|(name, _)| lesson(&name, false));
+pub async fn no_change_makes_a_sentence_false(browser: &mut Browser) {
+    let lessons = list_lessons()
+        .into_iter()
+        .map(|(name, _)| lesson_output_dir(&name, false));
     let (mut n_changes, mut n_differing) = (0, 0);
 
-    for folder in lessons.chain([browser.deck().to_path_buf()]) {
+    for folder in lessons.chain([browser.shipped_deck_dir().to_path_buf()]) {
         for entry in fs::read_dir(&folder).expect("the deck was built") {
             let name = entry.expect("it can be listed").file_name();
             let name = name.to_string_lossy();
@@ -21,7 +23,7 @@ pub async fn in_every_deck(browser: &mut Browser) {
                 continue;
             }
 
-            let result = try_changes(browser, &folder, &name).await;
+            let result = try_all_changes(browser, &folder, &name).await;
             assert_eq!(result["wrong"], json!([]), "{}/{name}", folder.display());
             n_changes += result["changes"].as_u64().expect("it is a number");
             n_differing += result["differing"].as_u64().expect("it is a number");
@@ -61,24 +63,24 @@ story = [
 "#;
 
 /// The author's sentences are replaced when the run differs, even if their conditions still hold.
-pub async fn with_weak_conditions(browser: &mut Browser) {
+pub async fn story_yields_although_its_conditions_hold(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
-    let folder = built_with("weak", &slides, SCENE, &[("bank", BANK)], &[]);
-    let result = try_changes(browser, &folder, "index.html").await;
+    let folder = build_with_protocols("weak", &slides, SCENE, &[("bank", BANK)], &[]);
+    let result = try_all_changes(browser, &folder, "index.html").await;
     assert_eq!(result, json!({ "changes": 2, "differing": 2, "wrong": [] }));
 
-    let text = browser.text("[role=status]").await;
+    let text = browser.text_content("[role=status]").await;
     assert_eq!(
         text,
         "From here on, the run differs from the story. Bank 1: balance 20."
     );
     browser.click("nav a[rel=prev]").await;
-    let text = browser.text("[role=status]").await;
+    let text = browser.text_content("[role=status]").await;
     assert_eq!(text, "In the original story: “The client pays.”");
 }
 
-async fn try_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
-    browser.open(&address(folder, page)).await;
+async fn try_all_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
+    browser.open(&file_url(folder, page)).await;
     browser
         .wait_for("document.documentElement.hasAttribute('data-ready')")
         .await;
@@ -88,16 +90,16 @@ async fn try_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
 }
 
 /// If a changed rule still says its old sentence, the list of steps also shows the warning.
-pub async fn in_the_steps(browser: &mut Browser) {
+pub async fn step_list_warns_about_a_changed_rule(browser: &mut Browser) {
     let bank = BANK.replace(
         "@twice off\n",
         "@twice off\n        say \"It books the money.\"\n",
     );
     let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
-    let folder = built_with("doubted", &slides, SCENE, &[("bank", &bank)], &[]);
-    browser.open(&address(&folder, "index.html#beat=2")).await;
+    let folder = build_with_protocols("doubted", &slides, SCENE, &[("bank", &bank)], &[]);
+    browser.open(&file_url(&folder, "index.html#beat=2")).await;
     browser.wait_for_slide(0).await;
-    browser.press("c").await;
+    browser.press_keys("c").await;
     browser.click(".listing [role=switch]").await;
     browser.click("[data-do=steps]").await;
 
@@ -111,7 +113,7 @@ pub async fn in_the_steps(browser: &mut Browser) {
 }
 
 /// A game that cannot be won offers to leave out lines, but not numbers.
-pub async fn in_a_game(browser: &mut Browser) {
+pub async fn dare_offers_to_remove_only_lines(browser: &mut Browser) {
     let bank = BANK.replace(
         "search",
         "invariant positive\n    bank(1).balance >= 0\n\nsearch",
@@ -119,12 +121,12 @@ pub async fn in_a_game(browser: &mut Browser) {
     let scene = "[scene.a]\nslides = [0]\nprotocol = \"bank\"\ncast = { client = 1, bank = 1 }\n\
         drive = \"network\"\ndare = \"positive\"\nswitches = [\"book\"]\nnumbers = { bank = [1, 2] }\n";
     let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
-    let folder = built_with("numbered-game", &slides, scene, &[("bank", &bank)], &[]);
-    browser.open(&address(&folder, "index.html")).await;
+    let folder = build_with_protocols("numbered-game", &slides, scene, &[("bank", &bank)], &[]);
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
 
     browser.click("[data-do=show]").await;
-    browser.find(".out").await;
+    browser.find_element(".out").await;
     let offers = "[...document.querySelectorAll('.out')].map((one) => one.textContent)";
-    assert_eq!(browser.ask(offers).await, json!(["Without “book”"]));
+    assert_eq!(browser.eval(offers).await, json!(["Without “book”"]));
 }

@@ -1,17 +1,17 @@
 //! Tests dares: games in which readers choose which message arrives next, to violate a claim.
 
 use crate::access;
-use crate::deck::{address, lesson, page};
+use crate::deck::{file_url, lesson_output_dir, page_file_name};
 use crate::engine::Browser;
-use crate::player::open;
-use crate::suite::sized;
+use crate::player::open_slide;
+use crate::suite::quick_or_full;
 use serde_json::json;
 
 const MOVES: &str = "document.querySelector('.dare p').textContent.trim()";
 const STATUS: &str = "document.querySelector('[role=status]').textContent";
 
 /// Returns a script that clicks on a message of this customer, which delivers it.
-fn deliver(customer: &str, index: usize) -> String {
+fn deliver_script(customer: &str, index: usize) -> String {
     format!(
         "(document.querySelectorAll('[data-message][data-from=\"{customer}\"]')[{index}]\
          .dispatchEvent(new MouseEvent('click', {{ bubbles: true }})), true)"
@@ -19,39 +19,39 @@ fn deliver(customer: &str, index: usize) -> String {
 }
 
 /// The first slide is won in two moves, which can be undone and shared as a link.
-pub async fn sold_twice(browser: &mut Browser) {
-    let folder = lesson("one-seat", browser.needs_listener());
-    browser.open(&address(&folder, "index.html")).await;
+pub async fn seat_is_sold_twice_in_two_moves(browser: &mut Browser) {
+    let folder = lesson_output_dir("one-seat", browser.needs_error_listener());
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(1).await;
-    assert_eq!(browser.ask(MOVES).await, json!("0 moves possible in 2"));
-    browser.ask(&deliver("customer 1", 0)).await;
+    assert_eq!(browser.eval(MOVES).await, json!("0 moves possible in 2"));
+    browser.eval(&deliver_script("customer 1", 0)).await;
     browser
         .wait_for(&format!("{MOVES} === '1 move possible in 2'"))
         .await;
-    browser.ask(&deliver("customer 2", 1)).await;
+    browser.eval(&deliver_script("customer 2", 1)).await;
     browser
         .wait_for(&format!("{MOVES} === '✓ 2 moves possible in 2'"))
         .await;
     assert_eq!(
-        browser.ask(STATUS).await,
+        browser.eval(STATUS).await,
         json!("✕ Ada and Ben have both been told that the seat is theirs.")
     );
-    assert_eq!(access::findings_with(browser).await, json!([]));
+    assert_eq!(access::load_and_run_axe(browser).await, json!([]));
     // Nothing follows, however quickly readers click.
-    browser.ask(&deliver("customer 1", 0)).await;
-    assert_eq!(browser.ask(MOVES).await, json!("✓ 2 moves possible in 2"));
+    browser.eval(&deliver_script("customer 1", 0)).await;
+    assert_eq!(browser.eval(MOVES).await, json!("✓ 2 moves possible in 2"));
     browser
         .wait_for("/^#run=0.1000m.*2000m/.test(location.hash)")
         .await;
-    let run = browser.ask("location.hash").await;
-    browser.press("z").await;
+    let run = browser.eval("location.hash").await;
+    browser.press_keys("z").await;
     browser
         .wait_for(&format!("{MOVES} === '1 move possible in 2'"))
         .await;
     browser.open("about:blank").await;
     let run = run.as_str().unwrap_or_default().to_string();
     browser
-        .open(&address(&folder, &format!("index.html{run}")))
+        .open(&file_url(&folder, &format!("index.html{run}")))
         .await;
     browser
         .wait_for(&format!("{MOVES} === '✓ 2 moves possible in 2'"))
@@ -59,17 +59,19 @@ pub async fn sold_twice(browser: &mut Browser) {
 }
 
 /// The page knows the fewest moves for each slide, and shows them.
-pub async fn shown(browser: &mut Browser) {
-    let folder = lesson("one-seat", browser.needs_listener());
-    for (state, moves) in sized(&[(2, 4)][..], &[(2, 4), (3, 3), (4, 4), (5, 8)]) {
-        browser.open(&address(&folder, &page(*state))).await;
+pub async fn solution_has_the_fewest_moves(browser: &mut Browser) {
+    let folder = lesson_output_dir("one-seat", browser.needs_error_listener());
+    for (state, moves) in quick_or_full(&[(2, 4)][..], &[(2, 4), (3, 3), (4, 4), (5, 8)]) {
+        browser
+            .open(&file_url(&folder, &page_file_name(*state)))
+            .await;
         browser.wait_for_slide(*state).await;
         assert_eq!(
-            browser.ask(MOVES).await,
+            browser.eval(MOVES).await,
             json!(format!("0 moves possible in {moves}"))
         );
         // The solution must replace the reader's own moves if they do not lead to it.
-        browser.ask(&deliver("customer 2", 2)).await;
+        browser.eval(&deliver_script("customer 2", 2)).await;
         browser.click("[data-do=show]").await;
         browser
             .wait_for(&format!(
@@ -77,9 +79,9 @@ pub async fn shown(browser: &mut Browser) {
             ))
             .await;
     }
-    browser.open(&address(&folder, &page(6))).await;
+    browser.open(&file_url(&folder, &page_file_name(6))).await;
     browser.wait_for_slide(6).await;
-    assert_eq!(browser.ask(MOVES).await, json!("0 moves"));
+    assert_eq!(browser.eval(MOVES).await, json!("0 moves"));
     browser.click("[data-do=show]").await;
     browser
         .wait_for(&format!("{STATUS}.startsWith('Nobody can.')"))
@@ -91,15 +93,15 @@ pub async fn shown(browser: &mut Browser) {
 
 /// Nobody can break Paxos. When the reader gives up, a click leaves out one of its rules, and then
 /// two learners end with different balances.
-pub async fn without_a_rule(browser: &mut Browser) {
-    open(browser, 23, "").await;
-    assert_eq!(browser.ask(MOVES).await, json!("0 moves"));
+pub async fn paxos_breaks_only_without_a_rule(browser: &mut Browser) {
+    open_slide(browser, 23, "").await;
+    assert_eq!(browser.eval(MOVES).await, json!("0 moves"));
     browser.click("[data-do=show]").await;
     browser
         .wait_for(&format!("{STATUS}.startsWith('Nobody can.')"))
         .await;
     let asks = "!document.querySelector('h1.answered')";
-    assert_eq!(browser.ask(asks).await, json!(false));
+    assert_eq!(browser.eval(asks).await, json!(false));
     browser.click("[role=status] .out").await;
     browser
         .wait_for(&format!(
@@ -112,7 +114,7 @@ pub async fn without_a_rule(browser: &mut Browser) {
         .await;
     let balances = "[...document.querySelectorAll('[data-register=balance]')]\
         .map((one) => one.dataset.value).sort().join()";
-    assert_eq!(browser.ask(balances).await, json!("100,60"));
+    assert_eq!(browser.eval(balances).await, json!("100,60"));
     // What the headline says is not true without the rule.
-    assert_eq!(browser.ask(asks).await, json!(true));
+    assert_eq!(browser.eval(asks).await, json!(true));
 }

@@ -13,27 +13,28 @@ use synod::page::{embed, policy};
 const LARGE: &str = include_str!("../player/large.toml");
 
 /// One row of the shipped deck: its state, its headline and its flags.
-pub struct Row {
+pub struct SlideRow {
     pub state: u32,
     pub headline: String,
-    pub back: bool,
-    pub on: bool,
-    pub reset: bool,
+    pub is_prev_enabled: bool,
+    pub is_next_enabled: bool,
+    pub is_reset_enabled: bool,
 }
 
 /// Parses the rows of `content/slides.tsv`.
-pub fn rows() -> Vec<Row> {
-    let table = fs::read_to_string(root().join("content/slides.tsv")).expect("it is there");
+pub fn shipped_slide_rows() -> Vec<SlideRow> {
+    let table =
+        fs::read_to_string(repository_root().join("content/slides.tsv")).expect("it is there");
     let row = |line: &str| {
         let cells: Vec<&str> = line.split('\t').collect();
         let flag = |nth: usize| cells[nth] == "1";
         let state = cells[0].parse().expect("states are numbers");
-        Row {
+        SlideRow {
             state,
             headline: cells[7].into(),
-            back: flag(4),
-            on: flag(5),
-            reset: flag(6),
+            is_prev_enabled: flag(4),
+            is_next_enabled: flag(5),
+            is_reset_enabled: flag(6),
         }
     };
     table.lines().skip(1).map(row).collect()
@@ -41,7 +42,7 @@ pub fn rows() -> Vec<Row> {
 
 /// A script for engines that do not expose their console. It runs before everything else in a page,
 /// and stores errors and policy violations for as long as the tab exists.
-const LISTENER: &str = "{ const write = (text) => \
+const ERROR_LISTENER: &str = "{ const write = (text) => \
     { sessionStorage.complaints = (sessionStorage.complaints || '') + text + '\\n'; }; \
     addEventListener('error', (event) => write(event.message || 'something did not load'), true); \
     addEventListener('unhandledrejection', (event) => write(String(event.reason))); \
@@ -49,7 +50,7 @@ const LISTENER: &str = "{ const write = (text) => \
     console.error = (...words) => write(words.join(' ')); }";
 
 /// Returns the output folder of the shipped deck, which is built once for all tests.
-pub fn shipped(with_error_listener: bool) -> &'static Path {
+pub fn shipped_output_dir(with_error_listener: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
     FOLDERS[usize::from(with_error_listener)].get_or_init(|| {
         let name = if with_error_listener {
@@ -57,13 +58,17 @@ pub fn shipped(with_error_listener: bool) -> &'static Path {
         } else {
             "shipped"
         };
-        heard_deck(&root().join("content"), name, with_error_listener)
+        build_for_engine(
+            &repository_root().join("content"),
+            name,
+            with_error_listener,
+        )
     })
 }
 
 /// Like `shipped_output_dir`, except that slides 22 and 23 play Paxos with many actors and have no
 /// story.
-pub fn large(with_error_listener: bool) -> &'static Path {
+pub fn large_output_dir(with_error_listener: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
     FOLDERS[usize::from(with_error_listener)].get_or_init(|| {
         let name = if with_error_listener {
@@ -71,15 +76,15 @@ pub fn large(with_error_listener: bool) -> &'static Path {
         } else {
             "large"
         };
-        let content = copied(name);
+        let content = copy_shipped_content(name);
         fs::write(content.join("scenes.toml"), LARGE).expect("target can be written");
-        heard_deck(&content, name, with_error_listener)
+        build_for_engine(&content, name, with_error_listener)
     })
 }
 
 /// Returns the names and source folders of the lessons.
-pub fn lessons() -> Vec<(String, PathBuf)> {
-    let folder = fs::read_dir(root().join("lessons")).expect("the lessons are there");
+pub fn list_lessons() -> Vec<(String, PathBuf)> {
+    let folder = fs::read_dir(repository_root().join("lessons")).expect("the lessons are there");
     let entries = folder.map(|entry| entry.expect("it can be listed"));
     let mut lessons: Vec<(String, PathBuf)> = entries
         .map(|entry| {
@@ -94,7 +99,7 @@ pub fn lessons() -> Vec<(String, PathBuf)> {
 }
 
 /// Returns the output folder of a lesson, which is built once for all tests.
-pub fn lesson(name: &str, with_error_listener: bool) -> PathBuf {
+pub fn lesson_output_dir(name: &str, with_error_listener: bool) -> PathBuf {
     static FOLDERS: Mutex<BTreeMap<String, PathBuf>> = Mutex::new(BTreeMap::new());
     let folder = if with_error_listener {
         "listening"
@@ -104,8 +109,8 @@ pub fn lesson(name: &str, with_error_listener: bool) -> PathBuf {
     let built = format!("{folder}-{name}");
     let mut folders = FOLDERS.lock().expect("every lesson can be built");
     let build = || {
-        heard_deck(
-            &root().join("lessons").join(name),
+        build_for_engine(
+            &repository_root().join("lessons").join(name),
             &built,
             with_error_listener,
         )
@@ -114,13 +119,13 @@ pub fn lesson(name: &str, with_error_listener: bool) -> PathBuf {
 }
 
 /// Builds all lessons with their front page, and returns the output folder.
-pub fn site() -> PathBuf {
-    let out = root().join("target/browser-tests/site");
+pub fn build_lesson_site() -> PathBuf {
+    let out = repository_root().join("target/browser-tests/site");
     let built = Command::new(synod_binary())
         .args(["site", "-q", "--out"])
         .arg(&out)
-        .args(lessons().into_iter().map(|(_, source)| source))
-        .current_dir(root())
+        .args(list_lessons().into_iter().map(|(_, source)| source))
+        .current_dir(repository_root())
         .output()
         .expect("synod starts");
     assert!(
@@ -131,14 +136,14 @@ pub fn site() -> PathBuf {
     out
 }
 
-fn heard_deck(content: &Path, name: &str, with_error_listener: bool) -> PathBuf {
-    let folder = root().join("target/browser-tests").join(name);
+fn build_for_engine(content: &Path, name: &str, with_error_listener: bool) -> PathBuf {
+    let folder = repository_root().join("target/browser-tests").join(name);
     let dist = folder.join("dist");
     // The pages of an earlier run have the listener, so Synod would see them as edited.
     if with_error_listener && dist.exists() {
         fs::remove_dir_all(&dist).expect("target can be written");
     }
-    build(content, &folder.join("templates"), &dist, &[]);
+    run_synod_build(content, &folder.join("templates"), &dist, &[]);
     if with_error_listener {
         for entry in fs::read_dir(&dist).expect("it was built") {
             let path = entry.expect("it was built").path();
@@ -147,7 +152,7 @@ fn heard_deck(content: &Path, name: &str, with_error_listener: bool) -> PathBuf 
                 .is_some_and(|extension| extension == "html")
             {
                 let page = fs::read_to_string(&path).expect("it is a page");
-                fs::write(&path, listening(&page)).expect("target can be written");
+                fs::write(&path, inject_error_listener(&page)).expect("target can be written");
             }
         }
     }
@@ -156,10 +161,10 @@ fn heard_deck(content: &Path, name: &str, with_error_listener: bool) -> PathBuf 
 
 /// Adds the error listener to a page, and allows it in the content security policy. Does the same
 /// for pages that are embedded as JSON.
-pub fn listening(html: &str) -> String {
-    let allowed = format!("script-src {} ", policy::source(LISTENER));
-    let with_script = format!("\n<script>{LISTENER}</script><style>");
-    let as_json = embed::json(&json!(with_script));
+pub fn inject_error_listener(html: &str) -> String {
+    let allowed = format!("script-src {} ", policy::csp_hash(ERROR_LISTENER));
+    let with_script = format!("\n<script>{ERROR_LISTENER}</script><style>");
+    let as_json = embed::to_script_safe_json(&json!(with_script));
     html.replace("script-src 'none'", "script-src ")
         .replace("script-src ", &allowed)
         .replace("\n<style>", &with_script)
@@ -167,19 +172,19 @@ pub fn listening(html: &str) -> String {
 }
 
 /// Runs `synod zip` on the shipped deck, and opens the archive that it writes into `folder`.
-pub fn pack(folder: &Path) -> fs::File {
+pub fn zip_shipped_deck(folder: &Path) -> fs::File {
     let file = folder.join("deck.zip");
     let packed = Command::new(synod_binary())
         .args(["zip", "-q"])
         .arg(&file)
-        .current_dir(root())
+        .current_dir(repository_root())
         .status();
     assert!(packed.is_ok_and(|status| status.success()));
     fs::File::open(file).expect("it is there")
 }
 
 /// Copies `deck.html` into a folder of its own, where it cannot depend on other files.
-pub fn single(dist: &Path) -> PathBuf {
+pub fn isolate_single_file(dist: &Path) -> PathBuf {
     let folder = dist.with_file_name("single");
     fs::create_dir_all(&folder).expect("target can be written");
     fs::copy(dist.join("deck.html"), folder.join("deck.html")).expect("it was built");
@@ -192,12 +197,12 @@ pub const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:floa
 
 /// Builds a deck with these slides and scenes, and returns its output folder. Tests run in
 /// parallel, so `name` must be unique.
-pub fn built(name: &str, slides: &str, scenes: &str) -> PathBuf {
-    built_with(name, slides, scenes, &[], &[])
+pub fn build_test_deck(name: &str, slides: &str, scenes: &str) -> PathBuf {
+    build_with_protocols(name, slides, scenes, &[], &[])
 }
 
 /// Like `build_test_deck`, with protocols (name and source) and command-line arguments.
-pub fn built_with(
+pub fn build_with_protocols(
     name: &str,
     slides: &str,
     scenes: &str,
@@ -205,11 +210,11 @@ pub fn built_with(
     arguments: &[&str],
 ) -> PathBuf {
     let settings = "title = \"A deck\"\n";
-    built_as(name, settings, slides, scenes, protocols, arguments)
+    build_with_settings(name, settings, slides, scenes, protocols, arguments)
 }
 
 /// Like `build_with_protocols`, with the text of `deck.toml`.
-pub fn built_as(
+pub fn build_with_settings(
     name: &str,
     settings: &str,
     slides: &str,
@@ -217,7 +222,7 @@ pub fn built_as(
     protocols: &[(&str, &str)],
     arguments: &[&str],
 ) -> PathBuf {
-    let folder = root().join("target/browser-tests").join(name);
+    let folder = repository_root().join("target/browser-tests").join(name);
     let content = folder.join("content");
     fs::create_dir_all(content.join("protocols")).expect("target can be written");
     for (file, text) in [
@@ -231,7 +236,7 @@ pub fn built_as(
         let file = content.join(format!("protocols/{protocol}.protocol"));
         fs::write(file, text).expect("target can be written");
     }
-    build(
+    run_synod_build(
         &content,
         &folder.join("templates"),
         &folder.join("dist"),
@@ -241,14 +246,15 @@ pub fn built_as(
 }
 
 /// Copies the sources of the shipped deck for a test deck, and returns the copy's path.
-fn copied(name: &str) -> PathBuf {
-    let content = root()
+fn copy_shipped_content(name: &str) -> PathBuf {
+    let content = repository_root()
         .join("target/browser-tests")
         .join(name)
         .join("content");
     fs::create_dir_all(content.join("protocols")).expect("target can be written");
     for part in ["", "protocols"] {
-        for file in fs::read_dir(root().join("content").join(part)).expect("it is there") {
+        for file in fs::read_dir(repository_root().join("content").join(part)).expect("it is there")
+        {
             let file = file.expect("it is there").path();
             if file.is_file() {
                 let to = content
@@ -262,18 +268,19 @@ fn copied(name: &str) -> PathBuf {
 }
 
 /// Builds the shipped deck with this `--text-size` in its theme.
-pub fn sized(size: &str) -> PathBuf {
-    let folder = root()
+pub fn build_with_text_size(size: &str) -> PathBuf {
+    let folder = repository_root()
         .join("target/browser-tests")
         .join(format!("text-{size}"));
     let themes = folder.join("templates/theme");
     fs::create_dir_all(&themes).expect("target can be written");
-    let theme = fs::read_to_string(root().join("templates/theme/calm.css")).expect("it is there");
+    let theme = fs::read_to_string(repository_root().join("templates/theme/calm.css"))
+        .expect("it is there");
     let sized = theme.replace("--text-size: 1;", &format!("--text-size: {size};"));
     assert_ne!(theme, sized);
     fs::write(themes.join("calm.css"), sized).expect("target can be written");
-    build(
-        &root().join("content"),
+    run_synod_build(
+        &repository_root().join("content"),
         &folder.join("templates"),
         &folder.join("dist"),
         &[],
@@ -282,24 +289,25 @@ pub fn sized(size: &str) -> PathBuf {
 }
 
 /// Builds the shipped deck with another `language` in its settings.
-pub fn spoken(language: &str) -> PathBuf {
-    let content = copied(&format!("in-{language}"));
-    let settings = fs::read_to_string(root().join("content/deck.toml")).expect("it is there");
+pub fn build_in_language(language: &str) -> PathBuf {
+    let content = copy_shipped_content(&format!("in-{language}"));
+    let settings =
+        fs::read_to_string(repository_root().join("content/deck.toml")).expect("it is there");
     let settings = settings.replace("language = \"en\"", &format!("language = \"{language}\""));
     fs::write(content.join("deck.toml"), settings).expect("target can be written");
     let folder = content.with_file_name("dist");
-    build(&content, &content.with_file_name("templates"), &folder, &[]);
+    run_synod_build(&content, &content.with_file_name("templates"), &folder, &[]);
     folder
 }
 
-pub fn address(folder: &Path, page: &str) -> String {
+pub fn file_url(folder: &Path, page: &str) -> String {
     format!("file://{}", folder.join(page).display())
 }
 
 /// Returns the URL of a slide. The first slide is `index.html`, whatever its number.
-pub fn slide(folder: &Path, state: u32) -> String {
-    let own = page(state);
-    address(
+pub fn slide_url(folder: &Path, state: u32) -> String {
+    let own = page_file_name(state);
+    file_url(
         folder,
         if folder.join(&own).is_file() {
             &own
@@ -310,7 +318,7 @@ pub fn slide(folder: &Path, state: u32) -> String {
 }
 
 /// Returns the file name of a slide in a deck that begins with state 0.
-pub fn page(state: u32) -> String {
+pub fn page_file_name(state: u32) -> String {
     if state == 0 {
         "index.html".to_string()
     } else {
@@ -318,11 +326,11 @@ pub fn page(state: u32) -> String {
     }
 }
 
-pub fn root() -> &'static Path {
+pub fn repository_root() -> &'static Path {
     Path::new(env!("SYNOD_ROOT"))
 }
 
-fn build(content: &Path, templates: &Path, out: &Path, arguments: &[&str]) {
+fn run_synod_build(content: &Path, templates: &Path, out: &Path, arguments: &[&str]) {
     // A template folder that is given explicitly must exist. An empty one changes nothing.
     fs::create_dir_all(templates).expect("target can be written");
     let build = Command::new(synod_binary())
@@ -333,7 +341,7 @@ fn build(content: &Path, templates: &Path, out: &Path, arguments: &[&str]) {
         .arg("--out")
         .arg(out)
         .args(arguments)
-        .current_dir(root())
+        .current_dir(repository_root())
         .output()
         .expect("synod starts");
     assert!(

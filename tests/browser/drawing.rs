@@ -1,13 +1,15 @@
 //! Tests that for any cast and screen, no texts in a picture overlap, and none leaves the page.
 
-use crate::deck::{HEADER, address, built, built_with, page, rows};
+use crate::deck::{
+    HEADER, build_test_deck, build_with_protocols, file_url, page_file_name, shipped_slide_rows,
+};
 use crate::engine::Browser;
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use serde_json::{Value, json};
 
 /// Lists texts that overlap, texts that leave their picture, and panels that are too small for
 /// their texts.
-const OFFENCES: &str = "(() => {
+const LAYOUT_PROBLEMS: &str = "(() => {
   const seen = (node) => node.checkVisibility() && node.getClientRects().length > 0;
   const texts = [...document.querySelectorAll('svg.stage text')].filter(seen);
   const area = (text) => {
@@ -60,14 +62,16 @@ const CASTS: [&str; 9] = [
 
 /// Checks every cast, with and without registers, bubbles and crashes, in a wide and in a tall
 /// window.
-pub async fn nothing_overlaps(browser: &mut Browser) {
-    let (folder, last) = casts(browser.engine.name);
+pub async fn no_texts_overlap_in_any_cast(browser: &mut Browser) {
+    let (folder, last) = build_casts_deck(browser.engine.name);
     for state in 0..last {
-        browser.open(&address(&folder, &page(state))).await;
+        browser
+            .open(&file_url(&folder, &page_file_name(state)))
+            .await;
         browser.wait_for_slide(state).await;
         for (width, height) in [(1280, 860), (700, 950)] {
-            browser.resize(width, height).await;
-            let offences = browser.ask(OFFENCES).await;
+            browser.resize_window(width, height).await;
+            let offences = browser.eval(LAYOUT_PROBLEMS).await;
             assert_eq!(offences, json!([]), "picture {state} at {width}×{height}");
         }
     }
@@ -99,7 +103,7 @@ role node
 ";
 
 /// A question of three lines, two answers, and a story that ends at the last node.
-const ASKED: &str = "\
+const QUESTION_SCENE: &str = "\
 [scene.push]
 slides = [0]
 protocol = \"gossip\"
@@ -112,65 +116,76 @@ guess = [
 ";
 
 /// Lists actors that are cut off at the edges of a phone, or covered by the text.
-const HIDDEN: &str = "[...document.querySelectorAll('[data-actor]')].filter((one) => {
+const HIDDEN_ACTORS: &str = "[...document.querySelectorAll('[data-actor]')].filter((one) => {
     const { left, right, top, bottom } = one.querySelector('.panel').getBoundingClientRect();
     const text = document.querySelector('.under').getBoundingClientRect();
     return left < 0 || right > innerWidth || top < 0 || bottom > text.top + 1;
 }).map((one) => one.dataset.actor)";
 
 /// On a phone, six actors are seen together, before and after a sentence about the last one.
-async fn six_on_a_phone(browser: &Browser) {
+async fn assert_six_actors_fit_a_phone(browser: &Browser) {
     let question = "Dana is ill while the news goes round. Will she ever know?";
     let slides = format!("{HEADER}0\t{question}\tNobody keeps a list of it.\t1\t1\t1\t1\n");
-    let folder = built_with("gossip", &slides, ASKED, &[("gossip", GOSSIP)], &[]);
-    browser.open(&address(&folder, "index.html")).await;
+    let folder = build_with_protocols(
+        "gossip",
+        &slides,
+        QUESTION_SCENE,
+        &[("gossip", GOSSIP)],
+        &[],
+    );
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
-    browser.set_screen(390, 844).await;
-    assert_eq!(browser.ask(HIDDEN).await, json!([]));
-    browser.press("\u{E014}").await;
+    browser.set_viewport(390, 844).await;
+    assert_eq!(browser.eval(HIDDEN_ACTORS).await, json!([]));
+    browser.press_keys("\u{E014}").await;
     browser
         .wait_for("document.querySelector('main').dataset.beat === '1'")
         .await;
-    assert_eq!(browser.ask(HIDDEN).await, json!([]));
+    assert_eq!(browser.eval(HIDDEN_ACTORS).await, json!([]));
 }
 
 /// Checks every cast and the shipped deck on phones in both orientations, on a tablet, on
 /// projectors and in zoomed windows. The quick suite checks half of the deck.
-pub async fn small_screens(browser: &mut Browser) {
-    let (folder, last) = casts("screens");
-    let screens = sized(&SCREENS[..2], &SCREENS);
-    six_on_a_phone(browser).await;
+pub async fn pictures_fit_small_screens(browser: &mut Browser) {
+    let (folder, last) = build_casts_deck("screens");
+    let screens = quick_or_full(&SCREENS[..2], &SCREENS);
+    assert_six_actors_fit_a_phone(browser).await;
     for state in 0..last {
-        browser.open(&address(&folder, &page(state))).await;
+        browser
+            .open(&file_url(&folder, &page_file_name(state)))
+            .await;
         browser.wait_for_slide(state).await;
         for (width, height) in screens {
-            browser.set_screen(*width, *height).await;
-            let offences = browser.ask(OFFENCES).await;
+            browser.set_viewport(*width, *height).await;
+            let offences = browser.eval(LAYOUT_PROBLEMS).await;
             assert_eq!(offences, json!([]), "picture {state} at {width}×{height}");
         }
     }
-    for row in rows().iter().step_by(sized(2, 1)) {
+    for row in shipped_slide_rows().iter().step_by(quick_or_full(2, 1)) {
         browser
-            .open(&address(browser.deck(), &page(row.state)))
+            .open(&file_url(
+                browser.shipped_deck_dir(),
+                &page_file_name(row.state),
+            ))
             .await;
         browser.wait_for_slide(row.state).await;
         for (width, height) in screens {
-            browser.set_screen(*width, *height).await;
+            browser.set_viewport(*width, *height).await;
             let at = format!("slide {} at {width}×{height}", row.state);
-            assert_eq!(browser.ask(OFFENCES).await, json!([]), "{at}");
-            assert_eq!(browser.ask(TARGETS).await, json!([]), "{at}");
+            assert_eq!(browser.eval(LAYOUT_PROBLEMS).await, json!([]), "{at}");
+            assert_eq!(browser.eval(SMALL_TOUCH_TARGETS).await, json!([]), "{at}");
             let opened = "((all) => { all.forEach((one) => (one.open = true)); \
                           const fits = document.documentElement.scrollWidth <= innerWidth; \
                           all.forEach((one) => (one.open = false)); return fits; })\
                           (document.querySelectorAll('details:not([open])'))";
             assert_eq!(
-                browser.ask(opened).await,
+                browser.eval(opened).await,
                 Value::Bool(true),
                 "{at} with all panels open"
             );
             if *width >= 1280 {
                 let below = "document.querySelector('nav').getBoundingClientRect().bottom";
-                let fits = browser.ask(&format!("{below} <= innerHeight + 1")).await;
+                let fits = browser.eval(&format!("{below} <= innerHeight + 1")).await;
                 assert_eq!(fits, Value::Bool(true), "{at} is cut");
             }
         }
@@ -178,13 +193,13 @@ pub async fn small_screens(browser: &mut Browser) {
 }
 
 /// Lists controls that are too small for a finger.
-const TARGETS: &str = "[...document.querySelectorAll('nav a, button, .tools a')]
+const SMALL_TOUCH_TARGETS: &str = "[...document.querySelectorAll('nav a, button, .tools a')]
   .filter((control) => control.getClientRects().length)
   .filter((control) => { const box = control.getBoundingClientRect(); return box.width < 44 || box.height < 44; })
   .map((control) => control.textContent)";
 
 /// Builds a deck with four variants of each cast. Returns its folder and the number of slides.
-fn casts(name: &str) -> (std::path::PathBuf, u32) {
+fn build_casts_deck(name: &str) -> (std::path::PathBuf, u32) {
     let mut slides = HEADER.to_string();
     let mut scenes = String::new();
     let mut state = 0;
@@ -216,5 +231,8 @@ fn casts(name: &str) -> (std::path::PathBuf, u32) {
             state += 1;
         }
     }
-    (built(&format!("casts-{name}"), &slides, &scenes), state)
+    (
+        build_test_deck(&format!("casts-{name}"), &slides, &scenes),
+        state,
+    )
 }

@@ -1,18 +1,18 @@
 //! An author corrects texts where they stand on a slide, and puts slides in another order.
 
-use crate::deck::address;
+use crate::deck::file_url;
 use crate::engine::Browser;
 use crate::player;
-use crate::watched::Watched;
+use crate::watched::WatchProcess;
 use serde_json::json;
 use std::fs;
 
 /// The shadow root of the editor's overlay.
 pub const DESK: &str = "document.querySelector('#synod-edit')?.shadowRoot";
 
-fn watch_sample_deck() -> Watched {
+fn watch_sample_deck() -> WatchProcess {
     let protocol = include_str!("../../content/protocols/single.protocol");
-    Watched::of(&[
+    WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         (
             "slides.tsv",
@@ -28,7 +28,9 @@ fn watch_sample_deck() -> Watched {
 
 /// Leaves the watched deck before its server ends.
 async fn leave_watched_deck(browser: &Browser) {
-    browser.open(&address(browser.deck(), "index.html")).await;
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "index.html"))
+        .await;
 }
 
 /// Begins to edit the open page.
@@ -52,7 +54,7 @@ pub fn press(words: &str) -> String {
 /// the author is done.
 pub async fn edit_texts_in_place(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    browser.open(&watched.address("one.html")).await;
+    browser.open(&watched.page_url("one.html")).await;
     start_editing(browser).await;
     for (selector, new, file) in [
         ("h1", "Another headline", "slides.tsv"),
@@ -61,17 +63,17 @@ pub async fn edit_texts_in_place(browser: &mut Browser) {
     ] {
         let can_be_edited = format!("!!document.querySelector('{selector}[data-edits]')");
         browser.wait_for(&can_be_edited).await;
-        browser.ask("(window.isOld = true)").await;
+        browser.eval("(window.isOld = true)").await;
         browser.click(selector).await;
         let field = format!("{DESK}.querySelector('.field')");
         browser.wait_for(&format!("!!{field}")).await;
-        browser.ask(&format!("{field}.select()")).await;
-        browser.press(new).await;
-        browser.press("\u{e007}").await;
+        browser.eval(&format!("{field}.select()")).await;
+        browser.press_keys(new).await;
+        browser.press_keys("\u{e007}").await;
         let shown = new.replace('*', "");
         let shows = format!("document.querySelector('{selector}').textContent.includes('{shown}')");
         browser.wait_for(&shows).await;
-        let written = fs::read_to_string(watched.path(file)).expect("it is there");
+        let written = fs::read_to_string(watched.content_path(file)).expect("it is there");
         assert!(written.contains(new), "{written}");
         browser
             .wait_for(&format!("!window.isOld && {can_be_edited}"))
@@ -79,30 +81,33 @@ pub async fn edit_texts_in_place(browser: &mut Browser) {
     }
 
     // Escape cancels, and nothing is written.
-    let before = fs::read(watched.path("slides.tsv")).expect("it is there");
+    let before = fs::read(watched.content_path("slides.tsv")).expect("it is there");
     browser
         .wait_for("!!document.querySelector('h1[data-edits]')")
         .await;
     browser.click("h1").await;
-    browser.press("x").await;
-    browser.press("\u{e00c}").await;
+    browser.press_keys("x").await;
+    browser.press_keys("\u{e00c}").await;
     browser
         .wait_for(&format!("!{DESK}.querySelector('.field')"))
         .await;
-    assert_eq!(fs::read(watched.path("slides.tsv")).ok(), Some(before));
+    assert_eq!(
+        fs::read(watched.content_path("slides.tsv")).ok(),
+        Some(before)
+    );
     leave_watched_deck(browser).await;
 }
 
 /// An error appears at the field. The text stays there, also after a reload, until Escape.
 pub async fn text_draft(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    browser.open(&watched.address("index.html")).await;
+    browser.open(&watched.page_url("index.html")).await;
     start_editing(browser).await;
     browser.click(".caption p").await;
-    browser.press(" [link](nowhere.html)\u{e007}").await;
+    browser.press_keys(" [link](nowhere.html)\u{e007}").await;
     let note = format!("{DESK}.querySelector('.note:not([hidden])')");
     browser.wait_for(&format!("!!{note}")).await;
-    let words = browser.ask(&format!("{note}.textContent")).await;
+    let words = browser.eval(&format!("{note}.textContent")).await;
     assert!(
         words
             .as_str()
@@ -110,7 +115,7 @@ pub async fn text_draft(browser: &mut Browser) {
         "{words}"
     );
     let typed = browser
-        .ask(&format!("{DESK}.querySelector('.field').value"))
+        .eval(&format!("{DESK}.querySelector('.field').value"))
         .await;
     assert!(
         typed.as_str().is_some_and(|typed| typed.contains("[link]")),
@@ -119,18 +124,18 @@ pub async fn text_draft(browser: &mut Browser) {
 
     // Removing the field lets the page go without a question; the server still has the draft.
     let field = format!("{DESK}.querySelector('.field')");
-    browser.ask(&format!("({field}.remove(), true)")).await;
+    browser.eval(&format!("({field}.remove(), true)")).await;
     for has_draft in [true, false] {
-        browser.open(&watched.address("one.html")).await;
-        browser.open(&watched.address("index.html")).await;
+        browser.open(&watched.page_url("one.html")).await;
+        browser.open(&watched.page_url("index.html")).await;
         browser
             .wait_for("!!document.querySelector('.caption [data-edits], .caption[data-edits]')")
             .await;
         browser.click(".caption p").await;
         browser.wait_for(&format!("!!{field}")).await;
         let state = format!("[{field}.value.includes('[link]'), !!{note}]");
-        assert_eq!(browser.ask(&state).await, json!([has_draft, has_draft]));
-        browser.press("\u{e00c}").await;
+        assert_eq!(browser.eval(&state).await, json!([has_draft, has_draft]));
+        browser.press_keys("\u{e00c}").await;
         browser.wait_for(&format!("!{field}")).await;
     }
     leave_watched_deck(browser).await;
@@ -139,7 +144,7 @@ pub async fn text_draft(browser: &mut Browser) {
 /// The buttons below a slide put it in another place. That can be undone and redone.
 pub async fn move_undo_and_redo_slide(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    browser.open(&watched.address("overview.html")).await;
+    browser.open(&watched.page_url("overview.html")).await;
     start_editing(browser).await;
     browser
         .click("#slides li:nth-child(3) .synod-tools button:nth-child(2)")
@@ -147,7 +152,7 @@ pub async fn move_undo_and_redo_slide(browser: &mut Browser) {
     let second =
         "document.querySelector('#slides li:nth-child(2) p')?.textContent.includes('Last')";
     browser.wait_for(second).await;
-    let table = fs::read_to_string(watched.path("slides.tsv")).expect("it is there");
+    let table = fs::read_to_string(watched.content_path("slides.tsv")).expect("it is there");
     let expected =
         "scene\ttitle\tsubtitle\n\tFirst\tOne **two**\n\tLast\tEnd\none\tA scene\tA caption\n";
     assert_eq!(table, expected);
@@ -155,13 +160,13 @@ pub async fn move_undo_and_redo_slide(browser: &mut Browser) {
     let is_editing = format!("!!{DESK}?.querySelector('.bar button:not([hidden])')");
     let has_undo = format!("{DESK}?.querySelector('.bar button')?.hidden === false");
     browser.wait_for(&has_undo).await;
-    browser.ask(&press("Undo")).await;
+    browser.eval(&press("Undo")).await;
     browser
         .wait_for(&format!("!{second} && {is_editing}"))
         .await;
     let redo = "document.body.dispatchEvent(new KeyboardEvent('keydown', \
                 { key: 'Z', ctrlKey: true, shiftKey: true, bubbles: true }))";
-    browser.ask(redo).await;
+    browser.eval(redo).await;
     browser.wait_for(second).await;
     leave_watched_deck(browser).await;
 }
@@ -169,29 +174,29 @@ pub async fn move_undo_and_redo_slide(browser: &mut Browser) {
 /// An author clicks somebody, says what has happened, and has a story.
 pub async fn record_story(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    browser.open(&watched.address("one.html")).await;
+    browser.open(&watched.page_url("one.html")).await;
     start_editing(browser).await;
-    browser.ask(&press("Story")).await;
+    browser.eval(&press("Story")).await;
     browser
         .wait_for(&format!("!!{DESK}.querySelector('.records')"))
         .await;
-    browser.ask(&press("Record")).await;
+    browser.eval(&press("Record")).await;
     browser
         .wait_for("document.body.hasAttribute('data-records')")
         .await;
-    player::click(browser, "client 1").await;
+    player::click_actor(browser, "client 1").await;
 
     // Whoever begins to type writes a sentence, and the picture stands still meanwhile.
-    browser.press("The client asks.\u{e007}").await;
+    browser.press_keys("The client asks.\u{e007}").await;
     browser
         .wait_for(&format!("!!{DESK}.querySelector('.records li')"))
         .await;
-    browser.ask(&press("Done")).await;
+    browser.eval(&press("Done")).await;
 
     browser
         .wait_for("document.querySelector('#told')?.textContent.includes('The client asks.')")
         .await;
-    let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    let scenes = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     assert!(
         scenes.contains("{ say = \"The client asks.\", do = \"client 1"),
         "{scenes}"
@@ -202,11 +207,11 @@ pub async fn record_story(browser: &mut Browser) {
         .wait_for(&format!("!!{DESK}?.querySelector('.records li')"))
         .await;
     let decline = "(window.asked = 0, window.confirm = () => !++window.asked, true)";
-    browser.ask(decline).await;
-    browser.ask(&press("Record")).await;
-    browser.ask(&press("Keep this run")).await;
+    browser.eval(decline).await;
+    browser.eval(&press("Record")).await;
+    browser.eval(&press("Keep this run")).await;
     browser.wait_for("window.asked === 2").await;
-    let after = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    let after = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     assert_eq!(after, scenes);
     leave_watched_deck(browser).await;
 }
@@ -214,10 +219,10 @@ pub async fn record_story(browser: &mut Browser) {
 /// An author plays to a moment, clicks the value that matters, and has a goal.
 pub async fn add_goal(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    browser.open(&watched.address("one.html")).await;
+    browser.open(&watched.page_url("one.html")).await;
     start_editing(browser).await;
-    browser.ask(&press("Meaning")).await;
-    player::click(browser, "client 1").await;
+    browser.eval(&press("Meaning")).await;
+    player::click_actor(browser, "client 1").await;
     let value = "[data-actor='server 1'] .value[data-value='60']";
     browser
         .wait_for(&format!("!!document.querySelector(\"{value}\")"))
@@ -225,22 +230,22 @@ pub async fn add_goal(browser: &mut Browser) {
     // Not every driver can click a text in a picture.
     let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
     browser
-        .ask(&format!("document.querySelector(\"{value}\").{click}"))
+        .eval(&format!("document.querySelector(\"{value}\").{click}"))
         .await;
 
     let says =
         |words: &str| format!("{DESK}.querySelector('.meaning').textContent.includes('{words}')");
     browser.wait_for(&says("server 1 has total 60")).await;
-    browser.ask(&press("Readers should get here")).await;
-    browser.ask(&press("server 1 has total 60")).await;
+    browser.eval(&press("Readers should get here")).await;
+    browser.eval(&press("server 1 has total 60")).await;
     browser.wait_for(&says("in one move")).await;
     let save = format!("({DESK}.querySelector('button.main').click(), true)");
-    browser.ask(&save).await;
+    browser.eval(&save).await;
 
     let undo =
         format!("{DESK}?.querySelector('.bar button:not([hidden])')?.textContent === 'Undo'");
     browser.wait_for(&undo).await;
-    let protocol = fs::read_to_string(watched.path("protocols/single.protocol"));
+    let protocol = fs::read_to_string(watched.content_path("protocols/single.protocol"));
     let protocol = protocol.expect("it is there");
     let goal = "goal once_server_1_total_60\n    server(1).total = 60\n";
     assert!(protocol.contains(goal), "{protocol}");
@@ -250,10 +255,10 @@ pub async fn add_goal(browser: &mut Browser) {
 /// Of two equal sentences in a story, the one that is clicked changes.
 pub async fn edit_duplicate_sentence(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    let scenes = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     let story = "story = [{ say = \"Look.\", do = \"client 1\" }, { say = \"Look.\" }]\n";
-    fs::write(watched.path("scenes.toml"), scenes + story).expect("it can be written");
-    browser.open(&watched.address("one.html")).await;
+    fs::write(watched.content_path("scenes.toml"), scenes + story).expect("it can be written");
+    browser.open(&watched.page_url("one.html")).await;
     browser
         .wait_for("document.querySelectorAll('#told li').length === 2")
         .await;
@@ -268,11 +273,11 @@ pub async fn edit_duplicate_sentence(browser: &mut Browser) {
         browser.wait_for(&is_told).await;
     }
     browser.click("[role=status]").await;
-    browser.press(" Again.\u{e007}").await;
+    browser.press_keys(" Again.\u{e007}").await;
     browser
         .wait_for("document.querySelector('#told')?.textContent.includes('Again.')")
         .await;
-    let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    let scenes = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     assert!(scenes.contains("{ say = \"Look. Again.\" }]"), "{scenes}");
     leave_watched_deck(browser).await;
 }
@@ -291,13 +296,16 @@ pub async fn open_block_texts(browser: &mut Browser) {
     for (nth, (_, text)) in texts.iter().enumerate() {
         table += &format!("{nth}\t{}\t{text}\n", if nth == 0 { "" } else { "A" });
     }
-    let watched = Watched::of(&[("deck.toml", "title = \"Deck\"\n"), ("slides.tsv", &table)]);
-    browser.open(&watched.address("index.html")).await;
+    let watched =
+        WatchProcess::from_files(&[("deck.toml", "title = \"Deck\"\n"), ("slides.tsv", &table)]);
+    browser.open(&watched.page_url("index.html")).await;
     start_editing(browser).await;
 
     for (nth, (tag, text)) in texts.iter().enumerate() {
         if nth > 0 {
-            browser.open(&watched.address(&format!("{nth}.html"))).await;
+            browser
+                .open(&watched.page_url(&format!("{nth}.html")))
+                .await;
         }
         browser
             .wait_for("!!document.querySelector('.caption[data-edits]')")
@@ -305,7 +313,7 @@ pub async fn open_block_texts(browser: &mut Browser) {
         browser.click(&format!(".caption {tag}")).await;
         let field = format!("{DESK}.querySelector('.field')");
         browser.wait_for(&format!("!!{field}")).await;
-        let typed = browser.ask(&format!("{field}.value")).await;
+        let typed = browser.eval(&format!("{field}.value")).await;
         assert_eq!(typed, text.replace("<br>", "\n"));
     }
     leave_watched_deck(browser).await;
@@ -314,7 +322,7 @@ pub async fn open_block_texts(browser: &mut Browser) {
 /// A photo of several megabytes is added, and one beyond the limit gets a message.
 pub async fn add_large_image(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    browser.open(&watched.address("index.html")).await;
+    browser.open(&watched.page_url("index.html")).await;
     start_editing(browser).await;
     let drop = |megabytes: usize| {
         format!(
@@ -329,13 +337,13 @@ pub async fn add_large_image(browser: &mut Browser) {
         )
     };
 
-    browser.ask(&drop(17)).await;
+    browser.eval(&drop(17)).await;
     let says = format!("{DESK}.querySelector('.bar p').textContent.includes('larger than 16 MB')");
     browser.wait_for(&says).await;
 
-    browser.ask(&drop(3)).await;
+    browser.eval(&drop(3)).await;
     browser.wait_for("!!document.querySelector('img')").await;
-    let photo = fs::read(watched.path("photo.svg")).expect("it is there");
+    let photo = fs::read(watched.content_path("photo.svg")).expect("it is there");
     assert!(photo.len() > 3 << 20);
     leave_watched_deck(browser).await;
 }
@@ -343,7 +351,7 @@ pub async fn add_large_image(browser: &mut Browser) {
 /// A protocol with an error stays a draft through a reload, until it is discarded.
 pub async fn protocol_draft(browser: &mut Browser) {
     let watched = watch_sample_deck();
-    let path = watched.path("protocols/single.protocol");
+    let path = watched.content_path("protocols/single.protocol");
     let saved = fs::read(&path).expect("it is there");
     let editor = "document.querySelector('#code .listing + div')?.shadowRoot";
     let first_line = format!("{editor}?.querySelector('.cm-line')?.textContent");
@@ -352,7 +360,7 @@ pub async fn protocol_draft(browser: &mut Browser) {
         format!("(!!{button} && ({button}.click(), true))")
     };
 
-    browser.open(&watched.address("index.html")).await;
+    browser.open(&watched.page_url("index.html")).await;
     start_editing(browser).await;
     let request = json!({
         "do": "save_file", "file": "protocols/single.protocol",
@@ -363,19 +371,19 @@ pub async fn protocol_draft(browser: &mut Browser) {
          'X-Synod-Token': document.querySelector('[data-token]').dataset.token }} }})\
          .then((response) => response.json()).then(({{ type }}) => type)"
     );
-    assert_eq!(browser.ask(&save).await, "error");
+    assert_eq!(browser.eval(&save).await, "error");
 
-    browser.open(&watched.address("one.html")).await;
+    browser.open(&watched.page_url("one.html")).await;
     browser.wait_for(&click_button(0)).await;
     browser.wait_for(&format!("!!{first_line}")).await;
-    assert_eq!(browser.ask(&first_line).await, "nonsense");
-    browser.ask("(window.isOld = true)").await;
+    assert_eq!(browser.eval(&first_line).await, "nonsense");
+    browser.eval("(window.isOld = true)").await;
     browser.wait_for(&click_button(1)).await;
     browser.wait_for("!window.isOld").await;
 
     browser.wait_for(&click_button(0)).await;
     browser.wait_for(&format!("!!{first_line}")).await;
-    assert_ne!(browser.ask(&first_line).await, "nonsense");
+    assert_ne!(browser.eval(&first_line).await, "nonsense");
     assert_eq!(fs::read(&path).ok(), Some(saved));
     leave_watched_deck(browser).await;
 }

@@ -3,7 +3,7 @@
 //! Starting a browser takes several seconds, so after a scenario has passed, its browser is cleared
 //! and runs the next one. After a failure it is not reused, so one scenario cannot affect another.
 
-use crate::deck::{listening, root, shipped};
+use crate::deck::{inject_error_listener, repository_root, shipped_output_dir};
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::elements::Element;
 use fantoccini::error::CmdError;
@@ -25,7 +25,7 @@ use tokio::runtime::{Builder, Runtime};
 
 /// The timeout for a page to respond. It is generous, so that only a hang exceeds it, however busy
 /// the machine is.
-pub const PATIENCE: Duration = Duration::from_secs(240);
+pub const TIMEOUT: Duration = Duration::from_secs(240);
 
 /// A browser engine and how to start it.
 pub struct Engine {
@@ -51,12 +51,12 @@ pub const CHROMIUM: Engine = Engine {
     name: "chromium",
     driver: "/usr/bin/chromedriver",
     arguments: &[],
-    capabilities: |scripts| chromium("/usr/bin/chromium-headless-shell", scripts),
+    capabilities: |scripts| chromium_capabilities("/usr/bin/chromium-headless-shell", scripts),
 };
 
 /// The full Chromium, which can hide a window and switch scripts off.
-pub const WHOLE_CHROMIUM: Engine = Engine {
-    capabilities: |scripts| chromium("/usr/bin/chromium", scripts),
+pub const FULL_CHROMIUM: Engine = Engine {
+    capabilities: |scripts| chromium_capabilities("/usr/bin/chromium", scripts),
     ..CHROMIUM
 };
 
@@ -64,21 +64,21 @@ pub const FIREFOX: Engine = Engine {
     name: "firefox",
     driver: "geckodriver",
     arguments: &["--log", "info", "--allow-system-access"],
-    capabilities: firefox,
+    capabilities: firefox_capabilities,
 };
 
 pub const WEBKIT: Engine = Engine {
     name: "webkit",
     driver: "/usr/bin/WebKitWebDriver",
     arguments: &[],
-    capabilities: webkit,
+    capabilities: webkit_capabilities,
 };
 
 /// An open browser.
 pub struct Browser {
     pub client: Client,
     pub engine: &'static Engine,
-    output: PathBuf,
+    driver_log: PathBuf,
 }
 
 /// A browser with everything that it needs to run.
@@ -90,34 +90,41 @@ struct Session {
 }
 
 /// Cleared browsers that are ready for the next scenario.
-static IDLE: Mutex<Vec<Session>> = Mutex::new(Vec::new());
+static IDLE_SESSIONS: Mutex<Vec<Session>> = Mutex::new(Vec::new());
 
 /// Runs a scenario in a browser that has no windows, storage or settings left from earlier
 /// scenarios. Fails if the browser reports an error meanwhile.
-pub fn run(engine: &'static Engine, scripts: Scripts, scenario: &impl AsyncFn(&mut Browser)) {
-    let session = idle(engine, scripts);
+pub fn run_scenario(
+    engine: &'static Engine,
+    scripts: Scripts,
+    scenario: &impl AsyncFn(&mut Browser),
+) {
+    let session = take_idle_session(engine, scripts);
     let mut session = session.unwrap_or_else(|| Session::start(engine, scripts));
     let browser = &mut session.browser;
     let errors = session.runtime.block_on(async {
         scenario(browser).await;
-        browser.complaints().await
+        browser.take_errors().await
     });
     assert!(errors.is_empty(), "{} complains: {errors:#?}", engine.name);
-    match session.runtime.block_on(browser.clear()) {
-        Ok(()) => IDLE.lock().expect("nothing panics here").push(session),
+    match session.runtime.block_on(browser.reset()) {
+        Ok(()) => IDLE_SESSIONS
+            .lock()
+            .expect("nothing panics here")
+            .push(session),
         Err(error) => println!("{} is not used again: {error}", engine.name),
     }
 }
 
 /// Returns whether a message reports a lost live-reload connection. That is harmless: the server
 /// ends with its scenario, while the page may still be open.
-fn is_end_of_news(message: &str) -> bool {
+fn is_live_reload_disconnect(message: &str) -> bool {
     message.contains("/.live - Failed to load resource: net::ERR_")
 }
 
 /// Takes a cleared browser from an earlier scenario, if there is one.
-fn idle(engine: &Engine, scripts: Scripts) -> Option<Session> {
-    let mut idle = IDLE.lock().expect("nothing panics here");
+fn take_idle_session(engine: &Engine, scripts: Scripts) -> Option<Session> {
+    let mut idle = IDLE_SESSIONS.lock().expect("nothing panics here");
     // Tests run engine by engine, so the browsers of other engines are no longer needed.
     let is_same = |other: &Engine| fn_addr_eq(other.capabilities, engine.capabilities);
     idle.retain(|one| is_same(one.browser.engine) && one.scripts == scripts);
@@ -132,7 +139,7 @@ impl Session {
         let Value::Object(mut capabilities) = (engine.capabilities)(scripts) else {
             unreachable!()
         };
-        let patience = u64::try_from(PATIENCE.as_millis()).expect("a few minutes");
+        let patience = u64::try_from(TIMEOUT.as_millis()).expect("a few minutes");
         let timeouts = json!({ "script": patience, "pageLoad": patience });
         capabilities.insert("timeouts".to_string(), timeouts);
         let client = runtime.block_on(async {
@@ -151,7 +158,7 @@ impl Session {
             browser: Browser {
                 client,
                 engine,
-                output,
+                driver_log: output,
             },
             scripts,
             runtime,
@@ -162,13 +169,13 @@ impl Session {
 
 /// Checks that `take_errors` sees both a logged error and an exception. Otherwise all other
 /// scenarios could pass for the wrong reason.
-pub async fn mistakes_are_heard(browser: &mut Browser) {
+pub async fn page_errors_are_detected(browser: &mut Browser) {
     let folder = TempDir::new().expect("a folder can be made");
     let page = folder.path().join("wrong.html");
     let wrong = "<!doctype html><html lang=en><title>x</title>\n<style></style>\
         <script>console.error('heard-one'); nothing_of_this_name();</script>";
-    let heard = if browser.needs_listener() {
-        listening(wrong)
+    let heard = if browser.needs_error_listener() {
+        inject_error_listener(wrong)
     } else {
         wrong.to_string()
     };
@@ -176,32 +183,32 @@ pub async fn mistakes_are_heard(browser: &mut Browser) {
     browser.open(&format!("file://{}", page.display())).await;
     // For a page opened from disk, WebKit only tells a listener that there was an error, without
     // details.
-    let said = if browser.needs_listener() {
+    let said = if browser.needs_error_listener() {
         "Script error"
     } else {
         "nothing_of_this_name"
     };
     let (start, mut heard) = (Instant::now(), String::new());
     while !(heard.contains("heard-one") && heard.contains(said)) {
-        assert!(start.elapsed() < PATIENCE, "{heard}");
-        heard.push_str(&browser.complaints().await.join("\n"));
+        assert!(start.elapsed() < TIMEOUT, "{heard}");
+        heard.push_str(&browser.take_errors().await.join("\n"));
     }
 }
 
 impl Browser {
     /// Closes all windows but an empty one, and deletes everything that pages have stored.
-    async fn clear(&mut self) -> Result<(), CmdError> {
+    async fn reset(&mut self) -> Result<(), CmdError> {
         match self.engine.name {
             "chromium" => {
                 let everything = json!({ "origin": "*", "storageTypes": "all" });
-                self.tell_page("Storage.clearDataForOrigin", everything)
+                self.send_cdp_command("Storage.clearDataForOrigin", everything)
                     .await;
                 // This log contains everything that was loaded since it was last read, so we empty
                 // it.
-                self.log("performance").await;
+                self.take_log("performance").await;
             }
             "firefox" => {
-                let context = |name| Extension {
+                let context = |name| VendorCommand {
                     path: "moz/context",
                     body: json!({ "context": name }),
                 };
@@ -212,7 +219,7 @@ impl Browser {
             _ => {
                 // All pages opened from disk share their storage.
                 self.client
-                    .goto(&format!("file://{}", self.output.display()))
+                    .goto(&format!("file://{}", self.driver_log.display()))
                     .await?;
                 self.client
                     .execute("localStorage.clear()", Vec::new())
@@ -226,20 +233,20 @@ impl Browser {
             self.client.close_window().await?;
         }
         self.client.switch_to_window(new).await?;
-        if !self.needs_listener() {
-            self.complaints().await;
+        if !self.needs_error_listener() {
+            self.take_errors().await;
         }
         self.client.set_window_size(WIDTH, HEIGHT).await
     }
 
     /// Returns the output folder of the shipped deck, built for this engine.
-    pub fn deck(&self) -> &'static Path {
-        shipped(self.needs_listener())
+    pub fn shipped_deck_dir(&self) -> &'static Path {
+        shipped_output_dir(self.needs_error_listener())
     }
 
     /// Returns whether pages need the injected error listener, because the engine does not expose
     /// its console to its driver.
-    pub fn needs_listener(&self) -> bool {
+    pub fn needs_error_listener(&self) -> bool {
         self.engine.name == "webkit"
     }
 
@@ -254,7 +261,7 @@ impl Browser {
 
     /// Evaluates a JavaScript expression and returns its value. The page's content security policy
     /// does not apply to it.
-    pub async fn ask(&self, script: &str) -> Value {
+    pub async fn eval(&self, script: &str) -> Value {
         let result = self
             .client
             .execute(&format!("return {script};"), Vec::new())
@@ -279,7 +286,7 @@ impl Browser {
             }
             let address = self.client.current_url().await.map(String::from);
             assert!(
-                start.elapsed() < PATIENCE,
+                start.elapsed() < TIMEOUT,
                 "{condition} at {address:?}: {result:?}"
             );
             tokio::time::sleep(Duration::from_millis(20)).await;
@@ -293,7 +300,7 @@ impl Browser {
         let ready = "document.documentElement.hasAttribute('data-ready')";
         let is_below = "document.documentElement.hasAttribute('data-stays')";
         self.wait_for(&format!("!!{is_there} && {ready}")).await;
-        if self.ask(is_below).await == json!(true) {
+        if self.eval(is_below).await == json!(true) {
             self.client.refresh().await.expect("a page can be reloaded");
             self.wait_for(&format!("!!{is_there} && {ready} && !{is_below}"))
                 .await;
@@ -301,25 +308,25 @@ impl Browser {
     }
 
     /// Waits for an element and returns it, without using a script.
-    pub async fn find(&self, selector: &str) -> Element {
+    pub async fn find_element(&self, selector: &str) -> Element {
         let start = Instant::now();
         loop {
             // During a change of page, an engine may respond with any error.
             match self.client.find(Locator::Css(selector)).await {
                 Ok(element) => return element,
-                Err(error) => assert!(start.elapsed() < PATIENCE, "{selector}: {error}"),
+                Err(error) => assert!(start.elapsed() < TIMEOUT, "{selector}: {error}"),
             }
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
     }
 
     pub async fn click(&self, selector: &str) {
-        let clicked = self.find(selector).await.click().await;
+        let clicked = self.find_element(selector).await.click().await;
         clicked.unwrap_or_else(|error| panic!("{selector}: {error}"));
     }
 
     /// Presses keys one after another, like a person would.
-    pub async fn press(&self, keys: &str) {
+    pub async fn press_keys(&self, keys: &str) {
         for key in keys.chars() {
             let press = KeyActions::new("keyboard".to_string())
                 .then(KeyAction::Down { value: key })
@@ -331,9 +338,9 @@ impl Browser {
         }
     }
 
-    pub async fn text(&self, selector: &str) -> String {
+    pub async fn text_content(&self, selector: &str) -> String {
         let script = format!("document.querySelector('{selector}').textContent.trim()");
-        self.ask(&script)
+        self.eval(&script)
             .await
             .as_str()
             .unwrap_or_default()
@@ -341,20 +348,20 @@ impl Browser {
     }
 
     /// Returns the errors and policy violations that the engine has reported since the last call.
-    pub async fn complaints(&mut self) -> Vec<String> {
+    pub async fn take_errors(&mut self) -> Vec<String> {
         if self.engine.name == "chromium" {
             return self
-                .log("browser")
+                .take_log("browser")
                 .await
                 .into_iter()
                 .filter(|entry| entry["level"] != "DEBUG" && entry["level"] != "INFO")
                 .map(|entry| entry["message"].as_str().unwrap_or_default().to_string())
-                .filter(|message| !is_end_of_news(message))
+                .filter(|message| !is_live_reload_disconnect(message))
                 .collect();
         }
-        if self.needs_listener() {
+        if self.needs_error_listener() {
             let script = "[sessionStorage.complaints, sessionStorage.removeItem('complaints')][0]";
-            let heard = self.ask(script).await;
+            let heard = self.eval(script).await;
             return heard
                 .as_str()
                 .unwrap_or_default()
@@ -363,8 +370,8 @@ impl Browser {
                 .collect();
         }
         // Firefox writes to its driver's output.
-        let text = fs::read(&self.output).expect("the driver's output is there");
-        fs::write(&self.output, "").expect("it is ours");
+        let text = fs::read(&self.driver_log).expect("the driver's output is there");
+        fs::write(&self.driver_log, "").expect("it is ours");
         String::from_utf8_lossy(&text)
             .lines()
             .filter(|line| {
@@ -390,8 +397,8 @@ impl Browser {
     }
 
     /// Returns the entries that one of Chromium's logs has gained since the last call.
-    pub async fn log(&self, kind: &str) -> Vec<Value> {
-        let command = Extension {
+    pub async fn take_log(&self, kind: &str) -> Vec<Value> {
+        let command = VendorCommand {
             path: "se/log",
             body: json!({ "type": kind }),
         };
@@ -405,41 +412,41 @@ impl Browser {
 
     /// Sleeps on a timer in the page. The page's own timers that are due by then have run, however
     /// busy the machine is.
-    pub async fn pause(&self, ms: u32) {
-        self.ask(&format!(
+    pub async fn sleep_in_page(&self, ms: u32) {
+        self.eval(&format!(
             "new Promise((done) => setTimeout(() => done(true), {ms}))"
         ))
         .await;
     }
 
     /// Waits for the next animation frame.
-    async fn frame(&self) {
+    async fn wait_for_animation_frame(&self) {
         let next = "new Promise((done) => requestAnimationFrame(() => done(true)))";
-        self.ask(next).await;
+        self.eval(next).await;
     }
 
     /// Sets the size of the window.
-    pub async fn resize(&self, width: u32, height: u32) {
+    pub async fn resize_window(&self, width: u32, height: u32) {
         self.client
             .set_window_size(width, height)
             .await
             .expect("a window can be sized");
-        self.frame().await;
+        self.wait_for_animation_frame().await;
     }
 
     /// Emulates a viewport of any size, such as a phone or a zoomed window. Chromium only.
-    pub async fn set_screen(&self, width: u32, height: u32) {
+    pub async fn set_viewport(&self, width: u32, height: u32) {
         let size =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
-        self.tell_page("Emulation.setDeviceMetricsOverride", size)
+        self.send_cdp_command("Emulation.setDeviceMetricsOverride", size)
             .await;
-        self.frame().await;
+        self.wait_for_animation_frame().await;
     }
 
     /// Sends a command of the Chrome DevTools Protocol and returns the response.
-    pub async fn tell_page(&self, command: &str, params: Value) -> Value {
+    pub async fn send_cdp_command(&self, command: &str, params: Value) -> Value {
         let body = json!({ "cmd": command, "params": params });
-        let command = Extension {
+        let command = VendorCommand {
             path: "goog/cdp/execute",
             body,
         };
@@ -455,12 +462,12 @@ const CLEAR_FIREFOX: &str = "const [done] = arguments;
 
 /// A command that only one engine supports.
 #[derive(Debug)]
-struct Extension {
+struct VendorCommand {
     path: &'static str,
     body: Value,
 }
 
-impl WebDriverCompatibleCommand for Extension {
+impl WebDriverCompatibleCommand for VendorCommand {
     fn endpoint(
         &self,
         base: &url::Url,
@@ -497,7 +504,7 @@ impl Drop for Driver {
 /// Starts the WebDriver server of an engine. Returns it with its port and the path of its log.
 fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     static NTH: AtomicU32 = AtomicU32::new(0);
-    let tools = root().join("target/tools/bin");
+    let tools = repository_root().join("target/tools/bin");
     let program = if engine.driver.starts_with('/') {
         PathBuf::from(engine.driver)
     } else {
@@ -510,7 +517,7 @@ fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     );
     let port = TcpListener::bind("127.0.0.1:0").and_then(|free| free.local_addr());
     let port = port.expect("a port is free").port();
-    let folder = root().join("target/browser-tests");
+    let folder = repository_root().join("target/browser-tests");
     fs::create_dir_all(&folder).expect("target can be written");
     let nth = NTH.fetch_add(1, Ordering::Relaxed);
     let output = folder.join(format!("{}-{nth}.log", engine.name));
@@ -543,7 +550,7 @@ fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     let start = Instant::now();
     while TcpStream::connect(("127.0.0.1", port)).is_err() {
         assert!(
-            start.elapsed() < PATIENCE,
+            start.elapsed() < TIMEOUT,
             "{} does not listen",
             engine.driver
         );
@@ -552,7 +559,7 @@ fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     (driver, port, output)
 }
 
-fn chromium(binary: &str, scripts: Scripts) -> Value {
+fn chromium_capabilities(binary: &str, scripts: Scripts) -> Value {
     // In Chromium's content settings, 1 allows and 2 blocks.
     let javascript = if scripts == Scripts::On { 1 } else { 2 };
     let mut arguments = vec![
@@ -586,7 +593,7 @@ fn chromium(binary: &str, scripts: Scripts) -> Value {
     })
 }
 
-fn firefox(scripts: Scripts) -> Value {
+fn firefox_capabilities(scripts: Scripts) -> Value {
     json!({
         "browserName": "firefox",
         "moz:firefoxOptions": {
@@ -604,7 +611,7 @@ fn firefox(scripts: Scripts) -> Value {
     })
 }
 
-fn webkit(scripts: Scripts) -> Value {
+fn webkit_capabilities(scripts: Scripts) -> Value {
     let browser = ["4.1", "4.0", "6.0"]
         .map(|version| {
             format!(

@@ -1,11 +1,11 @@
 //! Tests the menus of faults and choices, and runs that pause when they violate a claim.
 
-use crate::access::findings_with;
-use crate::controls::TIME;
-use crate::deck::{self, HEADER, address};
+use crate::access::load_and_run_axe;
+use crate::controls::RUN_TIME_MS;
+use crate::deck::{self, HEADER, file_url};
 use crate::engine::Browser;
 use crate::foretold::CHOICES;
-use crate::player::{click, click_on, figure, show, to_end};
+use crate::player::{actor_element_script, click_actor, click_element, seek_to_end, select_tab};
 use fantoccini::actions::{
     InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions,
 };
@@ -38,29 +38,29 @@ search every order of 2 clients, 1 server
 ";
 
 /// Builds a deck of two slides, the second of which plays `LOCK`.
-fn locked(browser: &Browser, name: &str, scene: &str) -> PathBuf {
+fn build_lock_deck(browser: &Browser, name: &str, scene: &str) -> PathBuf {
     let name = format!("{name}-{}", browser.engine.name);
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tC\t1\t1\t1\t1\n");
     let scenes = format!("[scene.play]\nslides = [1]\nprotocol = \"lock\"\n{scene}");
-    deck::built_with(&name, &slides, &scenes, &[("lock", LOCK)], &[])
+    deck::build_with_protocols(&name, &slides, &scenes, &[("lock", LOCK)], &[])
 }
 
-async fn open(browser: &Browser, folder: &std::path::Path) {
+async fn open_second_slide(browser: &Browser, folder: &std::path::Path) {
     browser.open("about:blank").await;
-    browser.open(&address(folder, "1.html")).await;
+    browser.open(&file_url(folder, "1.html")).await;
     browser.wait_for_slide(1).await;
-    show(browser, "steps").await;
+    select_tab(browser, "steps").await;
 }
 
-const MENU: &str =
+const MENU_LABELS: &str =
     "[...document.querySelectorAll('dialog.menu button')].map((button) => button.textContent)";
-const BESIDE: &str = "document.querySelector('.else')";
+const MENU_BUTTON: &str = "document.querySelector('.else')";
 
-pub async fn choose(browser: &Browser, label: &str) {
-    let button = format!("{MENU}.indexOf('{label}')");
-    let index = browser.ask(&button).await;
+pub async fn choose_menu_item(browser: &Browser, label: &str) {
+    let button = format!("{MENU_LABELS}.indexOf('{label}')");
+    let index = browser.eval(&button).await;
     browser
-        .ask(&format!(
+        .eval(&format!(
             "document.querySelectorAll('dialog.menu button')[{index}].click()"
         ))
         .await;
@@ -68,12 +68,12 @@ pub async fn choose(browser: &Browser, label: &str) {
 }
 
 /// Clicks or taps the centre of an element, with real pointer events.
-async fn point(browser: &Browser, element: &str, finger: bool) {
+async fn click_with_pointer(browser: &Browser, element: &str, finger: bool) {
     let middle = format!(
         "(({{ left, top, width, height }}) => [Math.round(left + width / 2), Math.round(top + height / 2)])\
          ({element}.getBoundingClientRect())"
     );
-    let middle = browser.ask(&middle).await;
+    let middle = browser.eval(&middle).await;
     let at = |nth: usize| middle[nth].as_f64().expect("it is somewhere");
     let there = PointerAction::MoveTo {
         duration: None,
@@ -105,119 +105,136 @@ async fn point(browser: &Browser, element: &str, finger: bool) {
     pointed.expect("one can point");
 }
 
-fn does(actor: &str) -> String {
-    format!("{}.dataset.click", figure(actor))
+fn click_effect_script(actor: &str) -> String {
+    format!("{}.dataset.click", actor_element_script(actor))
 }
 
 /// A click on an actor makes it act if it can, and a button next to it opens the menu of faults.
 /// For other actors and for messages, the click itself opens the menu. Tested by mouse, keyboard
 /// and touch.
-pub async fn menus(browser: &mut Browser) {
+pub async fn fault_menu_works_by_mouse_keyboard_and_touch(browser: &mut Browser) {
     let faults = "faults = [\"kill\", \"restart\", \"isolate\", \"drop\", \"duplicate\"]\n";
     let cast = "cast = { client = 2, server = 1 }\ndemo = [\"client 1\"]\n";
-    let folder = locked(browser, "menus", &format!("{cast}{faults}"));
-    open(browser, &folder).await;
-    assert_eq!(browser.ask(&does("server 1")).await, json!("menu"));
-    let shape = format!("{}.querySelector('.shape')", figure("server 1"));
+    let folder = build_lock_deck(browser, "menus", &format!("{cast}{faults}"));
+    open_second_slide(browser, &folder).await;
+    assert_eq!(
+        browser.eval(&click_effect_script("server 1")).await,
+        json!("menu")
+    );
+    let shape = format!(
+        "{}.querySelector('.shape')",
+        actor_element_script("server 1")
+    );
     for finger in [false, true] {
-        point(browser, &shape, finger).await;
+        click_with_pointer(browser, &shape, finger).await;
         browser
             .wait_for("!!document.querySelector('dialog.menu')")
             .await;
         assert_eq!(
-            browser.ask(MENU).await,
+            browser.eval(MENU_LABELS).await,
             json!(["crash", "isolate", "Close"])
         );
         // A click outside the menu closes it without choosing anything.
         if !finger {
-            point(browser, "document.querySelector('h1')", finger).await;
+            click_with_pointer(browser, "document.querySelector('h1')", finger).await;
             browser.wait_for("!document.querySelector('dialog')").await;
         }
     }
     assert_eq!(
-        findings_with(browser).await,
+        load_and_run_axe(browser).await,
         json!([]),
         "with the menu open"
     );
     // Nothing has happened, and closing the menu does nothing either.
-    choose(browser, "Close").await;
+    choose_menu_item(browser, "Close").await;
     assert_eq!(
         browser
-            .ask("document.querySelectorAll('.story li').length")
+            .eval("document.querySelectorAll('.story li').length")
             .await,
         json!(1)
     );
     assert_eq!(
         browser
-            .ask("document.querySelector('.stage').dataset.time")
+            .eval("document.querySelector('.stage').dataset.time")
             .await,
         json!("0")
     );
     // A message in flight waits while its menu is open.
-    click(browser, "client 1").await;
+    click_actor(browser, "client 1").await;
     let message = "document.querySelector('[data-message]')";
     browser
         .wait_for(&format!("{message}?.dataset.click === 'menu'"))
         .await;
-    click_on(browser, message).await;
+    click_element(browser, message).await;
     assert_eq!(
-        browser.ask(MENU).await,
+        browser.eval(MENU_LABELS).await,
         json!(["drop", "duplicate", "Close"])
     );
-    let time = browser.ask(TIME).await;
+    let time = browser.eval(RUN_TIME_MS).await;
     browser
-        .ask("new Promise((done) => setTimeout(() => done(true), 300))")
+        .eval("new Promise((done) => setTimeout(() => done(true), 300))")
         .await;
-    assert_eq!(browser.ask(TIME).await, time, "the run waits");
-    choose(browser, "duplicate").await;
-    to_end(browser).await;
+    assert_eq!(browser.eval(RUN_TIME_MS).await, time, "the run waits");
+    choose_menu_item(browser, "duplicate").await;
+    seek_to_end(browser).await;
     // Two messages have arrived and wait. Now a click handles the first, and the menu has its own
     // button.
     let inbox = "document.querySelectorAll('[data-state=waits]').length";
     browser.wait_for(&format!("{inbox} === 2")).await;
-    assert_eq!(browser.ask(&does("server 1")).await, json!("act"));
+    assert_eq!(
+        browser.eval(&click_effect_script("server 1")).await,
+        json!("act")
+    );
     // Keys pressed in the menu do not affect the figure.
-    browser.ask(&format!("({BESIDE}.focus(), true)")).await;
-    browser.press("\u{E007}").await;
+    browser
+        .eval(&format!("({MENU_BUTTON}.focus(), true)"))
+        .await;
+    browser.press_keys("\u{E007}").await;
     browser
         .wait_for("!!document.querySelector('dialog.menu')")
         .await;
     assert_eq!(
-        browser.ask(MENU).await,
+        browser.eval(MENU_LABELS).await,
         json!(["crash", "isolate", "Close"])
     );
-    browser.press("\u{E004}").await;
+    browser.press_keys("\u{E004}").await;
     let focused = "document.activeElement.textContent";
-    assert_eq!(browser.ask(focused).await, json!("isolate"));
-    browser.press("\u{E00C}").await;
+    assert_eq!(browser.eval(focused).await, json!("isolate"));
+    browser.press_keys("\u{E00C}").await;
     browser.wait_for("!document.querySelector('dialog')").await;
     browser.wait_for_slide(1).await;
-    click_on(browser, BESIDE).await;
-    choose(browser, "crash").await;
+    click_element(browser, MENU_BUTTON).await;
+    choose_menu_item(browser, "crash").await;
     browser
-        .wait_for(&format!("{}.matches('.dead')", figure("server 1")))
+        .wait_for(&format!(
+            "{}.matches('.dead')",
+            actor_element_script("server 1")
+        ))
         .await;
     // A crashed actor can be restarted or isolated.
-    click(browser, "server 1").await;
+    click_actor(browser, "server 1").await;
     assert_eq!(
-        browser.ask(MENU).await,
+        browser.eval(MENU_LABELS).await,
         json!(["restart", "isolate", "Close"])
     );
-    choose(browser, "restart").await;
+    choose_menu_item(browser, "restart").await;
     browser
-        .wait_for(&format!("!{}.matches('.dead')", figure("server 1")))
+        .wait_for(&format!(
+            "!{}.matches('.dead')",
+            actor_element_script("server 1")
+        ))
         .await;
 }
 
 /// A click offers all actions by hand. If one of them is about another actor, the next click chooses
 /// that one. Tested by mouse and keyboard.
-pub async fn choices(browser: &mut Browser) {
+pub async fn reader_chooses_an_action_and_its_target(browser: &mut Browser) {
     let name = format!("choices-{}", browser.engine.name);
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tC\t1\t1\t1\t1\n");
     let scenes = "[scene.play]\nslides = [1]\nprotocol = \"choices\"\ncast = { node = 3 }\n\
         drive = \"auto\"\nbudget = { states = 100, orders = 10 }\n";
-    let folder = deck::built_with(&name, &slides, scenes, &[("choices", CHOICES)], &[]);
-    open(browser, &folder).await;
+    let folder = deck::build_with_protocols(&name, &slides, scenes, &[("choices", CHOICES)], &[]);
+    open_second_slide(browser, &folder).await;
     for (offered, chosen) in [
         (json!(["cast yes", "cast no", "Close"]), "cast yes"),
         (
@@ -225,45 +242,48 @@ pub async fn choices(browser: &mut Browser) {
             "propose 3",
         ),
     ] {
-        click(browser, "node 1").await;
-        assert_eq!(browser.ask(MENU).await, offered);
-        choose(browser, chosen).await;
+        click_actor(browser, "node 1").await;
+        assert_eq!(browser.eval(MENU_LABELS).await, offered);
+        choose_menu_item(browser, chosen).await;
     }
-    let among = MENU.replace("menu", "pick");
+    let among = MENU_LABELS.replace("menu", "pick");
     for by_key in [true, false] {
-        click(browser, "node 1").await;
+        click_actor(browser, "node 1").await;
         browser
             .wait_for("!!document.querySelector('dialog.pick')")
             .await;
         assert_eq!(
-            browser.ask(&among).await,
+            browser.eval(&among).await,
             json!(["node 2", "node 3", "Close"])
         );
         assert_eq!(
-            findings_with(browser).await,
+            load_and_run_axe(browser).await,
             json!([]),
             "while an actor is chosen"
         );
         if by_key {
-            browser.press("\u{E00C}").await;
+            browser.press_keys("\u{E00C}").await;
         } else {
-            point(browser, &figure("node 3"), false).await;
+            click_with_pointer(browser, &actor_element_script("node 3"), false).await;
         }
         browser.wait_for("!document.querySelector('dialog')").await;
     }
-    to_end(browser).await;
-    let told = browser.text(".story").await;
+    seek_to_end(browser).await;
+    let told = browser.text_content(".story").await;
     assert!(
         told.contains("Node 1 helps node 3.") && !told.contains("node 2"),
         "{told}"
     );
     // With only one actor left to help, there is nothing to choose.
-    assert_eq!(browser.ask(&does("node 1")).await, json!("act"));
-    choice_of_a_renamed_actor(browser, &slides).await;
+    assert_eq!(
+        browser.eval(&click_effect_script("node 1")).await,
+        json!("act")
+    );
+    assert_renamed_actor_can_be_chosen(browser, &slides).await;
 }
 
 /// The actors to choose from can also be clicked if readers know them by another name.
-async fn choice_of_a_renamed_actor(browser: &mut Browser, slides: &str) {
+async fn assert_renamed_actor_can_be_chosen(browser: &mut Browser, slides: &str) {
     let name = format!("renamed-{}", browser.engine.name);
     let settings = "title = \"A deck\"\n[role.node]\nname = \"member\"\n";
     let scenes = "[scene.play]\nslides = [1]\nprotocol = \"help\"\ncast = { node = 3 }\n\
@@ -271,34 +291,37 @@ async fn choice_of_a_renamed_actor(browser: &mut Browser, slides: &str) {
     let help = "role node\n    helps = no or yes\n    action help(n in others) by hand\n        \
         when helps = no\n        helps = yes\n        send help() to n\n    on help() from n\n        \
         say \"{self} is glad.\"\n";
-    let folder = deck::built_as(&name, settings, slides, scenes, &[("help", help)], &[]);
-    open(browser, &folder).await;
-    click(browser, "node 1").await;
+    let folder = deck::build_with_settings(&name, settings, slides, scenes, &[("help", help)], &[]);
+    open_second_slide(browser, &folder).await;
+    click_actor(browser, "node 1").await;
     browser
         .wait_for("!!document.querySelector('dialog.pick')")
         .await;
-    point(browser, &figure("node 3"), false).await;
+    click_with_pointer(browser, &actor_element_script("node 3"), false).await;
     browser
         .wait_for("document.querySelector('.story').textContent.includes('Member 3')")
         .await;
 }
 
 /// An isolated actor is marked visually and for screen readers, and a link restores that state.
-pub async fn isolation(browser: &mut Browser) {
+pub async fn isolated_actor_is_marked_until_healed(browser: &mut Browser) {
     let scene = "cast = { client = 2, server = 1 }\ndrive = \"auto\"\nfaults = [\"isolate\"]\n";
-    let folder = locked(browser, "isolation", scene);
-    open(browser, &folder).await;
-    click(browser, "client 1").await;
-    let server = figure("server 1");
-    assert_eq!(browser.ask(&does("server 1")).await, json!("isolate"));
-    click(browser, "server 1").await;
+    let folder = build_lock_deck(browser, "isolation", scene);
+    open_second_slide(browser, &folder).await;
+    click_actor(browser, "client 1").await;
+    let server = actor_element_script("server 1");
+    assert_eq!(
+        browser.eval(&click_effect_script("server 1")).await,
+        json!("isolate")
+    );
+    click_actor(browser, "server 1").await;
     browser
         .wait_for(&format!("{server}.matches('.isolated')"))
         .await;
     let ring = format!("getComputedStyle({server}.querySelector('.ring')).display");
-    assert_ne!(browser.ask(&ring).await, json!("none"));
+    assert_ne!(browser.eval(&ring).await, json!("none"));
     let label = browser
-        .ask(&format!("{server}.getAttribute('aria-label')"))
+        .eval(&format!("{server}.getAttribute('aria-label')"))
         .await;
     assert!(
         label
@@ -306,11 +329,11 @@ pub async fn isolation(browser: &mut Browser) {
             .is_some_and(|label| label.contains(", isolated")),
         "{label}"
     );
-    to_end(browser).await;
-    let told = browser.text(".story").await;
+    seek_to_end(browser).await;
+    let told = browser.text_content(".story").await;
     let lost = "Server 1 is cut off: the message “ask” from client 1 to server 1 is lost.";
     assert!(told.contains(lost), "{told}");
-    show(browser, "lanes").await;
+    select_tab(browser, "lanes").await;
     browser
         .wait_for("document.querySelectorAll('.lanes .cut').length === 1")
         .await;
@@ -319,43 +342,46 @@ pub async fn isolation(browser: &mut Browser) {
         .wait_for("/^#run=0.1a0[.][0-9]+i2.[0-9]+_/.test(location.hash)")
         .await;
     let hash = browser
-        .ask("location.hash")
+        .eval("location.hash")
         .await
         .as_str()
         .unwrap_or_default()
         .to_string();
     browser.open("about:blank").await;
     browser
-        .open(&format!("{}{hash}", address(&folder, "1.html")))
+        .open(&format!("{}{hash}", file_url(&folder, "1.html")))
         .await;
     browser.wait_for_slide(1).await;
     browser
         .wait_for(&format!("{server}.matches('.isolated')"))
         .await;
-    assert_eq!(browser.ask(&does("server 1")).await, json!("heal"));
-    click(browser, "server 1").await;
+    assert_eq!(
+        browser.eval(&click_effect_script("server 1")).await,
+        json!("heal")
+    );
+    click_actor(browser, "server 1").await;
     browser
         .wait_for(&format!("!{server}.matches('.isolated')"))
         .await;
-    assert_eq!(browser.ask(&ring).await, json!("none"));
+    assert_eq!(browser.eval(&ring).await, json!("none"));
 }
 
 /// The demo and a run of clicks both stop with a message when two clients hold the lock. After
 /// that, they can continue.
-pub async fn stops(browser: &mut Browser) {
+pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
     let scene = "cast = { client = 3, server = 1 }\ndrive = \"auto\"\nwithout = [\"free\"]\n\
         demo = [\"client 1\", \"client 2 @ 0ms\", \"client 3 @ 2500ms\"]\n";
-    let folder = locked(browser, "stops", scene);
-    open(browser, &folder).await;
+    let folder = build_lock_deck(browser, "stops", scene);
+    open_second_slide(browser, &folder).await;
     let words = "✕ “Alone” does not hold: client 1 has held yes, client 2 has held yes.";
     let status = "document.querySelector('[role=status]').textContent";
     let steps = "document.querySelectorAll('.story li').length";
-    let before = browser.ask(steps).await;
+    let before = browser.eval(steps).await;
     for by_hand in [false, true] {
         if by_hand {
             browser.click("[data-do=reset]").await;
-            click(browser, "client 1").await;
-            click(browser, "client 2").await;
+            click_actor(browser, "client 1").await;
+            click_actor(browser, "client 2").await;
         } else {
             browser.click("[data-do=play]").await;
         }
@@ -368,25 +394,25 @@ pub async fn stops(browser: &mut Browser) {
         browser
             .wait_for(&format!("{status}.endsWith('{then}')"))
             .await;
-        let says = browser.ask(status).await;
+        let says = browser.eval(status).await;
         assert!(
             says.as_str().is_some_and(|says| says.starts_with(words)),
             "{says}"
         );
-        assert_eq!(browser.text("[data-do=play]").await, "Play");
-        let told = browser.text(".story").await;
+        assert_eq!(browser.text_content("[data-do=play]").await, "Play");
+        let told = browser.text_content(".story").await;
         assert!(told.contains(words), "{told}");
         let marks = "[document.querySelectorAll('.lanes [data-end=\"✕\"]').length, \
             document.querySelector('.scrubber').dataset.end]";
         // While a story is told, the marks on the bar are its beats.
         let on_bar = if by_hand { "✕" } else { "" };
-        assert_eq!(browser.ask(marks).await, json!([1, on_bar]));
+        assert_eq!(browser.eval(marks).await, json!([1, on_bar]));
         let at = browser
-            .ask("document.querySelector('[data-do=scrubber]').value")
+            .eval("document.querySelector('[data-do=scrubber]').value")
             .await;
         if !by_hand {
             assert_eq!(
-                browser.ask(steps).await,
+                browser.eval(steps).await,
                 before,
                 "as the page has it before anything plays"
             );
@@ -398,7 +424,7 @@ pub async fn stops(browser: &mut Browser) {
                 "((time) => {{ time.value = {at}; time.dispatchEvent(new Event('input')); }})\
                  (document.querySelector('[data-do=scrubber]'))"
             );
-            browser.ask(&there).await;
+            browser.eval(&there).await;
             browser
                 .wait_for(&format!(
                     "{status}.includes('Paused here. Press Play to go on.')"

@@ -1,11 +1,13 @@
 //! Opens, plays and inspects every deck in `lessons/`.
 
 use crate::access;
-use crate::deck::{address, lesson, lessons, page, site, slide};
+use crate::deck::{
+    build_lesson_site, file_url, lesson_output_dir, list_lessons, page_file_name, slide_url,
+};
 use crate::engine::Browser;
-use crate::peers::COVERED;
-use crate::player::{PICTURE, to_end};
-use crate::suite::sized;
+use crate::peers::FIND_OVERLAPS;
+use crate::player::{PICTURE_STATE, seek_to_end};
+use crate::suite::quick_or_full;
 use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,7 +16,7 @@ use std::path::{Path, PathBuf};
 const EVENTS_MAX: usize = 120;
 
 /// Reads the states of a lesson's slides from its table.
-pub fn states(lesson_dir: &Path) -> Vec<u32> {
+pub fn read_slide_states(lesson_dir: &Path) -> Vec<u32> {
     let table = fs::read_to_string(lesson_dir.join("slides.tsv")).expect("it is there");
     let state = |line: &str| line.split('\t').next().and_then(|cell| cell.parse().ok());
     table
@@ -26,28 +28,28 @@ pub fn states(lesson_dir: &Path) -> Vec<u32> {
 
 /// The lessons to play: one in the quick suite; in the full one, all in Chromium, and three in the
 /// other engines.
-fn played(browser: &Browser) -> impl Iterator<Item = (String, PathBuf)> + use<> {
+fn lessons_to_play(browser: &Browser) -> impl Iterator<Item = (String, PathBuf)> + use<> {
     let all = if browser.engine.name == "chromium" {
         usize::MAX
     } else {
         3
     };
-    lessons().into_iter().take(sized(1, all))
+    list_lessons().into_iter().take(quick_or_full(1, all))
 }
 
 /// Opens a slide, and returns whether it has a demo that the Play button starts.
-async fn open(browser: &Browser, folder: &Path, state: u32) -> bool {
+async fn open_and_check_for_demo(browser: &Browser, folder: &Path, state: u32) -> bool {
     browser.open("about:blank").await;
-    browser.open(&slide(folder, state)).await;
+    browser.open(&slide_url(folder, state)).await;
     browser.wait_for_slide(state).await;
     let plays = "!!document.querySelector('[data-do=play]') \
                  && !document.querySelector('[data-network]')";
-    browser.ask(plays).await == json!(true)
+    browser.eval(plays).await == json!(true)
 }
 
 /// Steps through the demo event by event, inside the page, with several events per frame.
 /// `EVENTS_MAX` in this script is replaced with its value.
-const PLAY_ON: &str = "(() => {
+const STEP_THROUGH_DEMO: &str = "(() => {
   const find = (selector) => document.querySelector(selector);
   let [before, count] = ['', 0];
   const step = () => {
@@ -66,25 +68,25 @@ const PLAY_ON: &str = "(() => {
 
 /// Plays the demo event by event until it ends or stops. Returns whether it stopped at a violated
 /// claim or at a goal.
-async fn play_on(browser: &Browser, context: &str) -> bool {
+async fn step_through_demo(browser: &Browser, context: &str) -> bool {
     browser.click("[data-do=play]").await;
     browser
         .wait_for("document.querySelector('[data-do=scrubber]').max > 0")
         .await;
     browser.click("[data-do=play]").await;
-    browser.ask("((time) => { time.value = 0; time.dispatchEvent(new Event('input')); })(document.querySelector('[data-do=scrubber]'))").await;
+    browser.eval("((time) => { time.value = 0; time.dispatchEvent(new Event('input')); })(document.querySelector('[data-do=scrubber]'))").await;
     browser
-        .ask(&PLAY_ON.replace("EVENTS_MAX", &EVENTS_MAX.to_string()))
+        .eval(&STEP_THROUGH_DEMO.replace("EVENTS_MAX", &EVENTS_MAX.to_string()))
         .await;
     browser.wait_for("!!window.playedOn").await;
-    let played = browser.ask("window.playedOn").await;
+    let played = browser.eval("window.playedOn").await;
     assert_ne!(played, json!("endless"), "{context}: the demo has no end");
     played == json!("stopped")
 }
 
 /// Returns whether a line of `scenes.toml` makes its run stop at a claim: a `find`, or a story that
 /// violates one. Dares and guesses name claims too, but their demos do not stop there.
-fn asks_for_an_end(lesson_dir: &Path, line: &str) -> bool {
+fn line_expects_a_stop(lesson_dir: &Path, line: &str) -> bool {
     if ["dare = ", "always = ", "breaks = ", "when = "]
         .iter()
         .any(|key| line.contains(key))
@@ -108,33 +110,33 @@ fn asks_for_an_end(lesson_dir: &Path, line: &str) -> bool {
 
 /// Plays and resets every slide that plays. Slides that ask for a violated claim or a goal must
 /// stop there.
-pub async fn every_slide(browser: &mut Browser) {
-    for (name, source) in played(browser) {
-        let folder = lesson(&name, browser.needs_listener());
+pub async fn every_lesson_slide_plays_and_resets(browser: &mut Browser) {
+    for (name, source) in lessons_to_play(browser) {
+        let folder = lesson_output_dir(&name, browser.needs_error_listener());
         let scenes = fs::read_to_string(source.join("scenes.toml")).expect("it is there");
         let asked = scenes
             .lines()
-            .filter(|line| asks_for_an_end(&source, line))
+            .filter(|line| line_expects_a_stop(&source, line))
             .count();
         let mut stopped = 0;
-        for state in states(&source) {
+        for state in read_slide_states(&source) {
             let at = format!("{name}, slide {state}");
-            if !open(browser, &folder, state).await {
+            if !open_and_check_for_demo(browser, &folder, state).await {
                 continue;
             }
-            let opening = browser.ask(PICTURE).await;
-            stopped += usize::from(play_on(browser, &at).await);
+            let opening = browser.eval(PICTURE_STATE).await;
+            stopped += usize::from(step_through_demo(browser, &at).await);
             let told = browser
-                .ask("document.querySelector('.stage').dataset.time > 0")
+                .eval("document.querySelector('.stage').dataset.time > 0")
                 .await;
             assert_eq!(told, json!(true), "{at}: something happens");
             if browser
-                .ask("!document.querySelector('[data-do=reset]').disabled")
+                .eval("!document.querySelector('[data-do=reset]').disabled")
                 .await
                 == json!(true)
             {
                 browser.click("[data-do=reset]").await;
-                assert_eq!(browser.ask(PICTURE).await, opening, "{at}");
+                assert_eq!(browser.eval(PICTURE_STATE).await, opening, "{at}");
             }
         }
         // A story may also end with a broken claim that it does not name.
@@ -147,24 +149,24 @@ pub async fn every_slide(browser: &mut Browser) {
 
 /// No texts in a picture overlap, at rest or at the end of the demo. On a phone, the last lost
 /// message may cover its receiver.
-pub async fn nothing_covered(browser: &mut Browser) {
+pub async fn no_text_is_covered_in_any_lesson(browser: &mut Browser) {
     let mut offences = Vec::new();
-    for (name, source) in played(browser) {
-        let folder = lesson(&name, browser.needs_listener());
-        for state in states(&source) {
-            let plays = open(browser, &folder, state).await;
+    for (name, source) in lessons_to_play(browser) {
+        let folder = lesson_output_dir(&name, browser.needs_error_listener());
+        for state in read_slide_states(&source) {
+            let plays = open_and_check_for_demo(browser, &folder, state).await;
             for is_end in [false, true] {
                 if is_end && !(plays && play_to_rest(browser).await) {
                     continue;
                 }
                 for (width, height) in [(1280, 720), (1024, 640), (390, 844)] {
-                    browser.set_screen(width, height).await;
+                    browser.set_viewport(width, height).await;
                     let at = format!("{name}, slide {state} at {width}×{height}");
                     let is_narrow = "document.documentElement.scrollWidth <= innerWidth";
-                    assert_eq!(browser.ask(is_narrow).await, json!(true), "{at}");
+                    assert_eq!(browser.eval(is_narrow).await, json!(true), "{at}");
                     let is_small =
                         |words: &String| is_end && width < 600 && words.starts_with("✕ ");
-                    let found = covered(browser)
+                    let found = list_covered_texts(browser)
                         .await
                         .into_iter()
                         .filter(|it| !is_small(it));
@@ -183,16 +185,16 @@ async fn play_to_rest(browser: &Browser) -> bool {
     browser
         .wait_for("document.querySelector('[data-do=scrubber]').max > 0")
         .await;
-    to_end(browser).await;
+    seek_to_end(browser).await;
     browser
-        .ask("document.querySelector('.stage').dataset.moving === '0'")
+        .eval("document.querySelector('.stage').dataset.moving === '0'")
         .await
         == json!(true)
 }
 
 /// Lists texts that overlap others or a figure.
-async fn covered(browser: &Browser) -> Vec<String> {
-    let answer = browser.ask(COVERED).await;
+async fn list_covered_texts(browser: &Browser) -> Vec<String> {
+    let answer = browser.eval(FIND_OVERLAPS).await;
     let offences = answer[0].as_array().expect("it is a list").iter();
     offences
         .map(ToString::to_string)
@@ -201,33 +203,37 @@ async fn covered(browser: &Browser) -> Vec<String> {
 }
 
 /// axe-core finds no violations on any slide or on the front page, in light and in dark mode.
-pub async fn axe(browser: &mut Browser) {
-    let mut pages = vec![address(&site(), "index.html")];
-    for (name, source) in lessons() {
-        let folder = lesson(&name, browser.needs_listener());
+pub async fn every_lesson_passes_axe(browser: &mut Browser) {
+    let mut pages = vec![file_url(&build_lesson_site(), "index.html")];
+    for (name, source) in list_lessons() {
+        let folder = lesson_output_dir(&name, browser.needs_error_listener());
         pages.extend(
-            states(&source)
+            read_slide_states(&source)
                 .into_iter()
-                .map(|state| slide(&folder, state)),
+                .map(|state| slide_url(&folder, state)),
         );
     }
     for address in pages {
         browser.open(&address).await;
-        access::start(browser).await;
+        access::load_axe(browser).await;
         for theme in ["light", "dark"] {
-            let found = access::findings_in(browser, theme).await;
+            let found = access::run_axe_in_theme(browser, theme).await;
             assert_eq!(found, json!([]), "{address}, {theme}");
         }
     }
 }
 
 /// The front page shows a picture of each lesson, and a click opens the lesson.
-pub async fn front(browser: &mut Browser) {
-    let folder = site();
-    for (nth, (name, _)) in lessons().into_iter().enumerate().take(sized(3, usize::MAX)) {
-        browser.open(&address(&folder, "index.html")).await;
+pub async fn front_page_links_to_every_lesson(browser: &mut Browser) {
+    let folder = build_lesson_site();
+    for (nth, (name, _)) in list_lessons()
+        .into_iter()
+        .enumerate()
+        .take(quick_or_full(3, usize::MAX))
+    {
+        browser.open(&file_url(&folder, "index.html")).await;
         let pictures = "document.querySelectorAll('li svg.moving').length";
-        assert_eq!(browser.ask(pictures).await, json!(lessons().len()));
+        assert_eq!(browser.eval(pictures).await, json!(list_lessons().len()));
         browser
             .click(&format!("ol > li:nth-child({}) h2 a", nth + 1))
             .await;
@@ -237,7 +243,7 @@ pub async fn front(browser: &mut Browser) {
         browser
             .wait_for("document.documentElement.hasAttribute('data-ready')")
             .await;
-        browser.press("o").await;
+        browser.press_keys("o").await;
         browser
             .wait_for("location.pathname.endsWith('/overview.html')")
             .await;
@@ -250,44 +256,48 @@ pub async fn front(browser: &mut Browser) {
 
 /// A click on a picture of the front page plays its story there, and another one ends it. Nothing
 /// else moves, and with reduced motion nothing glides.
-pub async fn previews(browser: &mut Browser) {
+pub async fn front_page_pictures_play_on_click(browser: &mut Browser) {
     let moving = "document.getAnimations().map((it) => it.effect.target.closest('ol > li'))\
                   .filter((it, nth, all) => all.indexOf(it) === nth).length";
-    let front = address(&site(), "index.html");
+    let front = file_url(&build_lesson_site(), "index.html");
     browser.open(&front).await;
-    assert_eq!(browser.ask(moving).await, json!(0));
+    assert_eq!(browser.eval(moving).await, json!(0));
     let picture = "li:nth-child(2) figure input";
     browser.click(picture).await;
-    assert_eq!(browser.ask(moving).await, json!(1));
+    assert_eq!(browser.eval(moving).await, json!(1));
     assert_eq!(
-        browser.ask("location.href").await,
+        browser.eval("location.href").await,
         json!(front),
         "the page is still there"
     );
     let wish = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-    browser.tell_page("Emulation.setEmulatedMedia", wish).await;
+    browser
+        .send_cdp_command("Emulation.setEmulatedMedia", wish)
+        .await;
     let glides = "document.getAnimations().some((it) => \
                   !/^step/.test(getComputedStyle(it.effect.target).animationTimingFunction))";
-    assert_eq!(browser.ask(glides).await, json!(false));
+    assert_eq!(browser.eval(glides).await, json!(false));
     browser.click(picture).await;
-    assert_eq!(browser.ask(moving).await, json!(0));
+    assert_eq!(browser.eval(moving).await, json!(0));
 }
 
 /// The last slide of a lesson leads to the next lesson.
-pub async fn next_lesson(browser: &mut Browser) {
-    let (folder, all) = (site(), lessons());
-    let last = *states(&all[0].1).last().expect("a lesson has slides");
+pub async fn last_slide_leads_to_the_next_lesson(browser: &mut Browser) {
+    let (folder, all) = (build_lesson_site(), list_lessons());
+    let last = *read_slide_states(&all[0].1)
+        .last()
+        .expect("a lesson has slides");
     browser
-        .open(&address(&folder.join(&all[0].0), &page(last)))
+        .open(&file_url(&folder.join(&all[0].0), &page_file_name(last)))
         .await;
     browser.wait_for_slide(last).await;
     let is_next = format!("location.pathname.endsWith('/{}/index.html')", all[1].0);
     // Its story is told first.
     for _ in 0..12 {
-        if browser.ask(&is_next).await == json!(true) {
+        if browser.eval(&is_next).await == json!(true) {
             return;
         }
-        browser.press("n").await;
+        browser.press_keys("n").await;
     }
     browser.wait_for(&is_next).await;
 }

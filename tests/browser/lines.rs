@@ -1,33 +1,37 @@
 //! Tests space-time diagrams (`picture = "lines"`), in which time runs along a line for each actor.
 
-use crate::deck::{HEADER, address, built_with, lesson, page};
+use crate::deck::{HEADER, build_with_protocols, file_url, lesson_output_dir, page_file_name};
 use crate::engine::Browser;
-use crate::player::{click, to_end};
+use crate::player::{click_actor, seek_to_end};
 use serde_json::json;
 use std::fs;
 
 /// A function that serialises the shapes and texts of a document's diagram, once for each layout.
-const DRAWN: &str = "((of) => [...of.querySelectorAll('main .history')].map((group) => \
+const SERIALIZE_DIAGRAMS: &str = "((of) => [...of.querySelectorAll('main .history')].map((group) => \
     [...group.querySelectorAll('path, circle, text')].map((one) => \
     one.tagName + ' ' + ['d', 'cx', 'cy', 'x', 'y'].map((name) => one.getAttribute(name) || '') \
     .join(' ') + ' ' + one.textContent.trim()).join('\\n')))";
 
 /// At the end of its story, a page shows what Rust has drawn for readers without scripts.
-pub async fn as_without_scripts(browser: &mut Browser) {
-    let folder = lesson("clocks", browser.needs_listener());
+pub async fn final_diagram_equals_the_static_one(browser: &mut Browser) {
+    let folder = lesson_output_dir("clocks", browser.needs_error_listener());
     for state in 2..=11 {
         browser.open("about:blank").await;
-        browser.open(&address(&folder, &page(state))).await;
+        browser
+            .open(&file_url(&folder, &page_file_name(state)))
+            .await;
         browser.wait_for_slide(state).await;
-        to_end(browser).await;
-        let html = fs::read_to_string(folder.join(page(state))).expect("it was built");
+        seek_to_end(browser).await;
+        let html = fs::read_to_string(folder.join(page_file_name(state))).expect("it was built");
         let read = format!(
             "new DOMParser().parseFromString({}, 'text/html')",
             json!(html)
         );
         let [drawn, written] = [
-            browser.ask(&format!("{DRAWN}(document)")).await,
-            browser.ask(&format!("{DRAWN}({read})")).await,
+            browser
+                .eval(&format!("{SERIALIZE_DIAGRAMS}(document)"))
+                .await,
+            browser.eval(&format!("{SERIALIZE_DIAGRAMS}({read})")).await,
         ];
         assert_eq!(drawn.as_array().map(Vec::len), Some(3), "slide {state}");
         assert_eq!(drawn, written, "slide {state}");
@@ -57,7 +61,7 @@ role person, people
 ";
 
 /// Four messages between three people.
-const TOLD: &str = "\
+const CAUSAL_SCENE: &str = "\
 [scene.causal]
 slides = [0]
 protocol = \"causal\"
@@ -73,53 +77,53 @@ story = [
 
 /// With two values at each event, all events are drawn, the font stays legible, and the page does
 /// not scroll.
-async fn two_values(browser: &Browser) {
+async fn assert_two_values_per_event_fit(browser: &Browser) {
     let slides = format!("{HEADER}0\tA\tB\t1\t1\t1\t1\n");
     let name = format!("causal-{}", browser.engine.name);
-    let folder = built_with(&name, &slides, TOLD, &[("causal", CAUSAL)], &[]);
-    browser.open(&address(&folder, "index.html")).await;
+    let folder = build_with_protocols(&name, &slides, CAUSAL_SCENE, &[("causal", CAUSAL)], &[]);
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
-    browser.resize(1280, 720).await;
-    to_end(browser).await;
+    browser.resize_window(1280, 720).await;
+    seek_to_end(browser).await;
     browser
         .wait_for("document.querySelectorAll('.history.wide circle').length === 8")
         .await;
 
-    let values = browser.ask(VALUES).await;
+    let values = browser.eval(VALUES).await;
     let values = values.as_str().unwrap_or_default();
     assert!(values.ends_with("3, 2, 3 3"), "{values}");
     let letters = "((text) => parseFloat(getComputedStyle(text).fontSize) * \
                    text.getScreenCTM().a)(document.querySelector('.history.wide text'))";
-    let letters = browser.ask(letters).await;
+    let letters = browser.eval(letters).await;
     assert!(letters.as_f64() >= Some(18.0), "{letters} pixels");
     let scrolls = "document.scrollingElement.scrollHeight > innerHeight";
-    assert_eq!(browser.ask(scrolls).await, json!(false));
+    assert_eq!(browser.eval(scrolls).await, json!(false));
 }
 
 /// The lines grow with each sentence and each click, and an event keeps its place.
-pub async fn grow(browser: &mut Browser) {
-    let folder = lesson("clocks", browser.needs_listener());
-    browser.open(&address(&folder, "5.html")).await;
+pub async fn diagram_grows_with_the_run(browser: &mut Browser) {
+    let folder = lesson_output_dir("clocks", browser.needs_error_listener());
+    browser.open(&file_url(&folder, "5.html")).await;
     browser.wait_for_slide(5).await;
     let holds = |values: &str| format!("{VALUES} === '{values}'");
     assert_eq!(
-        browser.ask(VALUES).await,
+        browser.eval(VALUES).await,
         json!(""),
         "nothing has happened yet"
     );
-    browser.press("\u{E014}").await;
+    browser.press_keys("\u{E014}").await;
     browser.wait_for(&holds("1 2")).await;
     let place = "document.querySelector('.history.wide circle').getAttribute('cx')";
-    let first = browser.ask(place).await;
-    browser.press("\u{E014}").await;
+    let first = browser.eval(place).await;
+    browser.press_keys("\u{E014}").await;
     browser.wait_for(&holds("1 2 3")).await;
-    assert_eq!(browser.ask(place).await, first);
+    assert_eq!(browser.eval(place).await, first);
     // Going back takes events away again.
-    browser.press("\u{E012}").await;
+    browser.press_keys("\u{E012}").await;
     browser.wait_for(&holds("1 2")).await;
     browser.click("[data-do=reset]").await;
     browser.wait_for(&holds("")).await;
-    click(browser, "process 2").await;
+    click_actor(browser, "process 2").await;
     browser.wait_for(&holds("1 2")).await;
-    two_values(browser).await;
+    assert_two_values_per_event_fit(browser).await;
 }

@@ -52,7 +52,7 @@ mod watched;
 macro_rules! in_one_engine {
     ($module:ident, $engine:ident: $($(#[$ignore:meta])? $scenario:path => $name:ident),+ $(,)?) => {
         mod $module { $(#[test] $(#[$ignore])? fn $name() {
-            crate::engine::run(&crate::engine::$engine, crate::engine::Scripts::On, &$scenario);
+            crate::engine::run_scenario(&crate::engine::$engine, crate::engine::Scripts::On, &$scenario);
         })+ }
     };
 }
@@ -72,61 +72,61 @@ macro_rules! in_every_engine {
 }
 
 in_every_engine! {
-    crate::engine::mistakes_are_heard => mistakes_on_a_page_are_heard,
-    crate::walk::by_links_and_keys => the_deck_is_walked_by_links_and_keys,
-    crate::walk::flags => flags_hold_on_every_route,
-    crate::keys::all => every_key_of_the_help_works,
-    crate::keys::quick => keys_pressed_quickly_are_not_lost,
-    crate::keys::real => no_key_is_lost_in_full_screen,
-    crate::keys::in_a_window => no_key_is_lost_in_a_window,
-    crate::guesses::not_carried_over => a_guess_stays_on_its_slide,
-    crate::keys::full_screen => full_screen_stays_on_from_slide_to_slide,
-    crate::keys::theme => a_theme_is_remembered,
-    crate::drawing::nothing_overlaps => nothing_overlaps_in_any_cast,
-    crate::player::every_slide => every_slide_that_plays_plays_and_resets,
-    crate::player::what_slides_show => slides_show_what_they_say,
-    crate::player::endings => every_ending_is_a_click_away,
-    crate::player::links => a_link_is_the_moment,
-    crate::player::branches => a_click_in_the_past_begins_a_branch,
-    crate::player::leave_earlier => a_story_can_be_left_earlier,
-    crate::player::keys => a_run_needs_no_mouse,
-    crate::controls::losses => a_message_that_is_clicked_is_lost,
-    crate::controls::crashes => who_is_clicked_crashes_and_comes_back,
-    crate::faults::menus => what_can_be_done_besides_is_chosen_from_a_menu,
-    crate::values::free_play => a_table_follows_a_run_in_which_one_click_does_much,
-    crate::faults::choices => a_reader_chooses_what_an_actor_does_and_to_whom,
-    crate::faults::isolation => who_is_isolated_looks_it_until_it_is_healed,
-    crate::faults::stops => a_run_stops_where_it_breaks_a_claim_and_goes_on,
-    crate::controls::reasons => a_rule_says_why_it_ran,
-    crate::controls::knowledge => the_picture_shows_what_one_actor_knows,
-    crate::controls::moments => a_point_in_the_diagram_is_a_moment,
-    crate::controls::steps => going_on_plays_the_step_that_is_missing,
-    crate::frame::tabs => a_tab_goes_along,
-    crate::frame::the_present => the_present_is_marked_everywhere,
-    crate::frame::embedded => a_picture_stands_alone_in_another_page,
-    crate::frame::folded => a_slide_may_be_displayed_later,
-    crate::player::small_monkey => a_monkey_breaks_nothing,
-    crate::switches::all => a_line_is_struck_out_and_put_back,
-    crate::numbers::all => a_number_is_changed_and_its_result_is_shown,
-    crate::dares::sold_twice => a_seat_is_sold_twice_in_two_moves,
-    crate::dares::without_a_rule => without_a_rule_of_paxos_two_balances_differ,
-    crate::drawn::points => points_appear_one_by_one,
-    crate::guesses::chosen => a_guess_is_judged_when_the_story_has_ended,
-    crate::signs::all => signs_explain_themselves_and_long_lists_can_be_read,
+    crate::engine::page_errors_are_detected => mistakes_on_a_page_are_heard,
+    crate::walk::links_and_keys_reach_every_slide => the_deck_is_walked_by_links_and_keys,
+    crate::walk::disabled_navigation_is_refused => flags_hold_on_every_route,
+    crate::keys::every_key_in_the_help_works => every_key_of_the_help_works,
+    crate::keys::keys_pressed_while_loading_are_not_lost => keys_pressed_quickly_are_not_lost,
+    crate::keys::no_key_is_lost_in_full_screen => no_key_is_lost_in_full_screen,
+    crate::keys::keys_change_slides_without_a_page_load => no_key_is_lost_in_a_window,
+    crate::guesses::guess_stays_on_its_slide => a_guess_stays_on_its_slide,
+    crate::keys::full_screen_persists_across_slides => full_screen_stays_on_from_slide_to_slide,
+    crate::keys::theme_persists_across_pages => a_theme_is_remembered,
+    crate::drawing::no_texts_overlap_in_any_cast => nothing_overlaps_in_any_cast,
+    crate::player::every_interactive_slide_plays_and_resets => every_slide_that_plays_plays_and_resets,
+    crate::player::status_texts_match_the_run => slides_show_what_they_say,
+    crate::player::every_ending_links_to_a_run => every_ending_is_a_click_away,
+    crate::player::link_restores_the_moment => a_link_is_the_moment,
+    crate::player::click_in_the_past_starts_a_branch => a_click_in_the_past_begins_a_branch,
+    crate::player::story_can_be_left_at_an_earlier_time => a_story_can_be_left_earlier,
+    crate::player::run_works_without_a_mouse => a_run_needs_no_mouse,
+    crate::controls::click_drops_a_message => a_message_that_is_clicked_is_lost,
+    crate::controls::click_crashes_and_restarts_an_actor => who_is_clicked_crashes_and_comes_back,
+    crate::faults::fault_menu_works_by_mouse_keyboard_and_touch => what_can_be_done_besides_is_chosen_from_a_menu,
+    crate::values::value_table_follows_the_run => a_table_follows_a_run_in_which_one_click_does_much,
+    crate::faults::reader_chooses_an_action_and_its_target => a_reader_chooses_what_an_actor_does_and_to_whom,
+    crate::faults::isolated_actor_is_marked_until_healed => who_is_isolated_looks_it_until_it_is_healed,
+    crate::faults::run_pauses_at_a_violated_claim => a_run_stops_where_it_breaks_a_claim_and_goes_on,
+    crate::controls::why_shows_the_rule_that_ran => a_rule_says_why_it_ran,
+    crate::controls::actor_view_shows_only_its_knowledge => the_picture_shows_what_one_actor_knows,
+    crate::controls::diagram_click_seeks_and_history_restores_runs => a_point_in_the_diagram_is_a_moment,
+    crate::controls::next_plays_the_missing_step_first => going_on_plays_the_step_that_is_missing,
+    crate::frame::selected_tab_persists_across_slides => a_tab_goes_along,
+    crate::frame::current_step_is_marked_in_every_panel => the_present_is_marked_everywhere,
+    crate::frame::embedded_slide_shows_only_picture_and_controls => a_picture_stands_alone_in_another_page,
+    crate::frame::slide_works_in_an_initially_hidden_frame => a_slide_may_be_displayed_later,
+    crate::player::random_clicks_break_nothing => a_monkey_breaks_nothing,
+    crate::switches::line_can_be_struck_out_and_restored => a_line_is_struck_out_and_put_back,
+    crate::numbers::changing_a_number_updates_picture_and_result => a_number_is_changed_and_its_result_is_shown,
+    crate::dares::seat_is_sold_twice_in_two_moves => a_seat_is_sold_twice_in_two_moves,
+    crate::dares::paxos_breaks_only_without_a_rule => without_a_rule_of_paxos_two_balances_differ,
+    crate::drawn::points_appear_one_by_one => points_appear_one_by_one,
+    crate::guesses::guess_is_marked_when_the_story_ends => a_guess_is_judged_when_the_story_has_ended,
+    crate::signs::hint_appears_once_and_long_lists_have_a_tooltip => signs_explain_themselves_and_long_lists_can_be_read,
     #[ignore = "slow: tests/run full; Node has the same engine, and tests/contract.rs runs it"]
-    crate::player::foretold => the_page_plays_what_rust_plays,
-    crate::limits::markup => texts_are_words_and_never_markup,
-    crate::limits::keys_on_figures => a_key_on_a_figure_is_for_the_figure,
-    crate::limits::no_end => a_run_that_cannot_go_on_says_so,
-    crate::limits::refused_links => a_link_does_what_a_reader_could_do,
-    crate::talk::by_key => a_talk_begins_with_a_key,
-    crate::talk::foreign => a_talk_hears_nobody_else,
-    crate::talk::by_beats => a_talk_goes_on_by_beats,
-    crate::talk::recovers => a_talk_finds_its_way_back,
-    crate::talk::together => two_windows_of_a_talk_stay_together,
-    crate::talk::one_document => the_deck_is_one_document_too,
-    crate::talk::from_an_archive => an_archive_opens_anywhere,
-    crate::watch::follows => a_watched_page_follows_its_author,
+    crate::player::player_matches_the_reference_runs => the_page_plays_what_rust_plays,
+    crate::limits::texts_are_never_parsed_as_markup => texts_are_words_and_never_markup,
+    crate::limits::key_on_an_actor_affects_only_that_actor => a_key_on_a_figure_is_for_the_figure,
+    crate::limits::failing_or_endless_run_stops_with_a_message => a_run_that_cannot_go_on_says_so,
+    crate::limits::links_cannot_contain_forbidden_clicks => a_link_does_what_a_reader_could_do,
+    crate::talk::key_starts_a_talk => a_talk_begins_with_a_key,
+    crate::talk::talk_ignores_messages_from_other_pages => a_talk_hears_nobody_else,
+    crate::talk::keys_move_both_windows_by_one_beat => a_talk_goes_on_by_beats,
+    crate::talk::windows_recover_after_reload_and_close => a_talk_finds_its_way_back,
+    crate::talk::windows_stay_in_sync => two_windows_of_a_talk_stay_together,
+    crate::talk::single_file_deck_plays => the_deck_is_one_document_too,
+    crate::talk::unpacked_archive_plays_offline => an_archive_opens_anywhere,
+    crate::watch::page_reloads_after_a_save => a_watched_page_follows_its_author,
     crate::code_editor::highlights_diagnostics_and_completions => a_protocol_is_typed_with_help,
     crate::edit::edit_texts_in_place => a_text_is_corrected_where_it_stands,
     crate::edit::open_block_texts => a_text_of_several_blocks_opens_with_a_click,
@@ -138,126 +138,138 @@ in_every_engine! {
     crate::edit::edit_duplicate_sentence => one_of_two_equal_sentences_is_corrected,
     crate::edit::move_undo_and_redo_slide => slides_are_put_in_another_order,
     #[ignore = "slow: tests/run full"]
-    crate::studio::lesson => a_lesson_is_made_without_a_network,
+    crate::studio::creates_and_exports_a_lesson => a_lesson_is_made_without_a_network,
     #[ignore = "slow: tests/run full"]
-    crate::studio::records => a_story_is_recorded_without_a_network,
+    crate::studio::records_a_story_offline => a_story_is_recorded_without_a_network,
     #[ignore = "slow: tests/run full"]
-    crate::studio::broken_claim => the_run_that_breaks_a_claim_is_shown_without_a_network,
+    crate::studio::shows_a_counterexample_offline => the_run_that_breaks_a_claim_is_shown_without_a_network,
     #[ignore = "slow: tests/run full"]
-    crate::studio::foreign_scripts => the_studio_runs_no_script_of_a_lesson,
+    crate::studio::withholds_scripts_of_a_lesson => the_studio_runs_no_script_of_a_lesson,
     #[ignore = "slow: tests/run full"]
-    crate::studio::offline_addresses => the_studio_opens_offline_at_each_address,
+    crate::studio::opens_offline_at_each_address => the_studio_opens_offline_at_each_address,
     #[ignore = "slow: tests/run full"]
-    crate::studio::closed_lesson => the_address_of_a_closed_lesson_leads_back_to_it,
+    crate::studio::closed_lesson_links_back => the_address_of_a_closed_lesson_leads_back_to_it,
     #[ignore = "slow: tests/run full"]
-    crate::lessons::every_slide => every_lesson_plays,
-    crate::picture::plays => a_picture_plays_by_itself,
-    crate::lines::grow => lines_grow_with_the_run,
-    crate::lines::as_without_scripts => lines_end_as_without_scripts,
-    crate::rest::in_an_upright_window => messages_rest_on_their_own_lines_in_an_upright_window,
-    crate::rest::on_every_route => messages_rest_at_the_same_places_on_every_route,
-    crate::access::axe => axe_finds_nothing_in_light_and_dark,
+    crate::lessons::every_lesson_slide_plays_and_resets => every_lesson_plays,
+    crate::picture::svg_plays_every_sentence => a_picture_plays_by_itself,
+    crate::lines::diagram_grows_with_the_run => lines_grow_with_the_run,
+    crate::lines::final_diagram_equals_the_static_one => lines_end_as_without_scripts,
+    crate::rest::messages_rest_apart_in_an_upright_window => messages_rest_on_their_own_lines_in_an_upright_window,
+    crate::rest::resting_positions_do_not_depend_on_navigation => messages_rest_at_the_same_places_on_every_route,
+    crate::access::shipped_deck_passes_axe => axe_finds_nothing_in_light_and_dark,
 }
 
 mod without_scripts {
-    use crate::engine::{FIREFOX, Scripts, WEBKIT, WHOLE_CHROMIUM, run};
+    use crate::engine::{FIREFOX, FULL_CHROMIUM, Scripts, WEBKIT, run_scenario};
 
     #[test]
     fn chromium_reads_and_walks_the_deck() {
-        run(&WHOLE_CHROMIUM, Scripts::Off, &crate::walk::without_scripts);
+        run_scenario(
+            &FULL_CHROMIUM,
+            Scripts::Off,
+            &crate::walk::deck_works_without_scripts,
+        );
     }
 
     #[test]
     #[ignore = "slow: tests/run full"]
     fn firefox_reads_and_walks_the_deck() {
-        run(&FIREFOX, Scripts::Off, &crate::walk::without_scripts);
+        run_scenario(
+            &FIREFOX,
+            Scripts::Off,
+            &crate::walk::deck_works_without_scripts,
+        );
     }
 
     #[test]
     #[ignore = "slow: tests/run full"]
     fn webkit_reads_and_walks_the_deck() {
-        run(&WEBKIT, Scripts::Off, &crate::walk::without_scripts);
+        run_scenario(
+            &WEBKIT,
+            Scripts::Off,
+            &crate::walk::deck_works_without_scripts,
+        );
     }
 }
 
-in_one_engine! { in_a_window, WHOLE_CHROMIUM:
-    crate::motion::hidden => a_hidden_page_waits,
-    crate::motion::still => who_wants_no_motion_sees_arrows,
+in_one_engine! { in_a_window, FULL_CHROMIUM:
+    crate::motion::hidden_tab_pauses_the_run => a_hidden_page_waits,
+    crate::motion::reduced_motion_shows_arrows => who_wants_no_motion_sees_arrows,
 }
 
 in_one_engine! { in_chromium_only, CHROMIUM:
     #[ignore = "slow: tests/run full"]
-    crate::studio::folder => a_lesson_is_in_a_folder,
+    crate::studio::keeps_a_lesson_in_a_folder => a_lesson_is_in_a_folder,
     #[ignore = "slow: tests/run full"]
-    crate::studio::forced_reload => the_studio_survives_a_forced_reload,
+    crate::studio::survives_a_forced_reload => the_studio_survives_a_forced_reload,
     #[ignore = "slow: tests/run full"]
-    crate::studio::full_storage => a_copy_is_saved_when_the_storage_is_full,
+    crate::studio::saves_a_copy_with_full_storage => a_copy_is_saved_when_the_storage_is_full,
     #[ignore = "slow: tests/run full"]
-    crate::studio::forgotten_window => a_lesson_opens_again_beside_its_presenter_window,
+    crate::studio::reopens_beside_a_presenter_window => a_lesson_opens_again_beside_its_presenter_window,
     #[ignore = "slow: tests/run full"]
-    crate::studio::typed_text => the_studio_saves_typed_text_or_asks,
+    crate::studio::saves_typed_text_or_asks => the_studio_saves_typed_text_or_asks,
     #[ignore = "slow: tests/run full"]
-    crate::studio::refused_text => the_studio_does_not_drop_a_refused_text,
+    crate::studio::keeps_a_refused_text => the_studio_does_not_drop_a_refused_text,
     #[ignore = "slow: tests/run full"]
-    crate::studio::keyboard_focus => the_slide_in_the_studio_has_the_focus,
+    crate::studio::slide_keeps_keyboard_focus => the_slide_in_the_studio_has_the_focus,
     #[ignore = "slow: tests/run full"]
-    crate::studio::copied_lesson => the_studio_says_what_it_could_not_copy,
-    crate::changes::in_every_deck => no_sentence_is_false_after_any_change_in_any_deck,
-    crate::changes::with_weak_conditions => a_sentence_needs_no_conditions_to_stay_true,
-    crate::controls::restarts => a_restarted_actor_no_longer_looks_crashed,
-    crate::changes::in_the_steps => a_changed_rule_is_doubted_in_the_steps,
-    crate::changes::in_a_game => a_game_offers_to_leave_out_only_lines,
-    crate::keys::swipe => a_flick_goes_on_and_back,
-    crate::walk::one_request => a_page_asks_for_nothing_but_itself,
-    crate::motion::rest => nothing_runs_when_nothing_moves,
-    crate::drawn::still => a_still_picture_is_sharp,
-    crate::drawn::document => a_document_has_as_many_pages_as_were_chosen,
+    crate::studio::reports_files_left_out_of_a_copy => the_studio_says_what_it_could_not_copy,
+    crate::changes::no_change_makes_a_sentence_false => no_sentence_is_false_after_any_change_in_any_deck,
+    crate::changes::story_yields_although_its_conditions_hold => a_sentence_needs_no_conditions_to_stay_true,
+    crate::controls::restarted_actor_no_longer_looks_crashed => a_restarted_actor_no_longer_looks_crashed,
+    crate::changes::step_list_warns_about_a_changed_rule => a_changed_rule_is_doubted_in_the_steps,
+    crate::changes::dare_offers_to_remove_only_lines => a_game_offers_to_leave_out_only_lines,
+    crate::keys::swipes_go_forward_and_back => a_flick_goes_on_and_back,
+    crate::walk::each_page_makes_one_request => a_page_asks_for_nothing_but_itself,
+    crate::motion::idle_page_requests_no_timers => nothing_runs_when_nothing_moves,
+    crate::drawn::png_has_double_resolution => a_still_picture_is_sharp,
+    crate::drawn::pdf_has_the_chosen_pages_and_bookmarks => a_document_has_as_many_pages_as_were_chosen,
     #[ignore = "slow: tests/run full"]
-    crate::drawn::film => a_film_lasts_as_long_as_its_story,
-    crate::drawn::previews => a_preview_shows_the_whole_slide,
-    crate::picture::still => without_motion_a_picture_shows_all_sentences,
+    crate::drawn::gif_lasts_as_long_as_the_svg => a_film_lasts_as_long_as_its_story,
+    crate::drawn::link_preview_shows_the_whole_slide => a_preview_shows_the_whole_slide,
+    crate::picture::reduced_motion_shows_all_sentences => without_motion_a_picture_shows_all_sentences,
     #[ignore = "slow: tests/run full"]
-    crate::limits::storm => a_storm_of_messages_leaves_a_page_awake,
+    crate::limits::page_stays_responsive_in_a_message_storm => a_storm_of_messages_leaves_a_page_awake,
     #[ignore = "slow: tests/run full"]
-    crate::player::monkey => a_monkey_breaks_nothing_for_long,
-    crate::drawing::small_screens => nothing_is_cut_on_a_phone_or_at_double_zoom,
+    crate::player::random_clicks_leak_no_memory => a_monkey_breaks_nothing_for_long,
+    crate::drawing::pictures_fit_small_screens => nothing_is_cut_on_a_phone_or_at_double_zoom,
     #[ignore = "slow: tests/run full"]
-    crate::frame::stands_still => a_slide_stands_where_the_one_before_stood,
-    crate::frame::languages => every_language_has_its_place,
-    crate::frame::dialogs => a_dialog_opens_at_its_top,
-    crate::dares::shown => the_page_knows_the_fewest_moves,
-    crate::rest::after_each_sentence => messages_rest_on_their_own_lines,
-    crate::peers::around_a_table => nothing_covers_anything_around_a_table,
-    crate::peers::while_told => messages_hardly_ever_cover_a_text,
-    crate::peers::our_deck => nothing_covers_anything_in_our_deck,
-    crate::lessons::nothing_covered => nothing_covers_anything_in_any_lesson,
+    crate::frame::layout_is_the_same_on_every_slide => a_slide_stands_where_the_one_before_stood,
+    crate::frame::controls_fit_in_every_language => every_language_has_its_place,
+    crate::frame::dialog_opens_scrolled_to_its_top => a_dialog_opens_at_its_top,
+    crate::dares::solution_has_the_fewest_moves => the_page_knows_the_fewest_moves,
+    crate::rest::messages_rest_apart_after_each_sentence => messages_rest_on_their_own_lines,
+    crate::peers::peers_do_not_overlap_in_any_cast => nothing_covers_anything_around_a_table,
+    crate::peers::moving_messages_rarely_cover_a_text => messages_hardly_ever_cover_a_text,
+    crate::peers::nothing_overlaps_in_the_shipped_deck => nothing_covers_anything_in_our_deck,
+    crate::lessons::no_text_is_covered_in_any_lesson => nothing_covers_anything_in_any_lesson,
     #[ignore = "slow: tests/run full"]
-    crate::lessons::axe => axe_finds_nothing_in_any_lesson,
-    crate::lessons::front => a_page_leads_to_every_lesson,
-    crate::lessons::previews => a_click_on_a_picture_plays_it_there,
-    crate::lessons::next_lesson => after_a_lesson_comes_the_next_one,
-    crate::peers::long_values => a_long_value_stays_in_its_place,
-    crate::talk::stays_on => the_display_stays_on_in_full_screen,
-    crate::talk::searched => the_overview_has_the_words_of_every_slide,
-    crate::talk::alone => a_presenter_without_an_audience_sees_the_deck,
-    crate::talk::framed => a_slide_in_a_foreign_frame_is_silent,
-    crate::player::no_demo => a_slide_without_a_demo_offers_none,
-    crate::screens::every_window => the_sentence_and_the_picture_are_visible_together,
-    crate::ordinary::whole => ordinary_slides_are_whole_on_every_screen,
-    crate::ordinary::in_a_low_window => an_image_in_a_low_window_does_not_stop_the_page,
-    crate::ordinary::code_on_a_phone => code_fits_on_a_phone,
-    crate::ordinary::in_older_templates => ordinary_slides_are_whole_in_older_templates,
-    crate::pages::slides => slides_are_whole_on_every_screen,
-    crate::pages::windows => the_windows_of_a_talk_are_whole_on_every_screen,
-    crate::pages::others => every_other_page_is_whole_on_every_screen,
-    crate::pages::right_to_left => a_deck_in_hebrew_is_whole,
-    crate::pages::on_a_strict_host => a_page_without_its_style_can_be_read,
-    crate::older::readable => an_older_browser_shows_readable_colours_and_the_menu,
-    crate::older::in_a_contrast_theme => the_marks_of_a_story_are_seen_in_a_contrast_theme,
-    crate::pages::text_sizes => text_of_any_size_has_its_place,
-    crate::pages::handouts => as_many_slides_are_on_a_sheet_as_were_chosen,
-    crate::pages::printed => a_slide_is_printed_with_its_story,
-    crate::pages::photos => a_photo_on_a_handout_covers_nothing,
-    crate::pages::footed => the_line_on_every_slide_covers_nothing,
-    crate::pages::turned => a_turned_phone_shows_what_an_upright_one_does,
+    crate::lessons::every_lesson_passes_axe => axe_finds_nothing_in_any_lesson,
+    crate::lessons::front_page_links_to_every_lesson => a_page_leads_to_every_lesson,
+    crate::lessons::front_page_pictures_play_on_click => a_click_on_a_picture_plays_it_there,
+    crate::lessons::last_slide_leads_to_the_next_lesson => after_a_lesson_comes_the_next_one,
+    crate::peers::long_list_is_truncated_with_a_count => a_long_value_stays_in_its_place,
+    crate::talk::full_screen_holds_a_wake_lock => the_display_stays_on_in_full_screen,
+    crate::talk::overview_search_finds_captions_and_stories => the_overview_has_the_words_of_every_slide,
+    crate::talk::presenter_window_works_without_an_audience => a_presenter_without_an_audience_sees_the_deck,
+    crate::talk::slide_ignores_a_foreign_parent_frame => a_slide_in_a_foreign_frame_is_silent,
+    crate::player::play_is_disabled_without_a_demo => a_slide_without_a_demo_offers_none,
+    crate::screens::sentence_and_picture_are_visible_in_every_window => the_sentence_and_the_picture_are_visible_together,
+    crate::ordinary::ordinary_slides_fit_every_screen => ordinary_slides_are_whole_on_every_screen,
+    crate::ordinary::page_works_in_a_window_too_low_for_its_image => an_image_in_a_low_window_does_not_stop_the_page,
+    crate::ordinary::code_shrinks_to_fit_a_phone => code_fits_on_a_phone,
+    crate::ordinary::slides_fit_with_an_older_template => ordinary_slides_are_whole_in_older_templates,
+    crate::pages::slides_fit_every_screen => slides_are_whole_on_every_screen,
+    crate::pages::talk_windows_fit_every_screen => the_windows_of_a_talk_are_whole_on_every_screen,
+    crate::pages::other_pages_fit_every_screen => every_other_page_is_whole_on_every_screen,
+    crate::pages::right_to_left_deck_fits => a_deck_in_hebrew_is_whole,
+    crate::pages::pages_are_readable_with_styles_blocked => a_page_without_its_style_can_be_read,
+    crate::older::colours_and_menu_work_in_an_older_browser => an_older_browser_shows_readable_colours_and_the_menu,
+    crate::older::beat_marks_are_visible_with_forced_colours => the_marks_of_a_story_are_seen_in_a_contrast_theme,
+    crate::pages::slides_fit_with_any_text_size => text_of_any_size_has_its_place,
+    crate::pages::handout_has_the_chosen_slides_per_sheet => as_many_slides_are_on_a_sheet_as_were_chosen,
+    crate::pages::slide_is_printed_with_its_story => a_slide_is_printed_with_its_story,
+    crate::pages::photos_on_handouts_cover_nothing => a_photo_on_a_handout_covers_nothing,
+    crate::pages::footer_covers_nothing => the_line_on_every_slide_covers_nothing,
+    crate::pages::rotating_a_phone_equals_reloading => a_turned_phone_shows_what_an_upright_one_does,
 }

@@ -2,13 +2,13 @@
 //! a still picture with arrows.
 
 use crate::engine::Browser;
-use crate::player::{click, from_menu, open, open_large, to_end};
+use crate::player::{click_actor, click_menu_item, open_large_slide, open_slide, seek_to_end};
 use serde_json::{Value, json};
 use std::time::Duration;
 
 /// Counts the animation frames and timers that a page requests from now on, and records when it is
 /// hidden and shown again.
-const WATCHED: &str = "(() => { window.asked = 0; window.hidden = [];
+const INSTRUMENT_TIMERS: &str = "(() => { window.asked = 0; window.hidden = [];
     for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval']) {
         const real = window[name];
         window[name] = (...all) => { asked++; return real(...all); };
@@ -19,7 +19,7 @@ const WATCHED: &str = "(() => { window.asked = 0; window.hidden = [];
 
 /// Pauses a run a tenth of a second after it has begun. A click from the driver could come too
 /// late, after a short run has already ended.
-const PAUSED_SOON: &str = "(() => {
+const PAUSE_SOON: &str = "(() => {
     const stage = document.querySelector('.stage');
     new MutationObserver((_, observer) => {
         if (!(stage.dataset.time > 100)) return;
@@ -29,40 +29,52 @@ const PAUSED_SOON: &str = "(() => {
     }).observe(stage, { attributes: true, attributeFilter: ['data-time'] });
 })()";
 
-const MESSAGES: &str = "[...document.querySelectorAll('[data-message]')]\
+const MESSAGE_POSITIONS: &str = "[...document.querySelectorAll('[data-message]')]\
     .map((message) => message.getAttribute('transform')).join()";
 
 /// Counts the animation frames and timers that the page requests in one second.
-async fn asks(browser: &Browser) -> Value {
+async fn count_timer_requests(browser: &Browser) -> Value {
     // A click is saved to the address with a delay, so we wait for that first.
-    browser.pause(500).await;
+    browser.sleep_in_page(500).await;
     // The page also counts our own timer, so it starts counting after that.
     let count = "new Promise((done) => { setTimeout(() => done(asked), 1000); asked = 0; })";
-    browser.ask(count).await
+    browser.eval(count).await
 }
 
 /// The page does no work when nothing moves: before a run, during a pause, and at the end.
-pub async fn rest(browser: &mut Browser) {
+pub async fn idle_page_requests_no_timers(browser: &mut Browser) {
     for state in [5, 22] {
-        open(browser, state, "").await;
-        browser.ask(WATCHED).await;
-        assert_eq!(asks(browser).await, json!(0), "slide {state} as it opened");
-        browser.ask(PAUSED_SOON).await;
-        click(browser, "client 1").await;
+        open_slide(browser, state, "").await;
+        browser.eval(INSTRUMENT_TIMERS).await;
+        assert_eq!(
+            count_timer_requests(browser).await,
+            json!(0),
+            "slide {state} as it opened"
+        );
+        browser.eval(PAUSE_SOON).await;
+        click_actor(browser, "client 1").await;
         browser.wait_for("window.paused").await;
         assert!(
-            browser.ask("asked").await.as_u64() > Some(0),
+            browser.eval("asked").await.as_u64() > Some(0),
             "slide {state} moves"
         );
-        assert_eq!(asks(browser).await, json!(0), "slide {state} in a pause");
-        to_end(browser).await;
-        assert_eq!(asks(browser).await, json!(0), "slide {state} at the end");
+        assert_eq!(
+            count_timer_requests(browser).await,
+            json!(0),
+            "slide {state} in a pause"
+        );
+        seek_to_end(browser).await;
+        assert_eq!(
+            count_timer_requests(browser).await,
+            json!(0),
+            "slide {state} at the end"
+        );
     }
 }
 
 /// Hides the tab for a while. The run must pause, and then continue where it was.
-async fn hide(browser: &Browser) {
-    browser.ask(WATCHED).await;
+async fn assert_run_pauses_while_hidden(browser: &Browser) {
+    browser.eval(INSTRUMENT_TIMERS).await;
     let slide = browser.client.window().await.expect("there is a window");
     let other = browser
         .client
@@ -87,7 +99,7 @@ async fn hide(browser: &Browser) {
         .await
         .expect("it is still there");
     browser.wait_for("hidden.length === 2").await;
-    let hidden = browser.ask("hidden").await;
+    let hidden = browser.eval("hidden").await;
     let (from, to) = (&hidden[0], &hidden[1]);
     assert_eq!((&from[0], &to[0]), (&json!(true), &json!(false)));
     assert_eq!(from[1], to[1], "the time of the run, in milliseconds");
@@ -105,45 +117,51 @@ async fn hide(browser: &Browser) {
 }
 
 /// A run pauses while its tab is hidden.
-pub async fn hidden(browser: &mut Browser) {
-    open_large(browser, 23, "").await;
-    click(browser, "client 1").await;
+pub async fn hidden_tab_pauses_the_run(browser: &mut Browser) {
+    open_large_slide(browser, 23, "").await;
+    click_actor(browser, "client 1").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
-    hide(browser).await;
+    assert_run_pauses_while_hidden(browser).await;
 }
 
 /// With reduced motion, every event is a still picture in which messages are arrows.
-pub async fn still(browser: &mut Browser) {
+pub async fn reduced_motion_shows_arrows(browser: &mut Browser) {
     let wish = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-    browser.tell_page("Emulation.setEmulatedMedia", wish).await;
+    browser
+        .send_cdp_command("Emulation.setEmulatedMedia", wish)
+        .await;
     let arrows = "[...document.querySelectorAll('.arrow')]\
         .filter((path) => path.getBBox().width > 50).length";
-    open(browser, 1, "").await;
+    open_slide(browser, 1, "").await;
     browser.click("nav a[rel=next]").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving === '0'")
         .await;
     // The answer that has arrived.
     browser.wait_for(&format!("{arrows} === 1")).await;
-    open(browser, 5, "").await;
-    click(browser, "client 1").await;
-    let before = browser.ask(MESSAGES).await;
+    open_slide(browser, 5, "").await;
+    click_actor(browser, "client 1").await;
+    let before = browser.eval(MESSAGE_POSITIONS).await;
     let time = browser
-        .ask("document.querySelector('.stage').dataset.time")
+        .eval("document.querySelector('.stage').dataset.time")
         .await;
     assert_eq!(time, json!("1"), "what was clicked is seen first");
     assert_eq!(
-        browser.ask(arrows).await,
+        browser.eval(arrows).await,
         json!(3),
         "a request to each of three replicas"
     );
-    browser.pause(500).await;
-    assert_eq!(browser.ask(MESSAGES).await, before, "nothing flies");
-    hide(browser).await;
-    from_menu(browser, "speed").await;
-    from_menu(browser, "speed").await;
+    browser.sleep_in_page(500).await;
+    assert_eq!(
+        browser.eval(MESSAGE_POSITIONS).await,
+        before,
+        "nothing flies"
+    );
+    assert_run_pauses_while_hidden(browser).await;
+    click_menu_item(browser, "speed").await;
+    click_menu_item(browser, "speed").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving === '0'")
         .await;

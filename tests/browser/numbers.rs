@@ -2,12 +2,12 @@
 //! search result follow.
 
 use crate::access;
-use crate::deck::{lesson, slide};
+use crate::deck::{lesson_output_dir, slide_url};
 use crate::engine::Browser;
 use serde_json::json;
 
 /// How many actors there are, the chosen numbers, and the result.
-const SEEN: &str = "[document.querySelectorAll('[data-actor]').length, \
+const NUMBERS_AND_RESULT: &str = "[document.querySelectorAll('[data-actor]').length, \
     ...[...document.querySelectorAll('.numbers :checked')].map((one) => one.value), \
     document.querySelector('.turned').checkVisibility() && \
     document.querySelector('.turned output').textContent[0]].join()";
@@ -15,12 +15,15 @@ const SEEN: &str = "[document.querySelectorAll('[data-actor]').length, \
 /// On a slide with a question, the numbers are hidden until its story ends. Then they can be
 /// changed by keyboard and mouse, and a counterexample can be played. A link restores the numbers,
 /// and Reset returns to the author's.
-pub async fn all(browser: &mut Browser) {
-    let page = slide(&lesson("quorums", browser.needs_listener()), 6);
+pub async fn changing_a_number_updates_picture_and_result(browser: &mut Browser) {
+    let page = slide_url(
+        &lesson_output_dir("quorums", browser.needs_error_listener()),
+        6,
+    );
     browser.open(&page).await;
     browser.wait_for_slide(6).await;
     let is_visible = "getComputedStyle(document.querySelector('.numbers')).visibility";
-    assert_eq!(browser.ask(is_visible).await, json!("hidden"));
+    assert_eq!(browser.eval(is_visible).await, json!("hidden"));
 
     browser.open("about:blank").await;
     browser.open(&format!("{page}#beat=6")).await;
@@ -28,22 +31,29 @@ pub async fn all(browser: &mut Browser) {
     browser
         .wait_for(&format!("{is_visible} === 'visible'"))
         .await;
-    assert_eq!(browser.ask(SEEN).await, json!("6,5,4,2,false"));
+    assert_eq!(
+        browser.eval(NUMBERS_AND_RESULT).await,
+        json!("6,5,4,2,false")
+    );
 
     // ← selects the previous value.
     let focus = "(document.querySelector('.numbers :checked').focus(), true)";
-    browser.ask(focus).await;
-    browser.press("\u{E012}").await;
-    browser.wait_for(&format!("{SEEN} === '5,4,4,2,✓'")).await;
+    browser.eval(focus).await;
+    browser.press_keys("\u{E012}").await;
+    browser
+        .wait_for(&format!("{NUMBERS_AND_RESULT} === '5,4,4,2,✓'"))
+        .await;
     browser.click(".numbers [value='2']").await;
-    browser.wait_for(&format!("{SEEN} === '5,4,2,2,✕'")).await;
-    assert_eq!(access::findings_with(browser).await, json!([]));
+    browser
+        .wait_for(&format!("{NUMBERS_AND_RESULT} === '5,4,2,2,✕'"))
+        .await;
+    assert_eq!(access::load_and_run_axe(browser).await, json!([]));
 
     // On paper, the slide is as it is written.
     let printed = "(dispatchEvent(new Event('beforeprint')), \
         !!document.querySelector('.printed > .sheet > h1'))";
-    assert_eq!(browser.ask(printed).await, json!(true));
-    browser.ask("dispatchEvent(new Event('afterprint'))").await;
+    assert_eq!(browser.eval(printed).await, json!(true));
+    browser.eval("dispatchEvent(new Event('afterprint'))").await;
 
     browser.click(".turned button").await;
     browser
@@ -52,12 +62,16 @@ pub async fn all(browser: &mut Browser) {
     let forward = "(document.querySelector('[data-do=forward]').click(), /^✕ /.test(document.querySelector('[role=status]').textContent))";
     browser.wait_for(forward).await;
     browser.wait_for("/N4-2-2_/.test(location.hash)").await;
-    let address = browser.ask("location.href").await;
+    let address = browser.eval("location.href").await;
 
     browser.click("[data-do=reset]").await;
-    browser.wait_for(&format!("{SEEN} === '6,5,4,2,✓'")).await;
+    browser
+        .wait_for(&format!("{NUMBERS_AND_RESULT} === '6,5,4,2,✓'"))
+        .await;
     browser.open("about:blank").await;
     browser.open(address.as_str().unwrap_or_default()).await;
     browser.wait_for_slide(6).await;
-    browser.wait_for(&format!("{SEEN} === '5,4,2,2,✕'")).await;
+    browser
+        .wait_for(&format!("{NUMBERS_AND_RESULT} === '5,4,2,2,✕'"))
+        .await;
 }

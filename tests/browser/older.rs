@@ -2,7 +2,7 @@
 //! simulated by renaming newer features in the page, so that today's does not recognise them
 //! either.
 
-use crate::deck::{HEADER, built_with};
+use crate::deck::{HEADER, build_with_protocols};
 use crate::engine::Browser;
 use fantoccini::key::Key;
 use serde_json::json;
@@ -10,7 +10,7 @@ use std::fs;
 use std::path::PathBuf;
 
 /// Features that older browsers lack, each with a meaningless replacement.
-const LACKING: [(&str, &str); 4] = [
+const NEWER_FEATURES: [(&str, &str); 4] = [
     ("light-dark(", "unknown-dark("),
     ("color-mix(", "unknown-mix("),
     ("popover", "unknownover"),
@@ -18,19 +18,19 @@ const LACKING: [(&str, &str); 4] = [
 ];
 
 /// Builds a deck whose second slide plays a protocol.
-fn deck(name: &str) -> PathBuf {
+fn build_demo_deck(name: &str) -> PathBuf {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
     let scenes = "[scene.pays]\nslides = [1]\nprotocol = \"single\"\n\
         cast = { client = 1, server = 1 }\ndemo = [\"client 1\"]\n";
     let protocol = include_str!("../../content/protocols/single.protocol");
-    built_with(name, &slides, scenes, &[("single", protocol)], &[])
+    build_with_protocols(name, &slides, scenes, &[("single", protocol)], &[])
 }
 
 /// The colours are readable, and the menu opens and closes.
-pub async fn readable(browser: &mut Browser) {
-    let folder = deck("older");
+pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
+    let folder = build_demo_deck("older");
     let mut text = fs::read_to_string(folder.join("1.html")).expect("it was built");
-    for (new, unknown) in LACKING {
+    for (new, unknown) in NEWER_FEATURES {
         assert!(
             text.contains(new),
             "the page does without {new}, so nobody lacks it"
@@ -62,27 +62,37 @@ pub async fn readable(browser: &mut Browser) {
             "rgb(29, 32, 38),rgb(130, 177, 255),rgb(20, 22, 26),rgb(236, 234, 228)",
         ),
     ] {
-        assert_eq!(browser.ask(&fills(theme)).await, json!(expected), "{theme}");
+        assert_eq!(
+            browser.eval(&fills(theme)).await,
+            json!(expected),
+            "{theme}"
+        );
     }
     let is_open = "document.querySelector('#menu').getClientRects().length > 0";
-    assert_eq!(browser.ask(is_open).await, json!(false));
+    assert_eq!(browser.eval(is_open).await, json!(false));
     browser.click("[unknownovertarget]").await;
-    assert_eq!(browser.ask(is_open).await, json!(true));
-    browser.press(&char::from(Key::Escape).to_string()).await;
-    assert_eq!(browser.ask(is_open).await, json!(false), "Escape closes it");
+    assert_eq!(browser.eval(is_open).await, json!(true));
+    browser
+        .press_keys(&char::from(Key::Escape).to_string())
+        .await;
+    assert_eq!(
+        browser.eval(is_open).await,
+        json!(false),
+        "Escape closes it"
+    );
 }
 
 /// In a contrast theme of Windows, browsers leave out most backgrounds, but not the marks that show
 /// how far a story is.
-pub async fn in_a_contrast_theme(browser: &mut Browser) {
+pub async fn beat_marks_are_visible_with_forced_colours(browser: &mut Browser) {
     let forced = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
     browser
-        .tell_page("Emulation.setEmulatedMedia", forced)
+        .send_cdp_command("Emulation.setEmulatedMedia", forced)
         .await;
     browser
         .open(&format!(
             "file://{}",
-            deck("contrast").join("1.html").display()
+            build_demo_deck("contrast").join("1.html").display()
         ))
         .await;
     browser
@@ -91,7 +101,7 @@ pub async fn in_a_contrast_theme(browser: &mut Browser) {
     let colours = "new Set(getComputedStyle(document.querySelector('.scrubber')).backgroundImage
         .match(/rgba?[^)]*/g)).size";
     assert!(
-        browser.ask(colours).await.as_u64() > Some(1),
+        browser.eval(colours).await.as_u64() > Some(1),
         "the marks have different colours"
     );
 }

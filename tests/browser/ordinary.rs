@@ -1,7 +1,7 @@
 //! Tests the layout of slides without a scene, as in any lecture: texts, images, tables, code and
 //! formulas in every combination.
 
-use crate::deck::{address, built, root};
+use crate::deck::{build_test_deck, file_url, repository_root};
 use crate::engine::Browser;
 use serde_json::json;
 use std::fs;
@@ -19,68 +19,68 @@ const POINTS: &str = "- The first point<br>- The second<br>- The third";
 const CODE: &str = "```<br>ask all<br>    wait for a majority<br>tell all<br>```";
 
 /// Lists the layout problems of the open slide.
-const FAULTS: &str = include_str!("ordinary.js");
+const LAYOUT_PROBLEMS: &str = include_str!("ordinary.js");
 
 /// A window may be too low for any image, such as that of a hidden frame. The page still works.
-pub async fn in_a_low_window(browser: &mut Browser) {
-    let content = root().join("target/browser-tests/low/content");
+pub async fn page_works_in_a_window_too_low_for_its_image(browser: &mut Browser) {
+    let content = repository_root().join("target/browser-tests/low/content");
     fs::create_dir_all(&content).expect("target can be written");
     let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='40' height='30'/>";
     fs::write(content.join("a.svg"), drawing).expect("target can be written");
-    let folder = built("low", "title\tsubtitle\nA\tB\nC\t![a](a.svg)\n", "");
-    browser.set_screen(300, 60).await;
-    browser.open(&address(&folder, "2.html")).await;
+    let folder = build_test_deck("low", "title\tsubtitle\nA\tB\nC\t![a](a.svg)\n", "");
+    browser.set_viewport(300, 60).await;
+    browser.open(&file_url(&folder, "2.html")).await;
     browser
         .wait_for("document.querySelector('main').style.getPropertyValue('--size') === '0px'")
         .await;
 }
 
 /// Lines of code that are a little too long get smaller letters, and never larger ones.
-pub async fn code_on_a_phone(browser: &mut Browser) {
+pub async fn code_shrinks_to_fit_a_phone(browser: &mut Browser) {
     let lengths = [24, 28, 32, 36, 40];
     let slides = lengths.map(|length| format!("Code\t```<br>{}<br>```\n", "x".repeat(length)));
-    let folder = built(
+    let folder = build_test_deck(
         "code",
         &format!("title\tsubtitle\nA\tB\n{}", slides.concat()),
         "",
     );
-    browser.set_screen(320, 568).await;
+    browser.set_viewport(320, 568).await;
 
     for (nth, length) in lengths.iter().enumerate() {
         let page = format!("{}.html", nth + 2);
-        browser.open(&address(&folder, &page)).await;
+        browser.open(&file_url(&folder, &page)).await;
         browser
             .wait_for("document.documentElement.dataset.ready === ''")
             .await;
-        let width = browser.ask("document.documentElement.scrollWidth").await;
+        let width = browser.eval("document.documentElement.scrollWidth").await;
         assert_eq!(width, json!(320), "{length} letters");
     }
 }
 
 /// Templates that authors have copied from earlier versions lack the class `plain` on such slides.
-pub async fn in_older_templates(browser: &mut Browser) {
+pub async fn slides_fit_with_an_older_template(browser: &mut Browser) {
     let template = include_str!("../../templates/page.html");
     let older = template.replace("{% if slide.plain %} plain", "{% if slide.plain %}");
     assert_ne!(older, template);
-    let templates = root().join("target/browser-tests/older-template/templates");
+    let templates = repository_root().join("target/browser-tests/older-template/templates");
     fs::create_dir_all(&templates).expect("target can be written");
     fs::write(templates.join("page.html"), older).expect("target can be written");
 
     let slides = format!("title\tsubtitle\nA lecture\tIts subtitle\nPoints\t{POINTS}\n");
-    let folder = built("older-template", &slides, "");
-    browser.set_screen(1280, 720).await;
-    browser.open(&address(&folder, "2.html")).await;
+    let folder = build_test_deck("older-template", &slides, "");
+    browser.set_viewport(1280, 720).await;
+    browser.open(&file_url(&folder, "2.html")).await;
     browser
         .wait_for("document.documentElement.dataset.ready === ''")
         .await;
-    assert_eq!(browser.ask(FAULTS).await, json!([]));
+    assert_eq!(browser.eval(LAYOUT_PROBLEMS).await, json!([]));
     let controls = "document.querySelector('.controls').getBoundingClientRect().bottom";
-    assert_eq!(browser.ask(controls).await, json!(720));
+    assert_eq!(browser.eval(controls).await, json!(720));
 }
 
 /// Nothing covers anything, and nothing is cut off, whatever is on a slide and in whatever window.
-pub async fn whole(browser: &mut Browser) {
-    let content = root().join("target/browser-tests/ordinary/content");
+pub async fn ordinary_slides_fit_every_screen(browser: &mut Browser) {
+    let content = repository_root().join("target/browser-tests/ordinary/content");
     fs::create_dir_all(&content).expect("target can be written");
     for (name, width, height) in [("wide", 900, 200), ("tall", 200, 400), ("net", 640, 400)] {
         let drawing = format!(
@@ -112,22 +112,22 @@ pub async fn whole(browser: &mut Browser) {
     for text in &texts {
         slides += &format!("A slide\t\t{text}\nA slide\t{long}\t{text}\n");
     }
-    let folder = built("ordinary", &slides, "");
+    let folder = build_test_deck("ordinary", &slides, "");
 
     let mut faults = Vec::new();
     for (width, height) in SCREENS {
-        browser.set_screen(width, height).await;
+        browser.set_viewport(width, height).await;
         for nth in 1..=2 * texts.len() {
             let page = if nth == 1 {
                 "index.html".to_string()
             } else {
                 format!("{nth}.html")
             };
-            browser.open(&address(&folder, &page)).await;
+            browser.open(&file_url(&folder, &page)).await;
             browser
                 .wait_for("document.documentElement.dataset.ready === ''")
                 .await;
-            let found = browser.ask(FAULTS).await;
+            let found = browser.eval(LAYOUT_PROBLEMS).await;
             if found != json!([]) {
                 faults.push(format!("{page} at {width}×{height}: {found}"));
             }

@@ -3,9 +3,12 @@
 //!
 //! Each page is loaded once and then resized to every screen.
 
-use crate::deck::{HEADER, address, built_as, built_with, root, site, sized};
+use crate::deck::{
+    HEADER, build_lesson_site, build_with_protocols, build_with_settings, build_with_text_size,
+    file_url, repository_root,
+};
 use crate::engine::Browser;
-use crate::player::{click_on, open, open_large, show};
+use crate::player::{click_element, open_large_slide, open_slide, select_tab};
 use crate::talk::open_presenter;
 use fantoccini::Locator;
 use fantoccini::key::Key;
@@ -15,7 +18,7 @@ use std::fs;
 use std::path::PathBuf;
 
 /// Lists the problems of a page. The file describes the arguments.
-const LOOK: &str = include_str!("look.js");
+const INSPECT_LAYOUT: &str = include_str!("look.js");
 
 /// Computers, projectors, and a phone in both orientations.
 const SCREENS: [(u32, u32); 6] = [
@@ -29,85 +32,87 @@ const SCREENS: [(u32, u32); 6] = [
 
 /// The layout requirements for a page.
 #[derive(Clone, Copy)]
-struct Asked {
+struct LayoutRequirements {
     /// The selector of the main content.
-    main: &'static str,
+    main_selector: &'static str,
     /// The minimum fractions of the window's width and height that it takes up, on computers and on
     /// phones.
-    fills: [(f64, f64); 2],
+    min_fill: [(f64, f64); 2],
     /// The directions in which the page may scroll, on computers and on phones.
-    scrolls: [&'static str; 2],
+    scroll_axes: [&'static str; 2],
     /// The minimum font size in pixels, on computers and on phones.
-    letters: [f64; 2],
+    min_font_px: [f64; 2],
 }
 
-const SLIDE: Asked = Asked {
-    main: ".stage",
+const SLIDE: LayoutRequirements = LayoutRequirements {
+    main_selector: ".stage",
     // Where a slide is as high as it is wide, the answers to a question take some of its width.
-    fills: [(0.75, 0.44), (0.5, 0.25)],
-    scrolls: ["", "y"],
+    min_fill: [(0.75, 0.44), (0.5, 0.25)],
+    scroll_axes: ["", "y"],
     // A phone held sideways shows even the largest picture completely. It is there for an overview,
     // not for reading.
-    letters: [9.5, 5.0],
+    min_font_px: [9.5, 5.0],
 };
 /// On the cover, the title is next to the picture.
-const COVER: Asked = Asked {
-    fills: [(0.48, 0.22), (0.48, 0.2)],
+const COVER: LayoutRequirements = LayoutRequirements {
+    min_fill: [(0.48, 0.22), (0.48, 0.2)],
     ..SLIDE
 };
 /// With the Explore panel next to the picture.
-const EXPLORED: Asked = Asked {
-    fills: [(0.49, 0.26), (0.5, 0.2)],
-    letters: [8.5, 3.5],
+const EXPLORED: LayoutRequirements = LayoutRequirements {
+    min_fill: [(0.49, 0.26), (0.5, 0.2)],
+    min_font_px: [8.5, 3.5],
     ..SLIDE
 };
-const EMBEDDED: Asked = Asked {
-    fills: [(0.9, 0.44), (0.5, 0.3)],
+const EMBEDDED: LayoutRequirements = LayoutRequirements {
+    min_fill: [(0.9, 0.44), (0.5, 0.3)],
     ..SLIDE
 };
-const AUDIENCE: Asked = Asked {
-    main: "#slide",
-    fills: [(1.0, 1.0); 2],
-    scrolls: [""; 2],
-    letters: [10.0; 2],
+const AUDIENCE: LayoutRequirements = LayoutRequirements {
+    main_selector: "#slide",
+    min_fill: [(1.0, 1.0); 2],
+    scroll_axes: [""; 2],
+    min_font_px: [10.0; 2],
 };
-const PRESENTER: Asked = Asked {
-    main: ".desk main",
-    fills: [(0.55, 0.4), (0.4, 0.2)],
-    scrolls: ["", "y"],
-    letters: [10.0; 2],
+const PRESENTER: LayoutRequirements = LayoutRequirements {
+    main_selector: ".desk main",
+    min_fill: [(0.55, 0.4), (0.4, 0.2)],
+    scroll_axes: ["", "y"],
+    min_font_px: [10.0; 2],
 };
-const OVERVIEW: Asked = Asked {
-    main: "ol",
-    fills: [(0.8, 0.6); 2],
-    scrolls: ["y"; 2],
-    letters: [10.0; 2],
+const OVERVIEW: LayoutRequirements = LayoutRequirements {
+    main_selector: "ol",
+    min_fill: [(0.8, 0.6); 2],
+    scroll_axes: ["y"; 2],
+    min_font_px: [10.0; 2],
 };
 /// Slides and their stories are as wide as upright paper.
-const PAPER: Asked = Asked {
-    main: "main",
-    fills: [(0.5, 1.0), (0.9, 1.0)],
-    scrolls: ["y"; 2],
-    letters: [5.0; 2],
+const PAPER: LayoutRequirements = LayoutRequirements {
+    main_selector: "main",
+    min_fill: [(0.5, 1.0), (0.9, 1.0)],
+    scroll_axes: ["y"; 2],
+    min_font_px: [5.0; 2],
 };
 
 /// Returns the layout problems of the open page on these screens.
-async fn faults(
+async fn find_layout_problems(
     browser: &Browser,
     name: &str,
-    requirements: Asked,
+    requirements: LayoutRequirements,
     screens: &[(u32, u32)],
 ) -> Vec<String> {
     let mut problems = Vec::new();
     for (width, height) in screens.iter().copied() {
-        browser.set_screen(width, height).await;
+        browser.set_viewport(width, height).await;
         let on_phone = usize::from(width < 1000);
         let requirements = json!({
-            "fills": { requirements.main: requirements.fills[on_phone] },
-            "scrolls": requirements.scrolls[on_phone],
-            "letters": requirements.letters[on_phone],
+            "fills": { requirements.main_selector: requirements.min_fill[on_phone] },
+            "scrolls": requirements.scroll_axes[on_phone],
+            "letters": requirements.min_font_px[on_phone],
         });
-        let found = browser.ask(&format!("({LOOK})({requirements})")).await;
+        let found = browser
+            .eval(&format!("({INSPECT_LAYOUT})({requirements})"))
+            .await;
         let found = found
             .as_array()
             .unwrap_or_else(|| panic!("{name}: no answer but {found}"));
@@ -117,80 +122,84 @@ async fn faults(
     problems
 }
 
-async fn assert_whole(browser: &Browser, name: &str, requirements: Asked) {
-    assert_whole_on(&SCREENS, browser, name, requirements).await;
+async fn assert_layout(browser: &Browser, name: &str, requirements: LayoutRequirements) {
+    assert_layout_on_screens(&SCREENS, browser, name, requirements).await;
 }
 
-async fn assert_whole_on(
+async fn assert_layout_on_screens(
     screens: &[(u32, u32)],
     browser: &Browser,
     name: &str,
-    requirements: Asked,
+    requirements: LayoutRequirements,
 ) {
-    let faults = faults(browser, name, requirements, screens).await;
+    let faults = find_layout_problems(browser, name, requirements, screens).await;
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
 /// Slides at rest, with each panel open, and in the middle of a run.
-pub async fn slides(browser: &mut Browser) {
+pub async fn slides_fit_every_screen(browser: &mut Browser) {
     for (page, asked) in [("index.html", COVER), ("5.html", SLIDE), ("13.html", SLIDE)] {
-        browser.open(&address(browser.deck(), page)).await;
+        browser
+            .open(&file_url(browser.shipped_deck_dir(), page))
+            .await;
         browser
             .wait_for("document.documentElement.hasAttribute('data-ready')")
             .await;
-        assert_whole(browser, page, asked).await;
+        assert_layout(browser, page, asked).await;
     }
-    open(browser, 23, "").await;
+    open_slide(browser, 23, "").await;
     for tab in ["more", "steps", "lanes", "code"] {
-        show(browser, tab).await;
-        assert_whole(browser, &format!("23.html with its {tab}"), EXPLORED).await;
+        select_tab(browser, tab).await;
+        assert_layout(browser, &format!("23.html with its {tab}"), EXPLORED).await;
     }
-    open_large(browser, 22, "").await;
-    show(browser, "endings").await;
-    assert_whole(browser, "22.html with its endings", EXPLORED).await;
-    open_large(browser, 23, "#run=1/0a0.400a1/900").await;
-    click_on(browser, "document.querySelector('[data-do=explore]')").await;
+    open_large_slide(browser, 22, "").await;
+    select_tab(browser, "endings").await;
+    assert_layout(browser, "22.html with its endings", EXPLORED).await;
+    open_large_slide(browser, 23, "#run=1/0a0.400a1/900").await;
+    click_element(browser, "document.querySelector('[data-do=explore]')").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
-    assert_whole(browser, "23.html during a run", SLIDE).await;
+    assert_layout(browser, "23.html during a run", SLIDE).await;
 }
 
 /// A theme can make all text smaller or larger.
-pub async fn text_sizes(browser: &mut Browser) {
-    const LARGE: Asked = Asked {
-        fills: [(0.6, 0.35), (0.5, 0.2)],
-        letters: [8.0, 5.0],
+pub async fn slides_fit_with_any_text_size(browser: &mut Browser) {
+    const LARGE: LayoutRequirements = LayoutRequirements {
+        min_fill: [(0.6, 0.35), (0.5, 0.2)],
+        min_font_px: [8.0, 5.0],
         ..SLIDE
     };
-    const BESIDE: Asked = Asked {
-        fills: [(0.4, 0.2), (0.4, 0.15)],
-        letters: [7.0, 3.5],
+    const BESIDE: LayoutRequirements = LayoutRequirements {
+        min_fill: [(0.4, 0.2), (0.4, 0.15)],
+        min_font_px: [7.0, 3.5],
         ..SLIDE
     };
     for size in ["0.8", "1.3"] {
-        let deck = sized(size);
+        let deck = build_with_text_size(size);
         for page in ["5.html", "22.html"] {
-            browser.open(&address(&deck, page)).await;
+            browser.open(&file_url(&deck, page)).await;
             browser
                 .wait_for("document.documentElement.hasAttribute('data-ready')")
                 .await;
-            assert_whole(browser, &format!("{page} with text of size {size}"), LARGE).await;
-            show(browser, "explore").await;
-            assert_whole(browser, &format!("{page} explored at size {size}"), BESIDE).await;
-            show(browser, "explore").await;
+            assert_layout(browser, &format!("{page} with text of size {size}"), LARGE).await;
+            select_tab(browser, "explore").await;
+            assert_layout(browser, &format!("{page} explored at size {size}"), BESIDE).await;
+            select_tab(browser, "explore").await;
         }
     }
 }
 
 /// Both windows of a talk, of the folder and of the single document.
-pub async fn windows(browser: &mut Browser) {
+pub async fn talk_windows_fit_every_screen(browser: &mut Browser) {
     for page in ["present.html#5.html", "deck.html#5.html"] {
-        browser.open(&address(browser.deck(), page)).await;
+        browser
+            .open(&file_url(browser.shipped_deck_dir(), page))
+            .await;
         browser
             .wait_for("!!document.documentElement.dataset.window")
             .await;
-        assert_whole(browser, &format!("the audience's {page}"), AUDIENCE).await;
+        assert_layout(browser, &format!("the audience's {page}"), AUDIENCE).await;
         let audience = browser.client.window().await.expect("there is a window");
         let frame = browser
             .client
@@ -202,7 +211,7 @@ pub async fn windows(browser: &mut Browser) {
             .await
             .expect("the slide is in the frame");
         browser.wait_for_slide(5).await;
-        assert_whole(browser, &format!("the slide in {page}"), SLIDE).await;
+        assert_layout(browser, &format!("the slide in {page}"), SLIDE).await;
         browser
             .client
             .switch_to_window(audience.clone())
@@ -217,7 +226,7 @@ pub async fn windows(browser: &mut Browser) {
         browser
             .wait_for("document.querySelector('#place')?.textContent === '5 / 23'")
             .await;
-        assert_whole(browser, &format!("the presenter's {page}"), PRESENTER).await;
+        assert_layout(browser, &format!("the presenter's {page}"), PRESENTER).await;
         browser
             .client
             .close_window()
@@ -232,32 +241,32 @@ pub async fn windows(browser: &mut Browser) {
 }
 
 /// The overview, the printable document, the front page and embedded slides.
-pub async fn others(browser: &mut Browser) {
-    let (deck, site) = (browser.deck(), site());
+pub async fn other_pages_fit_every_screen(browser: &mut Browser) {
+    let (deck, site) = (browser.shipped_deck_dir(), build_lesson_site());
     for (name, address, asked) in [
-        ("the overview", address(deck, "overview.html"), OVERVIEW),
+        ("the overview", file_url(deck, "overview.html"), OVERVIEW),
         (
             "the page that leads to decks",
-            address(&site, "index.html"),
+            file_url(&site, "index.html"),
             OVERVIEW,
         ),
-        ("paper", address(deck, "print.html"), PAPER),
+        ("paper", file_url(deck, "print.html"), PAPER),
         (
             "an embedded picture",
-            address(deck, "23.html#embed"),
+            file_url(deck, "23.html#embed"),
             EMBEDDED,
         ),
     ] {
         browser.open("about:blank").await;
         browser.open(&address).await;
-        assert_whole(browser, name, asked).await;
+        assert_layout(browser, name, asked).await;
     }
 }
 
 /// A computer and a phone, for decks whose pages differ little from others.
-const FEW: [(u32, u32); 2] = [(1280, 720), (390, 844)];
+const TWO_SCREENS: [(u32, u32); 2] = [(1280, 720), (390, 844)];
 
-fn hebrew() -> PathBuf {
+fn build_hebrew_deck() -> PathBuf {
     let slides = format!(
         "{HEADER}0\t\t\t0\t0\t1\t0\n\
          1\tמי ראשון? (Lamport)\tהשעון של <span class='client'>client</span> 1 הוא `max(2, 1)`.\t1\t1\t1\t1\n\
@@ -274,7 +283,7 @@ fn hebrew() -> PathBuf {
          story = [\n  { say = \"client 1 שולח בקשה (1).\", do = \"client 1\" },\n  \
          { say = \"שני השרתים מקבלים אותה.\", until = \"server gets ask\" },\n]\n";
     let settings = "title = \"שעונים\"\ndescription = \"מה קרה קודם?\"\nlanguage = \"he\"\n";
-    built_as(
+    build_with_settings(
         "hebrew",
         settings,
         &slides,
@@ -285,35 +294,35 @@ fn hebrew() -> PathBuf {
 }
 
 /// All pages of a right-to-left deck fit, and ← goes to the next slide.
-pub async fn right_to_left(browser: &mut Browser) {
-    let folder = hebrew();
-    browser.open(&address(&folder, "index.html")).await;
+pub async fn right_to_left_deck_fits(browser: &mut Browser) {
+    let folder = build_hebrew_deck();
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
-    let cover = Asked {
-        fills: [COVER.fills[0], (0.5, 0.1)],
+    let cover = LayoutRequirements {
+        min_fill: [COVER.min_fill[0], (0.5, 0.1)],
         ..COVER
     };
-    assert_whole_on(&FEW, browser, "the Hebrew cover", cover).await;
-    browser.press(&char::from(Key::Left).to_string()).await;
+    assert_layout_on_screens(&TWO_SCREENS, browser, "the Hebrew cover", cover).await;
+    browser.press_keys(&char::from(Key::Left).to_string()).await;
     browser.wait_for_slide(1).await;
     let directions = "['html', 'h1', '.caption', '.stage', '.listing']\
         .map((one) => getComputedStyle(document.querySelector(one)).direction).join()";
-    assert_eq!(browser.ask(directions).await, json!("rtl,rtl,rtl,ltr,ltr"));
+    assert_eq!(browser.eval(directions).await, json!("rtl,rtl,rtl,ltr,ltr"));
     let hint = browser
-        .ask("document.querySelector('.hint').textContent")
+        .eval("document.querySelector('.hint').textContent")
         .await;
     assert!(
         hint.as_str().is_some_and(|hint| hint.contains("← goes on")),
         "{hint}"
     );
-    show(browser, "lanes").await;
-    assert_whole_on(&FEW, browser, "the Hebrew diagram", EXPLORED).await;
-    show(browser, "explore").await;
-    browser.press(&char::from(Key::Left).to_string()).await;
+    select_tab(browser, "lanes").await;
+    assert_layout_on_screens(&TWO_SCREENS, browser, "the Hebrew diagram", EXPLORED).await;
+    select_tab(browser, "explore").await;
+    browser.press_keys(&char::from(Key::Left).to_string()).await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
-    assert_whole_on(&FEW, browser, "a Hebrew run", SLIDE).await;
+    assert_layout_on_screens(&TWO_SCREENS, browser, "a Hebrew run", SLIDE).await;
     let outside = "[...document.querySelectorAll('[data-actor] > .panel')].flatMap((panel) => {
         const card = panel.getBoundingClientRect();
         return [...panel.parentNode.querySelectorAll('text')].filter((text) => {
@@ -321,9 +330,9 @@ pub async fn right_to_left(browser: &mut Browser) {
           return left < card.left || right > card.right;
         }).map((text) => text.textContent);
       })";
-    assert_eq!(browser.ask(outside).await, json!([]));
-    let overview = Asked {
-        fills: [(0.8, 0.2); 2],
+    assert_eq!(browser.eval(outside).await, json!([]));
+    let overview = LayoutRequirements {
+        min_fill: [(0.8, 0.2); 2],
         ..OVERVIEW
     };
     for (page, asked) in [
@@ -331,29 +340,29 @@ pub async fn right_to_left(browser: &mut Browser) {
         ("print.html", PAPER),
         ("present.html#presenter", PRESENTER),
     ] {
-        browser.open(&address(&folder, page)).await;
-        assert_whole_on(&FEW, browser, &format!("the Hebrew {page}"), asked).await;
+        browser.open(&file_url(&folder, page)).await;
+        assert_layout_on_screens(&TWO_SCREENS, browser, &format!("the Hebrew {page}"), asked).await;
     }
 }
 
 /// On a host whose policy blocks the styles and scripts in a page, the page is a plain document
 /// with readable pictures.
-pub async fn on_a_strict_host(browser: &mut Browser) {
+pub async fn pages_are_readable_with_styles_blocked(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
     let scenes = "[scene.pays]\nslides = [1]\nprotocol = \"single\"\n\
         cast = { client = 1, server = 1 }\ndemo = [\"client 1\"]\n";
     let protocol = include_str!("../../content/protocols/single.protocol");
-    let folder = built_with("strict", &slides, scenes, &[("single", protocol)], &[]);
+    let folder = build_with_protocols("strict", &slides, scenes, &[("single", protocol)], &[]);
     let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'\">";
-    let asked = Asked {
-        scrolls: ["y"; 2],
-        fills: [(0.9, 0.4), (0.9, 0.1)],
-        letters: [9.5, 4.0],
+    let asked = LayoutRequirements {
+        scroll_axes: ["y"; 2],
+        min_fill: [(0.9, 0.4), (0.9, 0.1)],
+        min_font_px: [9.5, 4.0],
         ..SLIDE
     };
-    let others = Asked {
-        fills: [(0.2, 0.1), (0.7, 0.05)],
-        letters: [5.0, 4.0],
+    let others = LayoutRequirements {
+        min_fill: [(0.2, 0.1), (0.7, 0.05)],
+        min_font_px: [5.0, 4.0],
         ..asked
     };
     for (page, asked) in [
@@ -366,27 +375,35 @@ pub async fn on_a_strict_host(browser: &mut Browser) {
         let strict = folder.with_file_name(page);
         fs::write(&strict, text).expect("target can be written");
         browser.open(&format!("file://{}", strict.display())).await;
-        assert_whole_on(&FEW, browser, &format!("{page} on a strict host"), asked).await;
+        assert_layout_on_screens(
+            &TWO_SCREENS,
+            browser,
+            &format!("{page} on a strict host"),
+            asked,
+        )
+        .await;
         let seen = "[...document.querySelectorAll('button, input, .beside, .tall, .ring')]\
             .filter((one) => one.getClientRects().length).length";
         assert_eq!(
-            browser.ask(seen).await,
+            browser.eval(seen).await,
             json!(0),
             "{page} shows what needs a script"
         );
         let fills = "['.panel', '.shape', '.initial', '.label'].map((one) => \
             getComputedStyle(document.querySelector(one)).fill).join()";
         let light = "rgb(255, 255, 255),rgb(31, 95, 191),rgb(255, 255, 255),rgb(28, 31, 36)";
-        assert_eq!(browser.ask(fills).await, json!(light), "{page}");
+        assert_eq!(browser.eval(fills).await, json!(light), "{page}");
     }
     // Discard the reports of what the policy has blocked, which would fail the scenario.
-    browser.complaints().await;
+    browser.take_errors().await;
 }
 
 /// As many slides fit on a sheet of paper as the reader has chosen.
-pub async fn handouts(browser: &mut Browser) {
+pub async fn handout_has_the_chosen_slides_per_sheet(browser: &mut Browser) {
     let (upright, wide) = (PrintOrientation::Portrait, PrintOrientation::Landscape);
-    browser.open(&address(browser.deck(), "print.html")).await;
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "print.html"))
+        .await;
     for (choice, orientation, sheets) in [
         ("slides", wide, 24),
         ("2", upright, 12),
@@ -394,7 +411,7 @@ pub async fn handouts(browser: &mut Browser) {
         ("6", upright, 4),
     ] {
         browser
-            .ask(&format!(
+            .eval(&format!(
                 "document.querySelector('[value=\"{choice}\"]').click()"
             ))
             .await;
@@ -423,30 +440,30 @@ pub async fn handouts(browser: &mut Browser) {
 }
 
 /// The positions of all texts.
-const PLACES: &str = "[...document.querySelectorAll('main :is(text, p, button)')]\
+const TEXT_POSITIONS: &str = "[...document.querySelectorAll('main :is(text, p, button)')]\
     .filter((one) => one.checkVisibility() && one.getClientRects().length)\
     .map((one) => [one.textContent.trim(), one.getBoundingClientRect()])\
     .map(([words, { x, y, width }]) => `${words} ${[x, y, width].map(Math.round)}`)";
 
 /// Rotating a phone gives the same result as loading the page in that orientation.
-pub async fn turned(browser: &mut Browser) {
+pub async fn rotating_a_phone_equals_reloading(browser: &mut Browser) {
     for state in [16, 18, 23] {
         for [before, after] in [[(844, 390), (390, 844)], [(390, 844), (844, 390)]] {
-            browser.set_screen(before.0, before.1).await;
-            open(browser, state, "").await;
-            browser.set_screen(after.0, after.1).await;
+            browser.set_viewport(before.0, before.1).await;
+            open_slide(browser, state, "").await;
+            browser.set_viewport(after.0, after.1).await;
             browser
                 .wait_for(&format!("innerWidth === {}", after.0))
                 .await;
             let drawn = "new Promise((done) => requestAnimationFrame(() => \
                 requestAnimationFrame(() => done(true))))";
-            browser.ask(drawn).await;
-            let turned = browser.ask(PLACES).await;
-            open(browser, state, "").await;
-            browser.ask(drawn).await;
+            browser.eval(drawn).await;
+            let turned = browser.eval(TEXT_POSITIONS).await;
+            open_slide(browser, state, "").await;
+            browser.eval(drawn).await;
             assert_eq!(
                 turned,
-                browser.ask(PLACES).await,
+                browser.eval(TEXT_POSITIONS).await,
                 "slide {state}, turned to {after:?}"
             );
         }
@@ -470,37 +487,39 @@ const ON_PAPER: &str = "(() => {
 
 /// A slide is printed with its whole story and without buttons, on upright paper or not, while a
 /// run is being played or not.
-pub async fn printed(browser: &mut Browser) {
+pub async fn slide_is_printed_with_its_story(browser: &mut Browser) {
     for (state, keys) in [(5, ""), (5, "n"), (14, "x"), (8, "")] {
-        browser.set_screen(1280, 720).await;
-        open(browser, state, "").await;
-        browser.press(keys).await;
+        browser.set_viewport(1280, 720).await;
+        open_slide(browser, state, "").await;
+        browser.press_keys(keys).await;
         let told =
             "[...document.querySelectorAll('#told li')].map((one) => one.textContent.trim())";
-        let told = browser.ask(told).await;
+        let told = browser.eval(told).await;
         browser
-            .tell_page("Emulation.setEmulatedMedia", json!({ "media": "print" }))
+            .send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }))
             .await;
-        browser.ask("dispatchEvent(new Event('beforeprint'))").await;
+        browser
+            .eval("dispatchEvent(new Event('beforeprint'))")
+            .await;
         for (width, height) in [(718, 1047), (1047, 718)] {
-            browser.set_screen(width, height).await;
+            browser.set_viewport(width, height).await;
             let pictures = 1 + told.as_array().map_or(0, Vec::len);
             let whole = json!({ "controls": 0, "told": told, "pictures": pictures, "cut": 0 });
-            let seen = browser.ask(ON_PAPER).await;
+            let seen = browser.eval(ON_PAPER).await;
             assert_eq!(
                 seen, whole,
                 "slide {state} on {width}×{height}, after {keys:?}"
             );
         }
         browser
-            .tell_page("Emulation.setEmulatedMedia", json!({ "media": "" }))
+            .send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "" }))
             .await;
     }
 }
 
 /// On every kind of handout, a photo leaves room for title and text, whatever its format.
-pub async fn photos(browser: &mut Browser) {
-    let content = root().join("target/browser-tests/photos/content");
+pub async fn photos_on_handouts_cover_nothing(browser: &mut Browser) {
+    let content = repository_root().join("target/browser-tests/photos/content");
     fs::create_dir_all(&content).expect("target can be written");
     for (name, size) in [
         ("wide", "1600 500"),
@@ -520,7 +539,7 @@ pub async fn photos(browser: &mut Browser) {
         "{HEADER}0\tFirst\tText\t1\t1\t1\t0\n{}",
         slides.collect::<String>()
     );
-    let deck = built_with("photos", &slides, "", &[], &["--notes"]);
+    let deck = build_with_protocols("photos", &slides, "", &[], &["--notes"]);
     let covered = "[...document.querySelectorAll('.sheet')].filter((sheet) => {
         const boxes = [...sheet.querySelectorAll('h1, .caption p, img')]
           .map((one) => one.getBoundingClientRect());
@@ -532,34 +551,34 @@ pub async fn photos(browser: &mut Browser) {
     for kind in ["all", "slides", "2", "4", "6", "notes"] {
         browser.open("about:blank").await;
         browser
-            .open(&address(&deck, &format!("print.html#{kind}")))
+            .open(&file_url(&deck, &format!("print.html#{kind}")))
             .await;
         let chosen = "document.querySelector('[name=print]:checked').value";
         assert_eq!(
-            browser.ask(chosen).await,
+            browser.eval(chosen).await,
             json!(kind),
             "the address names what to print"
         );
         browser
             .wait_for("[...document.images].every((one) => one.complete)")
             .await;
-        assert_eq!(browser.ask(covered).await, json!(0), "{kind}");
+        assert_eq!(browser.eval(covered).await, json!(0), "{kind}");
     }
 }
 
 /// The footer covers neither a control nor the logo.
-pub async fn footed(browser: &mut Browser) {
+pub async fn footer_covers_nothing(browser: &mut Browser) {
     let settings = "title = \"A deck\"\nlogo = \"logo.svg\"\nfooter = \"Systems, 7 May 2027\"\n";
     let protocol =
         "role client\n    n = 0\n    action ask by hand\n        when n = 0\n        n = 1\n";
     let scenes = "[scene.a]\nslides = [1]\nprotocol = \"p\"\ncast = { client = 1 }\n\
                   story = [{ say = \"It asks.\", do = \"client 1\" }]\n";
     let slides = format!("{HEADER}0\t\t\t1\t1\t1\t1\n1\tA\tB\t1\t1\t1\t1\n2\tC\tD\t1\t1\t1\t1\n");
-    let content = root().join("target/browser-tests/footed/content");
+    let content = repository_root().join("target/browser-tests/footed/content");
     fs::create_dir_all(&content).expect("target can be written");
     let logo = "<svg xmlns='http://www.w3.org/2000/svg' width='40' height='20'/>";
     fs::write(content.join("logo.svg"), logo).expect("target can be written");
-    let deck = built_as("footed", settings, &slides, scenes, &[("p", protocol)], &[]);
+    let deck = build_with_settings("footed", settings, &slides, scenes, &[("p", protocol)], &[]);
     let covered = "(() => {
         const place = (one) => one.getBoundingClientRect();
         const all = [...document.querySelectorAll('.controls > :not(.gap), .logo')]
@@ -572,7 +591,7 @@ pub async fn footed(browser: &mut Browser) {
             || all.some((one) => one !== line && meet(place(one), place(line)));
     })()";
     for page in ["index.html", "1.html#beat=1", "2.html"] {
-        browser.open(&address(&deck, page)).await;
+        browser.open(&file_url(&deck, page)).await;
         browser
             .wait_for("!document.querySelector('.hint:not([hidden])')")
             .await;
@@ -583,9 +602,9 @@ pub async fn footed(browser: &mut Browser) {
             (1024, 768),
             (1280, 720),
         ] {
-            browser.set_screen(width, height).await;
+            browser.set_viewport(width, height).await;
             assert_eq!(
-                browser.ask(covered).await,
+                browser.eval(covered).await,
                 json!(false),
                 "{page} at {width}×{height}"
             );

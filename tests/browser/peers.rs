@@ -1,20 +1,23 @@
 //! Tests the layout of peers on an ellipse: for any cast, nothing is covered at rest, while
 //! messages are in flight, or on paper.
 
-use crate::deck::{HEADER, address, built_with, lesson, lessons, page, rows, slide};
+use crate::deck::{
+    HEADER, build_with_protocols, file_url, lesson_output_dir, list_lessons, page_file_name,
+    shipped_slide_rows, slide_url,
+};
 use crate::engine::Browser;
-use crate::lessons::states;
-use crate::suite::sized;
+use crate::lessons::read_slide_states;
+use crate::suite::quick_or_full;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
 /// Returns the problems in the pictures of a page, the fraction of messages that cover the text of
 /// another, and the smallest font size.
-pub const COVERED: &str = include_str!("covered.js");
+pub const FIND_OVERLAPS: &str = include_str!("covered.js");
 
 /// Generates a protocol of servers that message each other, after a click or, with `has_client`,
 /// after a client's request.
-fn protocol(n_registers: usize, has_client: bool) -> String {
+fn generate_peer_protocol(n_registers: usize, has_client: bool) -> String {
     let shown = [
         ("term", ""),
         ("voted", " for server 1"),
@@ -52,17 +55,20 @@ fn protocol(n_registers: usize, has_client: bool) -> String {
 
 /// One to seven peers, alone or with up to three clients, with two to eight values each. The quick
 /// suite has only four of these casts. Returns the folder and the number of pictures.
-fn deck() -> (PathBuf, u32) {
+fn build_peer_deck() -> (PathBuf, u32) {
     let (mut slides, mut scenes) = (format!("{HEADER}0\tPeers\t\t0\t1\t1\t0\n"), String::new());
     let mut protocols = Vec::new();
     for registers in 2..=8 {
         for (name, asked) in [("alone", false), ("asked", true)] {
-            protocols.push((format!("{name}-{registers}"), protocol(registers, asked)));
+            protocols.push((
+                format!("{name}-{registers}"),
+                generate_peer_protocol(registers, asked),
+            ));
         }
     }
     let casts = (1..=7).flat_map(|peers| (0..=3).map(move |clients| (peers, clients)));
     let mut state = 0;
-    for (peers, clients) in casts.step_by(sized(9, 1)) {
+    for (peers, clients) in casts.step_by(quick_or_full(9, 1)) {
         state += 1;
         // Vary the number of registers from cast to cast. The largest cast has the most
         // registers.
@@ -97,31 +103,31 @@ fn deck() -> (PathBuf, u32) {
         .map(|(name, text)| (name.as_str(), text.as_str()))
         .collect();
     (
-        built_with("peers", &slides, &scenes, &protocols, &[]),
+        build_with_protocols("peers", &slides, &scenes, &protocols, &[]),
         state,
     )
 }
 
 /// At rest, no text overlaps another or a figure, and no channel passes behind an actor. While
 /// messages are in flight, no text covers a figure, and few texts overlap.
-pub async fn around_a_table(browser: &mut Browser) {
-    let (folder, last) = deck();
+pub async fn peers_do_not_overlap_in_any_cast(browser: &mut Browser) {
+    let (folder, last) = build_peer_deck();
     let mut worst: (f64, String) = (0.0, String::new());
     let (mut sum, mut count, mut covered) = (0.0, 0.0, 0);
     for state in 1..=last {
-        browser.open(&slide(&folder, state)).await;
+        browser.open(&slide_url(&folder, state)).await;
         browser.wait_for_slide(state).await;
-        let title = browser.text("h1").await;
+        let title = browser.text_content("h1").await;
         for (width, height) in [(1280, 720), (390, 844)] {
-            browser.set_screen(width, height).await;
+            browser.set_viewport(width, height).await;
             for time in [0, 250, 700, 1100] {
                 browser
-                    .ask(&format!("location.hash = '#run=0/1a0/{time}'"))
+                    .eval(&format!("location.hash = '#run=0/1a0/{time}'"))
                     .await;
                 let is_there =
                     format!("document.querySelector('.stage').dataset.time === '{time}'");
                 browser.wait_for(&is_there).await;
-                let answer = browser.ask(COVERED).await;
+                let answer = browser.eval(FIND_OVERLAPS).await;
                 let at = format!("{title} registers at {width}×{height}, {time} ms");
                 // A message in flight may briefly pass over a name.
                 let offences = answer[0].as_array().expect("it is a list");
@@ -153,20 +159,23 @@ pub async fn around_a_table(browser: &mut Browser) {
         mean < 0.03,
         "{mean} of the messages cover others, at worst {worst:?}"
     );
-    browser.open(&address(&folder, "print.html")).await;
-    assert_eq!(browser.ask(COVERED).await[0], json!([]), "on paper");
+    browser.open(&file_url(&folder, "print.html")).await;
+    assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]), "on paper");
 }
 
 /// Checks the shipped deck, at rest and on paper.
-pub async fn our_deck(browser: &mut Browser) {
-    for row in rows() {
+pub async fn nothing_overlaps_in_the_shipped_deck(browser: &mut Browser) {
+    for row in shipped_slide_rows() {
         browser
-            .open(&address(browser.deck(), &page(row.state)))
+            .open(&file_url(
+                browser.shipped_deck_dir(),
+                &page_file_name(row.state),
+            ))
             .await;
         browser.wait_for_slide(row.state).await;
         for (width, height) in [(1280, 720), (390, 844)] {
-            browser.set_screen(width, height).await;
-            let covered = browser.ask(COVERED).await;
+            browser.set_viewport(width, height).await;
+            let covered = browser.eval(FIND_OVERLAPS).await;
             let at = format!("slide {} at {width}×{height}", row.state);
             assert_eq!(covered[0], Value::Array(Vec::new()), "{at}");
         }
@@ -176,32 +185,35 @@ pub async fn our_deck(browser: &mut Browser) {
 /// While stories are told, messages cover another text in at most 3 % of all moments. The quick
 /// suite checks half of the shipped deck, once per second; the full suite also checks the other
 /// half and every lesson.
-pub async fn while_told(browser: &mut Browser) {
-    let covered = COVERED.trim().trim_end_matches("()");
+pub async fn moving_messages_rarely_cover_a_text(browser: &mut Browser) {
+    let covered = FIND_OVERLAPS.trim().trim_end_matches("()");
     let moments = include_str!("moments.js").trim();
-    let mut pages: Vec<String> = rows()
+    let mut pages: Vec<String> = shipped_slide_rows()
         .iter()
-        .map(|row| address(browser.deck(), &page(row.state)))
+        .map(|row| file_url(browser.shipped_deck_dir(), &page_file_name(row.state)))
         .collect();
-    for (name, source) in lessons().into_iter().take(sized(0, usize::MAX)) {
-        let folder = lesson(&name, browser.needs_listener());
+    for (name, source) in list_lessons()
+        .into_iter()
+        .take(quick_or_full(0, usize::MAX))
+    {
+        let folder = lesson_output_dir(&name, browser.needs_error_listener());
         pages.extend(
-            states(&source)
+            read_slide_states(&source)
                 .into_iter()
-                .map(|state| slide(&folder, state)),
+                .map(|state| slide_url(&folder, state)),
         );
     }
     for (width, height) in [(1280, 720), (390, 844)] {
-        browser.set_screen(width, height).await;
+        browser.set_viewport(width, height).await;
         let (mut count, mut found) = (0, Vec::new());
-        for page in pages.iter().step_by(sized(2, 1)) {
+        for page in pages.iter().step_by(quick_or_full(2, 1)) {
             browser.open("about:blank").await;
             browser.open(page).await;
             browser
                 .wait_for("document.documentElement.hasAttribute('data-ready')")
                 .await;
             if browser
-                .ask("!!document.querySelector('.scrubber.beats')")
+                .eval("!!document.querySelector('.scrubber.beats')")
                 .await
                 != json!(true)
             {
@@ -210,7 +222,7 @@ pub async fn while_told(browser: &mut Browser) {
             let mut next = json!(0);
             while !next.is_null() {
                 let script = format!("{moments}({covered}, 1000, {next})");
-                let seen = browser.ask(&script).await;
+                let seen = browser.eval(&script).await;
                 count += seen["moments"].as_u64().expect("it is a number");
                 let faults = seen["found"].as_array().expect("it is a list").iter();
                 found.extend(faults.map(|fault| format!("{page}: {fault}")));
@@ -227,26 +239,26 @@ pub async fn while_told(browser: &mut Browser) {
 }
 
 /// If a list is too long for its card, a sign says how many values are hidden.
-pub async fn long_values(browser: &mut Browser) {
+pub async fn long_list_is_truncated_with_a_count(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tLong\t\t0\t1\t1\t1\n");
     let protocol = "role server outside\n    log = []  \"log\"\n    nth = []  \"nth\"\n    \
                     action write by hand\n        when count(log) < 9\n        \
                     append self to log\n        append count(log) to nth\n        \
                     say \"{self} writes.\"\n";
     let scenes = "[scene.s]\nslides = [0]\nprotocol = \"log\"\ncast = { server = 2 }\ndemo = [\"server 1\"]\n";
-    let folder = built_with("long", &slides, scenes, &[("log", protocol)], &[]);
-    browser.open(&address(&folder, "index.html")).await;
+    let folder = build_with_protocols("long", &slides, scenes, &[("log", protocol)], &[]);
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
     let clicks: Vec<String> = (1..=9).map(|at| format!("{at}a0")).collect();
     browser
-        .ask(&format!("location.hash = '#run=0/{}/20'", clicks.join(".")))
+        .eval(&format!("location.hash = '#run=0/{}/20'", clicks.join(".")))
         .await;
     let has_all = "document.querySelector('.value').dataset.value.split(',').length === 9";
     browser.wait_for(has_all).await;
-    assert_eq!(browser.ask(COVERED).await[0], json!([]));
+    assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]));
     let cells = "[...[...document.querySelectorAll('.value.cells')][1].querySelectorAll('text')]\
         .map((cell) => cell.textContent).join(' ')";
-    let cells = browser.ask(cells).await;
+    let cells = browser.eval(cells).await;
     let cells = cells.as_str().unwrap_or_default();
     assert!(cells.contains(" 8 9 +") && cells.ends_with('…'), "{cells}");
 }

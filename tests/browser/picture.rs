@@ -2,7 +2,7 @@
 //! with reduced motion all sentences are visible at once.
 
 use crate::binary::synod_binary;
-use crate::deck::root;
+use crate::deck::repository_root;
 use crate::engine::Browser;
 use serde_json::{Value, json};
 use std::fs;
@@ -11,15 +11,15 @@ use std::process::Command;
 
 /// Exports a scene of the shipped deck as SVG, with a page that shows it as an image. Returns their
 /// folder.
-fn picture(engine: &str) -> PathBuf {
-    let folder = root()
+fn export_animated_svg(engine: &str) -> PathBuf {
+    let folder = repository_root()
         .join("target/browser-tests")
         .join(format!("picture-{engine}"));
     fs::create_dir_all(&folder).expect("target can be written");
     let written = Command::new(synod_binary())
         .args(["picture", "-q", "large"])
         .arg(folder.join("large.svg"))
-        .current_dir(root())
+        .current_dir(repository_root())
         .status();
     assert!(written.is_ok_and(|status| status.success()));
     let page = "<!doctype html><html lang=en><title>A picture</title><img src=large.svg alt=''>";
@@ -29,7 +29,7 @@ fn picture(engine: &str) -> PathBuf {
 
 /// Goes to a time in the picture, in milliseconds, and returns the visible sentences and the
 /// positions of messages.
-const AT: &str = "(time) => {
+const SAMPLE_AT_TIME: &str = "(time) => {
     for (const one of document.getAnimations()) { one.pause(); one.currentTime = time; }
     const isSeen = (group) => getComputedStyle(group).opacity > 0.9;
     const said = [...document.querySelectorAll('.said > .timed:has(text)')];
@@ -41,21 +41,21 @@ const AT: &str = "(time) => {
 
 /// At every moment exactly one sentence is visible, all of them appear in the course of the
 /// picture, and messages move meanwhile.
-pub async fn plays(browser: &mut Browser) {
-    let folder = picture(browser.engine.name);
+pub async fn svg_plays_every_sentence(browser: &mut Browser) {
+    let folder = export_animated_svg(browser.engine.name);
     browser
         .open(&format!("file://{}", folder.join("large.svg").display()))
         .await;
     let length = "document.getAnimations()[0].effect.getTiming().duration";
     let length = browser
-        .ask(length)
+        .eval(length)
         .await
         .as_f64()
         .expect("it has animations");
     let (mut told, mut moved): (Vec<Value>, Vec<Value>) = (Vec::new(), Vec::new());
     let mut time = 100.0;
     while time < length {
-        let now = browser.ask(&format!("({AT})({time})")).await;
+        let now = browser.eval(&format!("({SAMPLE_AT_TIME})({time})")).await;
         let said = now[0].as_array().expect("it is a list");
         assert_eq!(said.len(), 1, "at {time} ms: {said:?}");
         if told.last() != said.last() {
@@ -68,7 +68,7 @@ pub async fn plays(browser: &mut Browser) {
     }
     assert_eq!(told.len(), 10, "{told:#?}");
     assert!(moved.len() > 40, "messages were at {} places", moved.len());
-    let described = browser.text("desc").await;
+    let described = browser.text_content("desc").await;
     for sentence in told {
         assert!(
             described.contains(sentence.as_str().expect("it is text")),
@@ -88,7 +88,7 @@ pub async fn plays(browser: &mut Browser) {
         .await
         .expect("a page can be seen");
     loop {
-        browser.pause(300).await;
+        browser.sleep_in_page(300).await;
         if browser
             .client
             .screenshot()
@@ -102,21 +102,23 @@ pub async fn plays(browser: &mut Browser) {
 }
 
 /// With reduced motion, readers see the end of the run and all sentences.
-pub async fn still(browser: &mut Browser) {
+pub async fn reduced_motion_shows_all_sentences(browser: &mut Browser) {
     let wish = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-    browser.tell_page("Emulation.setEmulatedMedia", wish).await;
-    let folder = picture("still");
+    browser
+        .send_cdp_command("Emulation.setEmulatedMedia", wish)
+        .await;
+    let folder = export_animated_svg("still");
     browser
         .open(&format!("file://{}", folder.join("large.svg").display()))
         .await;
     assert_eq!(
-        browser.ask("document.getAnimations().length").await,
+        browser.eval("document.getAnimations().length").await,
         json!(0)
     );
     let seen = "[...document.querySelectorAll('text')]
         .filter((text) => text.getClientRects().length && !text.closest('[opacity=\"0\"]'))
         .map((text) => text.textContent.trim()).join(' ')";
-    let seen = browser.ask(seen).await;
+    let seen = browser.eval(seen).await;
     let seen = seen.as_str().expect("it is text");
     for words in ["1. Proposer 1 wants add 10", "10. Double stays elected."] {
         assert!(seen.contains(words), "{seen}");
@@ -126,5 +128,9 @@ pub async fn still(browser: &mut Browser) {
         const all = document.documentElement.getBoundingClientRect();
         return right < all.right && bottom < all.bottom;
     })";
-    assert_eq!(browser.ask(inside).await, json!(true), "no sentence is cut");
+    assert_eq!(
+        browser.eval(inside).await,
+        json!(true),
+        "no sentence is cut"
+    );
 }

@@ -2,17 +2,20 @@
 //! visible, on its own channel, apart from the others and in the order of sending, however the
 //! reader got there.
 
-use crate::deck::{self, HEADER, address, lesson, lessons, page, rows, slide};
+use crate::deck::{
+    self, HEADER, file_url, lesson_output_dir, list_lessons, page_file_name, shipped_slide_rows,
+    slide_url,
+};
 use crate::engine::Browser;
-use crate::lessons::states;
-use crate::suite::sized;
+use crate::lessons::read_slide_states;
+use crate::suite::quick_or_full;
 use serde_json::json;
 
 const SCREENS: [(u32, u32); 3] = [(1280, 720), (820, 1180), (390, 844)];
 
 /// The difficult slides, and the only ones that the quick suite checks: many messages rest there,
 /// two share a channel, or a sentence repeats the previous one's messages to other receivers.
-const TELLING: [(&str, u32); 4] = [
+const DIFFICULT_SLIDES: [(&str, u32); 4] = [
     ("one-seat", 7),
     ("quorums", 1),
     ("snapshot", 3),
@@ -28,40 +31,46 @@ const GOSSIP: &str = "role teller outside\n    told = no or yes\n    \
     on news() from n\n        add n to heard\n";
 
 /// Builds the decks, and returns the URLs of the slides to check.
-fn pages(browser: &Browser) -> Vec<String> {
+fn slide_urls_to_check(browser: &Browser) -> Vec<String> {
     let scenes = "[scene.s]\nslides = [0]\nprotocol = \"gossip\"\n\
         cast = { teller = 1, node = 3 }\ndrive = \"auto\"\nstory = [\n    \
         { say = \"Everybody tells everybody.\", do = \"teller 1\", \
         until = \"node gets tale\" },\n    \
         { say = \"And hears it.\", until = \"rest\" },\n]\n";
     let slides = format!("{HEADER}0\tGossip\t\t0\t1\t1\t1\n");
-    let gossip = deck::built_with("gossip", &slides, scenes, &[("gossip", GOSSIP)], &[]);
-    let mut pages = vec![address(&gossip, &page(0))];
-    for (name, source) in lessons() {
-        let is_told = |state: &u32| sized(TELLING.contains(&(name.as_str(), *state)), true);
-        let told: Vec<u32> = states(&source).into_iter().filter(is_told).collect();
+    let gossip = deck::build_with_protocols("gossip", &slides, scenes, &[("gossip", GOSSIP)], &[]);
+    let mut pages = vec![file_url(&gossip, &page_file_name(0))];
+    for (name, source) in list_lessons() {
+        let is_told =
+            |state: &u32| quick_or_full(DIFFICULT_SLIDES.contains(&(name.as_str(), *state)), true);
+        let told: Vec<u32> = read_slide_states(&source)
+            .into_iter()
+            .filter(is_told)
+            .collect();
         if !told.is_empty() {
-            let folder = lesson(&name, browser.needs_listener());
-            pages.extend(told.into_iter().map(|state| slide(&folder, state)));
+            let folder = lesson_output_dir(&name, browser.needs_error_listener());
+            pages.extend(told.into_iter().map(|state| slide_url(&folder, state)));
         }
     }
-    let own = rows().into_iter().take(sized(0, usize::MAX));
-    pages.extend(own.map(|row| address(browser.deck(), &page(row.state))));
+    let own = shipped_slide_rows()
+        .into_iter()
+        .take(quick_or_full(0, usize::MAX));
+    pages.extend(own.map(|row| file_url(browser.shipped_deck_dir(), &page_file_name(row.state))));
     pages
 }
 
 /// Checks the end of every sentence, on a projector, an upright tablet and a phone.
-pub async fn after_each_sentence(browser: &mut Browser) {
+pub async fn messages_rest_apart_after_each_sentence(browser: &mut Browser) {
     let (mut count, mut found) = (0, Vec::new());
-    for page in pages(browser) {
+    for page in slide_urls_to_check(browser) {
         browser.open("about:blank").await;
         browser.open(&page).await;
         browser
             .wait_for("document.documentElement.hasAttribute('data-ready')")
             .await;
         for (width, height) in SCREENS {
-            browser.set_screen(width, height).await;
-            let seen = browser.ask(include_str!("resting.js").trim()).await;
+            browser.set_viewport(width, height).await;
+            let seen = browser.eval(include_str!("resting.js").trim()).await;
             count += seen["count"].as_u64().expect("it is a number");
             let faults = seen["found"].as_array().expect("it is a list").iter();
             found.extend(faults.map(|fault| format!("{page} at {width}×{height}: {fault}")));
@@ -72,13 +81,13 @@ pub async fn after_each_sentence(browser: &mut Browser) {
 }
 
 /// Does the same in an upright window, in any browser.
-pub async fn in_an_upright_window(browser: &mut Browser) {
-    let folder = lesson("quorums", browser.needs_listener());
-    browser.open(&slide(&folder, 1)).await;
+pub async fn messages_rest_apart_in_an_upright_window(browser: &mut Browser) {
+    let folder = lesson_output_dir("quorums", browser.needs_error_listener());
+    browser.open(&slide_url(&folder, 1)).await;
     browser
         .wait_for("document.documentElement.hasAttribute('data-ready')")
         .await;
-    browser.resize(700, 950).await;
+    browser.resize_window(700, 950).await;
     browser.wait_for("innerHeight > innerWidth").await;
     let look = format!("{}.then(arguments[0])", include_str!("resting.js").trim());
     let seen = browser
@@ -93,47 +102,59 @@ pub async fn in_an_upright_window(browser: &mut Browser) {
 }
 
 /// The texts, receivers and places of all messages.
-const PLACES: &str = "[...document.querySelectorAll('[data-message]')].map((one) => \
+const MESSAGE_POSITIONS: &str = "[...document.querySelectorAll('[data-message]')].map((one) => \
     [one.textContent, one.dataset.to, one.getAttribute('transform')].join(' ')).sort().join()";
 
 /// Messages rest at the same places after a link, after going on or back, and after the window has
 /// had another size.
-pub async fn on_every_route(browser: &mut Browser) {
-    let folder = lesson("quorums", browser.needs_listener());
+pub async fn resting_positions_do_not_depend_on_navigation(browser: &mut Browser) {
+    let folder = lesson_output_dir("quorums", browser.needs_error_listener());
     let is_at = |beat: u32| format!("document.querySelector('main').dataset.beat === '{beat}'");
-    browser.open(&address(&folder, "1.html#beat=1")).await;
+    browser.open(&file_url(&folder, "1.html#beat=1")).await;
     browser.wait_for_slide(1).await;
-    let places = browser.ask(PLACES).await;
+    let places = browser.eval(MESSAGE_POSITIONS).await;
     assert_eq!(
         places.as_str().map(|all| all.matches("replica").count()),
         Some(3),
         "{places}"
     );
-    browser.press("\u{E014}").await;
+    browser.press_keys("\u{E014}").await;
     browser.wait_for(&is_at(2)).await;
-    browser.press("\u{E012}").await;
+    browser.press_keys("\u{E012}").await;
     browser.wait_for(&is_at(1)).await;
-    browser.pause(300).await;
-    assert_eq!(browser.ask(PLACES).await, places, "after going back");
-    browser.resize(500, 800).await;
-    assert_ne!(browser.ask(PLACES).await, places, "in a narrow window");
-    browser.resize(1280, 860).await;
+    browser.sleep_in_page(300).await;
     assert_eq!(
-        browser.ask(PLACES).await,
+        browser.eval(MESSAGE_POSITIONS).await,
+        places,
+        "after going back"
+    );
+    browser.resize_window(500, 800).await;
+    assert_ne!(
+        browser.eval(MESSAGE_POSITIONS).await,
+        places,
+        "in a narrow window"
+    );
+    browser.resize_window(1280, 860).await;
+    assert_eq!(
+        browser.eval(MESSAGE_POSITIONS).await,
         places,
         "in a window that was narrow"
     );
-    browser.press("\u{E012}").await;
+    browser.press_keys("\u{E012}").await;
     browser.wait_for(&is_at(0)).await;
-    browser.press("\u{E014}").await;
+    browser.press_keys("\u{E014}").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving === '3'")
         .await;
     let time = "document.querySelector('.stage').dataset.time";
     let mut before = json!(null);
-    while browser.ask(time).await != before {
-        before = browser.ask(time).await;
-        browser.pause(300).await;
+    while browser.eval(time).await != before {
+        before = browser.eval(time).await;
+        browser.sleep_in_page(300).await;
     }
-    assert_eq!(browser.ask(PLACES).await, places, "after going on");
+    assert_eq!(
+        browser.eval(MESSAGE_POSITIONS).await,
+        places,
+        "after going on"
+    );
 }

@@ -3,17 +3,17 @@
 //!
 //! The deck has a slide of each kind, with as much as a slide can hold.
 
-use crate::deck::{HEADER, address, built_as, page, root};
+use crate::deck::{HEADER, build_with_settings, file_url, page_file_name, repository_root};
 use crate::engine::Browser;
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::PathBuf;
 
 /// Lists what is covered, cut off, out of reach or too small on a page.
-const LOOK: &str = include_str!("look.js");
+const INSPECT_LAYOUT: &str = include_str!("look.js");
 /// Lists what is wrong with the sentence and with the actors that it speaks about.
-const TOGETHER: &str = include_str!("together.js");
+const INSPECT_SENTENCE: &str = include_str!("together.js");
 
 /// The windows, in CSS pixels. The quick suite looks at the first ones.
 const WINDOWS: [(u32, u32); 22] = [
@@ -163,14 +163,15 @@ const SLIDES: [Slide; 12] = [
 ];
 
 /// Builds the deck with a theme in which text has this size.
-fn deck(text_size: &str) -> PathBuf {
+fn build_screens_deck(text_size: &str) -> PathBuf {
     let name = format!("screens-{text_size}");
-    let themes = root()
+    let themes = repository_root()
         .join("target/browser-tests")
         .join(&name)
         .join("templates/theme");
     fs::create_dir_all(&themes).expect("target can be written");
-    let theme = fs::read_to_string(root().join("templates/theme/calm.css")).expect("it is there");
+    let theme = fs::read_to_string(repository_root().join("templates/theme/calm.css"))
+        .expect("it is there");
     let theme = theme.replace("--text-size: 1;", &format!("--text-size: {text_size};"));
     fs::write(themes.join("calm.css"), theme).expect("target can be written");
     let points =
@@ -190,7 +191,7 @@ fn deck(text_size: &str) -> PathBuf {
     }
     let settings =
         "title = \"Every kind of slide\"\ndescription = \"As much as a slide can hold.\"\n";
-    built_as(
+    build_with_settings(
         &name,
         settings,
         &slides,
@@ -202,12 +203,15 @@ fn deck(text_size: &str) -> PathBuf {
 
 /// The problems of the open page. On a phone that is held sideways, eleven actors leave a little less
 /// than 12 pixels for letters.
-async fn faults(browser: &Browser, is_sideways_phone: bool) -> Vec<String> {
+async fn find_layout_problems(browser: &Browser, is_sideways_phone: bool) -> Vec<String> {
     let min_font_px = if is_sideways_phone { 10.75 } else { 11.95 };
     let requirements = json!({ "fills": {}, "scrolls": "y", "letters": min_font_px });
     let mut problems = Vec::new();
-    for script in [format!("({LOOK})({requirements})"), TOGETHER.to_string()] {
-        let found = browser.ask(&script).await;
+    for script in [
+        format!("({INSPECT_LAYOUT})({requirements})"),
+        INSPECT_SENTENCE.to_string(),
+    ] {
+        let found = browser.eval(&script).await;
         let found = found
             .as_array()
             .unwrap_or_else(|| panic!("no answer but {found}"));
@@ -217,20 +221,22 @@ async fn faults(browser: &Browser, is_sideways_phone: bool) -> Vec<String> {
 }
 
 /// Goes through all windows with slides of each kind, at rest and during their stories.
-pub async fn every_window(browser: &mut Browser) {
+pub async fn sentence_and_picture_are_visible_in_every_window(browser: &mut Browser) {
     let mut found = Vec::new();
-    for text_size in sized(&["1"][..], &["1", "0.8", "1.3"]) {
-        let folder = deck(text_size);
-        for (nth, (_, _, beats)) in sized(&SLIDES[..3], &SLIDES).iter().enumerate() {
+    for text_size in quick_or_full(&["1"][..], &["1", "0.8", "1.3"]) {
+        let folder = build_screens_deck(text_size);
+        for (nth, (_, _, beats)) in quick_or_full(&SLIDES[..3], &SLIDES).iter().enumerate() {
             let state = u32::try_from(nth).expect("there are few");
-            browser.open(&address(&folder, &page(state))).await;
+            browser
+                .open(&file_url(&folder, &page_file_name(state)))
+                .await;
             browser.wait_for_slide(state).await;
-            for (width, height) in sized(&WINDOWS[..4], &WINDOWS) {
-                browser.set_screen(*width, *height).await;
+            for (width, height) in quick_or_full(&WINDOWS[..4], &WINDOWS) {
+                browser.set_viewport(*width, *height).await;
                 for beat in 0..=*beats {
                     if *beats > 0 {
                         browser
-                            .ask(&format!("(location.hash = 'beat={beat}', true)"))
+                            .eval(&format!("(location.hash = 'beat={beat}', true)"))
                             .await;
                         let there =
                             format!("document.querySelector('main').dataset.beat === '{beat}'");
@@ -238,7 +244,8 @@ pub async fn every_window(browser: &mut Browser) {
                     }
                     let at =
                         format!("slide {nth} at {width}×{height}, text {text_size}, beat {beat}");
-                    let faults = faults(browser, *width > *height && *height < 400).await;
+                    let faults =
+                        find_layout_problems(browser, *width > *height && *height < 400).await;
                     found.extend(faults.into_iter().map(|fault| format!("{at}: {fault}")));
                 }
             }

@@ -1,6 +1,6 @@
 //! Tests the hint that explains the symbols of a picture, and the tooltip of a truncated list.
 
-use crate::deck::{HEADER, address, built_with};
+use crate::deck::{HEADER, build_with_protocols, file_url};
 use crate::engine::Browser;
 use serde_json::json;
 
@@ -19,26 +19,26 @@ role server
 
 /// The hint is there until the reader goes on, and then never comes back. All entries of a list can
 /// be seen by pointing at it, and with a keyboard.
-pub async fn all(browser: &mut Browser) {
+pub async fn hint_appears_once_and_long_lists_have_a_tooltip(browser: &mut Browser) {
     let slides =
         format!("{HEADER}0\tA log\tPress →.\t1\t1\t1\t1\n1\tAgain\tPress →.\t1\t1\t1\t1\n");
     let scenes = "[scene.log]\nslides = [0, 1]\nprotocol = \"log\"\ndrive = \"auto\"\n\
         cast = { client = 1, server = 1 }\ndemo = [\"client 1\", \"client 1\", \"client 1\"]\n";
-    let folder = built_with("signs", &slides, scenes, &[("log", LOG)], &[]);
+    let folder = build_with_protocols("signs", &slides, scenes, &[("log", LOG)], &[]);
     let hint = "!document.querySelector('.hint').hidden";
-    browser.open(&address(&folder, "index.html")).await;
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
-    browser.ask("(localStorage.clear(), true)").await;
+    browser.eval("(localStorage.clear(), true)").await;
     browser.open("about:blank").await;
-    browser.open(&address(&folder, "index.html")).await;
+    browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
     browser.wait_for(hint).await;
-    browser.press("n").await;
+    browser.press_keys("n").await;
     browser.wait_for(&format!("!({hint})")).await;
     browser.open("about:blank").await;
-    browser.open(&address(&folder, "index.html#beat=9")).await;
+    browser.open(&file_url(&folder, "index.html#beat=9")).await;
     browser.wait_for_slide(0).await;
-    assert_eq!(browser.ask(hint).await, json!(false));
+    assert_eq!(browser.eval(hint).await, json!(false));
 
     let server = "document.querySelector('[data-actor=\"server 1\"]')";
     let card = format!("{server}.querySelector('.cells').textContent.replace(/\\s/g, '')");
@@ -51,14 +51,14 @@ pub async fn all(browser: &mut Browser) {
              {{ bubbles: true, pointerType: 'mouse' }})), {whole} ?? '')"
         )
     };
-    assert_eq!(browser.ask(&point(".cells rect")).await, json!(list));
-    assert_eq!(browser.ask(&point(".badge")).await, json!(""));
+    assert_eq!(browser.eval(&point(".cells rect")).await, json!(list));
+    assert_eq!(browser.eval(&point(".badge")).await, json!(""));
     // WebKit sends no focus events to a window in the background, so the test dispatches one.
     let focus = format!(
         "({server}.focus({{ focusVisible: true }}), document.hasFocus() || \
          ({server}.matches = () => true, \
          {server}.dispatchEvent(new FocusEvent('focusin', {{ bubbles: true }}))), {whole} ?? '')"
     );
-    browser.press("\u{e004}").await;
-    assert_eq!(browser.ask(&focus).await, json!(list));
+    browser.press_keys("\u{e004}").await;
+    assert_eq!(browser.eval(&focus).await, json!(list));
 }

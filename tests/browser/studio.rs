@@ -1,6 +1,6 @@
 //! Browser scenarios for the studio, most of them offline after the first visit.
 
-use crate::deck::root;
+use crate::deck::repository_root;
 use crate::edit;
 use crate::engine::Browser;
 use crate::player;
@@ -39,7 +39,7 @@ impl Host {
 
     /// Serves other files, too, by their paths.
     fn start_with_files(others: Files) -> Host {
-        let page = root().join("target/studio/page");
+        let page = repository_root().join("target/studio/page");
         assert!(
             page.join("synod.wasm.xz").exists(),
             "there is no studio in {}; `src/studio/build` builds it",
@@ -113,27 +113,27 @@ async fn change_headline(browser: &Browser, words: &str) {
 
 async fn type_headline(browser: &Browser, words: &str) {
     draft_headline(browser, words).await;
-    browser.press("\u{e007}").await;
+    browser.press_keys("\u{e007}").await;
 }
 
 /// Types another headline, and leaves its field open.
 async fn draft_headline(browser: &Browser, words: &str) {
     let field = format!("{SLIDE}.querySelector('#synod-edit').shadowRoot.querySelector('.field')");
     browser
-        .ask(&format!("({SLIDE}.querySelector('h1').click(), true)"))
+        .eval(&format!("({SLIDE}.querySelector('h1').click(), true)"))
         .await;
     browser.wait_for(&format!("!!{field}")).await;
     browser
-        .ask(&format!("({field}.focus(), {field}.select(), true)"))
+        .eval(&format!("({field}.focus(), {field}.select(), true)"))
         .await;
-    browser.press(words).await;
+    browser.press_keys(words).await;
 }
 
 /// Clicks a button, and returns the files of the archive that it downloads.
 async fn download_archive(browser: &Browser, button: &str) -> Files {
     // A driver cannot see where a browser puts downloads.
     browser
-        .ask(
+        .eval(
             "(URL.createObjectURL = (blob) => { blob.arrayBuffer().then((bytes) => \
              window.made = [...new Uint8Array(bytes)]); window.type = blob.type; \
              return 'data:,'; }, HTMLAnchorElement.prototype.click = () => {}, \
@@ -143,8 +143,11 @@ async fn download_archive(browser: &Browser, button: &str) -> Files {
     browser.click(button).await;
     browser.wait_for("!!window.made").await;
     // A browser may show other types as a page, which then has the origin of the studio.
-    assert_eq!(browser.ask("window.type").await, "application/octet-stream");
-    let made: Vec<u8> = serde_json::from_value(browser.ask("window.made").await).expect("bytes");
+    assert_eq!(
+        browser.eval("window.type").await,
+        "application/octet-stream"
+    );
+    let made: Vec<u8> = serde_json::from_value(browser.eval("window.made").await).expect("bytes");
     archive::unpack(&made).expect("it is an archive")
 }
 
@@ -183,7 +186,7 @@ async fn open_playing_slide(browser: &Browser) -> Host {
     let host = open_new_lesson(browser).await;
     host.has_network.store(false, Ordering::Relaxed);
     let go = "(document.location.assign(new URL('lock.html', document.baseURI)), true)";
-    browser.ask(&in_slide_frame(go)).await;
+    browser.eval(&in_slide_frame(go)).await;
     let is_there = "!!document.querySelector('svg [data-actor]') && \
                     !!document.querySelector('[data-edits]')";
     browser.wait_for(&in_slide_frame(is_there)).await;
@@ -191,15 +194,15 @@ async fn open_playing_slide(browser: &Browser) -> Host {
 }
 
 /// An author records a click on a client with a sentence, which becomes the slide's story.
-pub async fn records(browser: &mut Browser) {
+pub async fn records_a_story_offline(browser: &mut Browser) {
     let _host = open_playing_slide(browser).await;
-    browser.ask(&in_slide_frame(&edit::press("Story"))).await;
+    browser.eval(&in_slide_frame(&edit::press("Story"))).await;
     let records = format!("!!{}.querySelector('.records')", edit::DESK);
     browser.wait_for(&in_slide_frame(&records)).await;
     // The slide has a story already, which the author agrees to replace.
     let agree = "(document.defaultView.confirm = () => true, true)";
-    browser.ask(&in_slide_frame(agree)).await;
-    browser.ask(&in_slide_frame(&edit::press("Record"))).await;
+    browser.eval(&in_slide_frame(agree)).await;
+    browser.eval(&in_slide_frame(&edit::press("Record"))).await;
     browser
         .wait_for(&in_slide_frame(
             "document.body.hasAttribute('data-records')",
@@ -210,13 +213,13 @@ pub async fn records(browser: &mut Browser) {
     let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
     let click = format!(
         "({}.{click}, document.defaultView.focus(), true)",
-        player::figure("client 1")
+        player::actor_element_script("client 1")
     );
-    browser.ask(&in_slide_frame(&click)).await;
-    browser.press("The first one asks.\u{e007}").await;
+    browser.eval(&in_slide_frame(&click)).await;
+    browser.press_keys("The first one asks.\u{e007}").await;
     let is_written = format!("!!{}.querySelector('.records li')", edit::DESK);
     browser.wait_for(&in_slide_frame(&is_written)).await;
-    browser.ask(&in_slide_frame(&edit::press("Done"))).await;
+    browser.eval(&in_slide_frame(&edit::press("Done"))).await;
 
     let is_told = "!!document.querySelector('#told')?.textContent.includes('The first one asks.')";
     browser.wait_for(&in_slide_frame(is_told)).await;
@@ -224,7 +227,7 @@ pub async fn records(browser: &mut Browser) {
 }
 
 /// A search runs beside the page, and the page shows the run that it finds.
-pub async fn broken_claim(browser: &mut Browser) {
+pub async fn shows_a_counterexample_offline(browser: &mut Browser) {
     let _host = open_playing_slide(browser).await;
     let claim =
         "invariant kept\\n    all s in servers: s.holder = none\\n    say \"{s} lends it.\"";
@@ -238,7 +241,7 @@ pub async fn broken_claim(browser: &mut Browser) {
             return (await ask({{ do: 'save_file', file, before: code, text }})).saved;
         }})()"
     );
-    let saved = browser.ask(&in_slide_frame(&save)).await;
+    let saved = browser.eval(&in_slide_frame(&save)).await;
     assert_eq!(saved, "protocols/lock.protocol");
 
     let run = "!!document.querySelector('#synod-mistakes')?.textContent\
@@ -249,17 +252,17 @@ pub async fn broken_claim(browser: &mut Browser) {
 
 /// Discards the browser's complaints about failed requests, which are expected offline.
 async fn discard_network_errors(browser: &mut Browser) {
-    browser.complaints().await;
+    browser.take_errors().await;
 }
 
 /// The studio writes into a folder, and picks up changes from other programs. A change that cannot
 /// be saved is not shown as saved.
-pub async fn folder(browser: &mut Browser) {
+pub async fn keeps_a_lesson_in_a_folder(browser: &mut Browser) {
     let host = Host::start();
     browser.open(&host.address("")).await;
     // Nobody can answer the browser's own dialog here.
     browser
-        .ask(
+        .eval(
             "(window.showDirectoryPicker = async () => (await navigator.storage.getDirectory())\
              .getDirectoryHandle('deck', { create: true }), true)",
         )
@@ -268,7 +271,10 @@ pub async fn folder(browser: &mut Browser) {
     browser
         .wait_for(&format!("!!{SLIDE}?.querySelector('h1[data-edits]')"))
         .await;
-    assert_eq!(browser.text("#saved").await, "Saved in the folder deck");
+    assert_eq!(
+        browser.text_content("#saved").await,
+        "Saved in the folder deck"
+    );
     change_headline(browser, "Mine alone").await;
 
     let change = "(async () => {
@@ -280,11 +286,11 @@ pub async fn folder(browser: &mut Browser) {
         await writer.close();
         return text.includes('Mine alone');
     })()";
-    assert_eq!(browser.ask(change).await, true);
+    assert_eq!(browser.eval(change).await, true);
     wait_for_headline(browser, "Theirs").await;
 
     browser
-        .ask(
+        .eval(
             "(FileSystemFileHandle.prototype.createWritable = async () => {
                  throw new DOMException('', 'QuotaExceededError');
              }, true)",
@@ -301,7 +307,7 @@ pub async fn folder(browser: &mut Browser) {
 }
 
 /// A new deck, a changed text, and an archive with the same slides as those of `synod zip`.
-pub async fn lesson(browser: &mut Browser) {
+pub async fn creates_and_exports_a_lesson(browser: &mut Browser) {
     let host = open_new_lesson(browser).await;
     change_headline(browser, "Mine alone").await;
 
@@ -343,10 +349,10 @@ pub async fn lesson(browser: &mut Browser) {
 
 /// A link opens a lesson with scripts of its own. They run neither at once nor when the stored
 /// lesson is opened later, and a saved copy still has them.
-pub async fn foreign_scripts(browser: &mut Browser) {
+pub async fn withholds_scripts_of_a_lesson(browser: &mut Browser) {
     let script = "top.intruded = true";
     let head = format!("<head><script>{script}</script></head>");
-    let files = starter::files(None).into_iter();
+    let files = starter::new_deck_files(None).into_iter();
     let mut files: Files = files
         .map(|(name, bytes)| (format!("content/{name}"), bytes))
         .collect();
@@ -360,8 +366,8 @@ pub async fn foreign_scripts(browser: &mut Browser) {
         browser.open("about:blank").await;
         browser.open(&address).await;
         wait_for_headline(browser, "").await;
-        assert_eq!(browser.ask("'intruded' in window").await, false);
-        let notice = browser.text("#withheld").await;
+        assert_eq!(browser.eval("'intruded' in window").await, false);
+        let notice = browser.text_content("#withheld").await;
         assert!(notice.contains("templates/bundles/first.js"), "{notice}");
 
         browser.wait_for("!location.hash.includes('copy')").await;
@@ -373,11 +379,11 @@ pub async fn foreign_scripts(browser: &mut Browser) {
     assert!(files.iter().all(|(name, bytes)| saved[name] == *bytes));
     browser.click("#back").await;
     let is_hidden = "document.querySelector('#withheld').hidden";
-    assert_eq!(browser.ask(is_hidden).await, true);
+    assert_eq!(browser.eval(is_hidden).await, true);
 }
 
 /// After one visit, both addresses of the studio open without a network.
-pub async fn offline_addresses(browser: &mut Browser) {
+pub async fn opens_offline_at_each_address(browser: &mut Browser) {
     let host = open_new_lesson(browser).await;
     host.has_network.store(false, Ordering::Relaxed);
     for name in ["index.html", "", "index.html?from=mail"] {
@@ -391,32 +397,32 @@ pub async fn offline_addresses(browser: &mut Browser) {
 
 /// The address of a closed lesson leads back to it, also while a page of the website is open that
 /// is not the studio.
-pub async fn closed_lesson(browser: &mut Browser) {
+pub async fn closed_lesson_links_back(browser: &mut Browser) {
     let page = "<!doctype html><link rel=icon href=data:,><iframe></iframe>";
     let host = Host::start_with_files([("/other.html".to_string(), page.into())].into());
     browser.open(&host.address("")).await;
     browser.click("#new").await;
     wait_for_headline(browser, "").await;
-    let lesson = browser.ask(&format!("{SLIDE}.URL")).await;
+    let lesson = browser.eval(&format!("{SLIDE}.URL")).await;
 
     browser.open(&host.address("../../../other.html")).await;
     let show = format!("document.querySelector('iframe').src = {lesson}");
-    browser.ask(&show).await;
+    browser.eval(&show).await;
     let link = format!("{SLIDE}.querySelector('a')");
     browser.wait_for(&format!("!!{link}")).await;
-    let again = browser.ask(&format!("{link}.href")).await;
+    let again = browser.eval(&format!("{link}.href")).await;
     browser.open(again.as_str().expect("it is a link")).await;
     wait_for_headline(browser, "").await;
     discard_network_errors(browser).await;
 }
 
 /// Ctrl+Shift+R loads the page without its service worker.
-pub async fn forced_reload(browser: &mut Browser) {
+pub async fn survives_a_forced_reload(browser: &mut Browser) {
     let _host = open_new_lesson(browser).await;
     change_headline(browser, "Mine alone").await;
-    browser.ask("window.isOld = true").await;
+    browser.eval("window.isOld = true").await;
     let reload = json!({ "ignoreCache": true });
-    browser.tell_page("Page.reload", reload).await;
+    browser.send_cdp_command("Page.reload", reload).await;
     browser.wait_for("!window.isOld").await;
     wait_for_headline(browser, "Mine alone").await;
     change_headline(browser, "Mine again").await;
@@ -424,15 +430,15 @@ pub async fn forced_reload(browser: &mut Browser) {
 
 /// When the browser has no room left, the lesson still opens, can be saved as a copy, and can be
 /// removed.
-pub async fn full_storage(browser: &mut Browser) {
+pub async fn saves_a_copy_with_full_storage(browser: &mut Browser) {
     let host = open_new_lesson(browser).await;
     change_headline(browser, "Mine alone").await;
     // The files of the studio have to come from the network, and cannot be cached again.
-    browser.ask("caches.delete('synod-studio')").await;
+    browser.eval("caches.delete('synod-studio')").await;
     let origin = format!("http://127.0.0.1:{}", host.port);
     let quota = json!({ "origin": origin, "quotaSize": 1 });
     browser
-        .tell_page("Storage.overrideQuotaForOrigin", quota)
+        .send_cdp_command("Storage.overrideQuotaForOrigin", quota)
         .await;
     let is_whole = |files: Files| {
         String::from_utf8_lossy(&strip_top_folder(files)["content/deck.toml"])
@@ -450,7 +456,7 @@ pub async fn full_storage(browser: &mut Browser) {
     assert!(is_whole(
         download_archive(browser, "[aria-label^=Save]").await
     ));
-    browser.ask("(window.confirm = () => true, true)").await;
+    browser.eval("(window.confirm = () => true, true)").await;
     browser.click("[aria-label^=Remove]").await;
     browser
         .wait_for("document.querySelector('#own').hidden")
@@ -458,18 +464,18 @@ pub async fn full_storage(browser: &mut Browser) {
 
     let quota = json!({ "origin": origin });
     browser
-        .tell_page("Storage.overrideQuotaForOrigin", quota)
+        .send_cdp_command("Storage.overrideQuotaForOrigin", quota)
         .await;
 }
 
 /// A presenter window that stays open does not count as another tab with the lesson.
-pub async fn forgotten_window(browser: &mut Browser) {
+pub async fn reopens_beside_a_presenter_window(browser: &mut Browser) {
     let _host = open_new_lesson(browser).await;
     let add = format!(
         "(window.other = document.createElement('iframe'), \
          other.src = new URL('present.html', {SLIDE}.URL), document.body.append(other), true)"
     );
-    browser.ask(&add).await;
+    browser.eval(&add).await;
     let has_loaded = "!!other.contentDocument.querySelector('script[data-build]')";
     browser.wait_for(has_loaded).await;
 
@@ -485,11 +491,11 @@ pub async fn forgotten_window(browser: &mut Browser) {
 /// Whether the slide makes the browser ask before it goes away. Drivers answer the dialog itself.
 async fn asks_before_leaving(browser: &Browser) -> bool {
     let leave = "document.defaultView.dispatchEvent(new Event('beforeunload', {cancelable: true}))";
-    browser.ask(&in_slide_frame(leave)).await == false
+    browser.eval(&in_slide_frame(leave)).await == false
 }
 
 /// The buttons of the top bar wait for a text that is being typed, and other ways out ask.
-pub async fn typed_text(browser: &mut Browser) {
+pub async fn saves_typed_text_or_asks(browser: &mut Browser) {
     let _host = open_new_lesson(browser).await;
     assert!(!asks_before_leaving(browser).await);
     draft_headline(browser, "First draft").await;
@@ -504,58 +510,68 @@ pub async fn typed_text(browser: &mut Browser) {
     wait_for_headline(browser, "First draft").await;
     draft_headline(browser, "Second draft").await;
     // This click leaves the field no time to lose the focus.
-    browser.ask("document.querySelector('#back').click()").await;
+    browser
+        .eval("document.querySelector('#back').click()")
+        .await;
     browser.wait_for("document.body.ariaBusy === 'false'").await;
     browser.click("#lessons button").await;
     wait_for_headline(browser, "Second draft").await;
 }
 
 /// While a text cannot be stored, nothing claims that it is, and leaving the lesson asks.
-pub async fn refused_text(browser: &mut Browser) {
+pub async fn keeps_a_refused_text(browser: &mut Browser) {
     let _host = open_new_lesson(browser).await;
     let fill = "(window.put = IDBObjectStore.prototype.put, IDBObjectStore.prototype.put = () => {
         throw new DOMException('', 'QuotaExceededError');
     }, window.confirm = () => !(window.hasAsked = true), true)";
-    browser.ask(fill).await;
+    browser.eval(fill).await;
     type_headline(browser, "Too much").await;
     let bar = in_slide_frame(&format!("{}.querySelector('.bar p')", edit::DESK));
     let is_refused = format!("{bar}.textContent.includes('no room left')");
     browser.wait_for(&is_refused).await;
-    let status = browser.text("#saved").await;
+    let status = browser.text_content("#saved").await;
     assert_eq!(status, "The last change could not be stored");
     assert!(asks_before_leaving(browser).await);
 
     download_archive(browser, "#save").await;
-    assert!(browser.text("#said").await.contains("lacks the text"));
+    assert!(
+        browser
+            .text_content("#said")
+            .await
+            .contains("lacks the text")
+    );
     browser.click("#back").await;
     browser.wait_for("!!window.hasAsked").await;
 
-    browser.ask("!!(IDBObjectStore.prototype.put = put)").await;
-    browser.press("\u{e007}").await;
+    browser.eval("!!(IDBObjectStore.prototype.put = put)").await;
+    browser.press_keys("\u{e007}").await;
     wait_for_headline(browser, "Too much").await;
-    assert_eq!(browser.text("#saved").await, "Saved in this browser");
+    assert_eq!(
+        browser.text_content("#saved").await,
+        "Saved in this browser"
+    );
 }
 
 /// The arrow keys turn the slides after opening a lesson, and after a click in the top bar.
-pub async fn keyboard_focus(browser: &mut Browser) {
+pub async fn slide_keeps_keyboard_focus(browser: &mut Browser) {
     let _host = open_new_lesson(browser).await;
     let has_focus = format!("{SLIDE}.hasFocus()");
     browser.wait_for(&has_focus).await;
     download_archive(browser, "#save").await;
-    assert_eq!(browser.ask(&has_focus).await, true);
+    assert_eq!(browser.eval(&has_focus).await, true);
 
     browser.click("#back").await;
     browser.wait_for("document.body.ariaBusy === 'false'").await;
     browser.click("#lessons button").await;
     wait_for_headline(browser, "").await;
-    let first = browser.ask(&format!("{SLIDE}.URL")).await;
-    browser.press("\u{e014}").await;
+    let first = browser.eval(&format!("{SLIDE}.URL")).await;
+    browser.press_keys("\u{e014}").await;
     browser.wait_for(&format!("{SLIDE}.URL !== {first}")).await;
 }
 
 /// A link to a published lesson names the files that are left out, and explains a missing network.
-pub async fn copied_lesson(browser: &mut Browser) {
-    let files = starter::files(None).into_iter();
+pub async fn reports_files_left_out_of_a_copy(browser: &mut Browser) {
+    let files = starter::new_deck_files(None).into_iter();
     let mut files: Files = files.collect();
     files.insert("README.md".into(), "Read me".into());
     let packed = archive::pack("theirs", &files).expect("it is small");

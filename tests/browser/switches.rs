@@ -3,49 +3,55 @@
 
 use crate::access;
 use crate::engine::Browser;
-use crate::player::{open_large, show, to_end};
+use crate::player::{open_large_slide, seek_to_end, select_tab};
 use serde_json::{Value, json};
 
 /// The script expression for a switch in the listing.
-fn switch(label: &str) -> String {
+fn switch_element_script(label: &str) -> String {
     format!(
         "[...document.querySelectorAll('.listing [role=switch]')].find((one) => one.textContent === '{label}')"
     )
 }
 
-async fn toggle(browser: &Browser, label: &str) {
+async fn toggle_switch(browser: &Browser, label: &str) {
     browser
-        .ask(&format!("({}.click(), true)", switch(label)))
+        .eval(&format!("({}.click(), true)", switch_element_script(label)))
         .await;
 }
 
 /// The labels of the lines that are struck out in the listing.
-const STRUCK: &str = "[...new Set([...document.querySelectorAll('.struck')].map((line) => line.dataset.line))].join()";
-const LACKING: &str = "document.querySelector('.lacking')?.textContent || ''";
+const STRUCK_LABELS: &str = "[...new Set([...document.querySelectorAll('.struck')].map((line) => line.dataset.line))].join()";
+const WITHOUT_BANNER: &str = "document.querySelector('.lacking')?.textContent || ''";
 const STATUS: &str = "document.querySelector('[role=status]').textContent";
 
 /// A line can be struck out and restored, and a click shows what goes wrong without it. A link
 /// keeps it struck out, and Reset restores it.
-pub async fn all(browser: &mut Browser) {
-    open_large(browser, 23, "").await;
-    show(browser, "code").await;
-    assert_eq!(browser.ask(STRUCK).await, json!(""));
+pub async fn line_can_be_struck_out_and_restored(browser: &mut Browser) {
+    open_large_slide(browser, 23, "").await;
+    select_tab(browser, "code").await;
+    assert_eq!(browser.eval(STRUCK_LABELS).await, json!(""));
     browser
-        .ask(&format!("({}.focus(), true)", switch("adopt")))
+        .eval(&format!(
+            "({}.focus(), true)",
+            switch_element_script("adopt")
+        ))
         .await;
-    browser.press(" ").await;
+    browser.press_keys(" ").await;
     browser
-        .wait_for(&format!("{}.ariaChecked === 'false'", switch("adopt")))
+        .wait_for(&format!(
+            "{}.ariaChecked === 'false'",
+            switch_element_script("adopt")
+        ))
         .await;
-    assert_eq!(browser.ask(STRUCK).await, json!("adopt"));
-    assert_eq!(browser.ask(LACKING).await, json!("Without adopt"));
-    let told = browser.ask(STATUS).await;
+    assert_eq!(browser.eval(STRUCK_LABELS).await, json!("adopt"));
+    assert_eq!(browser.eval(WITHOUT_BANNER).await, json!("Without adopt"));
+    let told = browser.eval(STATUS).await;
     assert!(
         told.as_str()
             .is_some_and(|told| told.starts_with("Without adopt. ")),
         "{told}"
     );
-    assert_eq!(access::findings_with(browser).await, json!([]));
+    assert_eq!(access::load_and_run_axe(browser).await, json!([]));
 
     browser.click(".found button").await;
     browser
@@ -57,28 +63,30 @@ pub async fn all(browser: &mut Browser) {
     browser
         .wait_for("/[.0-9]+\\/\\d+\\/adopt_/.test(location.hash)")
         .await;
-    browser.pause(400).await;
-    let address = browser.ask("location.hash").await;
-    let moment = browser.ask(STATUS).await;
+    browser.sleep_in_page(400).await;
+    let address = browser.eval("location.hash").await;
+    let moment = browser.eval(STATUS).await;
 
     // With two lines struck out, the search result for one of them is no longer shown.
-    toggle(browser, "fence").await;
-    assert_eq!(browser.ask(STRUCK).await, json!("adopt,fence"));
+    toggle_switch(browser, "fence").await;
+    assert_eq!(browser.eval(STRUCK_LABELS).await, json!("adopt,fence"));
     assert_eq!(
-        browser.ask("!document.querySelector('.found')").await,
+        browser.eval("!document.querySelector('.found')").await,
         Value::Bool(true)
     );
     browser.click("[data-do=reset]").await;
-    assert_eq!(browser.ask(STRUCK).await, json!(""));
-    assert_eq!(browser.ask(LACKING).await, json!(""));
-    to_end(browser).await;
+    assert_eq!(browser.eval(STRUCK_LABELS).await, json!(""));
+    assert_eq!(browser.eval(WITHOUT_BANNER).await, json!(""));
+    seek_to_end(browser).await;
 
-    open_large(browser, 23, address.as_str().unwrap_or_default()).await;
-    show(browser, "code").await;
-    browser.wait_for(&format!("{STRUCK} === 'adopt'")).await;
-    assert_eq!(browser.ask(STATUS).await, moment);
-    toggle(browser, "adopt").await;
-    assert_eq!(browser.ask(STRUCK).await, json!(""));
+    open_large_slide(browser, 23, address.as_str().unwrap_or_default()).await;
+    select_tab(browser, "code").await;
+    browser
+        .wait_for(&format!("{STRUCK_LABELS} === 'adopt'"))
+        .await;
+    assert_eq!(browser.eval(STATUS).await, moment);
+    toggle_switch(browser, "adopt").await;
+    assert_eq!(browser.eval(STRUCK_LABELS).await, json!(""));
     // A run that a search found without a line does not exist in the complete protocol.
     browser.wait_for("location.hash === ''").await;
 }

@@ -1,10 +1,13 @@
 //! Giving a talk: the two windows stay in sync, whatever happens to either.
 
-use crate::deck::{HEADER, address, built_with, pack, rows, single};
-use crate::engine::{Browser, PATIENCE};
-use crate::player::click;
-use crate::suite::sized;
-use crate::watched::Watched;
+use crate::deck::{
+    HEADER, build_with_protocols, file_url, isolate_single_file, shipped_slide_rows,
+    zip_shipped_deck,
+};
+use crate::engine::{Browser, TIMEOUT};
+use crate::player::click_actor;
+use crate::suite::quick_or_full;
+use crate::watched::WatchProcess;
 use fantoccini::key::Key;
 use fantoccini::wd::WindowHandle;
 use serde_json::{Value, json};
@@ -13,7 +16,7 @@ use tempfile::TempDir;
 use zip::ZipArchive;
 
 /// The state of a window's frame: the slide, the beat and the contents of the picture.
-const SHOWN: &str = "[...['slide', 'beat'].map((name) => document.querySelector('main').dataset[name]), \
+const FRAME_STATE: &str = "[...['slide', 'beat'].map((name) => document.querySelector('main').dataset[name]), \
     document.querySelector('[data-do=knows]')?.selectedIndex, ...[...document.querySelectorAll(\
     '[data-actor]')].map((actor) => [actor.dataset.actor, actor.dataset.alive, ...[...actor\
     .querySelectorAll('[data-value]')].map((value) => value.dataset.value)].join(' '))].join('|')";
@@ -24,26 +27,29 @@ struct Talk<'b> {
     audience: WindowHandle,
     presenter: WindowHandle,
     /// The state of the random number generator, which gives the same moves every time.
-    chance: u32,
+    rng_state: u32,
 }
 
 impl Talk<'_> {
     /// A linear congruential generator with the constants of the C standard's example `rand`. Its
     /// low bits are poor, so they are dropped.
-    fn below(&mut self, bound: u32) -> u32 {
-        self.chance = self.chance.wrapping_mul(1_103_515_245).wrapping_add(12_345);
-        (self.chance >> 16) % bound
+    fn random_below(&mut self, bound: u32) -> u32 {
+        self.rng_state = self
+            .rng_state
+            .wrapping_mul(1_103_515_245)
+            .wrapping_add(12_345);
+        (self.rng_state >> 16) % bound
     }
 
-    async fn enter(&self, window: &WindowHandle) {
+    async fn switch_to(&self, window: &WindowHandle) {
         let entered = self.browser.client.switch_to_window(window.clone()).await;
         entered.expect("the window is there");
     }
 
     /// Runs a script in the frame of a window and returns its result.
-    async fn in_frame(&self, window: &WindowHandle, script: &str) -> Value {
-        self.enter(window).await;
-        let frame = self.browser.find("#slide").await;
+    async fn eval_in_frame(&self, window: &WindowHandle, script: &str) -> Value {
+        self.switch_to(window).await;
+        let frame = self.browser.find_element("#slide").await;
         if frame.enter_frame().await.is_err() {
             return Value::Null;
         }
@@ -55,18 +61,18 @@ impl Talk<'_> {
 
     /// Waits until both windows show the same state at rest, and returns it. `last_action` is for
     /// the message on failure.
-    async fn agree(&self, last_action: &str) -> String {
+    async fn wait_until_in_sync(&self, last_action: &str) -> String {
         let mut seen = Vec::new();
         let begun = Instant::now();
-        while begun.elapsed() < PATIENCE {
+        while begun.elapsed() < TIMEOUT {
             // The windows agree on the run but not on the current time, so we take both to the end
             // of the run. A story stops by itself at the end of its beat.
             let end = "((time) => { if (time && !time.closest('.beats') && time.value !== time.max) { time.value = time.max; \
                        time.dispatchEvent(new Event('input')); } })(document.querySelector('[data-do=scrubber]'))";
-            self.in_frame(&self.audience, end).await;
+            self.eval_in_frame(&self.audience, end).await;
             tokio::time::sleep(Duration::from_millis(60)).await;
-            let one = self.in_frame(&self.audience, SHOWN).await;
-            let other = self.in_frame(&self.presenter, SHOWN).await;
+            let one = self.eval_in_frame(&self.audience, FRAME_STATE).await;
+            let other = self.eval_in_frame(&self.presenter, FRAME_STATE).await;
             if one == other && one.is_string() {
                 return one.as_str().unwrap_or_default().to_string();
             }
@@ -75,16 +81,16 @@ impl Talk<'_> {
         panic!("the windows differ after {last_action}: {seen:#?}");
     }
 
-    async fn press(&self, window: &WindowHandle, key: &str) {
-        self.enter(window).await;
+    async fn press_key(&self, window: &WindowHandle, key: &str) {
+        self.switch_to(window).await;
         let press = format!(
             "document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: '{key}', bubbles: true }}))"
         );
-        self.browser.ask(&press).await;
+        self.browser.eval(&press).await;
     }
 
     async fn reload(&self, window: &WindowHandle) {
-        self.enter(window).await;
+        self.switch_to(window).await;
         let _ = self.browser.client.refresh().await;
         self.browser
             .wait_for("!!document.documentElement.dataset.window")
@@ -92,14 +98,14 @@ impl Talk<'_> {
     }
 
     /// Closes the presenter's window and opens it again.
-    async fn reopen(&mut self) {
-        self.enter(&self.presenter.clone()).await;
+    async fn reopen_presenter(&mut self) {
+        self.switch_to(&self.presenter.clone()).await;
         self.browser
             .client
             .close_window()
             .await
             .expect("a window closes");
-        self.enter(&self.audience.clone()).await;
+        self.switch_to(&self.audience.clone()).await;
         self.presenter = open_presenter(self.browser).await;
     }
 }
@@ -109,10 +115,10 @@ pub async fn open_presenter(browser: &Browser) -> WindowHandle {
     let before = browser.client.windows().await.expect("windows are listed");
     // The button only appears under the pointer, so a script clicks it.
     browser.click("[data-do=presenter]").await;
-    new_window(browser, &before).await
+    wait_for_new_window(browser, &before).await
 }
 
-async fn stay_together(browser: &Browser, url: &str) {
+async fn assert_sync_under_random_actions(browser: &Browser, url: &str) {
     browser.open(url).await;
     browser
         .wait_for("!!document.documentElement.dataset.window")
@@ -123,41 +129,45 @@ async fn stay_together(browser: &Browser, url: &str) {
         browser,
         audience,
         presenter,
-        chance: 7,
+        rng_state: 7,
     };
-    talk.agree("the beginning").await;
+    talk.wait_until_in_sync("the beginning").await;
     let is_chromium = browser.engine.name == "chromium";
-    for nth in 0..if is_chromium { sized(40, 200) } else { 80 } {
-        let window = if talk.below(2) == 0 {
+    for nth in 0..if is_chromium {
+        quick_or_full(40, 200)
+    } else {
+        80
+    } {
+        let window = if talk.random_below(2) == 0 {
             talk.audience.clone()
         } else {
             talk.presenter.clone()
         };
-        let what = talk.below(100);
+        let what = talk.random_below(100);
         let did = match what {
             0..45 => {
-                let pick = talk.below(1_000);
+                let pick = talk.random_below(1_000);
                 let click = format!(
                     "((all) => all.length && all[{pick} % all.length].dispatchEvent(new MouseEvent(\
                      'click', {{ bubbles: true }})))([...document.querySelectorAll('[data-click]')])"
                 );
-                talk.in_frame(&window, &click).await;
+                talk.eval_in_frame(&window, &click).await;
                 "a click"
             }
             45..72 => {
-                talk.press(&window, "ArrowRight").await;
+                talk.press_key(&window, "ArrowRight").await;
                 "going on"
             }
             72..80 => {
-                talk.press(&window, "ArrowLeft").await;
+                talk.press_key(&window, "ArrowLeft").await;
                 "going back"
             }
             80..84 => {
-                talk.press(&window, "k").await;
+                talk.press_key(&window, "k").await;
                 "another view"
             }
             84..88 => {
-                talk.press(&window, "r").await;
+                talk.press_key(&window, "r").await;
                 "a reset"
             }
             88..94 => {
@@ -165,23 +175,23 @@ async fn stay_together(browser: &Browser, url: &str) {
                 "a reload"
             }
             94..97 => {
-                let last = rows().len() - 1;
-                talk.in_frame(&window, &format!("location.hash = 'nowhere{last}'"))
+                let last = shipped_slide_rows().len() - 1;
+                talk.eval_in_frame(&window, &format!("location.hash = 'nowhere{last}'"))
                     .await;
                 "a link that leads nowhere"
             }
             _ => {
-                talk.reopen().await;
+                talk.reopen_presenter().await;
                 "closing"
             }
         };
         if nth % 4 == 3 {
-            talk.agree(&format!("{did}, move {nth}")).await;
+            talk.wait_until_in_sync(&format!("{did}, move {nth}")).await;
         }
     }
-    talk.enter(&talk.presenter.clone()).await;
+    talk.switch_to(&talk.presenter.clone()).await;
     assert_eq!(
-        browser.ask("document.querySelector('.gone').hidden").await,
+        browser.eval("document.querySelector('.gone').hidden").await,
         json!(true)
     );
     browser
@@ -189,18 +199,22 @@ async fn stay_together(browser: &Browser, url: &str) {
         .close_window()
         .await
         .expect("a window closes");
-    talk.enter(&talk.audience.clone()).await;
+    talk.switch_to(&talk.audience.clone()).await;
 }
 
 /// The windows agree after many random moves, clicks, resets, reloads and closes in either of them.
-pub async fn together(browser: &mut Browser) {
-    stay_together(browser, &address(browser.deck(), "present.html#20.html")).await;
+pub async fn windows_stay_in_sync(browser: &mut Browser) {
+    assert_sync_under_random_actions(
+        browser,
+        &file_url(browser.shipped_deck_dir(), "present.html#20.html"),
+    )
+    .await;
 }
 
 /// Waits for a window that is not in `before`, and returns it.
-async fn new_window(browser: &Browser, known_windows: &[WindowHandle]) -> WindowHandle {
+async fn wait_for_new_window(browser: &Browser, known_windows: &[WindowHandle]) -> WindowHandle {
     let begun = Instant::now();
-    while begun.elapsed() < PATIENCE {
+    while begun.elapsed() < TIMEOUT {
         let now = browser.client.windows().await.expect("windows are listed");
         if let Some(new) = now
             .into_iter()
@@ -215,47 +229,61 @@ async fn new_window(browser: &Browser, known_windows: &[WindowHandle]) -> Window
 
 /// A key turns the window of a slide into the audience's window and opens the presenter's. If the
 /// audience's window is closed, the presenter's window can reopen it.
-pub async fn by_key(browser: &mut Browser) {
-    browser.open(&address(browser.deck(), "5.html")).await;
+pub async fn key_starts_a_talk(browser: &mut Browser) {
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "5.html"))
+        .await;
     browser.wait_for_slide(5).await;
     let audience = browser.client.window().await.expect("there is a window");
-    browser.press("s").await;
-    let presenter = new_window(browser, std::slice::from_ref(&audience)).await;
+    browser.press_keys("s").await;
+    let presenter = wait_for_new_window(browser, std::slice::from_ref(&audience)).await;
     let mut talk = Talk {
         browser,
         audience,
         presenter,
-        chance: 7,
+        rng_state: 7,
     };
-    assert!(talk.agree("the key").await.starts_with("5|0|"));
-    talk.press(&talk.presenter, "ArrowRight").await;
-    while !talk.agree("going on").await.starts_with("5|1|") {}
-    talk.enter(&talk.audience).await;
+    assert!(talk.wait_until_in_sync("the key").await.starts_with("5|0|"));
+    talk.press_key(&talk.presenter, "ArrowRight").await;
+    while !talk
+        .wait_until_in_sync("going on")
+        .await
+        .starts_with("5|1|")
+    {}
+    talk.switch_to(&talk.audience).await;
     browser
         .client
         .close_window()
         .await
         .expect("a window closes");
-    talk.enter(&talk.presenter).await;
+    talk.switch_to(&talk.presenter).await;
     browser
         .wait_for("document.querySelector('.gone').hidden === false")
         .await;
     // It covers neither the next slide nor the buttons.
     let is_below = "document.querySelector('.gone').getBoundingClientRect().top >= \
                     document.querySelector('.desk nav').getBoundingClientRect().bottom";
-    assert_eq!(browser.ask(is_below).await, true);
+    assert_eq!(browser.eval(is_below).await, true);
     browser.click("[data-do=open]").await;
-    talk.audience = new_window(browser, std::slice::from_ref(&talk.presenter)).await;
-    assert!(talk.agree("opening again").await.starts_with("5|1|"));
-    talk.press(&talk.presenter, "ArrowLeft").await;
-    while !talk.agree("going back").await.starts_with("5|0|") {}
-    talk.enter(&talk.presenter).await;
+    talk.audience = wait_for_new_window(browser, std::slice::from_ref(&talk.presenter)).await;
+    assert!(
+        talk.wait_until_in_sync("opening again")
+            .await
+            .starts_with("5|1|")
+    );
+    talk.press_key(&talk.presenter, "ArrowLeft").await;
+    while !talk
+        .wait_until_in_sync("going back")
+        .await
+        .starts_with("5|0|")
+    {}
+    talk.switch_to(&talk.presenter).await;
     browser
         .client
         .close_window()
         .await
         .expect("a window closes");
-    talk.enter(&talk.audience).await;
+    talk.switch_to(&talk.audience).await;
 }
 
 /// A hostile page that opens the window of a talk, makes up a token and sends commands.
@@ -269,18 +297,21 @@ const STRANGER: &str = "<!doctype html><html lang=en><title>Stranger</title><but
     }, 50); };</script>";
 
 /// Messages from a hostile page are ignored, whether it opened the window or not.
-pub async fn foreign(browser: &mut Browser) {
+pub async fn talk_ignores_messages_from_other_pages(browser: &mut Browser) {
     let folder = TempDir::new().expect("a folder can be made");
     for (kind, expected) in [("index.html/123", "index.html"), ("presenter", "")] {
         let page = STRANGER
-            .replace("DECK", &format!("file://{}", browser.deck().display()))
+            .replace(
+                "DECK",
+                &format!("file://{}", browser.shipped_deck_dir().display()),
+            )
             .replace("KIND", kind);
         let file = folder.path().join("stranger.html");
         std::fs::write(&file, page).expect("it can be written");
         browser.open(&format!("file://{}", file.display())).await;
         let stranger = browser.client.window().await.expect("there is a window");
         browser.click("button").await;
-        let opened = new_window(browser, std::slice::from_ref(&stranger)).await;
+        let opened = wait_for_new_window(browser, std::slice::from_ref(&stranger)).await;
         browser
             .client
             .switch_to_window(opened)
@@ -289,13 +320,13 @@ pub async fn foreign(browser: &mut Browser) {
         browser
             .wait_for("!!document.documentElement.dataset.window")
             .await;
-        browser.pause(700).await;
+        browser.sleep_in_page(700).await;
         let shown = "document.documentElement.dataset.window === 'audience' ? \
             location.hash.slice(1) : document.querySelector('#place').textContent";
-        assert_eq!(browser.ask(shown).await, json!(expected), "{kind}");
+        assert_eq!(browser.eval(shown).await, json!(expected), "{kind}");
         let curtain = "document.documentElement.dataset.curtain || ''";
-        assert_eq!(browser.ask(curtain).await, json!(""), "{kind}");
-        assert_ne!(browser.ask("document.title").await, json!("taken"));
+        assert_eq!(browser.eval(curtain).await, json!(""), "{kind}");
+        assert_ne!(browser.eval("document.title").await, json!("taken"));
         browser
             .client
             .close_window()
@@ -306,7 +337,7 @@ pub async fn foreign(browser: &mut Browser) {
             .switch_to_window(stranger)
             .await
             .expect("it is there");
-        assert_eq!(browser.ask("heard.length").await, json!(0), "{kind}");
+        assert_eq!(browser.eval("heard.length").await, json!(0), "{kind}");
     }
 }
 
@@ -353,15 +384,15 @@ story = [
 
 /// Starts a talk with five slides. The second has a story of two beats, and the fourth one of
 /// three.
-async fn told<'b>(browser: &'b Browser, deck_name: &str) -> Talk<'b> {
+async fn start_talk_with_stories<'b>(browser: &'b Browser, deck_name: &str) -> Talk<'b> {
     let slides = ["Hello", "First", "Words", "Second", "Goodbye"];
     let rows = (0..)
         .zip(slides)
         .map(|(state, title)| format!("{state}\t{title}\tText\t1\t1\t1\t1\n"));
     let slides = HEADER.to_string() + &rows.collect::<String>();
     let deck_name = format!("{deck_name}-{}", browser.engine.name);
-    let deck = built_with(&deck_name, &slides, STORIES, &[("echo", ECHO)], &[]);
-    browser.open(&address(&deck, "present.html")).await;
+    let deck = build_with_protocols(&deck_name, &slides, STORIES, &[("echo", ECHO)], &[]);
+    browser.open(&file_url(&deck, "present.html")).await;
     browser
         .wait_for("!!document.documentElement.dataset.window")
         .await;
@@ -371,56 +402,56 @@ async fn told<'b>(browser: &'b Browser, deck_name: &str) -> Talk<'b> {
         browser,
         audience,
         presenter,
-        chance: 7,
+        rng_state: 7,
     }
 }
 
 impl Talk<'_> {
     /// Waits until both windows show this beat of this slide.
-    async fn wait_for(&self, slide: u32, beat: u32) {
+    async fn wait_for_beat(&self, slide: u32, beat: u32) {
         let shown =
             "(({ slide, beat = 0 }) => `${slide}/${beat}`)(document.querySelector('main').dataset)";
         let (expected, begun) = (json!(format!("{slide}/{beat}")), Instant::now());
         for window in [&self.audience, &self.presenter] {
             loop {
-                let seen = self.in_frame(window, shown).await;
+                let seen = self.eval_in_frame(window, shown).await;
                 if seen == expected {
                     break;
                 }
-                assert!(begun.elapsed() < PATIENCE, "{seen} instead of {expected}");
+                assert!(begun.elapsed() < TIMEOUT, "{seen} instead of {expected}");
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
         }
     }
 
     /// Waits until an element in the presenter's window contains this text.
-    async fn reads(&self, selector: &str, text: &str) {
-        self.enter(&self.presenter).await;
+    async fn wait_for_presenter_text(&self, selector: &str, text: &str) {
+        self.switch_to(&self.presenter).await;
         let is_there = format!("document.querySelector('{selector}').textContent === '{text}'");
         self.browser.wait_for(&is_there).await;
     }
 
-    async fn end(self) {
-        self.enter(&self.presenter).await;
+    async fn close_presenter(self) {
+        self.switch_to(&self.presenter).await;
         self.browser
             .client
             .close_window()
             .await
             .expect("a window closes");
-        self.enter(&self.audience).await;
+        self.switch_to(&self.audience).await;
     }
 }
 
 /// A key in either window moves both by one beat. The presenter sees the next sentence, and the
 /// pace is measured in beats.
-pub async fn by_beats(browser: &mut Browser) {
-    let talk = told(browser, "beats").await;
-    talk.wait_for(0, 0).await;
-    talk.reads("#ahead", "First").await;
-    talk.enter(&talk.presenter).await;
+pub async fn keys_move_both_windows_by_one_beat(browser: &mut Browser) {
+    let talk = start_talk_with_stories(browser, "beats").await;
+    talk.wait_for_beat(0, 0).await;
+    talk.wait_for_presenter_text("#ahead", "First").await;
+    talk.switch_to(&talk.presenter).await;
     // The talk is planned with ten minutes per step.
     browser
-        .ask("(document.querySelector('#minutes').value = 100)")
+        .eval("(document.querySelector('#minutes').value = 100)")
         .await;
     let (presenter, audience) = (&talk.presenter, &talk.audience);
     for (window, key, slide, beat, next, pace) in [
@@ -463,117 +494,126 @@ pub async fn by_beats(browser: &mut Browser) {
             "20 min ahead",
         ),
     ] {
-        talk.press(window, key).await;
-        talk.wait_for(slide, beat).await;
-        talk.reads("#ahead", next).await;
-        talk.reads("#pace", pace).await;
+        talk.press_key(window, key).await;
+        talk.wait_for_beat(slide, beat).await;
+        talk.wait_for_presenter_text("#ahead", next).await;
+        talk.wait_for_presenter_text("#pace", pace).await;
     }
-    talk.press(presenter, "End").await;
-    talk.wait_for(4, 0).await;
+    talk.press_key(presenter, "End").await;
+    talk.wait_for_beat(4, 0).await;
     // No key press is lost, however fast they come and even while a slide is loading.
     for (button, times, slide, beat) in [("back", 6, 1, 2), ("next", 4, 3, 2)] {
-        talk.enter(presenter).await;
+        talk.switch_to(presenter).await;
         let press = format!("document.querySelector('[data-do={button}]').click()");
         browser
-            .ask(&format!(
+            .eval(&format!(
                 "Array.from({{ length: {times} }}, () => {press}).length"
             ))
             .await;
-        talk.wait_for(slide, beat).await;
+        talk.wait_for_beat(slide, beat).await;
     }
     // After a black screen, the next key shows the slide again and does nothing else.
     for (key, curtain) in [("b", "black"), ("PageDown", "")] {
-        talk.press(presenter, key).await;
-        talk.enter(audience).await;
+        talk.press_key(presenter, key).await;
+        talk.switch_to(audience).await;
         let is = format!("(document.documentElement.dataset.curtain || '') === '{curtain}'");
         browser.wait_for(&is).await;
     }
-    talk.wait_for(3, 2).await;
-    talk.end().await;
+    talk.wait_for_beat(3, 2).await;
+    talk.close_presenter().await;
 }
 
 /// The audience sees what the presenter does to the picture, and both windows recover after a
 /// reload.
-pub async fn recovers(browser: &mut Browser) {
-    let mut talk = told(browser, "recovers").await;
-    talk.press(&talk.presenter, "ArrowRight").await;
-    talk.wait_for(1, 0).await;
+pub async fn windows_recover_after_reload_and_close(browser: &mut Browser) {
+    let mut talk = start_talk_with_stories(browser, "recovers").await;
+    talk.press_key(&talk.presenter, "ArrowRight").await;
+    talk.wait_for_beat(1, 0).await;
     let play = "document.querySelector('[data-do=play]').click()";
-    talk.in_frame(&talk.presenter, play).await;
-    talk.wait_for(1, 2).await;
+    talk.eval_in_frame(&talk.presenter, play).await;
+    talk.wait_for_beat(1, 2).await;
     let client = "document.querySelector('[data-actor=\"client 1\"]')\
         .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
     let heard = |times| {
         format!("!!document.querySelector('[data-actor=\"client 1\"] [data-value=\"{times}\"]')")
     };
-    talk.in_frame(&talk.presenter, client).await;
-    talk.wait_for(1, 0).await;
-    talk.enter(&talk.audience).await;
+    talk.eval_in_frame(&talk.presenter, client).await;
+    talk.wait_for_beat(1, 0).await;
+    talk.switch_to(&talk.audience).await;
     browser
-        .find("#slide")
+        .find_element("#slide")
         .await
         .enter_frame()
         .await
         .expect("the slide is in the frame");
     browser.wait_for(&heard(2)).await;
     // After a reload, the story continues where it was.
-    talk.press(&talk.presenter, "ArrowRight").await;
-    talk.wait_for(1, 2).await;
+    talk.press_key(&talk.presenter, "ArrowRight").await;
+    talk.wait_for_beat(1, 2).await;
     for window in [&talk.audience, &talk.presenter] {
         talk.reload(window).await;
-        talk.wait_for(1, 2).await;
+        talk.wait_for_beat(1, 2).await;
     }
     // The browser's back button skips pages without user interaction, so we press a real key here.
-    talk.enter(&talk.audience).await;
-    browser.press(&char::from(Key::Right).to_string()).await;
-    talk.wait_for(2, 0).await;
-    talk.enter(&talk.audience).await;
+    talk.switch_to(&talk.audience).await;
+    browser
+        .press_keys(&char::from(Key::Right).to_string())
+        .await;
+    talk.wait_for_beat(2, 0).await;
+    talk.switch_to(&talk.audience).await;
     browser
         .client
         .back()
         .await
         .expect("there is a slide before");
-    talk.wait_for(1, 2).await;
-    talk.enter(&talk.audience).await;
+    talk.wait_for_beat(1, 2).await;
+    talk.switch_to(&talk.audience).await;
     browser
         .client
         .close_window()
         .await
         .expect("a window closes");
-    talk.enter(&talk.presenter).await;
+    talk.switch_to(&talk.presenter).await;
     browser
         .wait_for("document.querySelector('.gone').hidden === false")
         .await;
     browser.click("[data-do=open]").await;
-    talk.audience = new_window(browser, std::slice::from_ref(&talk.presenter)).await;
-    talk.wait_for(1, 2).await;
-    talk.press(&talk.presenter, "ArrowLeft").await;
-    talk.wait_for(1, 1).await;
-    talk.end().await;
+    talk.audience = wait_for_new_window(browser, std::slice::from_ref(&talk.presenter)).await;
+    talk.wait_for_beat(1, 2).await;
+    talk.press_key(&talk.presenter, "ArrowLeft").await;
+    talk.wait_for_beat(1, 1).await;
+    talk.close_presenter().await;
 }
 
 /// A presenter's window without an audience shows the deck from its first slide. The notes can be
 /// read when the window is zoomed.
-pub async fn alone(browser: &mut Browser) {
+pub async fn presenter_window_works_without_an_audience(browser: &mut Browser) {
     browser
-        .open(&address(browser.deck(), "present.html#presenter"))
+        .open(&file_url(
+            browser.shipped_deck_dir(),
+            "present.html#presenter",
+        ))
         .await;
     browser
         .wait_for("!document.querySelector('.desk .gone').hidden")
         .await;
     // Windows of 1280 × 800 pixels at 100, 150, 200 and 300 %.
     for (width, height) in [(1280, 800), (853, 533), (640, 400), (427, 267)] {
-        browser.set_screen(width, height).await;
+        browser.set_viewport(width, height).await;
         let n_lines = "(({ top, bottom }) => (Math.min(bottom, innerHeight) - Math.max(top, 0)) / 25)\
                        (document.querySelector('#notes').getBoundingClientRect())";
-        let n_lines = browser.ask(n_lines).await.as_f64().expect("it is a number");
+        let n_lines = browser
+            .eval(n_lines)
+            .await
+            .as_f64()
+            .expect("it is a number");
         assert!(
             n_lines > 8.0,
             "{n_lines} lines of notes at {width}×{height}"
         );
     }
     browser
-        .find("#slide")
+        .find_element("#slide")
         .await
         .enter_frame()
         .await
@@ -584,25 +624,27 @@ pub async fn alone(browser: &mut Browser) {
 }
 
 /// With one screen, a wake lock keeps the display on in full screen, and only there.
-pub async fn stays_on(browser: &mut Browser) {
-    browser.open(&address(browser.deck(), "1.html")).await;
+pub async fn full_screen_holds_a_wake_lock(browser: &mut Browser) {
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "1.html"))
+        .await;
     browser.wait_for_slide(1).await;
     let locks = "(window.locks = 0, navigator.wakeLock.request = async () => { locks += 1; \
                  return { release: async () => { locks -= 1; } }; }, true)";
-    browser.ask(locks).await;
+    browser.eval(locks).await;
     for n_locks in [1, 0, 1] {
-        browser.press("f").await;
+        browser.press_keys("f").await;
         browser.wait_for(&format!("locks === {n_locks}")).await;
     }
-    browser.press("f").await;
+    browser.press_keys("f").await;
 }
 
 /// Searching in the overview finds the captions and stories of slides with a picture.
-pub async fn searched(browser: &mut Browser) {
-    let talk = told(browser, "searched").await;
-    talk.end().await;
+pub async fn overview_search_finds_captions_and_stories(browser: &mut Browser) {
+    let talk = start_talk_with_stories(browser, "searched").await;
+    talk.close_presenter().await;
     let overview = "(location.href = 'overview.html', true)";
-    browser.ask(overview).await;
+    browser.eval(overview).await;
     browser.wait_for("document.body.matches('.overview')").await;
     for words in ["Text", "It has its answer."] {
         let found = format!("(getSelection().removeAllRanges(), find('{words}'))");
@@ -617,20 +659,20 @@ const FRAMER: &str = "<!doctype html><html lang=en><title>Framer</title><script>
     <iframe name=synod-talk src='SLIDE'></iframe>";
 
 /// A slide sends nothing to a page of another origin, and ignores its messages.
-pub async fn framed(browser: &mut Browser) {
+pub async fn slide_ignores_a_foreign_parent_frame(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
-    let watched = Watched::of(&[
+    let watched = WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &slides),
     ]);
     let folder = TempDir::new().expect("a folder can be made");
     let file = folder.path().join("framer.html");
-    let page = FRAMER.replace("SLIDE", &watched.address("index.html"));
+    let page = FRAMER.replace("SLIDE", &watched.page_url("index.html"));
     std::fs::write(&file, page).expect("it can be written");
     browser.open(&format!("file://{}", file.display())).await;
     let window = browser.client.window().await.expect("there is a window");
     browser
-        .find("iframe")
+        .find_element("iframe")
         .await
         .enter_frame()
         .await
@@ -638,7 +680,7 @@ pub async fn framed(browser: &mut Browser) {
     browser.wait_for_slide(0).await;
     // Messages arrive in order, so after a few of them the earlier ones have been handled.
     browser
-        .ask("(addEventListener('message', () => (window.nth = (window.nth || 0) + 1)), true)")
+        .eval("(addEventListener('message', () => (window.nth = (window.nth || 0) + 1)), true)")
         .await;
     browser.wait_for("window.nth > 3").await;
     browser.wait_for_slide(0).await;
@@ -647,19 +689,21 @@ pub async fn framed(browser: &mut Browser) {
         .switch_to_window(window)
         .await
         .expect("it is there");
-    assert_eq!(browser.ask("heard").await, json!([]));
-    browser.open(&address(browser.deck(), "index.html")).await;
+    assert_eq!(browser.eval("heard").await, json!([]));
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "index.html"))
+        .await;
     // The engine reports that the slide's first message was not delivered, which is expected.
-    browser.complaints().await;
+    browser.take_errors().await;
 }
 
 /// The deck in a single document plays, and can be used to give a talk, without any other files.
-pub async fn one_document(browser: &mut Browser) {
-    let file = single(browser.deck());
+pub async fn single_file_deck_plays(browser: &mut Browser) {
+    let file = isolate_single_file(browser.shipped_deck_dir());
     browser
         .open(&format!("file://{}#5.html", file.display()))
         .await;
-    let frame = browser.find("#slide").await;
+    let frame = browser.find_element("#slide").await;
     browser
         .wait_for("!!document.documentElement.dataset.window")
         .await;
@@ -669,12 +713,12 @@ pub async fn one_document(browser: &mut Browser) {
         .expect("the slide is in the frame");
     browser.wait_for_slide(5).await;
     for client in ["client 1", "client 2"] {
-        click(browser, client).await;
+        click_actor(browser, client).await;
     }
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
-    browser.press(">").await;
+    browser.press_keys(">").await;
     // An engine may replace the frame when its page changes, so we look for it again.
     let window = browser.client.window().await.expect("there is a window");
     browser
@@ -683,7 +727,7 @@ pub async fn one_document(browser: &mut Browser) {
         .await
         .expect("it is there");
     browser.wait_for("location.hash === '#6.html'").await;
-    let frame = browser.find("#slide").await;
+    let frame = browser.find_element("#slide").await;
     frame
         .enter_frame()
         .await
@@ -692,25 +736,25 @@ pub async fn one_document(browser: &mut Browser) {
 }
 
 /// A deck from an unpacked archive opens and plays without a network.
-pub async fn from_an_archive(browser: &mut Browser) {
+pub async fn unpacked_archive_plays_offline(browser: &mut Browser) {
     let folder = TempDir::new().expect("a folder can be made");
-    let packed = pack(folder.path());
+    let packed = zip_shipped_deck(folder.path());
     let mut archive = ZipArchive::new(packed).expect("it is an archive");
     archive.extract(folder.path()).expect("it can be unpacked");
     let deck = folder.path().join("paxos-one-step-at-a-time");
     assert!(deck.join("HOW-TO-OPEN.txt").is_file());
-    browser.open(&address(&deck, "index.html")).await;
+    browser.open(&file_url(&deck, "index.html")).await;
     browser
         .wait_for("document.documentElement.hasAttribute('data-ready')")
         .await;
     browser.click("nav a[rel=next]").await;
     browser.wait_for_slide(1).await;
-    click(browser, "client 1").await;
+    click_actor(browser, "client 1").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
     let loaded = browser
-        .ask("performance.getEntriesByType('resource').length")
+        .eval("performance.getEntriesByType('resource').length")
         .await;
     assert_eq!(loaded, json!(0), "a page is one file");
 }

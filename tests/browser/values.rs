@@ -1,10 +1,10 @@
 //! Tests the table of values beside a picture, buttons that trigger several actions at once, and
 //! the display of a message's payload.
 
-use crate::access::findings_with;
-use crate::deck::{self, HEADER, address};
+use crate::access::load_and_run_axe;
+use crate::deck::{self, HEADER, file_url};
 use crate::engine::Browser;
-use crate::player::{click_on, to_end};
+use crate::player::{click_element, seek_to_end};
 use serde_json::json;
 
 /// Everybody tells the others a number, and keeps all numbers in a list.
@@ -33,36 +33,36 @@ const ROWS: &str = "[...document.querySelectorAll('#values tr')].map((row) => \
 
 /// One click lets two nodes speak at the same moment. A message says what it carries, and the
 /// table is open and follows the run.
-pub async fn free_play(browser: &mut Browser) {
+pub async fn value_table_follows_the_run(browser: &mut Browser) {
     let name = format!("values-{}", browser.engine.name);
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tC\t1\t1\t1\t1\n");
     let scene = "[scene.play]\nslides = [1]\nprotocol = \"numbers\"\ncast = { node = 3 }\n\
                  faults = [\"drop\", \"duplicate\"]\nvalues = [\"said\", \"heard\", \"from_whom\"]\n\
                  buttons = [{ say = \"Both tell\", do = [\"node 1\", \"node 2: tell\"] }]\n";
-    let folder = deck::built_with(&name, &slides, scene, &[("numbers", NUMBERS)], &[]);
+    let folder = deck::build_with_protocols(&name, &slides, scene, &[("numbers", NUMBERS)], &[]);
     browser.open("about:blank").await;
-    browser.open(&address(&folder, "1.html")).await;
+    browser.open(&file_url(&folder, "1.html")).await;
     browser.wait_for_slide(1).await;
     assert_eq!(
-        browser.ask(ROWS).await,
+        browser.eval(ROWS).await,
         json!(["|N1|N2|N3", "said|no|no|no", "heard 1|||"])
     );
 
-    click_on(browser, "document.querySelector('.buttons button')").await;
+    click_element(browser, "document.querySelector('.buttons button')").await;
     let message = "document.querySelector('[data-message]')";
     browser
         .wait_for(&format!("{message}?.dataset.click === 'menu'"))
         .await;
-    assert_eq!(browser.ask(ROWS).await[1], json!("said|yes|yes|no"));
-    click_on(browser, message).await;
+    assert_eq!(browser.eval(ROWS).await[1], json!("said|yes|yes|no"));
+    click_element(browser, message).await;
     let carried = "document.querySelector('dialog.menu dl').textContent";
-    assert_eq!(browser.ask(carried).await, json!("how many1"));
-    assert_eq!(findings_with(browser).await, json!([]));
-    browser.press("\u{E00C}").await;
+    assert_eq!(browser.eval(carried).await, json!("how many1"));
+    assert_eq!(load_and_run_axe(browser).await, json!([]));
+    browser.press_keys("\u{E00C}").await;
     browser.wait_for("!document.querySelector('dialog')").await;
 
-    to_end(browser).await;
-    let rows = browser.ask(ROWS).await;
+    seek_to_end(browser).await;
+    let rows = browser.eval(ROWS).await;
     let heard = ["heard 1|2|1|1", "heard 2|||2"];
     let other = ["heard 1|2|1|2", "heard 2|||1"];
     assert!(
@@ -72,7 +72,7 @@ pub async fn free_play(browser: &mut Browser) {
     assert_eq!(rows[4], json!("from whom, N1||2|"));
 
     // The table opened by default, so its tab must not stay open on another slide.
-    browser.open(&address(&folder, "index.html")).await;
+    browser.open(&file_url(&folder, "index.html")).await;
     let tab = "document.documentElement.dataset.tab";
-    assert_eq!(browser.ask(tab).await, json!("closed"));
+    assert_eq!(browser.eval(tab).await, json!("closed"));
 }

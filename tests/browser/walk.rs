@@ -1,35 +1,39 @@
 //! Tests navigation from the first slide to the last and back, and on slides that forbid it.
 
-use crate::deck::{HEADER, Row, address, built, page, rows};
+use crate::deck::{
+    HEADER, SlideRow, build_test_deck, file_url, page_file_name, shipped_slide_rows,
+};
 use crate::engine::Browser;
-use crate::suite::sized;
+use crate::suite::quick_or_full;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
 
 /// Goes through all slides forwards and backwards, first by links and then by keys. The quick suite
 /// goes through half of them.
-pub async fn by_links_and_keys(browser: &mut Browser) {
-    let rows = rows();
-    let last = sized(rows.len() / 2, rows.len() - 1);
-    browser.open(&address(browser.deck(), "index.html")).await;
+pub async fn links_and_keys_reach_every_slide(browser: &mut Browser) {
+    let rows = shipped_slide_rows();
+    let last = quick_or_full(rows.len() / 2, rows.len() - 1);
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "index.html"))
+        .await;
     for nth in 0..=last {
         browser.wait_for_slide(rows[nth].state).await;
-        is_whole(browser, &rows, nth).await;
+        assert_page_is_complete(browser, &rows, nth).await;
         if nth < last {
-            for _ in 0..=beats(browser).await {
+            for _ in 0..=count_beats(browser).await {
                 browser.click("nav a[rel=next]").await;
             }
         }
     }
     // Going back leads to the end of the previous slide's story.
-    for row in rows[..last].iter().rev().take(sized(4, last)) {
-        for _ in 0..=told(browser).await {
+    for row in rows[..last].iter().rev().take(quick_or_full(4, last)) {
+        for _ in 0..=current_beat(browser).await {
             browser.click("nav a[rel=prev]").await;
         }
         browser.wait_for_slide(row.state).await;
         assert_eq!(
-            told(browser).await,
-            beats(browser).await,
+            current_beat(browser).await,
+            count_beats(browser).await,
             "slide {}",
             row.state
         );
@@ -42,18 +46,22 @@ pub async fn by_links_and_keys(browser: &mut Browser) {
     };
     let on = keys(&[Key::Right, Key::Down, Key::PageDown], " nN");
     let back = keys(&[Key::Left, Key::Up, Key::PageUp], "");
-    browser.open(&address(browser.deck(), "index.html")).await;
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "index.html"))
+        .await;
     browser.wait_for_slide(rows[0].state).await;
-    let pressed = &rows[..sized(5, rows.len())];
+    let pressed = &rows[..quick_or_full(5, rows.len())];
     for (nth, row) in pressed.iter().enumerate().skip(1) {
-        for _ in told(browser).await..=beats(browser).await {
-            browser.press(&on[nth % on.len()].to_string()).await;
+        for _ in current_beat(browser).await..=count_beats(browser).await {
+            browser.press_keys(&on[nth % on.len()].to_string()).await;
         }
         browser.wait_for_slide(row.state).await;
     }
     for (nth, row) in pressed[..pressed.len() - 1].iter().enumerate().rev() {
-        for _ in 0..=told(browser).await {
-            browser.press(&back[nth % back.len()].to_string()).await;
+        for _ in 0..=current_beat(browser).await {
+            browser
+                .press_keys(&back[nth % back.len()].to_string())
+                .await;
         }
         browser.wait_for_slide(row.state).await;
     }
@@ -68,26 +76,26 @@ pub async fn by_links_and_keys(browser: &mut Browser) {
 }
 
 /// The number of sentences in the slide's story.
-async fn beats(browser: &Browser) -> u64 {
+async fn count_beats(browser: &Browser) -> u64 {
     let all = browser
-        .ask("document.querySelectorAll('#told li').length")
+        .eval("document.querySelectorAll('#told li').length")
         .await;
     all.as_u64().expect("it is a number")
 }
 
 /// The number of sentences that have been told so far.
-async fn told(browser: &Browser) -> u64 {
+async fn current_beat(browser: &Browser) -> u64 {
     let told = browser
-        .ask("Number(document.querySelector('main').dataset.beat || 0)")
+        .eval("Number(document.querySelector('main').dataset.beat || 0)")
         .await;
     told.as_u64().expect("it is a number")
 }
 
 /// Checks what every page must have, and that it loaded nothing else.
-async fn is_whole(browser: &Browser, rows: &[Row], index: usize) {
+async fn assert_page_is_complete(browser: &Browser, rows: &[SlideRow], index: usize) {
     let row = &rows[index];
     let seen = browser
-        .ask(
+        .eval(
             "(() => { const way = (rel) => { const a = document.querySelector(`nav a[rel=${rel}]`);
                return a.getAttribute('href') ?? (a.hasAttribute('aria-disabled') ? null : 'odd'); };
              // Who goes back comes to the end of the story before.
@@ -103,26 +111,26 @@ async fn is_whole(browser: &Browser, rows: &[Row], index: usize) {
         .await;
     let before = index
         .checked_sub(1)
-        .filter(|_| row.back)
-        .map(|before| page(rows[before].state));
+        .filter(|_| row.is_prev_enabled)
+        .map(|before| page_file_name(rows[before].state));
     let after = rows
         .get(index + 1)
-        .filter(|_| row.on)
-        .map(|after| page(after.state));
+        .filter(|_| row.is_next_enabled)
+        .map(|after| page_file_name(after.state));
     let heading = if row.headline.is_empty() {
         seen["heading"].clone()
     } else {
         json!(row.headline)
     };
     let expected = json!({
-        "prev": before, "next": after, "reset": row.reset, "lang": "en", "heading": heading,
+        "prev": before, "next": after, "reset": row.is_reset_enabled, "lang": "en", "heading": heading,
         "headings": 1, "stages": 1, "status": 1, "loaded": 0, "fits": true,
     });
     assert_eq!(seen, expected, "slide {}", row.state);
     // The window's title must not give away the answer to a slide's question.
     let title = browser.client.title().await.expect("a page has a title");
     let asked = browser
-        .ask("document.querySelector('.asks > span')?.textContent ?? ''")
+        .eval("document.querySelector('.asks > span')?.textContent ?? ''")
         .await;
     let asked = asked
         .as_str()
@@ -133,10 +141,10 @@ async fn is_whole(browser: &Browser, rows: &[Row], index: usize) {
 
 /// If a slide does not allow going on or back, links and keys do not work either, and show a
 /// message.
-pub async fn flags(browser: &mut Browser) {
+pub async fn disabled_navigation_is_refused(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\t\t1\t0\t0\t1\n2\tC\t\t1\t1\t1\t0\n");
-    let folder = built(&format!("flags-{}", browser.engine.name), &slides, "");
-    browser.open(&address(&folder, "1.html")).await;
+    let folder = build_test_deck(&format!("flags-{}", browser.engine.name), &slides, "");
+    browser.open(&file_url(&folder, "1.html")).await;
     browser.wait_for_slide(1).await;
     let enter = char::from(Key::Enter);
     let (home, end) = (char::from(Key::Home), char::from(Key::End));
@@ -151,7 +159,7 @@ pub async fn flags(browser: &mut Browser) {
         (format!("7{enter}"), "There is no slide 7"),
         ("r".to_string(), "nothing to reset"),
     ] {
-        browser.press(&keys).await;
+        browser.press_keys(&keys).await;
         browser
             .wait_for(&format!(
                 "document.querySelector('.notice').textContent.includes('{expected}')"
@@ -166,13 +174,13 @@ pub async fn flags(browser: &mut Browser) {
 }
 
 /// Without scripts, everything can still be read, and the links still work.
-pub async fn without_scripts(browser: &mut Browser) {
-    let rows = rows();
+pub async fn deck_works_without_scripts(browser: &mut Browser) {
+    let rows = shipped_slide_rows();
     let displayed = async |selector: &str| {
-        let element = browser.find(selector).await;
+        let element = browser.find_element(selector).await;
         element.is_displayed().await.expect("it can be asked")
     };
-    let first = address(browser.deck(), "index.html");
+    let first = file_url(browser.shipped_deck_dir(), "index.html");
     browser
         .client
         .goto(&first)
@@ -180,9 +188,9 @@ pub async fn without_scripts(browser: &mut Browser) {
         .expect("the deck has a first slide");
     for (nth, row) in rows.iter().enumerate() {
         let main = format!("main[data-slide=\"{}\"]", row.state);
-        browser.find(&main).await;
+        browser.find_element(&main).await;
         let ready = browser
-            .find("html")
+            .find_element("html")
             .await
             .attr("data-ready")
             .await
@@ -204,22 +212,24 @@ pub async fn without_scripts(browser: &mut Browser) {
     for row in rows.iter().rev().skip(1) {
         browser.click("nav a[rel=prev]").await;
         browser
-            .find(&format!("main[data-slide=\"{}\"]", row.state))
+            .find_element(&format!("main[data-slide=\"{}\"]", row.state))
             .await;
     }
 }
 
 /// The network log has one request per page: the page itself.
-pub async fn one_request(browser: &mut Browser) {
-    for name in rows()
+pub async fn each_page_makes_one_request(browser: &mut Browser) {
+    for name in shipped_slide_rows()
         .iter()
-        .map(|row| page(row.state))
+        .map(|row| page_file_name(row.state))
         .chain(["overview.html".to_string()])
     {
-        browser.log("performance").await;
-        browser.open(&address(browser.deck(), &name)).await;
+        browser.take_log("performance").await;
+        browser
+            .open(&file_url(browser.shipped_deck_dir(), &name))
+            .await;
         let requests: Vec<String> = browser
-            .log("performance")
+            .take_log("performance")
             .await
             .iter()
             .filter_map(|entry| serde_json::from_str::<Value>(entry["message"].as_str()?).ok())

@@ -1,9 +1,9 @@
 //! Pages of a watched deck update when the author saves, and keep the reader's state.
 
-use crate::deck::{HEADER, address};
+use crate::deck::{HEADER, file_url};
 use crate::engine::Browser;
-use crate::player::{click, show};
-use crate::watched::Watched;
+use crate::player::{click_actor, select_tab};
+use crate::watched::WatchProcess;
 use serde_json::json;
 
 const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\
@@ -15,18 +15,18 @@ fn slides_table(title: &str, caption: &str, other: &str) -> String {
 
 /// A change appears at once, and run, focus and panels are kept. A mistake is shown until it is
 /// fixed. A page that has not changed is not reloaded.
-pub async fn follows(browser: &mut Browser) {
+pub async fn page_reloads_after_a_save(browser: &mut Browser) {
     let protocol = include_str!("../../content/protocols/single.protocol");
-    let watched = Watched::of(&[
+    let watched = WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &slides_table("Before", "C", "B")),
         ("scenes.toml", SCENES),
         ("protocols/single.protocol", protocol),
     ]);
-    browser.open(&watched.address("1.html")).await;
+    browser.open(&watched.page_url("1.html")).await;
     browser.wait_for_slide(1).await;
-    click(browser, "client 1").await;
-    show(browser, "code").await;
+    click_actor(browser, "client 1").await;
+    select_tab(browser, "code").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving === '1'")
         .await;
@@ -35,12 +35,12 @@ pub async fn follows(browser: &mut Browser) {
         .wait_for("document.querySelector('[data-do=play]').dataset.plays === 'false'")
         .await;
     let time = browser
-        .ask("document.querySelector('.stage').dataset.time")
+        .eval("document.querySelector('.stage').dataset.time")
         .await;
     browser
-        .ask("(document.querySelector('[data-do=explore]').focus(), true)")
+        .eval("(document.querySelector('[data-do=explore]').focus(), true)")
         .await;
-    watched.save("slides.tsv", &slides_table("After", "C", "B"));
+    watched.save_file("slides.tsv", &slides_table("After", "C", "B"));
     let has = |text: &str| {
         format!("(document.querySelector('h1')?.textContent || '').includes('{text}')")
     };
@@ -51,49 +51,51 @@ pub async fn follows(browser: &mut Browser) {
         .await;
     assert_eq!(
         browser
-            .ask("document.querySelector('.stage').dataset.time")
+            .eval("document.querySelector('.stage').dataset.time")
             .await,
         time
     );
     assert_eq!(
         browser
-            .ask("document.querySelector('.stage').dataset.moving")
+            .eval("document.querySelector('.stage').dataset.moving")
             .await,
         json!("1")
     );
     let chosen = "document.querySelector('[role=tab][aria-selected=true]').dataset.do";
-    assert_eq!(browser.ask(chosen).await, json!("code"));
+    assert_eq!(browser.eval(chosen).await, json!("code"));
     assert_eq!(
         browser
-            .ask("document.getElementById('code').checkVisibility()")
+            .eval("document.getElementById('code').checkVisibility()")
             .await,
         json!(true)
     );
 
-    browser.ask("(window.stays = true)").await;
-    watched.save("slides.tsv", &slides_table("After", "A <b> bad one.", "B"));
+    browser.eval("(window.stays = true)").await;
+    watched.save_file("slides.tsv", &slides_table("After", "A <b> bad one.", "B"));
     browser
         .wait_for("!!document.querySelector('#synod-mistakes')")
         .await;
-    let overlay = browser.text("#synod-mistakes").await;
+    let overlay = browser.text_content("#synod-mistakes").await;
     assert!(
         overlay.contains("slides.tsv:3:11") && overlay.contains("^^^"),
         "{overlay}"
     );
-    watched.save("slides.tsv", &slides_table("After", "C", "Elsewhere."));
+    watched.save_file("slides.tsv", &slides_table("After", "C", "Elsewhere."));
     browser
         .wait_for("!document.querySelector('#synod-mistakes')")
         .await;
     assert_eq!(
-        browser.ask("window.stays").await,
+        browser.eval("window.stays").await,
         json!(true),
         "its bytes are the same"
     );
 
     // When the slide is deleted, the nearest one takes its place.
-    watched.save("scenes.toml", "");
-    watched.save("slides.tsv", &format!("{HEADER}0\tAlone\tB\t1\t0\t0\t0\n"));
+    watched.save_file("scenes.toml", "");
+    watched.save_file("slides.tsv", &format!("{HEADER}0\tAlone\tB\t1\t0\t0\t0\n"));
     browser.wait_for(&has("Alone")).await;
     // Otherwise the page would report that its server is gone.
-    browser.open(&address(browser.deck(), "index.html")).await;
+    browser
+        .open(&file_url(browser.shipped_deck_dir(), "index.html"))
+        .await;
 }

@@ -5,7 +5,7 @@
 
 use protocol::cluster::Cluster;
 use protocol::program::{BinaryFunction, Expr, Function};
-use protocol::tree::{Each, Operator};
+use protocol::tree::{Operator, Quantifier};
 use protocol::value::{ActorId, Value};
 use std::ops::Range;
 
@@ -18,7 +18,7 @@ const NONE: Word = Word::MIN;
 const LIST: Word = Word::MIN + 1;
 
 /// Encodes a value as an integer.
-pub fn word(value: &Value) -> Word {
+pub fn encode_word(value: &Value) -> Word {
     match value {
         Value::None => NONE,
         Value::Number(number) => Word::from(*number),
@@ -43,42 +43,42 @@ pub enum Operand {
 
 /// An expression of a claim, on integers.
 #[derive(Clone, Debug)]
-pub enum Compiled {
+pub enum CompiledExpr {
     /// A value that can be read directly.
     Operand(Operand),
     /// A function of one value.
-    Of(Function, Box<Compiled>),
+    Call(Function, Box<CompiledExpr>),
     /// Logical negation.
-    Not(Box<Compiled>),
+    Not(Box<CompiledExpr>),
     /// Arithmetic negation.
-    Negative(Box<Compiled>),
+    Negative(Box<CompiledExpr>),
     /// The larger of two values.
-    Max(Box<Compiled>, Box<Compiled>),
+    Max(Box<CompiledExpr>, Box<CompiledExpr>),
     /// A binary operation.
-    Binary(Operator, Box<Compiled>, Box<Compiled>),
+    Binary(Operator, Box<CompiledExpr>, Box<CompiledExpr>),
     /// A register of an actor that is not quantified itself, such as a neighbour: the actor, its
     /// role, and the register.
-    RegisterOf(Box<Compiled>, u8, u8),
+    RegisterOf(Box<CompiledExpr>, u8, u8),
     /// A binary operation on two values that can be read directly, the most common case.
-    Simple(Operator, Operand, Operand),
+    OperandBinary(Operator, Operand, Operand),
     /// A quantifier or count over these actors: the locals, the actors and the body.
-    Each(Each, Range<u8>, Range<u8>, Box<Compiled>),
+    Quantifier(Quantifier, Range<u8>, Range<u8>, Box<CompiledExpr>),
 }
 
-impl Compiled {
+impl CompiledExpr {
     /// Compiles an expression. Returns `None` if it uses something that has no integer form.
-    pub fn of(expr: &Expr, cluster: &Cluster) -> Option<Compiled> {
-        let compile_child = |expr: &Expr| Compiled::of(expr, cluster).map(Box::new);
-        let constant = |word| Compiled::Operand(Operand::Value(word));
+    pub fn compile(expr: &Expr, cluster: &Cluster) -> Option<CompiledExpr> {
+        let compile_child = |expr: &Expr| CompiledExpr::compile(expr, cluster).map(Box::new);
+        let constant = |word| CompiledExpr::Operand(Operand::Value(word));
 
         Some(match expr {
-            Expr::Value(value) => constant(Some(word(value)).filter(|word| *word != LIST)?),
-            Expr::Everyone(role) => constant(cluster.set(*role).cast_signed()),
+            Expr::Value(value) => constant(Some(encode_word(value)).filter(|word| *word != LIST)?),
+            Expr::Everyone(role) => constant(cluster.role_mask(*role).cast_signed()),
             Expr::Limit(index) => constant(Word::from(cluster.limits[usize::from(*index)])),
-            Expr::Local(index) => Compiled::Operand(Operand::Local(*index)),
+            Expr::Local(index) => CompiledExpr::Operand(Operand::Local(*index)),
             Expr::RegisterOf(actor, role, register) => match **actor {
-                Expr::Local(local) => Compiled::Operand(Operand::Field(local, register.0)),
-                _ => Compiled::RegisterOf(compile_child(actor)?, role.0, register.0),
+                Expr::Local(local) => CompiledExpr::Operand(Operand::Field(local, register.0)),
+                _ => CompiledExpr::RegisterOf(compile_child(actor)?, role.0, register.0),
             },
 
             Expr::Function(
@@ -89,27 +89,27 @@ impl Compiled {
                 | Function::Previous
                 | Function::Alive),
                 inner,
-            ) => Compiled::Of(*function, compile_child(inner)?),
-            Expr::Not(inner) => Compiled::Not(compile_child(inner)?),
-            Expr::Negative(inner) => Compiled::Negative(compile_child(inner)?),
+            ) => CompiledExpr::Call(*function, compile_child(inner)?),
+            Expr::Not(inner) => CompiledExpr::Not(compile_child(inner)?),
+            Expr::Negative(inner) => CompiledExpr::Negative(compile_child(inner)?),
             Expr::BinaryFunction(BinaryFunction::Max, a, b) => {
-                Compiled::Max(compile_child(a)?, compile_child(b)?)
+                CompiledExpr::Max(compile_child(a)?, compile_child(b)?)
             }
             // These are left to the general evaluator, which is slower but complete.
             Expr::Function(..) | Expr::BinaryFunction(..) | Expr::Conditional(..) => return None,
 
             Expr::Binary(operator, a, b) => match (*compile_child(a)?, *compile_child(b)?) {
-                (Compiled::Operand(a), Compiled::Operand(b))
+                (CompiledExpr::Operand(a), CompiledExpr::Operand(b))
                     // `and` and `or` short-circuit, so they cannot read both operands first.
                     if !matches!(operator, Operator::And | Operator::Or) =>
                 {
-                    Compiled::Simple(*operator, a, b)
+                    CompiledExpr::OperandBinary(*operator, a, b)
                 }
-                (a, b) => Compiled::Binary(*operator, Box::new(a), Box::new(b)),
+                (a, b) => CompiledExpr::Binary(*operator, Box::new(a), Box::new(b)),
             },
 
             Expr::Each(
-                each @ (Each::All | Each::Some | Each::Count),
+                each @ (Quantifier::All | Quantifier::Some | Quantifier::Count),
                 first,
                 names,
                 domain,
@@ -120,11 +120,11 @@ impl Compiled {
                 };
 
                 // The actors of a role have consecutive ids.
-                let mut actors = cluster.of(role).map(|actor| actor.0);
+                let mut actors = cluster.actors_of_role(role).map(|actor| actor.0);
                 let from = actors.next().unwrap_or(0);
-                let actors = from..from + cluster.set(role).count_ones() as u8;
+                let actors = from..from + cluster.role_mask(role).count_ones() as u8;
                 let locals = *first..*first + names.len() as u8;
-                Compiled::Each(*each, locals, actors, compile_child(body)?)
+                CompiledExpr::Quantifier(*each, locals, actors, compile_child(body)?)
             }
 
             Expr::Each(..)
@@ -142,121 +142,123 @@ impl Compiled {
 }
 
 /// A state with its registers as integers, in which compiled expressions are evaluated.
-pub struct View<'a> {
+pub struct WordState<'a> {
     /// The actors that take part.
     pub cluster: &'a Cluster,
     /// The registers of every actor.
-    pub everyone: &'a [&'a [Word]],
+    pub registers: &'a [&'a [Word]],
     /// The actors that are up, as bits.
     pub alive: u64,
 }
 
-impl View<'_> {
+impl WordState<'_> {
     /// Evaluates an expression. Returns `None` if it looks into a list or causes a runtime error:
     /// then the original claim must be evaluated.
-    pub fn value(&self, compiled: &Compiled, locals: &mut [u8; 8]) -> Option<Word> {
+    pub fn eval(&self, compiled: &CompiledExpr, locals: &mut [u8; 8]) -> Option<Word> {
         Some(match compiled {
-            Compiled::Operand(operand) => self.operand(*operand, locals)?,
-            Compiled::Simple(operator, a, b) => between(
+            CompiledExpr::Operand(operand) => self.read_operand(*operand, locals)?,
+            CompiledExpr::OperandBinary(operator, a, b) => apply_operator(
                 *operator,
-                self.operand(*a, locals)?,
-                self.operand(*b, locals)?,
+                self.read_operand(*a, locals)?,
+                self.read_operand(*b, locals)?,
             )?,
 
-            Compiled::Of(function, inner) => {
-                self.function(*function, self.number(inner, locals)?)?
+            CompiledExpr::Call(function, inner) => {
+                self.call_function(*function, self.eval_number(inner, locals)?)?
             }
-            Compiled::RegisterOf(actor, role, register) => {
-                let actor = ActorId(u8::try_from(self.value(actor, locals)?).ok()?);
-                if self.cluster.role(actor).0 != *role {
+            CompiledExpr::RegisterOf(actor, role, register) => {
+                let actor = ActorId(u8::try_from(self.eval(actor, locals)?).ok()?);
+                if self.cluster.role_of(actor).0 != *role {
                     return None;
                 }
 
-                let word = self.everyone[usize::from(actor.0)][usize::from(*register)];
+                let word = self.registers[usize::from(actor.0)][usize::from(*register)];
                 return Some(word).filter(|word| *word != LIST);
             }
-            Compiled::Not(inner) => 1 - self.value(inner, locals)?,
-            Compiled::Negative(inner) => number(-self.number(inner, locals)?)?,
-            Compiled::Max(a, b) => self.number(a, locals)?.max(self.number(b, locals)?),
-            Compiled::Binary(operator, a, b) => self.binary(*operator, a, b, locals)?,
-            Compiled::Each(each, names, actors, body) => {
-                self.each(*each, names.clone(), actors, body, locals)?
+            CompiledExpr::Not(inner) => 1 - self.eval(inner, locals)?,
+            CompiledExpr::Negative(inner) => check_number_range(-self.eval_number(inner, locals)?)?,
+            CompiledExpr::Max(a, b) => self
+                .eval_number(a, locals)?
+                .max(self.eval_number(b, locals)?),
+            CompiledExpr::Binary(operator, a, b) => self.eval_binary(*operator, a, b, locals)?,
+            CompiledExpr::Quantifier(each, names, actors, body) => {
+                self.eval_quantifier(*each, names.clone(), actors, body, locals)?
             }
         })
     }
 
     #[inline]
-    fn operand(&self, operand: Operand, locals: &[u8; 8]) -> Option<Word> {
+    fn read_operand(&self, operand: Operand, locals: &[u8; 8]) -> Option<Word> {
         match operand {
             Operand::Value(word) => Some(word),
             Operand::Local(index) => Some(Word::from(locals[usize::from(index)])),
             Operand::Field(local, register) => {
                 let actor = locals[usize::from(local)];
-                let word = self.everyone[usize::from(actor)][usize::from(register)];
+                let word = self.registers[usize::from(actor)][usize::from(register)];
                 Some(word).filter(|word| *word != LIST)
             }
         }
     }
     #[inline]
-    fn function(&self, function: Function, argument: Word) -> Option<Word> {
+    fn call_function(&self, function: Function, argument: Word) -> Option<Word> {
         let actor = || u8::try_from(argument).ok().map(ActorId);
         Some(match function {
             Function::Count => Word::from(argument.count_ones()),
             Function::Majority => Word::from(argument.count_ones() / 2 + 1),
-            Function::Number => Word::from(self.cluster.number(actor()?)),
-            Function::Next => Word::from(self.cluster.next(actor()?).0),
-            Function::Previous => Word::from(self.cluster.previous(actor()?).0),
+            Function::Number => Word::from(self.cluster.number_in_role(actor()?)),
+            Function::Next => Word::from(self.cluster.next_in_ring(actor()?).0),
+            Function::Previous => Word::from(self.cluster.previous_in_ring(actor()?).0),
             Function::Alive => Word::from(self.alive >> argument & 1 == 1),
             _ => return None,
         })
     }
 
-    fn number(&self, compiled: &Compiled, locals: &mut [u8; 8]) -> Option<Word> {
-        self.value(compiled, locals).filter(|value| *value != NONE)
+    fn eval_number(&self, compiled: &CompiledExpr, locals: &mut [u8; 8]) -> Option<Word> {
+        self.eval(compiled, locals).filter(|value| *value != NONE)
     }
 
-    fn binary(
+    fn eval_binary(
         &self,
         operator: Operator,
-        a: &Compiled,
-        b: &Compiled,
+        a: &CompiledExpr,
+        b: &CompiledExpr,
         locals: &mut [u8; 8],
     ) -> Option<Word> {
-        match (operator, self.value(a, locals)?) {
+        match (operator, self.eval(a, locals)?) {
             (Operator::Or, 1) => Some(1),
             (Operator::And, 0) => Some(0),
-            (Operator::Or | Operator::And, _) => self.value(b, locals),
-            (_, a) => between(operator, a, self.value(b, locals)?),
+            (Operator::Or | Operator::And, _) => self.eval(b, locals),
+            (_, a) => apply_operator(operator, a, self.eval(b, locals)?),
         }
     }
 
-    fn each(
+    fn eval_quantifier(
         &self,
-        quantifier: Each,
+        quantifier: Quantifier,
         mut names: Range<u8>,
         actors: &Range<u8>,
-        body: &Compiled,
+        body: &CompiledExpr,
         locals: &mut [u8; 8],
     ) -> Option<Word> {
         let Some(name) = names.next() else {
-            return self.value(body, locals);
+            return self.eval(body, locals);
         };
 
         let mut sum = 0;
         for actor in actors.clone() {
             locals[usize::from(name)] = actor;
-            let inner = self.each(quantifier, names.clone(), actors, body, locals)?;
+            let inner = self.eval_quantifier(quantifier, names.clone(), actors, body, locals)?;
             match quantifier {
-                Each::Count => sum += inner,
-                Each::All if inner == 0 => return Some(0),
-                Each::Some if inner == 1 => return Some(1),
+                Quantifier::Count => sum += inner,
+                Quantifier::All if inner == 0 => return Some(0),
+                Quantifier::Some if inner == 1 => return Some(1),
                 _ => {}
             }
         }
 
         Some(match quantifier {
-            Each::All => 1,
-            Each::Some => 0,
+            Quantifier::All => 1,
+            Quantifier::Some => 0,
             _ => sum,
         })
     }
@@ -265,7 +267,7 @@ impl View<'_> {
 /// Applies a binary operator. Returns `None` if it needs an operand that is `none`, divides by
 /// zero, or overflows.
 #[inline]
-fn between(operator: Operator, a: Word, b: Word) -> Option<Word> {
+fn apply_operator(operator: Operator, a: Word, b: Word) -> Option<Word> {
     use Operator as O;
     match operator {
         O::Equal => return Some(Word::from(a == b)),
@@ -280,18 +282,18 @@ fn between(operator: Operator, a: Word, b: Word) -> Option<Word> {
         O::LessOrEqual => Word::from(a <= b),
         O::Greater => Word::from(a > b),
         O::GreaterOrEqual => Word::from(a >= b),
-        O::Plus => number(a + b)?,
-        O::Minus => number(a - b)?,
-        O::Times => number(a * b)?,
+        O::Plus => check_number_range(a + b)?,
+        O::Minus => check_number_range(a - b)?,
+        O::Times => check_number_range(a * b)?,
         _ if b == 0 => return None,
         // Division rounds down, so the remainder has the sign of the divisor.
         O::Remainder if b < 0 => -(-a).rem_euclid(-b),
         O::Remainder => a.rem_euclid(b),
-        _ => number((a * b.signum()).div_euclid(b.abs()))?,
+        _ => check_number_range((a * b.signum()).div_euclid(b.abs()))?,
     })
 }
 
 /// Returns `value` if it fits the 32-bit numbers of the language.
-fn number(value: Word) -> Option<Word> {
+fn check_number_range(value: Word) -> Option<Word> {
     i32::try_from(value).ok().map(Word::from)
 }

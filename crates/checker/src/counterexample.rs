@@ -4,41 +4,44 @@
 //! the names that actors had at the start. So the permutations that sorted the actors along the
 //! path are composed, and each step is translated back to the original names.
 
-use crate::explored::{Explored, StateId};
+use crate::explored::{StateId, StateSpace};
 use crate::finding::Violation;
-use crate::interchangeable::{permuted, permuted_message};
+use crate::interchangeable::{permute_message, permute_value};
 use crate::model::Model;
-use crate::question::Question;
-use protocol::claim::DecidedBy;
+use crate::question::SearchSpec;
+use protocol::claim::ClaimScope;
 use protocol::evaluate::Channel;
 use protocol::program::{Claim, ClaimId};
 use protocol::value::ActorId;
 use simulation::claims;
-use simulation::moves::{Move, replay, steps};
+use simulation::moves::{Move, apply_move, replay_moves};
 use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
 
 /// Returns the moves that lead to a state, with the names that actors had at the start.
-pub fn moves_to(space: &Explored<'_>, state: StateId) -> Vec<Move> {
-    way_to(space, state).0
+pub fn moves_to_state(space: &StateSpace<'_>, state: StateId) -> Vec<Move> {
+    reconstruct_path(space, state).0
 }
 
 /// Returns the moves that lead to a state, followed by one of its edges.
-pub fn moves_past(space: &Explored<'_>, state: StateId, edge_index: usize) -> Vec<Move> {
-    let (mut moves, names) = way_to(space, state);
+pub fn moves_through_edge(space: &StateSpace<'_>, state: StateId, edge_index: usize) -> Vec<Move> {
+    let (mut moves, names) = reconstruct_path(space, state);
     let mut edges = Vec::new();
     space
         .model
-        .edges(space.row(state), &mut edges)
+        .collect_edges(space.row(state), &mut edges)
         .expect(EXPANDED);
-    moves.push(renamed(space.model.named(edges[edge_index]), &names));
+    moves.push(rename_actors(
+        space.model.edge_to_move(edges[edge_index]),
+        &names,
+    ));
     moves
 }
 
 const EXPANDED: &str = "this state was expanded before, so all that it asks for is known";
 
 /// Returns the moves that lead to a state, and the original name of each of its actors.
-fn way_to(space: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
+fn reconstruct_path(space: &StateSpace<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
     let mut states = vec![state];
     let mut first = state;
     while space.parent(first) != first {
@@ -46,17 +49,18 @@ fn way_to(space: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
         states.push(first);
     }
 
-    let (permutation, initial_moves) = &space.first[&first];
-    let mut names = inverse(space.model.who(*permutation));
+    let (permutation, initial_moves) = &space.initial_states[&first];
+    let mut names = invert_permutation(space.model.permutation(*permutation));
     let mut moves = initial_moves.clone();
 
     for pair in states.windows(2).rev() {
-        let (mv, permutation) = step_to(space, pair[1], pair[0]);
-        moves.push(renamed(mv, &names));
+        let (mv, permutation) = find_step_between(space, pair[1], pair[0]);
+        moves.push(rename_actors(mv, &names));
 
         // The permutation moves each actor to a new position, and its original name goes with it.
         let mut next = vec![0; names.len()];
-        for (old_position, new_position) in space.model.who(permutation).iter().enumerate() {
+        for (old_position, new_position) in space.model.permutation(permutation).iter().enumerate()
+        {
             next[usize::from(*new_position)] = names[old_position];
         }
         names = next;
@@ -67,25 +71,27 @@ fn way_to(space: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
 /// Finds the first step from one state to another. Returns it with the actor names of the former,
 /// and the permutation that sorts the actors of the latter. Only parents are stored, so the step
 /// has to be recomputed.
-fn step_to(space: &Explored<'_>, from: StateId, to: StateId) -> (Move, usize) {
+fn find_step_between(space: &StateSpace<'_>, from: StateId, to: StateId) -> (Move, usize) {
     let model = &space.model;
     let mut edges = Vec::new();
-    model.edges(space.row(from), &mut edges).expect(EXPANDED);
+    model
+        .collect_edges(space.row(from), &mut edges)
+        .expect(EXPANDED);
 
     for edge in edges {
         let mut row = space.row(from).to_vec();
         let permutation = model
-            .follow(&mut row, edge, &mut Default::default())
+            .apply_edge_and_canonicalize(&mut row, edge, &mut Default::default())
             .expect(EXPANDED);
 
         if row == space.row(to) {
-            return (model.named(edge), permutation);
+            return (model.edge_to_move(edge), permutation);
         }
     }
     unreachable!("a state was found by a step from its parent")
 }
 
-fn inverse(permutation: &[u8]) -> Vec<u8> {
+fn invert_permutation(permutation: &[u8]) -> Vec<u8> {
     let mut inverse = vec![0; permutation.len()];
     (0u8..)
         .zip(permutation)
@@ -94,7 +100,7 @@ fn inverse(permutation: &[u8]) -> Vec<u8> {
 }
 
 /// Replaces the actors in a move by their original names.
-fn renamed(mut mv: Move, names: &[u8]) -> Move {
+fn rename_actors(mut mv: Move, names: &[u8]) -> Move {
     let rename = |actor: &mut ActorId| *actor = ActorId(names[usize::from(actor.0)]);
     match &mut mv {
         Move::Receive {
@@ -105,12 +111,14 @@ fn renamed(mut mv: Move, names: &[u8]) -> Move {
         } => {
             rename(from);
             rename(to);
-            *message = permuted_message(message, names);
+            *message = permute_message(message, names);
         }
 
         Move::Act(actor, _, argument) => {
             rename(actor);
-            *argument = argument.take().map(|argument| permuted(&argument, names));
+            *argument = argument
+                .take()
+                .map(|argument| permute_value(&argument, names));
         }
 
         Move::Handle(actor)
@@ -122,34 +130,37 @@ fn renamed(mut mv: Move, names: &[u8]) -> Move {
 }
 
 /// Whether a move chooses the initial value of a register.
-fn begins(rules: Rules<'_>, mv: &Move) -> bool {
+fn chooses_initial_value(rules: Rules<'_>, mv: &Move) -> bool {
     let Move::Act(actor, rule_indices, _) = mv else {
         return false;
     };
     rule_indices
         .first()
-        .and_then(|rule| rules.role(*actor).rules[usize::from(*rule)].begins())
+        .and_then(|rule| rules.role(*actor).rules[usize::from(*rule)].initialized_register())
         .is_some()
 }
 
 /// Removes every part of a run that is not needed for `still_reproduces` to hold. The choices of
 /// initial values stay; the predicate gets the other moves, and a specification that starts after
 /// those choices.
-pub fn shortened(
-    spec: &Question<'_>,
+pub fn minimize_run(
+    spec: &SearchSpec<'_>,
     mut moves: Vec<Move>,
-    still_reproduces: &dyn Fn(&Question<'_>, &[Move]) -> bool,
+    still_reproduces: &dyn Fn(&SearchSpec<'_>, &[Move]) -> bool,
 ) -> Vec<Move> {
-    let choices = moves.iter().take_while(|mv| begins(spec.rules, mv)).count();
+    let choices = moves
+        .iter()
+        .take_while(|mv| chooses_initial_value(spec.rules, mv))
+        .count();
     let rest = moves.split_off(choices);
 
     let mut start = spec.start.clone();
-    if replay(spec.rules, &mut start, &moves, spec.drive).is_ok() {
-        let spec = Question {
+    if replay_moves(spec.rules, &mut start, &moves, spec.drive).is_ok() {
+        let spec = SearchSpec {
             start,
             ..spec.clone()
         };
-        moves.extend(without_needless(rest, &|fewer| {
+        moves.extend(remove_redundant_moves(rest, &|fewer| {
             still_reproduces(&spec, fewer)
         }));
     }
@@ -158,7 +169,10 @@ pub fn shortened(
 
 /// Removes moves until no single one can be removed. As in delta debugging, it tries large chunks
 /// first and halves their size.
-fn without_needless(mut moves: Vec<Move>, still_reproduces: &dyn Fn(&[Move]) -> bool) -> Vec<Move> {
+fn remove_redundant_moves(
+    mut moves: Vec<Move>,
+    still_reproduces: &dyn Fn(&[Move]) -> bool,
+) -> Vec<Move> {
     loop {
         let before = moves.len();
         let mut size = (moves.len() / 2).max(1);
@@ -184,30 +198,30 @@ fn without_needless(mut moves: Vec<Move>, still_reproduces: &dyn Fn(&[Move]) -> 
 }
 
 /// Whether a claim holds at the end of a run. `None` if the run cannot be replayed.
-pub fn holds_after(spec: &Question<'_>, claim: ClaimId, moves: &[Move]) -> Option<bool> {
+pub fn claim_holds_after(spec: &SearchSpec<'_>, claim: ClaimId, moves: &[Move]) -> Option<bool> {
     let mut world = spec.start.clone();
     for mv in moves {
         let before = world.clone();
-        steps(spec.rules, &mut world, mv, spec.drive).ok()?;
-        has_room(spec, &before, &world).then_some(())?;
+        apply_move(spec.rules, &mut world, mv, spec.drive).ok()?;
+        respects_channel_capacity(spec, &before, &world).then_some(())?;
     }
 
     let claim = &spec.rules.program.claims[claim];
-    claims::holds_in(spec.rules, &claim.condition, &world).ok()
+    claims::condition_holds_in_world(spec.rules, &claim.condition, &world).ok()
 }
 
 /// Whether a run ends in this violation: with its last move or, for a runtime error, with a step
 /// that can happen next.
-pub fn goes_wrong(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> bool {
+pub fn reproduces_violation(spec: &SearchSpec<'_>, violation: &Violation, moves: &[Move]) -> bool {
     let mut world = spec.start.clone();
-    let mut reproduces = moves.is_empty() && is_wrong(spec, violation, &world, &world);
+    let mut reproduces = moves.is_empty() && step_shows_violation(spec, violation, &world, &world);
 
     for (move_number, mv) in (1..).zip(moves) {
         let mut before = world.clone();
-        let Ok(steps) = steps(spec.rules, &mut world, mv, spec.drive) else {
+        let Ok(steps) = apply_move(spec.rules, &mut world, mv, spec.drive) else {
             return false;
         };
-        if !has_room(spec, &before, &world) {
+        if !respects_channel_capacity(spec, &before, &world) {
             return false;
         }
 
@@ -217,15 +231,15 @@ pub fn goes_wrong(spec: &Question<'_>, violation: &Violation, moves: &[Move]) ->
             before
                 .apply(spec.rules, step)
                 .expect("it was taken a moment ago");
-            reproduces |= is_wrong(spec, violation, &previous, &before);
+            reproduces |= step_shows_violation(spec, violation, &previous, &before);
         }
     }
 
-    reproduces || (matches!(violation, Violation::Error(_)) && asks_in_vain(spec, world))
+    reproduces || (matches!(violation, Violation::Error(_)) && has_failing_step(spec, world))
 }
 
 /// Whether a step respects the capacity of channels. One that is overfull already must not grow.
-pub fn has_room(spec: &Question<'_>, before: &World, after: &World) -> bool {
+pub fn respects_channel_capacity(spec: &SearchSpec<'_>, before: &World, after: &World) -> bool {
     let Some(capacity) = spec.within.per_channel else {
         return true;
     };
@@ -256,8 +270,8 @@ pub fn has_room(spec: &Question<'_>, before: &World, after: &World) -> bool {
 }
 
 /// Whether a step that is possible in `start` causes a runtime error.
-fn asks_in_vain(spec: &Question<'_>, start: World) -> bool {
-    let spec = Question {
+fn has_failing_step(spec: &SearchSpec<'_>, start: World) -> bool {
+    let spec = SearchSpec {
         start,
         reduced: false,
         ..spec.clone()
@@ -267,20 +281,27 @@ fn asks_in_vain(spec: &Question<'_>, start: World) -> bool {
     };
 
     let mut edges = Vec::new();
-    while let Err(miss) = model.edges(&model.start, &mut edges) {
-        if model.fill(miss).is_err() {
+    while let Err(miss) = model.collect_edges(&model.start, &mut edges) {
+        if model.resolve_miss(miss).is_err() {
             return true;
         }
     }
     false
 }
 
-fn is_wrong(spec: &Question<'_>, violation: &Violation, before: &World, after: &World) -> bool {
+fn step_shows_violation(
+    spec: &SearchSpec<'_>,
+    violation: &Violation,
+    before: &World,
+    after: &World,
+) -> bool {
     let rules = spec.rules;
-    let holds = |claim: &Claim, before: &World| match claim.kind.decided_by() {
-        DecidedBy::Nothing | DecidedBy::States => claims::holds_in(rules, &claim.condition, after),
-        DecidedBy::Steps => claims::keeps_in(rules, claim, before, after),
-        DecidedBy::Futures => Ok(true),
+    let holds = |claim: &Claim, before: &World| match claim.kind.scope() {
+        ClaimScope::Nothing | ClaimScope::States => {
+            claims::condition_holds_in_world(rules, &claim.condition, after)
+        }
+        ClaimScope::Steps => claims::step_invariant_holds(rules, claim, before, after),
+        ClaimScope::Futures => Ok(true),
     };
 
     match violation {

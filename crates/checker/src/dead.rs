@@ -7,8 +7,8 @@
 //! because that error must be found.
 
 use crate::local::InFlight;
-use crate::row::Layout;
-use crate::transitions::{Miss, Transitions};
+use crate::row::RowLayout;
+use crate::transitions::{CacheMiss, TransitionTable};
 use protocol::claim::Never;
 use protocol::evaluate::Message;
 use protocol::program::{
@@ -20,45 +20,45 @@ use protocol::visit;
 
 /// The effect that a message can still have on an actor with given registers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Use {
+pub enum Relevance {
     /// Perhaps some effect.
-    Alive,
+    Live,
     /// No effect, now or ever.
     Dead,
     /// It can only cause replies to its sender, so it is dead if they are.
-    Answers,
+    RepliesOnly,
 }
 
 /// Caches which messages are dead, by message and local state.
 #[derive(Default)]
-pub struct Dead {
-    uses: Vec<Vec<Option<Use>>>,
-    answers: Vec<Vec<Option<bool>>>,
+pub struct DeadMessageCache {
+    relevance: Vec<Vec<Option<Relevance>>>,
+    dead_replies: Vec<Vec<Option<bool>>>,
     bytes: usize,
 }
 
-impl Dead {
+impl DeadMessageCache {
     /// The approximate size in bytes.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         self.bytes
     }
 
     /// Removes the dead messages to or from `actor` from a row.
     #[inline]
-    pub fn sweep(
+    pub fn remove_dead_messages(
         &self,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &mut [u64],
         actor: usize,
-    ) -> Result<(), Miss> {
-        for word in 0..layout.width - layout.locals {
-            let mut rest = row[layout.locals + word] & table.messages_of(actor, word);
+    ) -> Result<(), CacheMiss> {
+        for word in 0..layout.width - layout.local_words {
+            let mut rest = row[layout.local_words + word] & table.actor_message_mask(actor, word);
             while rest != 0 {
                 let message = word as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
-                if self.is_dead(table, layout, row, message)? {
-                    layout.remove(row, message);
+                if self.is_message_dead(table, layout, row, message)? {
+                    layout.remove_message(row, message);
                 }
             }
         }
@@ -66,27 +66,30 @@ impl Dead {
     }
 
     #[inline]
-    fn is_dead(
+    fn is_message_dead(
         &self,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
         message: u32,
-    ) -> Result<bool, Miss> {
-        let local = layout.local(row, table.receiver(message));
-        match known(&self.uses, message, local).ok_or(Miss::Use(message, local))? {
-            Use::Alive => Ok(false),
-            Use::Dead => Ok(true),
-            Use::Answers => {
+    ) -> Result<bool, CacheMiss> {
+        let local = layout.local_state(row, table.receiver(message));
+        match get_cell(&self.relevance, message, local)
+            .ok_or(CacheMiss::MessageRelevance(message, local))?
+        {
+            Relevance::Live => Ok(false),
+            Relevance::Dead => Ok(true),
+            Relevance::RepliesOnly => {
                 let sender = usize::from(table.message(message).from.0);
-                let local = layout.local(row, sender);
-                known(&self.answers, message, local).ok_or(Miss::Answers(message, local))
+                let local = layout.local_state(row, sender);
+                get_cell(&self.dead_replies, message, local)
+                    .ok_or(CacheMiss::DeadReplies(message, local))
             }
         }
     }
 
     /// Computes the missing relevance of a message, or whether its replies are dead.
-    pub fn fill(&mut self, miss: Miss, table: &Transitions<'_>) {
+    pub fn resolve_miss(&mut self, miss: CacheMiss, table: &TransitionTable<'_>) {
         let actor = |actor: ActorId, local| {
             let role = table.role(usize::from(actor.0));
             Receiver {
@@ -97,21 +100,21 @@ impl Dead {
         };
 
         match miss {
-            Miss::Use(number, local) => {
+            CacheMiss::MessageRelevance(number, local) => {
                 let InFlight { to, message, .. } = table.message(number);
-                let relevance = if table.is_asked(message.name) {
-                    Use::Alive
+                let relevance = if table.is_observed_message(message.name) {
+                    Relevance::Live
                 } else {
-                    actor(*to, local).use_of(message, table)
+                    actor(*to, local).message_relevance(message, table)
                 };
-                self.bytes += put(&mut self.uses, number, local, relevance);
+                self.bytes += set_cell(&mut self.relevance, number, local, relevance);
             }
 
-            Miss::Answers(number, local) => {
+            CacheMiss::DeadReplies(number, local) => {
                 let sent = table.message(number);
                 let role = table.role(usize::from(sent.to.0));
-                let are_dead = actor(sent.from, local).ignores_answers(role, &sent.message);
-                self.bytes += put(&mut self.answers, number, local, are_dead);
+                let are_dead = actor(sent.from, local).ignores_replies(role, &sent.message);
+                self.bytes += set_cell(&mut self.dead_replies, number, local, are_dead);
             }
             _ => unreachable!("others fill other misses"),
         }
@@ -119,12 +122,12 @@ impl Dead {
 }
 
 #[inline]
-fn known<T: Copy>(cells: &[Vec<Option<T>>], message: u32, local: u16) -> Option<T> {
+fn get_cell<T: Copy>(cells: &[Vec<Option<T>>], message: u32, local: u16) -> Option<T> {
     *cells.get(message as usize)?.get(usize::from(local))?
 }
 
 /// Stores a value, and returns how many more bytes that takes.
-fn put<T: Copy>(cells: &mut Vec<Vec<Option<T>>>, message: u32, local: u16, value: T) -> usize {
+fn set_cell<T: Copy>(cells: &mut Vec<Vec<Option<T>>>, message: u32, local: u16, value: T) -> usize {
     let n_rows = cells.len();
     let row = message as usize;
     cells.resize(n_rows.max(row + 1), Vec::new());
@@ -146,45 +149,45 @@ struct Receiver<'a> {
 }
 
 /// Whether the guards of a rule can still hold, now or ever.
-enum Guards {
+enum GuardStatus {
     /// One of them may cause a runtime error before it is clear that another fails.
-    MayFail,
+    MayError,
     /// One of them can never hold again.
-    Over,
+    NeverAgain,
     /// They may hold.
-    Open,
+    MayHold,
 }
 
 impl Receiver<'_> {
     /// Returns the effect that `message` can still have.
-    fn use_of(&self, message: &Message, table: &Transitions<'_>) -> Use {
-        let mut relevance = Use::Dead;
+    fn message_relevance(&self, message: &Message, table: &TransitionTable<'_>) -> Relevance {
+        let mut relevance = Relevance::Dead;
         for rule in self.program.roles[self.role].rules_for(message.name) {
-            match self.guards(rule, &message.carries) {
-                Guards::MayFail => return Use::Alive,
-                Guards::Over => continue,
-                Guards::Open if is_idle(&rule.body) => continue,
-                Guards::Open => {}
+            match self.guard_status(rule, &message.carries) {
+                GuardStatus::MayError => return Relevance::Live,
+                GuardStatus::NeverAgain => continue,
+                GuardStatus::MayHold if has_no_effect(&rule.body) => continue,
+                GuardStatus::MayHold => {}
             }
 
             // A reply that a claim observes is never dead.
             let mut is_observed = false;
-            visit::sends(&rule.body, &mut |name, _, _| {
-                is_observed |= table.is_asked(name);
+            visit::walk_sends(&rule.body, &mut |name, _, _| {
+                is_observed |= table.is_observed_message(name);
             });
-            if is_observed || !answers_only(&rule.body, message.carries.len()) {
-                return Use::Alive;
+            if is_observed || !only_replies_to_sender(&rule.body, message.carries.len()) {
+                return Relevance::Live;
             }
-            relevance = Use::Answers;
+            relevance = Relevance::RepliesOnly;
         }
         relevance
     }
 
     /// Whether every reply to `message` by an actor of `role` is dead when it reaches this actor.
-    fn ignores_answers(&self, role: usize, message: &Message) -> bool {
+    fn ignores_replies(&self, role: usize, message: &Message) -> bool {
         let mut dead = true;
         for rule in self.program.roles[role].rules_for(message.name) {
-            visit::sends(&rule.body, &mut |name, carried, _| {
+            visit::walk_sends(&rule.body, &mut |name, carried, _| {
                 // Only the values that a reply copies from the message are known. The others become
                 // `none`, which never rules out a guard.
                 let copied = carried.iter().map(|value| match value {
@@ -194,48 +197,48 @@ impl Receiver<'_> {
                 let carries: Vec<Value> = copied.map(|copy| copy.unwrap_or(Value::None)).collect();
 
                 let mut rules = self.program.roles[self.role].rules_for(name);
-                dead &= rules.all(|rule| match self.guards(rule, &carries) {
-                    Guards::MayFail => false,
-                    Guards::Over => true,
-                    Guards::Open => is_idle(&rule.body),
+                dead &= rules.all(|rule| match self.guard_status(rule, &carries) {
+                    GuardStatus::MayError => false,
+                    GuardStatus::NeverAgain => true,
+                    GuardStatus::MayHold => has_no_effect(&rule.body),
                 });
             });
         }
         dead
     }
 
-    fn guards(&self, rule: &Rule, carries: &[Value]) -> Guards {
+    fn guard_status(&self, rule: &Rule, carries: &[Value]) -> GuardStatus {
         for guard in &rule.guards {
-            if self.is_over(&guard.condition, carries) {
-                return Guards::Over;
+            if self.is_false_forever(&guard.condition, carries) {
+                return GuardStatus::NeverAgain;
             }
-            if !guard.condition.always_has_a_value() {
-                return Guards::MayFail;
+            if !guard.condition.is_infallible() {
+                return GuardStatus::MayError;
             }
         }
-        Guards::Open
+        GuardStatus::MayHold
     }
 
     /// Whether a condition is false forever, and can always be evaluated.
-    fn is_over(&self, expr: &Expr, carries: &[Value]) -> bool {
+    fn is_false_forever(&self, expr: &Expr, carries: &[Value]) -> bool {
         let Expr::Binary(operator, a, b) = expr else {
             return false;
         };
         if *operator == Operator::And {
             // The second condition is evaluated only if the first one holds.
-            return self.is_over(a, carries)
-                || (a.always_has_a_value() && self.is_over(b, carries));
+            return self.is_false_forever(a, carries)
+                || (a.is_infallible() && self.is_false_forever(b, carries));
         }
 
         // Normalize comparisons to `carried operator register`.
         let (operator, local, register) = match (&**a, &**b) {
             (Expr::Local(local), Expr::Register(register)) => (*operator, *local, *register),
             (Expr::Register(register), Expr::Local(local)) => {
-                (turned(*operator), *local, *register)
+                (flip_comparison(*operator), *local, *register)
             }
             (Expr::Register(register), Expr::Value(Value::None)) => {
                 return *operator == Operator::Equal
-                    && self.is_declared(Never::Changes, *register)
+                    && self.has_step_invariant(Never::Changes, *register)
                     && self.registers[*register] != Value::None;
             }
             _ => return false,
@@ -253,27 +256,27 @@ impl Receiver<'_> {
             Operator::Greater => carried <= current,
             _ => false,
         };
-        is_stale && self.is_declared(Never::Decreases, register)
+        is_stale && self.has_step_invariant(Never::Decreases, register)
     }
 
     /// Whether the protocol declares this step invariant for a register of the actor.
-    fn is_declared(&self, never: Never, register: RegisterId) -> bool {
+    fn has_step_invariant(&self, never: Never, register: RegisterId) -> bool {
         let target = u8::try_from(self.role)
             .ok()
             .map(|role| (RoleId(role), register));
         self.program
             .claims
             .iter()
-            .any(|claim| claim.never() == Some(never) && claim.register == target)
+            .any(|claim| claim.forbidden_change() == Some(never) && claim.register == target)
     }
 }
 
 /// Whether a block only says something, and cannot cause a runtime error.
-fn is_idle(block: &[Statement]) -> bool {
+fn has_no_effect(block: &[Statement]) -> bool {
     block.iter().all(|statement| match &statement.does {
-        Instruction::Say(parts) => parts.iter().all(is_said_safely),
+        Instruction::Say(parts) => parts.iter().all(is_infallible_text),
         Instruction::If(condition, then, other) => {
-            condition.always_has_a_value() && is_idle(then) && is_idle(other)
+            condition.is_infallible() && has_no_effect(then) && has_no_effect(other)
         }
         _ => false,
     })
@@ -281,25 +284,25 @@ fn is_idle(block: &[Statement]) -> bool {
 
 /// Whether a block only says something and replies to the sender, who is in the local
 /// `sender_local`. (The locals of a rule are the carried values, followed by the sender.)
-fn answers_only(block: &[Statement], sender_local: usize) -> bool {
+fn only_replies_to_sender(block: &[Statement], sender_local: usize) -> bool {
     block.iter().all(|statement| match &statement.does {
-        Instruction::Say(parts) => parts.iter().all(is_said_safely),
+        Instruction::Say(parts) => parts.iter().all(is_infallible_text),
         Instruction::Send(_, carried, Expr::Local(to), _) => {
-            usize::from(*to) == sender_local && carried.iter().all(Expr::always_has_a_value)
+            usize::from(*to) == sender_local && carried.iter().all(Expr::is_infallible)
         }
         _ => false,
     })
 }
 
-fn is_said_safely(part: &TextPart) -> bool {
+fn is_infallible_text(part: &TextPart) -> bool {
     match part {
         TextPart::Words(_) => true,
-        TextPart::Value(expr) => expr.always_has_a_value(),
+        TextPart::Value(expr) => expr.is_infallible(),
     }
 }
 
 /// Returns the comparison that gives the same result with its operands swapped.
-fn turned(operator: Operator) -> Operator {
+fn flip_comparison(operator: Operator) -> Operator {
     match operator {
         Operator::Less => Operator::Greater,
         Operator::LessOrEqual => Operator::GreaterOrEqual,

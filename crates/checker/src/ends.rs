@@ -1,10 +1,10 @@
 //! Counts the outcomes of the states in which a run may end.
 
-use crate::interchangeable::permuted;
+use crate::interchangeable::permute_value;
 use crate::model::Model;
-use crate::properties::names_actors;
-use crate::row::Layout;
-use crate::transitions::Transitions;
+use crate::properties::value_mentions_actors;
+use crate::row::RowLayout;
+use crate::transitions::TransitionTable;
 use protocol::value::Value;
 use rustc_hash::FxHashMap;
 use simulation::claims;
@@ -12,18 +12,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Counts final states by the local states of the actors that hold the outcome register. Turning
 /// these into text is slow, so it happens only once, at the end.
-pub struct Ends {
+pub struct OutcomeCounter {
     actors: Vec<usize>,
     key: Vec<u16>,
     counts: FxHashMap<Vec<u16>, u64>,
 }
 
-impl Ends {
+impl OutcomeCounter {
     /// Creates an empty counter.
-    pub fn of(table: &Transitions<'_>) -> Ends {
+    pub fn new(table: &TransitionTable<'_>) -> OutcomeCounter {
         let outcome_role = table.program().outcome.map(|(role, _)| usize::from(role.0));
-        let actors = 0..table.actors();
-        Ends {
+        let actors = 0..table.n_actors();
+        OutcomeCounter {
             actors: actors
                 .filter(|actor| Some(table.role(*actor)) == outcome_role)
                 .collect(),
@@ -34,10 +34,13 @@ impl Ends {
 
     /// Counts a state in which a run may end.
     #[inline]
-    pub fn note(&mut self, layout: Layout, row: &[u64]) {
+    pub fn count_final_state(&mut self, layout: RowLayout, row: &[u64]) {
         self.key.clear();
-        self.key
-            .extend(self.actors.iter().map(|actor| layout.local(row, *actor)));
+        self.key.extend(
+            self.actors
+                .iter()
+                .map(|actor| layout.local_state(row, *actor)),
+        );
         match self.counts.get_mut(&self.key) {
             Some(count) => *count += 1,
             None => drop(self.counts.insert(self.key.clone(), 1)),
@@ -46,7 +49,7 @@ impl Ends {
 
     /// Adds the counts to `outcomes`, by the text of each outcome. An outcome that names an actor
     /// counts for all actors that are interchangeable with it.
-    pub fn add_to(&self, model: &Model<'_>, outcomes: &mut BTreeMap<String, u64>) {
+    pub fn add_counts_to(&self, model: &Model<'_>, outcomes: &mut BTreeMap<String, u64>) {
         let Some((role, register)) = model.table.program().outcome else {
             return;
         };
@@ -55,7 +58,7 @@ impl Ends {
         for (key, count) in &self.counts {
             let value = |local: &u16| &model.table.registers(role, *local)[register];
             let values: Vec<&Value> = key.iter().map(value).collect();
-            let has_names = values.iter().any(|value| names_actors(value));
+            let has_names = values.iter().any(|value| value_mentions_actors(value));
             // The first permutation is the identity.
             let n_permutations = if has_names { usize::MAX } else { 1 };
 
@@ -63,9 +66,9 @@ impl Ends {
             for permutation in model.permutations().take(n_permutations) {
                 let images: Vec<Value> = values
                     .iter()
-                    .map(|value| permuted(value, permutation))
+                    .map(|value| permute_value(value, permutation))
                     .collect();
-                texts.insert(claims::outcome_of(model.table.rules, images.iter()));
+                texts.insert(claims::format_outcome(model.table.rules, images.iter()));
             }
             for text in texts {
                 *outcomes.entry(text).or_default() += count;

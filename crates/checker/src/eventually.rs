@@ -39,36 +39,36 @@
 //! later. **Dead messages** could be removed, but that they are dead depends on step invariants,
 //! which this search does not check.
 
-use crate::finding::{Counterexample, Endless, Finding, Violation};
+use crate::finding::{Counterexample, Finding, Lasso, Violation};
 use crate::local::InFlight;
 use crate::model::{Edge, Model, Successors};
-use crate::properties::seen;
-use crate::question::{Bounds, Faults, OnProgress, Question};
-use crate::visited::Visited;
+use crate::properties::observe_row;
+use crate::question::{Faults, OnProgress, ResourceLimits, SearchSpec};
+use crate::visited::StateSet;
 use protocol::claim::ClaimKind;
-use protocol::evaluate::Computed;
+use protocol::evaluate::EvalResult;
 use protocol::program::{Claim, ClaimId, Condition, MessageId, Program};
 use protocol::value::{ActorId, Value};
-use protocol::visit::asked_of_messages;
+use protocol::visit::observed_message_mask;
 use rustc_hash::{FxHashMap, FxHashSet};
-use simulation::beginnings::Beginnings;
-use simulation::claims::values;
+use simulation::beginnings::InitialStates;
+use simulation::claims::evaluate_per_binding;
 use simulation::moves::Move;
 use simulation::world::Rules;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
 /// How many states are visited between two progress reports.
-const ROUND: usize = 4_096;
+const PROGRESS_INTERVAL: usize = 4_096;
 /// How many steps are examined in search of a shorter counterexample, before the best one so far is
 /// reported.
-const LOOKED_MAX: usize = 20_000_000;
+const LOOP_SEARCH_STEPS_MAX: usize = 20_000_000;
 /// Stands for "none" in arrays of states, distances, components and obligations.
 const NONE: u32 = u32::MAX;
 
 /// A step that a fair run cannot postpone forever while it is enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Duty {
+enum FairnessObligation {
     /// This message, or an identical one, arrives or gets lost.
     Arrival(u32),
     /// Some message with this name arrives from one actor at another. Losses do not count.
@@ -87,48 +87,48 @@ struct GraphStep {
     /// Whether it can be part of a loop: crashes and restarts stop at some point.
     may_repeat: bool,
     /// The id of the obligation that it meets; [`NONE`] if the step may be postponed forever.
-    duty: u32,
+    obligation: u32,
 }
 
 /// The whole state graph, with its states in breadth-first order.
-struct Graph<'a> {
+struct StateGraph<'a> {
     model: Model<'a>,
-    rows: Visited,
+    rows: StateSet,
     /// For each initial state, the moves that choose its initial values. These states come first.
-    begun: Vec<Vec<Move>>,
+    initial_moves: Vec<Vec<Move>>,
     /// For each state, the one from which it was first reached; for an initial state, itself.
     parents: Vec<u32>,
     depths: Vec<u32>,
     steps: Vec<GraphStep>,
     /// For each state, the index of its first step in `steps`. An extra entry marks the end.
-    first: Vec<usize>,
-    duties: FxHashMap<Duty, u32>,
+    step_offsets: Vec<usize>,
+    obligation_ids: FxHashMap<FairnessObligation, u32>,
     fair_losses: bool,
     /// The obligations that must be met even if they are enabled only intermittently.
-    strong: FxHashSet<u32>,
+    strong_obligations: FxHashSet<u32>,
 }
 
 /// A claim for one binding of its quantified variables, evaluated in every state.
-struct Member {
-    of: Vec<Value>,
+struct ClaimInstance {
+    binding: Vec<Value>,
     /// For each state, whether the goal is false.
-    missing: Vec<bool>,
+    lacks_goal: Vec<bool>,
     /// For each state, whether a counterexample may stay in it: where the goal is false or, if the
     /// goal must last, anywhere.
-    open: Vec<bool>,
+    may_stay: Vec<bool>,
     /// For each state, whether the goal must hold there or later.
-    asked: Vec<bool>,
+    demands_goal: Vec<bool>,
 }
 
 /// A path through the graph: states, each with the index of the step taken from it.
-type Way = Vec<(u32, usize)>;
+type GraphPath = Vec<(u32, usize)>;
 
 /// Checks all `eventually` claims. They are undecided if there are too many states. Messages may
 /// get lost if the specification allows losses; with `fair_losses`, some arrive in the end.
 pub fn search(
-    spec: &Question<'_>,
+    spec: &SearchSpec<'_>,
     fair_losses: bool,
-    limits: Bounds,
+    limits: ResourceLimits,
     progress: &mut OnProgress<'_>,
 ) -> Finding {
     let mut states = 0;
@@ -138,9 +138,9 @@ pub fn search(
         progress(visited, steps)
     };
 
-    let finding = match happen(spec, fair_losses, limits, &mut record_progress) {
+    let finding = match check_eventually_claims(spec, fair_losses, limits, &mut record_progress) {
         Ok(complete) => {
-            let claims = spec.rules.program.claims_of(&ClaimKind::Eventually);
+            let claims = spec.rules.program.claims_of_kind(&ClaimKind::Eventually);
             let undecided = claims.map(|(id, _)| id).filter(|_| !complete).collect();
             Finding {
                 complete,
@@ -163,10 +163,10 @@ pub fn search(
 /// # Errors
 ///
 /// Returns a lasso if a goal need not be reached: a run to a loop, and the loop.
-fn happen(
-    spec: &Question<'_>,
+fn check_eventually_claims(
+    spec: &SearchSpec<'_>,
     fair_losses: bool,
-    limits: Bounds,
+    limits: ResourceLimits,
     progress: &mut OnProgress<'_>,
 ) -> Result<bool, Counterexample> {
     // A message that may get lost may as well stay in flight forever, unless resending it
@@ -177,7 +177,7 @@ fn happen(
         ..spec.rules.program.clone()
     };
 
-    let spec = Question {
+    let spec = SearchSpec {
         rules: Rules {
             program: &program,
             cluster: spec.rules.cluster,
@@ -192,25 +192,25 @@ fn happen(
         ..spec.clone()
     };
 
-    let mut graph = Graph::new(&spec)?;
+    let mut graph = StateGraph::new(&spec)?;
     graph.fair_losses = fair_losses;
-    if !graph.explore(limits, progress)? {
+    if !graph.explore_all_states(limits, progress)? {
         return Ok(false);
     }
 
-    for (id, claim) in program.claims_of(&ClaimKind::Eventually) {
-        for instance in graph.members(claim)? {
-            let Some((moves, loop_start)) = graph.endless(&instance) else {
+    for (id, claim) in program.claims_of_kind(&ClaimKind::Eventually) {
+        for instance in graph.instantiate_claim(claim)? {
+            let Some((moves, loop_start)) = graph.find_lasso(&instance) else {
                 continue;
             };
 
-            let lasso = Some(Endless {
-                members: instance.of,
-                repeats_from: loop_start,
+            let lasso = Some(Lasso {
+                binding: instance.binding,
+                loop_start,
             });
             let counterexample = Counterexample::new(Violation::Claim(id), moves);
             return Err(Counterexample {
-                endless: lasso,
+                lasso,
                 ..counterexample
             });
         }
@@ -225,33 +225,33 @@ fn happen(
 /// # Errors
 ///
 /// Returns a shortest run to a state from which a goal has become unreachable.
-pub fn stays_possible(
-    spec: &Question<'_>,
-    limits: Bounds,
+pub fn check_possible_on_graph(
+    spec: &SearchSpec<'_>,
+    limits: ResourceLimits,
     progress: &mut OnProgress<'_>,
 ) -> Result<Vec<ClaimId>, Counterexample> {
-    let spec = Question {
+    let spec = SearchSpec {
         possibles: false,
         reduced: false,
         ..spec.clone()
     };
 
-    let claims = || spec.rules.program.claims_of(&ClaimKind::Possible);
-    let mut graph = Graph::new(&spec)?;
-    if limits.states == 0 || !graph.explore(limits, progress)? {
+    let claims = || spec.rules.program.claims_of_kind(&ClaimKind::Possible);
+    let mut graph = StateGraph::new(&spec)?;
+    if limits.states_max == 0 || !graph.explore_all_states(limits, progress)? {
         return Ok(claims().map(|(id, _)| id).collect());
     }
 
     for (id, claim) in claims() {
         let targets = graph
-            .holds(&claim.condition)?
+            .truth_per_state(&claim.condition)?
             .into_iter()
             .zip(0..)
-            .map(|(holds, state)| holds || graph.lacks_clicks(state));
-        let reaches_goal = graph.leading_to(targets.collect());
+            .map(|(holds, state)| holds || graph.is_blocked_by_click_bound(state));
+        let reaches_goal = graph.backward_closure(targets.collect());
 
         let demanded = match &claim.when {
-            Some(when) => Some(graph.holds(when)?),
+            Some(when) => Some(graph.truth_per_state(when)?),
             None => None,
         };
         let is_demanded = |state: usize| demanded.as_ref().is_none_or(|demanded| demanded[state]);
@@ -259,52 +259,52 @@ pub fn stays_possible(
         if let Some(stuck) =
             (0..reaches_goal.len()).find(|state| !reaches_goal[*state] && is_demanded(*state))
         {
-            let moves = graph.moves_to(number(stuck));
+            let moves = graph.moves_to_state(index_to_u32(stuck));
             return Err(Counterexample::new(Violation::Claim(id), moves));
         }
     }
     Ok(Vec::new())
 }
 
-impl<'a> Graph<'a> {
-    fn new(spec: &'a Question<'a>) -> Computed<Graph<'a>> {
+impl<'a> StateGraph<'a> {
+    fn new(spec: &'a SearchSpec<'a>) -> EvalResult<StateGraph<'a>> {
         let model = Model::new(spec)?;
-        Ok(Graph {
-            rows: Visited::new(model.layout.width),
+        Ok(StateGraph {
+            rows: StateSet::new(model.layout.width),
             model,
-            begun: Vec::new(),
+            initial_moves: Vec::new(),
             parents: Vec::new(),
             depths: Vec::new(),
             steps: Vec::new(),
-            first: vec![0],
-            duties: FxHashMap::default(),
+            step_offsets: vec![0],
+            obligation_ids: FxHashMap::default(),
             fair_losses: false,
-            strong: FxHashSet::default(),
+            strong_obligations: FxHashSet::default(),
         })
     }
 
     /// Stores the initial states. Returns `false` if there are too many.
-    fn begin(&mut self, limits: Bounds) -> Result<bool, Counterexample> {
-        let spec = self.model.question;
-        let initial = Beginnings::of(spec.rules, &spec.start)?;
-        let states = initial.all(spec.rules, spec.drive, &spec.start);
+    fn add_initial_states(&mut self, limits: ResourceLimits) -> Result<bool, Counterexample> {
+        let spec = self.model.spec;
+        let initial = InitialStates::from_world(spec.rules, &spec.start)?;
+        let states = initial.iter(spec.rules, spec.drive, &spec.start);
         for (tried, (moves, world)) in states.enumerate() {
-            if tried > limits.states {
+            if tried > limits.states_max {
                 return Ok(false);
             }
 
-            let (row, is_wider) = match world.and_then(|world| self.model.row_of(&world)) {
+            let (row, is_wider) = match world.and_then(|world| self.model.encode_world(&world)) {
                 Ok(row) => row,
-                Err(error) => return Err(Counterexample::error(error, moves)),
+                Err(error) => return Err(Counterexample::from_error(error, moves)),
             };
             if is_wider {
-                self.rows.widen(self.model.layout.width);
+                self.rows.widen_rows(self.model.layout.width);
             }
 
             let (state, is_new) = self.rows.insert(&row);
             if is_new {
-                self.begun.push(moves);
-                self.parents.push(number(state));
+                self.initial_moves.push(moves);
+                self.parents.push(index_to_u32(state));
                 self.depths.push(0);
             }
         }
@@ -312,12 +312,12 @@ impl<'a> Graph<'a> {
     }
 
     /// Builds the graph breadth-first. Returns `false` if there are too many states.
-    fn explore(
+    fn explore_all_states(
         &mut self,
-        limits: Bounds,
+        limits: ResourceLimits,
         progress: &mut OnProgress<'_>,
     ) -> Result<bool, Counterexample> {
-        if !self.begin(limits)? {
+        if !self.add_initial_states(limits)? {
             return Ok(false);
         }
 
@@ -325,12 +325,18 @@ impl<'a> Graph<'a> {
         let mut current = 0;
 
         while current < self.rows.len() {
-            while let Err(miss) = self.model.expand(self.rows.row(current), &mut successors) {
-                match self.model.fill(miss) {
-                    Ok(true) => self.rows.widen(self.model.layout.width),
+            while let Err(miss) = self
+                .model
+                .compute_successors(self.rows.row(current), &mut successors)
+            {
+                match self.model.resolve_miss(miss) {
+                    Ok(true) => self.rows.widen_rows(self.model.layout.width),
                     Ok(false) => {}
                     Err(error) => {
-                        return Err(Counterexample::error(error, self.moves_to(number(current))));
+                        return Err(Counterexample::from_error(
+                            error,
+                            self.moves_to_state(index_to_u32(current)),
+                        ));
                     }
                 }
             }
@@ -339,28 +345,31 @@ impl<'a> Graph<'a> {
             for (row, edge) in rows.zip(&successors.edges) {
                 let (to, is_new) = self.rows.insert(row);
                 if is_new {
-                    self.parents.push(number(current));
+                    self.parents.push(index_to_u32(current));
                     self.depths.push(self.depths[current] + 1);
                 }
 
-                let obligation = match self.duty(*edge) {
-                    Some(obligation) => self.number_of(obligation),
+                let obligation = match self.obligation_met_by(*edge) {
+                    Some(obligation) => self.intern_obligation(obligation),
                     None => NONE,
                 };
                 self.steps.push(GraphStep {
-                    to: number(to),
+                    to: index_to_u32(to),
                     is_fault: matches!(edge, Edge::Crash(..) | Edge::Lose(_)),
                     may_repeat: !matches!(edge, Edge::Crash(..) | Edge::Restart(..)),
-                    duty: obligation,
+                    obligation,
                 });
             }
 
-            self.first.push(self.steps.len());
+            self.step_offsets.push(self.steps.len());
             current += 1;
 
-            if current.is_multiple_of(ROUND) {
+            if current.is_multiple_of(PROGRESS_INTERVAL) {
                 let is_stopped = progress(current as u64, self.steps.len() as u64).is_break();
-                if is_stopped || self.rows.len() > limits.states || self.bytes() > limits.bytes {
+                if is_stopped
+                    || self.rows.len() > limits.states_max
+                    || self.memory_bytes() > limits.bytes_max
+                {
                     return Ok(false);
                 }
             }
@@ -370,27 +379,29 @@ impl<'a> Graph<'a> {
         Ok(true)
     }
     /// Interns an obligation, and returns its id.
-    fn number_of(&mut self, obligation: Duty) -> u32 {
-        let next = number(self.duties.len());
-        let number = *self.duties.entry(obligation).or_insert(next);
-        if self.is_strong(obligation) {
-            self.strong.insert(number);
+    fn intern_obligation(&mut self, obligation: FairnessObligation) -> u32 {
+        let next = index_to_u32(self.obligation_ids.len());
+        let number = *self.obligation_ids.entry(obligation).or_insert(next);
+        if self.is_strongly_fair(obligation) {
+            self.strong_obligations.insert(number);
         }
         number
     }
 
     /// The approximate size in bytes.
-    fn bytes(&self) -> usize {
+    fn memory_bytes(&self) -> usize {
         let steps = self.steps.capacity() * size_of::<GraphStep>();
         // Each state has 16 bytes in `parents`, `depths` and `step_offsets`.
-        self.model.bytes() + self.rows.bytes() + steps + self.rows.len() * 16
+        self.model.memory_bytes() + self.rows.memory_bytes() + steps + self.rows.len() * 16
     }
 
     /// Returns the obligation that an edge meets, if any.
-    fn duty(&self, edge: Edge) -> Option<Duty> {
+    fn obligation_met_by(&self, edge: Edge) -> Option<FairnessObligation> {
         let table = &self.model.table;
         match edge {
-            Edge::Receive(message, _) | Edge::Lose(message) if !self.model.is_counted(message) => {
+            Edge::Receive(message, _) | Edge::Lose(message)
+                if !self.model.is_counted_message(message) =>
+            {
                 None
             }
 
@@ -399,55 +410,57 @@ impl<'a> Graph<'a> {
                 let InFlight {
                     from, to, message, ..
                 } = table.message(message);
-                Some(Duty::Delivery(*from, *to, message.name))
+                Some(FairnessObligation::Delivery(*from, *to, message.name))
             }
 
             Edge::Receive(mut message, _) | Edge::Lose(mut message) => {
                 // A message's number changes as it moves up, so the first copy identifies the
                 // obligation.
-                while table.nearer(message) != message {
-                    message = table.nearer(message);
+                while table.previous_copy(message) != message {
+                    message = table.previous_copy(message);
                 }
-                Some(Duty::Arrival(message))
+                Some(FairnessObligation::Arrival(message))
             }
 
             // Manual actions are not obligations, because readers may never click.
-            Edge::Act(actor, id) if table.transition(id).handles => Some(Duty::Handling(actor)),
+            Edge::Act(actor, id) if table.transition(id).handles_inbox => {
+                Some(FairnessObligation::Handling(actor))
+            }
             Edge::Act(actor, id) => {
                 let rule = *table.transition(id).rules.first()?;
                 let rules = &table.program().roles[table.role(actor)].rules;
-                let is_by_hand = rules[usize::from(rule)].is_by_hand();
-                (!is_by_hand).then_some(Duty::Action(actor, rule))
+                let is_by_hand = rules[usize::from(rule)].is_click_action();
+                (!is_by_hand).then_some(FairnessObligation::Action(actor, rule))
             }
             Edge::ReceiveCopy(..) | Edge::Crash(..) | Edge::Restart(..) => None,
         }
     }
 
     /// Whether an obligation is an action that says `fairly`, or an arrival where losses are fair.
-    fn is_strong(&self, obligation: Duty) -> bool {
-        let Duty::Action(actor, rule) = obligation else {
-            return matches!(obligation, Duty::Delivery(..));
+    fn is_strongly_fair(&self, obligation: FairnessObligation) -> bool {
+        let FairnessObligation::Action(actor, rule) = obligation else {
+            return matches!(obligation, FairnessObligation::Delivery(..));
         };
         let table = &self.model.table;
-        table.program().roles[table.role(actor)].rules[usize::from(rule)].is_fair()
+        table.program().roles[table.role(actor)].rules[usize::from(rule)].is_strongly_fair()
     }
 
-    fn steps_of(&self, state: u32) -> &[GraphStep] {
-        &self.steps[self.first[state as usize]..self.first[state as usize + 1]]
+    fn outgoing_steps(&self, state: u32) -> &[GraphStep] {
+        &self.steps[self.step_offsets[state as usize]..self.step_offsets[state as usize + 1]]
     }
 
-    fn duties_of(&self, state: u32) -> impl Iterator<Item = u32> {
-        self.steps_of(state)
+    fn enabled_obligations(&self, state: u32) -> impl Iterator<Item = u32> {
+        self.outgoing_steps(state)
             .iter()
-            .map(|step| step.duty)
+            .map(|step| step.obligation)
             .filter(|obligation| *obligation != NONE)
     }
 
     /// Returns, for each state, whether a condition holds for all bindings.
-    fn holds(&self, condition: &Condition) -> Result<Vec<bool>, Counterexample> {
+    fn truth_per_state(&self, condition: &Condition) -> Result<Vec<bool>, Counterexample> {
         let mut truths = Vec::new();
-        for state in 0..number(self.rows.len()) {
-            let values = self.values(condition, state)?;
+        for state in 0..index_to_u32(self.rows.len()) {
+            let values = self.truth_per_binding(condition, state)?;
             truths.push(values.iter().all(|(_, holds)| *holds));
         }
         Ok(truths)
@@ -455,22 +468,26 @@ impl<'a> Graph<'a> {
 
     /// Whether the bound on clicks blocks a manual action in a state. That action might lead to the
     /// goal, so the state must not be reported.
-    fn lacks_clicks(&self, state: u32) -> bool {
+    fn is_blocked_by_click_bound(&self, state: u32) -> bool {
         let Model { table, layout, .. } = &self.model;
         let row = self.rows.row(state as usize);
         let has_manual_action = |actor: usize| {
-            let local = layout.local(row, actor);
-            let actions = table.actions(actor, local).unwrap_or_default();
+            let local = layout.local_state(row, actor);
+            let actions = table.lookup_actions(actor, local).unwrap_or_default();
             actions.iter().any(|id| table.transition(*id).is_click)
         };
-        !self.model.may_click(row) && (0..table.actors()).any(has_manual_action)
+        !self.model.may_click(row) && (0..table.n_actors()).any(has_manual_action)
     }
 
     /// Extends a set of states by all that can reach it without crashes and losses.
-    fn leading_to(&self, mut reaches_target: Vec<bool>) -> Vec<bool> {
+    fn backward_closure(&self, mut reaches_target: Vec<bool>) -> Vec<bool> {
         let mut predecessors: Vec<Vec<u32>> = vec![Vec::new(); reaches_target.len()];
-        for state in 0..number(reaches_target.len()) {
-            for step in self.steps_of(state).iter().filter(|step| !step.is_fault) {
+        for state in 0..index_to_u32(reaches_target.len()) {
+            for step in self
+                .outgoing_steps(state)
+                .iter()
+                .filter(|step| !step.is_fault)
+            {
                 predecessors[step.to as usize].push(state);
             }
         }
@@ -490,53 +507,53 @@ impl<'a> Graph<'a> {
     }
 
     /// Evaluates a claim in every state, for each binding of its quantified variables.
-    fn members(&self, claim: &Claim) -> Result<Vec<Member>, Counterexample> {
-        let mut instances: Vec<Member> = Vec::new();
+    fn instantiate_claim(&self, claim: &Claim) -> Result<Vec<ClaimInstance>, Counterexample> {
+        let mut instances: Vec<ClaimInstance> = Vec::new();
 
-        for state in 0..number(self.rows.len()) {
-            let goals = self.values(&claim.condition, state)?;
-            let is_initial = (state as usize) < self.begun.len();
+        for state in 0..index_to_u32(self.rows.len()) {
+            let goals = self.truth_per_binding(&claim.condition, state)?;
+            let is_initial = (state as usize) < self.initial_moves.len();
             let demanded = match &claim.when {
-                Some(when) => Some(self.values(when, state)?),
+                Some(when) => Some(self.truth_per_binding(when, state)?),
                 None => None,
             };
 
             for (index, (binding, holds)) in goals.into_iter().enumerate() {
                 if state == 0 {
-                    instances.push(Member {
-                        of: binding,
-                        missing: Vec::new(),
-                        open: Vec::new(),
-                        asked: Vec::new(),
+                    instances.push(ClaimInstance {
+                        binding,
+                        lacks_goal: Vec::new(),
+                        may_stay: Vec::new(),
+                        demands_goal: Vec::new(),
                     });
                 }
 
-                instances[index].missing.push(!holds);
-                instances[index].open.push(!holds || claim.lasts);
+                instances[index].lacks_goal.push(!holds);
+                instances[index].may_stay.push(!holds || claim.lasts);
                 let is_demanded = demanded
                     .as_ref()
                     .map_or(is_initial, |demanded| demanded[index].1);
-                instances[index].asked.push(is_demanded);
+                instances[index].demands_goal.push(is_demanded);
             }
         }
         Ok(instances)
     }
 
     /// Returns whether a condition holds in a state, for each binding of its quantified variables.
-    fn values(
+    fn truth_per_binding(
         &self,
         condition: &Condition,
         state: u32,
     ) -> Result<Vec<(Vec<Value>, bool)>, Counterexample> {
         let table = &self.model.table;
         let row = self.rows.row(state as usize);
-        let observed_messages = asked_of_messages(&condition.body);
-        let seen = seen(observed_messages, table, self.model.layout, row);
+        let observed_messages = observed_message_mask(&condition.body);
+        let seen = observe_row(observed_messages, table, self.model.layout, row);
 
         let mut truths = Vec::new();
-        for (binding, value) in values(table.rules, condition, &seen) {
-            let value =
-                value.map_err(|error| Counterexample::error(error, self.moves_to(state)))?;
+        for (binding, value) in evaluate_per_binding(table.rules, condition, &seen) {
+            let value = value
+                .map_err(|error| Counterexample::from_error(error, self.moves_to_state(state)))?;
             truths.push((binding, value == Value::Truth(true)));
         }
         Ok(truths)
@@ -545,32 +562,34 @@ impl<'a> Graph<'a> {
     /// Finds a short fair run that, once the goal is demanded, stays in the states allowed by
     /// `may_stay`, and lacks the goal infinitely often. Returns its moves, and how many of them
     /// come before the loop.
-    fn endless(&self, instance: &Member) -> Option<(Vec<Move>, usize)> {
-        let pending = Waiting::of(self, &instance.open, &instance.asked);
-        let components = self.lasting_components(&pending);
-        let is_fair = self.fair(&components);
+    fn find_lasso(&self, instance: &ClaimInstance) -> Option<(Vec<Move>, usize)> {
+        let pending =
+            PendingStates::from_shortest_paths(self, &instance.may_stay, &instance.demands_goal);
+        let components = self.strongly_fair_components(&pending);
+        let is_fair = self.weak_fairness_per_component(&components);
 
-        let mut best: Option<(u32, Way)> = None;
+        let mut best: Option<(u32, GraphPath)> = None;
         let mut n_examined = 0;
         // States come in order of distance, so once that alone reaches the length of the best
         // lasso, no later one can be shorter.
         for state in &pending.order {
             let distance = pending.distances[*state as usize];
-            let length =
-                |best: &(u32, Way)| pending.distances[best.0 as usize] as usize + best.1.len();
+            let length = |best: &(u32, GraphPath)| {
+                pending.distances[best.0 as usize] as usize + best.1.len()
+            };
             let is_good_enough =
-                |best| length(best) <= distance as usize || n_examined > LOOKED_MAX;
+                |best| length(best) <= distance as usize || n_examined > LOOP_SEARCH_STEPS_MAX;
             if best.as_ref().is_some_and(is_good_enough) {
                 break;
             }
 
             let component = components[*state as usize];
-            let is_missing = instance.missing[*state as usize];
+            let is_missing = instance.lacks_goal[*state as usize];
             if !is_missing || component == NONE || !is_fair[component as usize] {
                 continue;
             }
 
-            let cycle = self.round(*state, &components, &mut n_examined);
+            let cycle = self.build_fair_loop(*state, &components, &mut n_examined);
             let is_shorter = |best| distance as usize + cycle.len() < length(best);
             if best.as_ref().is_none_or(is_shorter) {
                 best = Some((*state, cycle));
@@ -579,18 +598,18 @@ impl<'a> Graph<'a> {
 
         let (state, cycle) = best?;
 
-        let mut moves = pending.moves_to(self, state);
+        let mut moves = pending.moves_to_state(self, state);
         let loop_start = moves.len();
-        moves.extend(self.moves(&cycle));
+        moves.extend(self.path_to_moves(&cycle));
         Some((moves, loop_start))
     }
     /// Returns the components that remain after removing the states which a strongly fair run
     /// cannot visit infinitely often.
-    fn lasting_components(&self, pending: &Waiting) -> Vec<u32> {
+    fn strongly_fair_components(&self, pending: &PendingStates) -> Vec<u32> {
         let mut excluded = vec![false; self.rows.len()];
         loop {
-            let components = self.components(pending, &excluded);
-            let unfair = self.denied(&components);
+            let components = self.strongly_connected_components(pending, &excluded);
+            let unfair = self.strongly_unfair_states(&components);
             if unfair.is_empty() {
                 return components;
             }
@@ -603,23 +622,23 @@ impl<'a> Graph<'a> {
     /// Returns the states that a run in one of these components cannot visit infinitely often: a
     /// strong obligation is enabled there, and no step inside the component meets it. Without these
     /// states, the rest may fall apart into smaller components (Emerson and Lei, as above).
-    fn denied(&self, components: &[u32]) -> Vec<u32> {
-        if self.strong.is_empty() {
+    fn strongly_unfair_states(&self, components: &[u32]) -> Vec<u32> {
+        if self.strong_obligations.is_empty() {
             return Vec::new();
         }
-        let is_strong = |step: &&GraphStep| self.strong.contains(&step.duty);
-        let strong_steps = |state: u32| self.steps_of(state).iter().filter(is_strong);
+        let is_strong = |step: &&GraphStep| self.strong_obligations.contains(&step.obligation);
+        let strong_steps = |state: u32| self.outgoing_steps(state).iter().filter(is_strong);
         let states = (0..).zip(components).filter(|(_, id)| **id != NONE);
 
         let mut met: FxHashSet<(u32, u32)> = FxHashSet::default();
         for (state, component) in states.clone() {
             let stays =
                 strong_steps(state).filter(|step| components[step.to as usize] == *component);
-            met.extend(stays.map(|step| (*component, step.duty)));
+            met.extend(stays.map(|step| (*component, step.obligation)));
         }
 
         let is_unfair = |(state, component): &(u32, &u32)| {
-            strong_steps(*state).any(|step| !met.contains(&(**component, step.duty)))
+            strong_steps(*state).any(|step| !met.contains(&(**component, step.obligation)))
         };
         states.filter(is_unfair).map(|(state, _)| state).collect()
     }
@@ -627,7 +646,11 @@ impl<'a> Graph<'a> {
     /// Returns the strongly connected component of each pending state, ignoring excluded states,
     /// crashes and restarts (Tarjan, "Depth-first search and linear graph algorithms", 1972). An
     /// explicit stack replaces recursion, because paths can be very long.
-    fn components(&self, pending: &Waiting, excluded: &[bool]) -> Vec<u32> {
+    fn strongly_connected_components(
+        &self,
+        pending: &PendingStates,
+        excluded: &[bool],
+    ) -> Vec<u32> {
         let count = self.rows.len();
         let mut components = vec![NONE; count];
         let mut n_components = 0;
@@ -652,7 +675,7 @@ impl<'a> Graph<'a> {
                     stack.push(*state);
                 }
 
-                if let Some(step) = self.steps_of(*state).get(*next) {
+                if let Some(step) = self.outgoing_steps(*state).get(*next) {
                     *next += 1;
                     let to = step.to as usize;
                     let is_inside = step.may_repeat && pending.distances[to] != NONE;
@@ -691,7 +714,7 @@ impl<'a> Graph<'a> {
 
     /// Returns, for each component, whether a weakly fair run can stay in it forever: each
     /// obligation is met inside it, or is disabled in one of its states.
-    fn fair(&self, components: &[u32]) -> Vec<bool> {
+    fn weak_fairness_per_component(&self, components: &[u32]) -> Vec<bool> {
         let mut members: Vec<Vec<u32>> = Vec::new();
         for (state, component) in (0..).zip(components) {
             if *component != NONE {
@@ -706,9 +729,9 @@ impl<'a> Graph<'a> {
             // each counts once), and whether a step inside the component meets it.
             let mut enabled: FxHashMap<u32, (usize, u32, bool)> = FxHashMap::default();
             for state in members {
-                let steps = self.steps_of(*state).iter();
-                for step in steps.filter(|step| step.duty != NONE) {
-                    let tally = enabled.entry(step.duty).or_insert((0, NONE, false));
+                let steps = self.outgoing_steps(*state).iter();
+                for step in steps.filter(|step| step.obligation != NONE) {
+                    let tally = enabled.entry(step.obligation).or_insert((0, NONE, false));
                     tally.0 += usize::from(tally.1 != *state);
                     tally.1 = *state;
                     tally.2 |= components[step.to as usize] == components[*state as usize];
@@ -725,22 +748,22 @@ impl<'a> Graph<'a> {
     /// Builds a short fair loop through `start`, which must be in a fair component. It greedily
     /// walks to the nearest step that meets or disables an unmet obligation, and finally back to
     /// `start`.
-    fn round(&self, start: u32, components: &[u32], n_examined: &mut usize) -> Way {
-        let mut cycle = Way::new();
+    fn build_fair_loop(&self, start: u32, components: &[u32], n_examined: &mut usize) -> GraphPath {
+        let mut cycle = GraphPath::new();
         let mut current = start;
         // The obligations that were enabled in all states so far and not met, and the strong ones
         // that are enabled anywhere in the component.
-        let mut unmet: Vec<u32> = self.duties_of(start).collect();
-        let is_strong = |obligation: &u32| self.strong.contains(obligation);
+        let mut unmet: Vec<u32> = self.enabled_obligations(start).collect();
+        let is_strong = |obligation: &u32| self.strong_obligations.contains(obligation);
 
-        if !self.strong.is_empty() {
+        if !self.strong_obligations.is_empty() {
             let component = components[start as usize];
             let states = (0..)
                 .zip(components)
                 .filter(|(_, entry)| **entry == component);
             unmet.extend(
                 states
-                    .flat_map(|(state, _)| self.duties_of(state))
+                    .flat_map(|(state, _)| self.enabled_obligations(state))
                     .filter(is_strong),
             );
             unmet.sort_unstable();
@@ -754,22 +777,22 @@ impl<'a> Graph<'a> {
                 } else {
                     let stays_due = |obligation: &u32| {
                         is_strong(obligation)
-                            || self.duties_of(step.to).any(|entry| entry == *obligation)
+                            || self
+                                .enabled_obligations(step.to)
+                                .any(|entry| entry == *obligation)
                     };
-                    unmet.contains(&step.duty) || !unmet.iter().all(stays_due)
+                    unmet.contains(&step.obligation) || !unmet.iter().all(stays_due)
                 }
             };
 
-            for (state, step_index) in self.nearest(current, components, n_examined, makes_progress)
+            for (state, step_index) in
+                self.shortest_path_to_step(current, components, n_examined, makes_progress)
             {
-                let GraphStep {
-                    to,
-                    duty: obligation,
-                    ..
-                } = self.steps_of(state)[step_index];
+                let GraphStep { to, obligation, .. } = self.outgoing_steps(state)[step_index];
                 unmet.retain(|entry| {
                     *entry != obligation
-                        && (is_strong(entry) || self.duties_of(to).any(|other| other == *entry))
+                        && (is_strong(entry)
+                            || self.enabled_obligations(to).any(|other| other == *entry))
                 });
                 cycle.push((state, step_index));
                 current = to;
@@ -780,18 +803,18 @@ impl<'a> Graph<'a> {
 
     /// Returns the shortest path inside a component that ends with a step for which `is_target`
     /// holds.
-    fn nearest(
+    fn shortest_path_to_step(
         &self,
         from: u32,
         components: &[u32],
         n_examined: &mut usize,
         is_target: impl Fn(&GraphStep) -> bool,
-    ) -> Way {
+    ) -> GraphPath {
         let mut parents: FxHashMap<u32, (u32, usize)> = FxHashMap::default();
         let mut queue = VecDeque::from([from]);
 
         while let Some(state) = queue.pop_front() {
-            for (step_index, step) in self.steps_of(state).iter().enumerate() {
+            for (step_index, step) in self.outgoing_steps(state).iter().enumerate() {
                 *n_examined += 1;
                 if !step.may_repeat || components[step.to as usize] != components[from as usize] {
                     continue;
@@ -817,18 +840,18 @@ impl<'a> Graph<'a> {
     }
 
     /// Returns the moves of a shortest run to a state.
-    fn moves_to(&self, state: u32) -> Vec<Move> {
-        let states = path(state, &self.parents);
-        let mut moves = self.begun[states[0] as usize].clone();
-        moves.extend(self.moves(&self.through(&states)));
+    fn moves_to_state(&self, state: u32) -> Vec<Move> {
+        let states = path_from_root(state, &self.parents);
+        let mut moves = self.initial_moves[states[0] as usize].clone();
+        moves.extend(self.path_to_moves(&self.path_through_states(&states)));
         moves
     }
 
     /// Returns the path that visits these states in order.
-    fn through(&self, states: &[u32]) -> Way {
+    fn path_through_states(&self, states: &[u32]) -> GraphPath {
         let step = |pair: &[u32]| {
             let step_index = self
-                .steps_of(pair[0])
+                .outgoing_steps(pair[0])
                 .iter()
                 .position(|step| step.to == pair[1]);
             (
@@ -839,13 +862,13 @@ impl<'a> Graph<'a> {
         states.windows(2).map(step).collect()
     }
 
-    fn moves(&self, graph_path: &Way) -> Vec<Move> {
+    fn path_to_moves(&self, graph_path: &GraphPath) -> Vec<Move> {
         let mut edges = Vec::new();
         let mut to_move = |(state, step_index): &(u32, usize)| {
             let row = self.rows.row(*state as usize);
-            let result = self.model.edges(row, &mut edges);
+            let result = self.model.collect_edges(row, &mut edges);
             result.expect("this state was expanded before");
-            self.model.named(edges[*step_index])
+            self.model.edge_to_move(edges[*step_index])
         };
 
         graph_path.iter().map(&mut to_move).collect()
@@ -854,29 +877,37 @@ impl<'a> Graph<'a> {
 
 /// The states in which a goal is pending, with a shortest run to each: one in which the goal was
 /// demanded, and which has stayed in the states allowed by `may_stay` ever since.
-struct Waiting {
+struct PendingStates {
     /// These states, in the order of their distance from the start.
     order: Vec<u32>,
     /// For each state, the length of the shortest such run; [`NONE`] if there is none.
     distances: Vec<u32>,
     /// For each state, its predecessor on that run; itself, if the goal was demanded there.
-    before: Vec<u32>,
+    parents: Vec<u32>,
 }
 
-impl Waiting {
+impl PendingStates {
     /// Runs Dijkstra's algorithm from all states that demand the goal. Each of them starts at its
     /// own depth, so a plain breadth-first search would not do.
-    fn of(graph: &Graph<'_>, may_stay: &[bool], demands_goal: &[bool]) -> Waiting {
+    fn from_shortest_paths(
+        graph: &StateGraph<'_>,
+        may_stay: &[bool],
+        demands_goal: &[bool],
+    ) -> PendingStates {
         let count = may_stay.len();
-        let mut pending = Waiting {
+        let mut pending = PendingStates {
             order: Vec::new(),
             distances: vec![NONE; count],
-            before: vec![NONE; count],
+            parents: vec![NONE; count],
         };
 
         let mut heap = BinaryHeap::new();
         for state in (0..count).filter(|state| may_stay[*state] && demands_goal[*state]) {
-            heap.push(Reverse((graph.depths[state], number(state), number(state))));
+            heap.push(Reverse((
+                graph.depths[state],
+                index_to_u32(state),
+                index_to_u32(state),
+            )));
         }
 
         while let Some(Reverse((distance, state, parent))) = heap.pop() {
@@ -886,10 +917,10 @@ impl Waiting {
             }
 
             pending.distances[index] = distance;
-            pending.before[index] = parent;
+            pending.parents[index] = parent;
             pending.order.push(state);
 
-            for step in graph.steps_of(state) {
+            for step in graph.outgoing_steps(state) {
                 let to = step.to as usize;
                 if may_stay[to] && pending.distances[to] == NONE {
                     heap.push(Reverse((distance + 1, step.to, state)));
@@ -900,17 +931,17 @@ impl Waiting {
     }
 
     /// Returns the moves of a shortest run that reaches a state with the goal pending.
-    fn moves_to(&self, graph: &Graph<'_>, state: u32) -> Vec<Move> {
-        let states = path(state, &self.before);
-        let mut moves = graph.moves_to(states[0]);
-        moves.extend(graph.moves(&graph.through(&states)));
+    fn moves_to_state(&self, graph: &StateGraph<'_>, state: u32) -> Vec<Move> {
+        let states = path_from_root(state, &self.parents);
+        let mut moves = graph.moves_to_state(states[0]);
+        moves.extend(graph.path_to_moves(&graph.path_through_states(&states)));
         moves
     }
 }
 
 /// Follows parent links from a state to a root, which is its own parent. Returns the states from
 /// the root on.
-fn path(state: u32, parents: &[u32]) -> Vec<u32> {
+fn path_from_root(state: u32, parents: &[u32]) -> Vec<u32> {
     let mut states = vec![state];
     let mut current = state;
     while parents[current as usize] != current {
@@ -921,6 +952,6 @@ fn path(state: u32, parents: &[u32]) -> Vec<u32> {
     states
 }
 
-fn number(index: usize) -> u32 {
+fn index_to_u32(index: usize) -> u32 {
     u32::try_from(index).expect("a search stops before it has so many")
 }

@@ -15,7 +15,7 @@ pub struct Finding {
     /// The number of distinct states, random walks or timed runs, depending on `unit`.
     pub states: u64,
     /// The unit of `states`.
-    pub counted: Unit,
+    pub unit: Unit,
     /// The number of transitions between the states; for walks and runs, the total number of steps.
     pub transitions: u64,
     /// The greatest distance of a state from the start; for walks and runs, the length of the
@@ -24,7 +24,7 @@ pub struct Finding {
     /// Whether every state was visited. If not, all states up to `depth` were.
     pub complete: bool,
     /// A run that violates a claim or causes a runtime error.
-    pub broken: Option<Counterexample>,
+    pub counterexample: Option<Counterexample>,
     /// The goals that were reached, each with a witness run; timed runs leave it empty.
     pub goals: BTreeMap<ClaimId, Vec<Move>>,
     /// How runs can end, and in how many states; for walks and runs, how many ended that way.
@@ -63,7 +63,7 @@ pub struct Counterexample {
     /// Its events, if it is a timed run.
     pub events: Vec<Event>,
     /// For an `eventually` claim, how the run continues forever without the goal.
-    pub endless: Option<Endless>,
+    pub lasso: Option<Lasso>,
 }
 
 /// The reason why a run is a counterexample.
@@ -77,12 +77,12 @@ pub enum Violation {
 
 /// The infinite part of a counterexample to an `eventually` claim.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Endless {
+pub struct Lasso {
     /// The values of the claim's quantified variables for which the goal is never reached.
-    pub members: Vec<Value>,
+    pub binding: Vec<Value>,
     /// The number of moves before the loop. If that is all of them, the run stops there, because
     /// nothing more has to happen.
-    pub repeats_from: usize,
+    pub loop_start: usize,
 }
 
 impl Counterexample {
@@ -92,12 +92,12 @@ impl Counterexample {
             violation,
             moves,
             events: Vec::new(),
-            endless: None,
+            lasso: None,
         }
     }
 
     /// Creates a counterexample from the moves that lead to a runtime error.
-    pub fn error(error: RuntimeError, moves: Vec<Move>) -> Counterexample {
+    pub fn from_error(error: RuntimeError, moves: Vec<Move>) -> Counterexample {
         Counterexample::new(Violation::Error(error), moves)
     }
 }
@@ -111,13 +111,13 @@ impl From<RuntimeError> for Violation {
 /// An error before the first move.
 impl From<RuntimeError> for Counterexample {
     fn from(error: RuntimeError) -> Counterexample {
-        Counterexample::error(error, Vec::new())
+        Counterexample::from_error(error, Vec::new())
     }
 }
 
 impl Finding {
     /// Adds the counts, goals and outcomes from another thread's runs.
-    pub fn add(&mut self, other: Finding) {
+    pub fn merge(&mut self, other: Finding) {
         self.states += other.states;
         self.transitions += other.transitions;
         self.depth = self.depth.max(other.depth);
@@ -131,7 +131,7 @@ impl Finding {
 impl From<Counterexample> for Finding {
     fn from(counterexample: Counterexample) -> Finding {
         Finding {
-            broken: Some(counterexample),
+            counterexample: Some(counterexample),
             ..Finding::default()
         }
     }

@@ -4,55 +4,55 @@
 //! with several threads, each one first drops the successors that were visited before the batch.
 //! Only then do the threads store the rest.
 
-use crate::visited::Visited;
+use crate::visited::StateSet;
 
 /// How many lookups are prefetched at a time.
-const FETCHED: usize = 16;
+const PREFETCH_COUNT: usize = 16;
 
 /// The position of a step in the deterministic order of a search: the index of its source state in
 /// the batch, and its index among the edges of that state.
-pub type Order = (u32, u32);
+pub type StepOrder = (u32, u32);
 /// A position after all others.
-const LAST: Order = (u32::MAX, u32::MAX);
+const LAST_ORDER: StepOrder = (u32::MAX, u32::MAX);
 
 /// The successors that one thread has found for one shard of the visited states, in order.
 #[derive(Default)]
-pub struct Found {
+pub struct SuccessorBatch {
     rows: Vec<u64>,
-    steps: Vec<FoundStep>,
+    steps: Vec<SuccessorInfo>,
 }
 
 /// The data that accompanies the row of a successor.
 #[derive(Clone, Copy)]
-pub struct FoundStep {
+pub struct SuccessorInfo {
     /// The hash of the successor.
     pub hash: u64,
     /// The position of the step that leads to it.
-    pub order: Order,
+    pub order: StepOrder,
     /// A bit mask of the groups of claims to check if the successor is new.
-    pub touched: u64,
+    pub affected_groups: u64,
 }
 
-impl Found {
+impl SuccessorBatch {
     /// Adds a successor.
     #[inline]
-    pub fn add(&mut self, step: FoundStep, row: &[u64]) {
+    pub fn push(&mut self, step: SuccessorInfo, row: &[u64]) {
         self.rows.extend_from_slice(row);
         self.steps.push(step);
     }
 
     /// Removes the successors that have been visited already.
-    pub fn forget_known(&mut self, visited: &Visited) {
+    pub fn remove_visited(&mut self, visited: &StateSet) {
         let width = visited.width();
         let mut n_kept = 0;
         for index in 0..self.steps.len() {
-            if index % FETCHED == 0 {
-                self.fetch(index, visited);
+            if index % PREFETCH_COUNT == 0 {
+                self.prefetch(index, visited);
             }
 
             let step = self.steps[index];
             let row = index * width..(index + 1) * width;
-            if !visited.has(step.hash, &self.rows[row.clone()]) {
+            if !visited.contains(step.hash, &self.rows[row.clone()]) {
                 self.steps[n_kept] = step;
                 self.rows.copy_within(row, n_kept * width);
                 n_kept += 1;
@@ -65,11 +65,11 @@ impl Found {
 
     /// Prefetches the lookups for the successors from `start` on.
     #[inline]
-    fn fetch(&self, start: usize, visited: &Visited) {
-        visited.fetch(
+    fn prefetch(&self, start: usize, visited: &StateSet) {
+        visited.prefetch(
             self.steps[start..]
                 .iter()
-                .take(FETCHED)
+                .take(PREFETCH_COUNT)
                 .map(|step| step.hash),
         );
     }
@@ -83,10 +83,10 @@ impl Found {
 
 /// Merges the threads' successors into `visited` in the order of their steps, so that indices do
 /// not depend on the threads. Calls `on_new` with each new state's data, index and row.
-pub fn store(
-    found: &[&Found],
-    visited: &mut Visited,
-    on_new: &mut impl FnMut(&FoundStep, usize, &[u64]),
+pub fn merge_into_visited(
+    found: &[&SuccessorBatch],
+    visited: &mut StateSet,
+    on_new: &mut impl FnMut(&SuccessorInfo, usize, &[u64]),
 ) {
     let width = visited.width();
     let mut stored = vec![0; found.len()];
@@ -102,15 +102,15 @@ pub fn store(
         // This thread goes on until another one has an earlier step.
         let others = (0..found.len()).filter(|other| *other != thread);
         let other = others.filter_map(|source| next(source, &stored)).min();
-        let end = other.map_or(LAST, |(order, _)| order);
+        let end = other.map_or(LAST_ORDER, |(order, _)| order);
 
         let found = found[thread];
         let first = stored[thread];
         let rows = found.rows[first * width..].chunks_exact(width);
         let steps = (first..).zip(&found.steps[first..]).zip(rows);
         for ((index, step), row) in steps.take_while(|((_, step), _)| step.order < end) {
-            if index % FETCHED == 0 {
-                found.fetch(index, visited);
+            if index % PREFETCH_COUNT == 0 {
+                found.prefetch(index, visited);
             }
 
             if let (number, true) = visited.insert_hashed(step.hash, row) {

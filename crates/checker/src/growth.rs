@@ -1,6 +1,6 @@
 //! Explains why a state space is large: counts the distinct values of each register and message.
 
-use crate::transitions::Transitions;
+use crate::transitions::TransitionTable;
 use protocol::program::MessageId;
 use protocol::value::Value;
 use serde::{Deserialize, Serialize};
@@ -36,12 +36,12 @@ pub enum Grows {
 }
 
 /// Counts the distinct values among the interned local states and messages.
-pub fn of(table: &Transitions<'_>) -> Growth {
+pub fn count_distinct_values(table: &TransitionTable<'_>) -> Growth {
     let mut registers = BTreeMap::new();
     for (role, definition) in table.program().roles.iter().enumerate() {
         for register in 0..definition.registers.len() {
             let values: BTreeSet<&Value> = table
-                .locals(role)
+                .local_states(role)
                 .iter()
                 .map(|local| &local.registers[register])
                 .collect();
@@ -50,7 +50,7 @@ pub fn of(table: &Transitions<'_>) -> Growth {
     }
 
     let mut messages: BTreeMap<MessageId, BTreeSet<&Vec<Value>>> = BTreeMap::new();
-    for number in 0..table.messages() {
+    for number in 0..table.n_messages() {
         let message = &table.message(number as u32).message;
         let contents = messages.entry(message.name).or_default();
         contents.insert(&message.carries);

@@ -5,9 +5,9 @@
 use std::hash::Hasher;
 
 #[derive(Default)]
-pub struct SameHasher(u64);
+pub struct PortableHasher(u64);
 
-impl Hasher for SameHasher {
+impl Hasher for PortableHasher {
     #[inline]
     fn finish(&self) -> u64 {
         self.0.rotate_left(26)
@@ -42,13 +42,13 @@ impl Hasher for SameHasher {
 
 #[cfg(test)]
 mod tests {
-    use super::SameHasher;
+    use super::PortableHasher;
     use rustc_hash::FxHasher;
     use std::hash::Hasher;
 
     #[cfg(target_pointer_width = "64")]
     #[test]
-    fn it_is_the_hash_of_the_compiler() {
+    fn it_equals_rustc_hash_on_64_bit_machines() {
         let hashed = |mut hasher: Box<dyn Hasher>| {
             hasher.write_u8(7);
             hasher.write_u16(700);
@@ -57,7 +57,7 @@ mod tests {
             hasher.finish()
         };
         assert_eq!(
-            hashed(Box::<SameHasher>::default()),
+            hashed(Box::<PortableHasher>::default()),
             hashed(Box::<FxHasher>::default())
         );
     }

@@ -3,7 +3,7 @@
 //!
 //! The [crate documentation](crate) explains why it is sound to permute them.
 
-use crate::hash::SameHasher;
+use crate::hash::PortableHasher;
 use crate::local::{InFlight, LocalState};
 use protocol::cluster::Cluster;
 use protocol::evaluate::{Message, Registers};
@@ -11,8 +11,8 @@ use protocol::order;
 use protocol::program::{
     Claim, Expr, Function, Instruction, Program, RegisterId, RoleId, Rule, Statement, TextPart,
 };
-use protocol::tree::Each;
-use protocol::value::{ActorId, Value, members};
+use protocol::tree::Quantifier;
+use protocol::value::{ActorId, Value, actors_in_set};
 use protocol::visit;
 use simulation::world::{Envelope, World};
 use std::hash::Hasher;
@@ -20,40 +20,40 @@ use std::hash::Hasher;
 /// The maximum number of permutations of a cast: 6!. Classes that would exceed it are not permuted.
 const PERMUTATIONS_MAX: usize = 720;
 /// The maximum number of interchangeable actors in a role.
-pub const BLOCK_MAX: usize = 6;
+pub const CLASS_SIZE_MAX: usize = 6;
 
 /// The classes of interchangeable actors in a cast.
 #[derive(Clone, Debug)]
-pub struct Blocks {
+pub struct SymmetryClasses {
     /// Each class holds actors of one role, in ascending order.
-    pub blocks: Vec<Vec<usize>>,
+    pub classes: Vec<Vec<usize>>,
     /// The class of each actor, if it has one.
-    pub of: Vec<Option<usize>>,
+    pub class_by_actor: Vec<Option<usize>>,
 }
 
-impl Blocks {
+impl SymmetryClasses {
     /// Creates a value in which no actors are interchangeable.
-    pub fn none(cluster: &Cluster) -> Blocks {
-        Blocks {
-            blocks: Vec::new(),
-            of: vec![None; usize::from(cluster.size())],
+    pub fn empty(cluster: &Cluster) -> SymmetryClasses {
+        SymmetryClasses {
+            classes: Vec::new(),
+            class_by_actor: vec![None; usize::from(cluster.actor_count())],
         }
     }
 
     /// Groups the actors whose numbers no rule or claim uses, and which are alike in `start`.
-    pub fn of(program: &Program, cluster: &Cluster, start: &World) -> Blocks {
-        let mut result = Blocks::none(cluster);
-        let Some(numbered) = numbered(program) else {
+    pub fn from_program(program: &Program, cluster: &Cluster, start: &World) -> SymmetryClasses {
+        let mut result = SymmetryClasses::empty(cluster);
+        let Some(numbered) = asymmetric_roles_mask(program) else {
             return result;
         };
 
         let mut permutations = 1;
         for role in (0..program.roles.len()).filter(|role| numbered >> role & 1 == 0) {
             let mut alike: Vec<Vec<usize>> = Vec::new();
-            for actor in cluster.of(RoleId(role as u8)) {
+            for actor in cluster.actors_of_role(RoleId(role as u8)) {
                 let actor = usize::from(actor.0);
                 let is_alike = |others: &&mut Vec<usize>| {
-                    are_alike(start, program.keeps_order(), others[0], actor)
+                    is_invariant_under_swap(start, program.has_fifo_channels(), others[0], actor)
                 };
 
                 match alike.iter_mut().find(is_alike) {
@@ -63,7 +63,7 @@ impl Blocks {
             }
 
             for actors in alike {
-                if actors.len() < 2 || actors.len() > BLOCK_MAX {
+                if actors.len() < 2 || actors.len() > CLASS_SIZE_MAX {
                     continue;
                 }
 
@@ -74,55 +74,55 @@ impl Blocks {
 
                 permutations *= n_orders;
                 for actor in &actors {
-                    result.of[*actor] = Some(result.blocks.len());
+                    result.class_by_actor[*actor] = Some(result.classes.len());
                 }
-                result.blocks.push(actors);
+                result.classes.push(actors);
             }
         }
         result
     }
 
     /// Returns the class of an actor, if it is interchangeable with others.
-    pub fn block(&self, actor: usize) -> Option<usize> {
-        self.of[actor]
+    pub fn class_of(&self, actor: usize) -> Option<usize> {
+        self.class_by_actor[actor]
     }
 
     /// Hashes a local state so that permuting actors does not change the hash.
-    pub fn local_shape(&self, local: &LocalState) -> u64 {
-        let mut hasher = SameHasher::default();
+    pub fn hash_local_state(&self, local: &LocalState) -> u64 {
+        let mut hasher = PortableHasher::default();
         for value in &local.registers {
-            self.value_shape(value, &mut hasher);
+            self.hash_value(value, &mut hasher);
         }
 
         hasher.write_u8(u8::from(local.alive));
-        for (from, message) in &local.waits {
-            self.value_shape(&Value::Actor(*from), &mut hasher);
-            self.said_shape(message, &mut hasher);
+        for (from, message) in &local.inbox {
+            self.hash_value(&Value::Actor(*from), &mut hasher);
+            self.hash_message_content(message, &mut hasher);
         }
         hasher.finish()
     }
 
     /// Hashes a message so that permuting actors does not change the hash.
-    pub fn message_shape(&self, message: &InFlight) -> u64 {
-        let mut hasher = SameHasher::default();
-        self.value_shape(&Value::Actor(message.from), &mut hasher);
-        self.value_shape(&Value::Actor(message.to), &mut hasher);
+    pub fn hash_message(&self, message: &InFlight) -> u64 {
+        let mut hasher = PortableHasher::default();
+        self.hash_value(&Value::Actor(message.from), &mut hasher);
+        self.hash_value(&Value::Actor(message.to), &mut hasher);
         hasher.write_u32(message.copy);
-        self.said_shape(&message.message, &mut hasher);
+        self.hash_message_content(&message.message, &mut hasher);
         hasher.finish()
     }
 
-    fn said_shape(&self, message: &Message, hasher: &mut SameHasher) {
+    fn hash_message_content(&self, message: &Message, hasher: &mut PortableHasher) {
         hasher.write_u8(message.name.0);
         for value in &message.carries {
-            self.value_shape(value, hasher);
+            self.hash_value(value, hasher);
         }
     }
 
     /// Hashes a value, with each interchangeable actor replaced by its class. The constants from 0
     /// to 10 are tags that tell the kinds of values apart.
-    fn value_shape(&self, value: &Value, hasher: &mut SameHasher) {
-        let class = |actor: ActorId| self.of[usize::from(actor.0)];
+    fn hash_value(&self, value: &Value, hasher: &mut PortableHasher) {
+        let class = |actor: ActorId| self.class_by_actor[usize::from(actor.0)];
         match value {
             Value::None => hasher.write_u8(0),
             Value::Number(number) => {
@@ -140,10 +140,10 @@ impl Blocks {
             Value::Set(set) => {
                 // Actors without a class count by identity; of the others, only how many each class
                 // has.
-                let fixed = members(*set).filter(|member| class(*member).is_none());
+                let fixed = actors_in_set(*set).filter(|member| class(*member).is_none());
                 hasher.write_u64(fixed.fold(5, |bits, member| bits | 1 << member.0 << 1));
-                for (index, _) in self.blocks.iter().enumerate() {
-                    let members = members(*set);
+                for (index, _) in self.classes.iter().enumerate() {
+                    let members = actors_in_set(*set);
                     let count = members.filter(|other| class(*other) == Some(index)).count();
                     hasher.write_u64(count as u64);
                 }
@@ -152,13 +152,13 @@ impl Blocks {
             Value::List(list) => {
                 hasher.write_u64((list.len() as u64) << 8 | 6);
                 for entry in list {
-                    self.value_shape(entry, hasher);
+                    self.hash_value(entry, hasher);
                 }
             }
             Value::Record(entries) => {
                 hasher.write_u64((entries.len() as u64) << 8 | 9);
                 for entry in entries {
-                    self.value_shape(entry, hasher);
+                    self.hash_value(entry, hasher);
                 }
             }
 
@@ -166,9 +166,9 @@ impl Blocks {
             Value::Table(first, entries) => {
                 let mut sum = 10u64;
                 for (actor, entry) in (first.0..).map(ActorId).zip(entries) {
-                    let mut hasher = SameHasher::default();
-                    self.value_shape(&Value::Actor(actor), &mut hasher);
-                    self.value_shape(entry, &mut hasher);
+                    let mut hasher = PortableHasher::default();
+                    self.hash_value(&Value::Actor(actor), &mut hasher);
+                    self.hash_value(entry, &mut hasher);
                     sum = sum.wrapping_add(hasher.finish());
                 }
                 hasher.write_u64(sum);
@@ -178,22 +178,22 @@ impl Blocks {
 }
 
 /// Applies a permutation of the actors to a value.
-pub fn permuted(value: &Value, permutation: &[u8]) -> Value {
+pub fn permute_value(value: &Value, permutation: &[u8]) -> Value {
     let image = |actor: ActorId| ActorId(permutation[usize::from(actor.0)]);
     match value {
         Value::Actor(actor) => Value::Actor(image(*actor)),
         Value::Set(set) => {
-            Value::Set(members(*set).fold(0, |set, member| set | 1 << image(member).0))
+            Value::Set(actors_in_set(*set).fold(0, |set, member| set | 1 << image(member).0))
         }
         Value::List(list) => Value::List(
             list.iter()
-                .map(|entry| permuted(entry, permutation))
+                .map(|entry| permute_value(entry, permutation))
                 .collect(),
         ),
         Value::Record(entries) => Value::Record(
             entries
                 .iter()
-                .map(|entry| permuted(entry, permutation))
+                .map(|entry| permute_value(entry, permutation))
                 .collect(),
         ),
 
@@ -202,7 +202,7 @@ pub fn permuted(value: &Value, permutation: &[u8]) -> Value {
             let mut moved = entries.clone();
             for (id, entry) in (first.0..).zip(entries) {
                 let to = image(ActorId(id)).0 - first.0;
-                moved[usize::from(to)] = permuted(entry, permutation);
+                moved[usize::from(to)] = permute_value(entry, permutation);
             }
             Value::Table(*first, moved)
         }
@@ -211,20 +211,27 @@ pub fn permuted(value: &Value, permutation: &[u8]) -> Value {
 }
 
 /// Applies a permutation of the actors to a message.
-pub fn permuted_message(message: &Message, permutation: &[u8]) -> Message {
+pub fn permute_message(message: &Message, permutation: &[u8]) -> Message {
     let carries = message.carries.iter();
     Message {
         name: message.name,
-        carries: carries.map(|value| permuted(value, permutation)).collect(),
+        carries: carries
+            .map(|value| permute_value(value, permutation))
+            .collect(),
     }
 }
 
 /// Whether a world stays the same when two actors are swapped.
-fn are_alike(world: &World, keeps_order: bool, actor: usize, other_actor: usize) -> bool {
+fn is_invariant_under_swap(
+    world: &World,
+    keeps_order: bool,
+    actor: usize,
+    other_actor: usize,
+) -> bool {
     let mut permutation: Vec<u8> = (0..).take(world.actors.len()).collect();
-    let original = seen(world, keeps_order, &permutation);
+    let original = permute_world(world, keeps_order, &permutation);
     permutation.swap(actor, other_actor);
-    seen(world, keeps_order, &permutation) == original
+    permute_world(world, keeps_order, &permutation) == original
 }
 
 /// A world after a permutation of the actors, in a form that can be compared.
@@ -237,19 +244,19 @@ struct PermutedWorld {
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct PermutedMessage {
-    waits: bool,
+    is_queued: bool,
     from: ActorId,
     to: ActorId,
     message: Message,
 }
 
-fn seen(world: &World, keeps_order: bool, permutation: &[u8]) -> PermutedWorld {
+fn permute_world(world: &World, keeps_order: bool, permutation: &[u8]) -> PermutedWorld {
     let mut actors = vec![(false, Vec::new(), Registers::new()); permutation.len()];
     for (actor, position) in world.actors.iter().zip(permutation) {
         let mut registers: Registers = actor
             .registers
             .iter()
-            .map(|value| permuted(value, permutation))
+            .map(|value| permute_value(value, permutation))
             .collect();
         // The search tries every initial value, so the current one does not matter.
         for open in &actor.open {
@@ -260,10 +267,10 @@ fn seen(world: &World, keeps_order: bool, permutation: &[u8]) -> PermutedWorld {
 
     let image = |actor: ActorId| ActorId(permutation[usize::from(actor.0)]);
     let sent = |is_queued: bool, item: &Envelope| PermutedMessage {
-        waits: is_queued,
+        is_queued,
         from: image(item.from),
         to: image(item.to),
-        message: permuted_message(&item.message, permutation),
+        message: permute_message(&item.message, permutation),
     };
 
     // The order of queued messages always matters. That of messages in flight matters only if
@@ -289,7 +296,7 @@ fn seen(world: &World, keeps_order: bool, permutation: &[u8]) -> PermutedWorld {
 
 /// Returns a bit mask of the roles whose actors' numbers matter. `None` if a number is used whose
 /// role the source does not show, or a loop depends on the order of its members.
-fn numbered(program: &Program) -> Option<u64> {
+fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
     let mut roles = 0;
     let mut are_roles_known = true;
     let mut is_ordered = false;
@@ -306,8 +313,8 @@ fn numbered(program: &Program) -> Option<u64> {
 
             Expr::BinaryFunction(..) if expr.reads_actor_numbers() => are_roles_known = false,
             Expr::Actor(role, _) => roles |= 1 << role.0,
-            Expr::Each(Each::First | Each::Last, _, _, operands, _) => {
-                are_roles_known &= ranked(operands, &mut roles);
+            Expr::Each(Quantifier::First | Quantifier::Last, _, _, operands, _) => {
+                are_roles_known &= mark_ranked_role(operands, &mut roles);
             }
             _ => {}
         };
@@ -318,31 +325,32 @@ fn numbered(program: &Program) -> Option<u64> {
             .iter()
             .flat_map(|rule| &rule.guards)
             .map(|guard| &guard.condition);
-        let choices = role.rules.iter().filter_map(Rule::choices);
+        let choices = role.rules.iter().filter_map(Rule::parameter_domain);
         for expr in initial_values.chain(choices).chain(guards) {
-            visit::expressions(expr, &mut inspect);
+            visit::walk_expressions(expr, &mut inspect);
         }
 
         for rule in &role.rules {
-            visit::statements(&rule.body, &mut |statement| {
-                let operands = visit::of_statement(statement).into_iter();
-                for expr in operands.chain(reckoned(statement)) {
-                    visit::expressions(expr, &mut inspect);
+            visit::walk_statements(&rule.body, &mut |statement| {
+                let operands = visit::statement_operands(statement).into_iter();
+                for expr in operands.chain(calculations_in_sentence(statement)) {
+                    visit::walk_expressions(expr, &mut inspect);
                 }
-                is_ordered |= order::matters(program, statement);
+                is_ordered |= order::depends_on_loop_order(program, statement);
             });
         }
     }
 
     for condition in program.searched_claims().flat_map(Claim::conditions) {
-        are_roles_known &= in_claim(&condition.body, &mut Vec::new(), &mut roles);
+        are_roles_known &=
+            mark_asymmetric_roles_in_claim(&condition.body, &mut Vec::new(), &mut roles);
     }
     (are_roles_known && !is_ordered).then_some(roles)
 }
 
 /// Marks the role of a set whose first or last member is taken, because numbers break ties. Returns
 /// `false` if the source does not show the role.
-fn ranked(domain: &Expr, roles: &mut u64) -> bool {
+fn mark_ranked_role(domain: &Expr, roles: &mut u64) -> bool {
     let role = domain.role_of_members();
     role.iter().for_each(|role| *roles |= 1 << role.0);
     role.is_some() || domain.is_range()
@@ -351,7 +359,7 @@ fn ranked(domain: &Expr, roles: &mut u64) -> bool {
 /// Returns the expressions in a sentence that may calculate with the numbers of actors. Only
 /// mentioning a number changes nothing, but a calculation may cause a runtime error for one actor
 /// alone, such as a division by zero.
-fn reckoned(statement: &Statement) -> Vec<&Expr> {
+fn calculations_in_sentence(statement: &Statement) -> Vec<&Expr> {
     let Instruction::Say(parts) = &statement.does else {
         return Vec::new();
     };
@@ -372,11 +380,17 @@ fn reckoned(statement: &Statement) -> Vec<&Expr> {
 /// Marks the roles whose numbers a claim uses; `locals` holds the roles of the quantified actors,
 /// as far as the source shows them. Returns `false` if the claim uses the number of any other
 /// actor, such as one that a register holds.
-fn in_claim(expr: &Expr, locals: &mut Vec<Option<RoleId>>, roles: &mut u64) -> bool {
+fn mark_asymmetric_roles_in_claim(
+    expr: &Expr,
+    locals: &mut Vec<Option<RoleId>>,
+    roles: &mut u64,
+) -> bool {
     match expr {
         Expr::Each(each, first, names, domain, body) => {
-            let is_ordered = matches!(each, Each::First | Each::Last);
-            if (is_ordered && !ranked(domain, roles)) || !in_claim(domain, locals, roles) {
+            let is_ordered = matches!(each, Quantifier::First | Quantifier::Last);
+            if (is_ordered && !mark_ranked_role(domain, roles))
+                || !mark_asymmetric_roles_in_claim(domain, locals, roles)
+            {
                 return false;
             }
 
@@ -388,7 +402,7 @@ fn in_claim(expr: &Expr, locals: &mut Vec<Option<RoleId>>, roles: &mut u64) -> b
             // The names that the domain itself quantifies over go out of scope after it.
             locals.truncate(usize::from(*first));
             locals.extend(std::iter::repeat_n(role, names.len()));
-            return in_claim(body, locals, roles);
+            return mark_asymmetric_roles_in_claim(body, locals, roles);
         }
 
         Expr::Function(_, inner) if expr.reads_actor_numbers() => match **inner {
@@ -405,7 +419,7 @@ fn in_claim(expr: &Expr, locals: &mut Vec<Option<RoleId>>, roles: &mut u64) -> b
         _ => {}
     }
 
-    visit::inside(expr)
+    visit::child_expressions(expr)
         .into_iter()
-        .all(|inner| in_claim(inner, locals, roles))
+        .all(|inner| mark_asymmetric_roles_in_claim(inner, locals, roles))
 }

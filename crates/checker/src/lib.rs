@@ -172,7 +172,7 @@
 //! may crash, and claims look at most registers, so hardly any delivery qualifies.
 
 use crate::finding::Finding;
-use crate::question::{Bounds, Method, OnProgress, Question};
+use crate::question::{OnProgress, ResourceLimits, SearchMethod, SearchSpec};
 
 pub mod breadth;
 pub mod compiled;
@@ -208,15 +208,17 @@ const SEED: u32 = 1;
 
 /// Runs a search with the given method.
 pub fn search(
-    spec: &Question<'_>,
-    method: Method,
-    limits: Bounds,
+    spec: &SearchSpec<'_>,
+    method: SearchMethod,
+    limits: ResourceLimits,
     on_progress: &mut OnProgress<'_>,
 ) -> Finding {
     match method {
-        Method::Every => breadth::search(spec, limits, on_progress),
-        Method::Fair { fair_losses } => eventually::search(spec, fair_losses, limits, on_progress),
-        Method::Orders(walks) => random::search(spec, SEED, walks, limits, on_progress),
-        Method::Timed(runs) => timed::search(spec, SEED, runs, limits, on_progress),
+        SearchMethod::Exhaustive => breadth::search(spec, limits, on_progress),
+        SearchMethod::Liveness { fair_losses } => {
+            eventually::search(spec, fair_losses, limits, on_progress)
+        }
+        SearchMethod::RandomWalks(walks) => random::search(spec, SEED, walks, limits, on_progress),
+        SearchMethod::TimedRuns(runs) => timed::search(spec, SEED, runs, limits, on_progress),
     }
 }

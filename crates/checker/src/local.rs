@@ -12,7 +12,7 @@ pub struct LocalState {
     pub alive: bool,
     /// The actor's inbox, oldest first, with senders. It holds the messages that were queued at the
     /// start and, where channels keep order, those that have arrived since.
-    pub waits: Vec<(ActorId, Message)>,
+    pub inbox: Vec<(ActorId, Message)>,
 }
 
 /// A message in flight.

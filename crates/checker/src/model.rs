@@ -5,13 +5,15 @@
 //! the state is expanded again. As long as no miss is resolved, a row has the same successors on
 //! every thread.
 
-use crate::dead::Dead;
+use crate::dead::DeadMessageCache;
 use crate::local::{InFlight, LocalState};
-use crate::question::{Faults, Question};
-use crate::row::Layout;
-use crate::symmetry::{Scratch, Symmetry};
-use crate::transitions::{LATER, Miss, NOTHING, Transition, TransitionId, Transitions, actor_id};
-use protocol::evaluate::Computed;
+use crate::question::{Faults, SearchSpec};
+use crate::row::RowLayout;
+use crate::symmetry::{SortBuffers, Symmetry};
+use crate::transitions::{
+    CacheMiss, DEFERRED, NO_EFFECT, Transition, TransitionId, TransitionTable, to_actor_id,
+};
+use protocol::evaluate::EvalResult;
 use rustc_hash::FxHashMap;
 use simulation::moves::Move;
 use simulation::settle::ARRIVALS_MAX;
@@ -20,7 +22,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
 
 /// How many spare message bits a row gets, so that rows seldom have to be widened.
-const ROOM: usize = 64;
+const SPARE_MESSAGE_BITS: usize = 64;
 
 /// An edge of the state graph. Its first field is the number of a message or the index of an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,34 +44,34 @@ pub enum Edge {
 /// A protocol and a cast, with the caches needed to compute successors.
 pub struct Model<'a> {
     /// The specification of the search.
-    pub question: &'a Question<'a>,
+    pub spec: &'a SearchSpec<'a>,
     /// The local states, messages and transitions known so far.
-    pub table: Transitions<'a>,
+    pub table: TransitionTable<'a>,
     /// The current layout of rows.
-    pub layout: Layout,
+    pub layout: RowLayout,
     /// The initial state, before any reduction.
     pub start: Vec<u64>,
     /// Whether sending a message has no effect while an identical one is in flight (unless it must
     /// arrive): either the first one stays in flight anyway, or the second one gets lost.
-    pub sends_once: bool,
-    has_crashes: bool,
+    pub merges_identical_sends: bool,
+    explores_crashes: bool,
     /// For each actor, whether messages to it must arrive, so that an arrival counts even if it has
     /// no effect.
     must_arrive: Vec<bool>,
     /// Whether the arrivals of some messages are steps even if they have no effect.
-    pub counts: bool,
+    pub has_counted_messages: bool,
     symmetry: Symmetry,
-    dead: Dead,
+    dead_messages: DeadMessageCache,
 }
 
 /// An interned state: the number of each actor's local state, and those of the messages in flight.
-struct Numbered {
+struct InternedState {
     locals: Vec<u16>,
     messages: Vec<u32>,
 }
 
-impl Numbered {
-    fn of(table: &mut Transitions<'_>, world: &World) -> Computed<Numbered> {
+impl InternedState {
+    fn from_world(table: &mut TransitionTable<'_>, world: &World) -> EvalResult<InternedState> {
         let mut messages: Vec<u32> = Vec::new();
         // Identical messages need different bits. This maps each message to its latest copy.
         let mut last: FxHashMap<u32, u32> = FxHashMap::default();
@@ -81,16 +83,16 @@ impl Numbered {
             let to = *to;
             let message = message.clone();
 
-            let channel = table.channel_of(from, to, &message);
-            let is_on_channel = |other: &&u32| table.channel(**other) == channel;
-            let before = if table.program().keeps_order() {
+            let channel = table.channel_index(from, to, &message);
+            let is_on_channel = |other: &&u32| table.message_channel(**other) == channel;
+            let before = if table.program().has_fifo_channels() {
                 messages.iter().filter(is_on_channel).count()
             } else {
                 0
             };
 
             let copy = u32::try_from(before).expect("a run has fewer messages");
-            let first = table.message_number(InFlight {
+            let first = table.intern_message(InFlight {
                 from,
                 to,
                 message,
@@ -99,8 +101,10 @@ impl Numbered {
 
             let number = match last.get(&first) {
                 Some(before) => {
-                    table.fill(Miss::Copy(*before))?;
-                    table.copy(*before).expect("it was just filled in")
+                    table.resolve_miss(CacheMiss::NextCopy(*before))?;
+                    table
+                        .lookup_next_copy(*before)
+                        .expect("it was just filled in")
                 }
                 None => first,
             };
@@ -115,31 +119,31 @@ impl Numbered {
             let local = LocalState {
                 registers: actor.registers.clone(),
                 alive: actor.alive,
-                waits: inbox
+                inbox: inbox
                     .map(|envelope| (envelope.from, envelope.message.clone()))
                     .collect(),
             };
-            locals.push(table.local(table.role(index), &local)?);
+            locals.push(table.intern_local_state(table.role(index), &local)?);
         }
-        Ok(Numbered { locals, messages })
+        Ok(InternedState { locals, messages })
     }
 
-    fn row(&self, layout: Layout) -> Vec<u64> {
+    fn to_row(&self, layout: RowLayout) -> Vec<u64> {
         let mut row = vec![0; layout.width];
         self.locals
             .iter()
             .enumerate()
-            .for_each(|(actor, local)| layout.set_local(&mut row, actor, *local));
+            .for_each(|(actor, local)| layout.set_local_state(&mut row, actor, *local));
         self.messages
             .iter()
-            .for_each(|message| layout.add(&mut row, *message));
+            .for_each(|message| layout.add_message(&mut row, *message));
         row
     }
 }
 
 /// Returns the number of 16-bit slots in a row: one for each actor and, if clicks are bounded, one
 /// for their count.
-fn places(spec: &Question<'_>) -> usize {
+fn local_slot_count(spec: &SearchSpec<'_>) -> usize {
     spec.start.actors.len() + usize::from(spec.within.clicks.is_some())
 }
 
@@ -150,7 +154,7 @@ pub struct Successors {
     pub rows: Vec<u64>,
     /// The edge to each of them.
     pub edges: Vec<Edge>,
-    scratch: Scratch,
+    scratch: SortBuffers,
 }
 
 impl<'a> Model<'a> {
@@ -159,12 +163,15 @@ impl<'a> Model<'a> {
     /// # Errors
     ///
     /// Fails if a role has too many local states.
-    pub fn new(spec: &'a Question<'a>) -> Computed<Model<'a>> {
-        let mut table = Transitions::new(spec);
-        let first = Numbered::of(&mut table, &spec.start)?;
+    pub fn new(spec: &'a SearchSpec<'a>) -> EvalResult<Model<'a>> {
+        let mut table = TransitionTable::new(spec);
+        let first = InternedState::from_world(&mut table, &spec.start)?;
         let actors = &spec.start.actors;
-        let layout = Layout::new(places(spec), table.messages() + ROOM);
-        let start = first.row(layout);
+        let layout = RowLayout::new(
+            local_slot_count(spec),
+            table.n_messages() + SPARE_MESSAGE_BITS,
+        );
+        let start = first.to_row(layout);
 
         let Faults {
             losses,
@@ -181,16 +188,16 @@ impl<'a> Model<'a> {
         let must_arrive = (0..actors.len()).map(must_arrive).collect();
 
         Ok(Model {
-            question: spec,
+            spec,
             symmetry: Symmetry::new(&table),
             table,
             layout,
             start,
-            sends_once,
-            has_crashes: spec.has_crashes(),
+            merges_identical_sends: sends_once,
+            explores_crashes: spec.explores_crashes(),
             must_arrive,
-            counts: spec.counted_messages() != 0,
-            dead: Dead::default(),
+            has_counted_messages: spec.counted_message_mask() != 0,
+            dead_messages: DeadMessageCache::default(),
         })
     }
 
@@ -199,17 +206,25 @@ impl<'a> Model<'a> {
     /// # Errors
     ///
     /// Fails if a rule causes a runtime error, or a role has too many local states.
-    pub fn fill(&mut self, miss: Miss) -> Computed<bool> {
+    pub fn resolve_miss(&mut self, miss: CacheMiss) -> EvalResult<bool> {
         match miss {
-            Miss::Image(..) | Miss::MessageImage(..) => self.symmetry.fill(miss, &mut self.table),
-            Miss::Use(..) | Miss::Answers(..) => self.dead.fill(miss, &self.table),
-            Miss::Wide => {
-                let capacity = self.table.messages().max(self.layout.messages() + 1) + ROOM;
-                self.layout = Layout::new(places(self.question), capacity);
+            CacheMiss::LocalImage(..) | CacheMiss::MessageImage(..) => {
+                self.symmetry.resolve_miss(miss, &mut self.table)
+            }
+            CacheMiss::MessageRelevance(..) | CacheMiss::DeadReplies(..) => {
+                self.dead_messages.resolve_miss(miss, &self.table)
+            }
+            CacheMiss::RowTooNarrow => {
+                let capacity = self
+                    .table
+                    .n_messages()
+                    .max(self.layout.message_capacity() + 1)
+                    + SPARE_MESSAGE_BITS;
+                self.layout = RowLayout::new(local_slot_count(self.spec), capacity);
                 self.start.resize(self.layout.width, 0);
                 return Ok(true);
             }
-            miss => self.table.fill(miss)?,
+            miss => self.table.resolve_miss(miss)?,
         }
 
         Ok(false)
@@ -220,11 +235,12 @@ impl<'a> Model<'a> {
     /// # Errors
     ///
     /// Fails if a role has too many local states.
-    pub fn row_of(&mut self, world: &World) -> Computed<(Vec<u64>, bool)> {
-        let interned = Numbered::of(&mut self.table, world)?;
-        let has_room = |message: &u32| (*message as usize) < self.layout.messages();
-        let is_wider = !interned.messages.iter().all(has_room) && self.fill(Miss::Wide)?;
-        Ok((interned.row(self.layout), is_wider))
+    pub fn encode_world(&mut self, world: &World) -> EvalResult<(Vec<u64>, bool)> {
+        let interned = InternedState::from_world(&mut self.table, world)?;
+        let has_room = |message: &u32| (*message as usize) < self.layout.message_capacity();
+        let is_wider = !interned.messages.iter().all(has_room)
+            && self.resolve_miss(CacheMiss::RowTooNarrow)?;
+        Ok((interned.to_row(self.layout), is_wider))
     }
 
     /// Returns the canonical row of a world, and the index of the permutation that leads to it.
@@ -232,25 +248,25 @@ impl<'a> Model<'a> {
     /// # Errors
     ///
     /// Fails if a role has too many local states.
-    pub fn representative(&mut self, world: &World) -> Computed<(Vec<u64>, usize)> {
-        let (start, _) = self.row_of(world)?;
+    pub fn canonical_row(&mut self, world: &World) -> EvalResult<(Vec<u64>, usize)> {
+        let (start, _) = self.encode_world(world)?;
 
         loop {
             let mut row = start.clone();
             row.resize(self.layout.width, 0);
 
-            match self.reduce(&mut row) {
+            match self.canonicalize(&mut row) {
                 Ok(permutation) => return Ok((row, permutation)),
                 Err(miss) => {
-                    self.fill(miss)?;
+                    self.resolve_miss(miss)?;
                 }
             }
         }
     }
 
     /// Returns the approximate size of all caches.
-    pub fn bytes(&self) -> usize {
-        self.table.bytes() + self.symmetry.bytes() + self.dead.bytes()
+    pub fn memory_bytes(&self) -> usize {
+        self.table.memory_bytes() + self.symmetry.memory_bytes() + self.dead_messages.memory_bytes()
     }
 
     /// All permutations of interchangeable actors, each as the new position of every actor.
@@ -259,35 +275,40 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the permutation with this index, as the new position of every actor.
-    pub fn who(&self, index: usize) -> &[u8] {
-        self.symmetry.who(index)
+    pub fn permutation(&self, index: usize) -> &[u8] {
+        self.symmetry.permutation(index)
     }
 
     /// Replaces a row by its canonical form: without dead messages, and with interchangeable actors
     /// sorted. Returns the index of the permutation that sorts them.
-    pub fn reduce(&self, row: &mut [u64]) -> Result<usize, Miss> {
-        if !self.question.reduced {
+    pub fn canonicalize(&self, row: &mut [u64]) -> Result<usize, CacheMiss> {
+        if !self.spec.reduced {
             return Ok(0);
         }
 
-        if self.has_dead_messages() {
-            for actor in 0..self.table.actors() {
-                self.dead.sweep(&self.table, self.layout, row, actor)?;
+        if self.removes_dead_messages() {
+            for actor in 0..self.table.n_actors() {
+                self.dead_messages
+                    .remove_dead_messages(&self.table, self.layout, row, actor)?;
             }
         }
 
         self.symmetry
-            .order(&self.table, self.layout, row, &mut Scratch::default())
+            .sort_actors(&self.table, self.layout, row, &mut SortBuffers::default())
     }
 
     /// Computes the canonical successors of a canonical state.
-    pub fn expand(&self, state: &[u64], out: &mut Successors) -> Result<(), Miss> {
+    pub fn compute_successors(&self, state: &[u64], out: &mut Successors) -> Result<(), CacheMiss> {
         out.rows.clear();
-        self.edges(state, &mut out.edges)?;
+        self.collect_edges(state, &mut out.edges)?;
         for index in 0..out.edges.len() {
             let start = out.rows.len();
             out.rows.extend_from_slice(state);
-            self.follow(&mut out.rows[start..], out.edges[index], &mut out.scratch)?;
+            self.apply_edge_and_canonicalize(
+                &mut out.rows[start..],
+                out.edges[index],
+                &mut out.scratch,
+            )?;
         }
         Ok(())
     }
@@ -296,68 +317,72 @@ impl<'a> Model<'a> {
     /// from the actor that takes the step can become dead. Returns the index of the permutation
     /// that sorts the actors.
     #[inline]
-    pub fn follow(
+    pub fn apply_edge_and_canonicalize(
         &self,
         row: &mut [u64],
         edge: Edge,
-        scratch: &mut Scratch,
-    ) -> Result<usize, Miss> {
-        let actor = self.step(row, edge)?;
-        if !self.question.reduced {
+        scratch: &mut SortBuffers,
+    ) -> Result<usize, CacheMiss> {
+        let actor = self.apply_edge(row, edge)?;
+        if !self.spec.reduced {
             return Ok(0);
         }
-        if self.question.drive.is_network() {
+        if self.spec.drive.is_network() {
             // Instant deliveries may change any actor, so all messages have to be checked.
-            return self.reduce(row);
+            return self.canonicalize(row);
         }
-        if self.has_dead_messages() {
-            self.dead.sweep(&self.table, self.layout, row, actor)?;
+        if self.removes_dead_messages() {
+            self.dead_messages
+                .remove_dead_messages(&self.table, self.layout, row, actor)?;
         }
-        self.symmetry.order(&self.table, self.layout, row, scratch)
+        self.symmetry
+            .sort_actors(&self.table, self.layout, row, scratch)
     }
 
     /// Replaces the contents of `edges` by the outgoing edges of a state.
     #[inline]
-    pub fn edges(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    pub fn collect_edges(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), CacheMiss> {
         edges.clear();
-        if self.question.keeps_order() {
-            self.arrivals_in_order(state, edges)?;
+        if self.spec.keeps_order() {
+            self.add_ordered_arrivals(state, edges)?;
         } else {
-            self.arrivals(state, edges)?;
+            self.add_unordered_arrivals(state, edges)?;
         }
 
-        self.edges_of_actors(state, edges)?;
+        self.add_actor_edges(state, edges)?;
 
-        match self.question.within.per_channel {
-            Some(capacity) => self.keep_with_room(state, edges, usize::from(capacity)),
+        match self.spec.within.per_channel {
+            Some(capacity) => {
+                self.retain_edges_within_capacity(state, edges, usize::from(capacity))
+            }
             None => Ok(()),
         }
     }
 
     /// Removes the edges after which a channel would exceed its capacity.
-    fn keep_with_room(
+    fn retain_edges_within_capacity(
         &self,
         state: &[u64],
         edges: &mut Vec<Edge>,
         capacity: usize,
-    ) -> Result<(), Miss> {
+    ) -> Result<(), CacheMiss> {
         let layout = self.layout;
         let mut kept = Vec::new();
 
         for edge in edges.iter().copied() {
             let mut row = state.to_vec();
-            self.step(&mut row, edge)?;
+            self.apply_edge(&mut row, edge)?;
 
             let channels: BTreeSet<usize> = layout
-                .flying(&row)
-                .map(|message| self.table.channel(message))
+                .messages_in_flight(&row)
+                .map(|message| self.table.message_channel(message))
                 .collect();
 
             let count_on_channel = |row: &[u64], channel: usize| {
                 let mut count = 0;
-                layout.each(
+                layout.for_each_message_in(
                     row,
-                    |word| self.table.messages_on(channel, word),
+                    |word| self.table.channel_message_mask(channel, word),
                     |_| count += 1,
                 );
                 count
@@ -377,39 +402,45 @@ impl<'a> Model<'a> {
 
     /// Adds the edges for arrivals and losses where messages may overtake each other.
     #[inline]
-    fn arrivals(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    fn add_unordered_arrivals(
+        &self,
+        state: &[u64],
+        edges: &mut Vec<Edge>,
+    ) -> Result<(), CacheMiss> {
         let layout = self.layout;
-        for (word_index, word) in state[layout.locals..].iter().enumerate() {
+        for (word_index, word) in state[layout.local_words..].iter().enumerate() {
             let mut rest = *word;
             while rest != 0 {
                 let message = word_index as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
                 // Identical messages are interchangeable, so only the last copy arrives. That also
                 // keeps the numbers of the remaining copies contiguous.
-                if let Some(copy) = self.table.known_copy(message)
-                    && (copy as usize) < layout.messages()
-                    && layout.has(state, copy)
+                if let Some(copy) = self.table.next_copy_if_interned(message)
+                    && (copy as usize) < layout.message_capacity()
+                    && layout.has_message(state, copy)
                 {
                     continue;
                 }
 
                 let receiver = self.table.receiver(message);
-                let id = self.table.receive(layout.local(state, receiver), message)?;
+                let id = self
+                    .table
+                    .lookup_receive(layout.local_state(state, receiver), message)?;
                 let Faults {
                     duplicates, losses, ..
-                } = self.question.faults;
+                } = self.spec.faults;
 
-                let is_counted = self.is_counted(message);
+                let is_counted = self.is_counted_message(message);
                 let must_arrive = self.must_arrive[receiver] || is_counted;
 
-                if id != LATER && (must_arrive || (id != NOTHING && !duplicates)) {
+                if id != DEFERRED && (must_arrive || (id != NO_EFFECT && !duplicates)) {
                     edges.push(Edge::Receive(message, id));
                 }
                 // Ids above `DEFERRED` are real transitions.
-                if id > LATER && duplicates {
+                if id > DEFERRED && duplicates {
                     edges.push(Edge::ReceiveCopy(message, id));
                 }
-                if is_counted && losses && id != NOTHING {
+                if is_counted && losses && id != NO_EFFECT {
                     edges.push(Edge::Lose(message));
                 }
             }
@@ -420,20 +451,20 @@ impl<'a> Model<'a> {
     /// Adds the edges for arrivals where channels keep order: the first message on each channel. If
     /// messages may get lost, every message that has an effect can arrive, and those before it are
     /// lost; but if every arrival is a transition, so is every loss.
-    fn arrivals_in_order(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    fn add_ordered_arrivals(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), CacheMiss> {
         let layout = self.layout;
-        let losses = self.question.faults.losses;
-        let may_skip = losses && !self.counts;
+        let losses = self.spec.faults.losses;
+        let may_skip = losses && !self.has_counted_messages;
 
-        for message in layout.flying(state) {
-            edges.extend((losses && self.counts).then_some(Edge::Lose(message)));
+        for message in layout.messages_in_flight(state) {
+            edges.extend((losses && self.has_counted_messages).then_some(Edge::Lose(message)));
             if !may_skip && self.table.message(message).copy > 0 {
                 continue;
             }
 
-            let local = layout.local(state, self.table.receiver(message));
-            let id = self.table.receive(local, message)?;
-            if !may_skip || id != NOTHING {
+            let local = layout.local_state(state, self.table.receiver(message));
+            let id = self.table.lookup_receive(local, message)?;
+            if !may_skip || id != NO_EFFECT {
                 edges.push(Edge::Receive(message, id));
             }
         }
@@ -444,54 +475,58 @@ impl<'a> Model<'a> {
     /// Whether the bound on clicks allows another manual action.
     #[inline]
     pub fn may_click(&self, row: &[u64]) -> bool {
-        let is_over = |most| self.layout.local(row, self.table.actors()) >= most;
-        !self.question.within.clicks.is_some_and(is_over)
+        let is_over = |most| self.layout.local_state(row, self.table.n_actors()) >= most;
+        !self.spec.within.clicks.is_some_and(is_over)
     }
 
     /// Whether dead messages are removed. They are not if they block or fill a channel.
-    fn has_dead_messages(&self) -> bool {
-        !self.question.keeps_order() && self.question.within.per_channel.is_none()
+    fn removes_dead_messages(&self) -> bool {
+        !self.spec.keeps_order() && self.spec.within.per_channel.is_none()
     }
 
     /// Whether the arrival of a message is a step even if it has no effect.
     #[inline]
-    pub fn is_counted(&self, message: u32) -> bool {
-        self.counts
+    pub fn is_counted_message(&self, message: u32) -> bool {
+        self.has_counted_messages
             && self
                 .table
-                .is_counted(self.table.message(message).message.name)
+                .is_counted_message(self.table.message(message).message.name)
     }
 
     /// Adds the edges for actions, crashes and restarts.
     #[inline]
-    fn edges_of_actors(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    fn add_actor_edges(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), CacheMiss> {
         let layout = self.layout;
         let may_click = self.may_click(state);
 
-        for actor in 0..self.table.actors() {
-            let local = layout.local(state, actor);
+        for actor in 0..self.table.n_actors() {
+            let local = layout.local_state(state, actor);
             let is_possible =
                 |id: &&TransitionId| may_click || !self.table.transition(**id).is_click;
-            let actions = self.table.actions(actor, local)?.iter().filter(is_possible);
+            let actions = self
+                .table
+                .lookup_actions(actor, local)?
+                .iter()
+                .filter(is_possible);
             edges.extend(actions.map(|id| Edge::Act(actor, *id)));
 
-            if self.table.looks(actor) {
+            if self.table.observes_others(actor) {
                 let observing = self
                     .table
-                    .looking(actor, |other| layout.local(state, other))?
+                    .lookup_observing_actions(actor, |other| layout.local_state(state, other))?
                     .iter()
                     .filter(is_possible);
                 edges.extend(observing.map(|id| Edge::Act(actor, *id)));
             }
 
-            if self.has_crashes {
-                let id = self.table.crash(actor, local)?;
-                edges.extend((id != NOTHING).then_some(Edge::Crash(actor, id)));
+            if self.explores_crashes {
+                let id = self.table.lookup_crash(actor, local)?;
+                edges.extend((id != NO_EFFECT).then_some(Edge::Crash(actor, id)));
             }
 
-            if self.question.faults.restarts {
-                let id = self.table.restart(actor, local)?;
-                edges.extend((id != NOTHING).then_some(Edge::Restart(actor, id)));
+            if self.spec.faults.restarts {
+                let id = self.table.lookup_restart(actor, local)?;
+                edges.extend((id != NO_EFFECT).then_some(Edge::Restart(actor, id)));
             }
         }
         Ok(())
@@ -499,23 +534,26 @@ impl<'a> Model<'a> {
 
     /// Applies an edge without canonicalizing the result, and returns the actor that takes it.
     #[inline]
-    fn step(&self, row: &mut [u64], edge: Edge) -> Result<usize, Miss> {
-        let (actor, id) = self.of(edge);
-        self.take(row, edge);
+    fn apply_edge(&self, row: &mut [u64], edge: Edge) -> Result<usize, CacheMiss> {
+        let (actor, id) = self.actor_and_transition(edge);
+        self.consume_message(row, edge);
 
-        if id != NOTHING {
+        if id != NO_EFFECT {
             let transition = self.table.transition(id);
-            self.layout.set_local(row, actor, transition.local);
-            if transition.is_click && self.question.within.clicks.is_some() {
-                let clicks_slot = self.table.actors();
-                self.layout
-                    .set_local(row, clicks_slot, self.layout.local(row, clicks_slot) + 1);
+            self.layout.set_local_state(row, actor, transition.local);
+            if transition.is_click && self.spec.within.clicks.is_some() {
+                let clicks_slot = self.table.n_actors();
+                self.layout.set_local_state(
+                    row,
+                    clicks_slot,
+                    self.layout.local_state(row, clicks_slot) + 1,
+                );
             }
 
-            if self.question.drive.is_network() {
-                self.arrive(row, &transition.sends, &mut |_, _| ())?;
+            if self.spec.drive.is_network() {
+                self.send_and_deliver_instantly(row, &transition.sends, &mut |_, _| ())?;
             } else {
-                self.send(row, &transition.sends)?;
+                self.send_messages(row, &transition.sends)?;
             }
         }
 
@@ -525,21 +563,21 @@ impl<'a> Model<'a> {
     /// Sends messages under `Drive::Network`: those that do not wait for a reader arrive instantly,
     /// in the order of sending. Calls `visit` with each transition along the way and every row that
     /// it passes through.
-    pub fn arrive(
+    pub fn send_and_deliver_instantly(
         &self,
         row: &mut [u64],
         sends: &[u32],
         visit: &mut dyn FnMut(TransitionId, &[u64]),
-    ) -> Result<(), Miss> {
+    ) -> Result<(), CacheMiss> {
         let mut sent: VecDeque<u32> = sends.iter().copied().collect();
         let mut arrived = 0;
         // Called only for its cache misses, so that replaying this step later cannot have any.
-        self.with_sent(row, sends)?;
+        self.row_with_messages(row, sends)?;
 
         while let Some(message) = sent.pop_front() {
             let name = self.table.message(message).message.name;
-            if !self.question.drive.is_at_once(name) {
-                self.send(row, &[message])?;
+            if !self.spec.drive.delivers_instantly(name) {
+                self.send_messages(row, &[message])?;
                 continue;
             }
             if arrived == ARRIVALS_MAX {
@@ -548,24 +586,26 @@ impl<'a> Model<'a> {
             arrived += 1;
 
             let to = self.table.receiver(message);
-            let id = self.table.receive(self.layout.local(row, to), message)?;
-            if id != NOTHING {
+            let id = self
+                .table
+                .lookup_receive(self.layout.local_state(row, to), message)?;
+            if id != NO_EFFECT {
                 let transition = self.table.transition(id);
-                for (local, sends) in &transition.between {
-                    self.layout.set_local(row, to, *local);
+                for (local, sends) in &transition.intermediates {
+                    self.layout.set_local_state(row, to, *local);
                     let so_far: Vec<u32> = sent
                         .iter()
                         .chain(&transition.sends[..*sends])
                         .copied()
                         .collect();
-                    visit(id, &self.with_sent(row, &so_far)?);
+                    visit(id, &self.row_with_messages(row, &so_far)?);
                 }
-                self.layout.set_local(row, to, transition.local);
+                self.layout.set_local_state(row, to, transition.local);
                 sent.extend(&transition.sends);
             }
 
-            if id != NOTHING || self.counts {
-                visit(id, &self.with_sent(row, sent.make_contiguous())?);
+            if id != NO_EFFECT || self.has_counted_messages {
+                visit(id, &self.row_with_messages(row, sent.make_contiguous())?);
             }
         }
         Ok(())
@@ -573,22 +613,28 @@ impl<'a> Model<'a> {
 
     /// Returns the row that claims see while these messages are in flight. Unless some messages are
     /// counted, claims cannot see them, and the row is unchanged.
-    pub fn with_sent<'r>(&self, row: &'r [u64], sends: &[u32]) -> Result<Cow<'r, [u64]>, Miss> {
+    pub fn row_with_messages<'r>(
+        &self,
+        row: &'r [u64],
+        sends: &[u32],
+    ) -> Result<Cow<'r, [u64]>, CacheMiss> {
         let mut row = Cow::Borrowed(row);
-        if self.counts {
-            self.send(row.to_mut(), sends)?;
+        if self.has_counted_messages {
+            self.send_messages(row.to_mut(), sends)?;
         }
         Ok(row)
     }
 
     /// Removes the message that an edge delivers or loses.
     #[inline]
-    pub fn take(&self, row: &mut [u64], edge: Edge) {
+    pub fn consume_message(&self, row: &mut [u64], edge: Edge) {
         match edge {
-            Edge::Receive(message, _) | Edge::Lose(message) if self.question.keeps_order() => {
-                self.take_from_channel(row, message, matches!(edge, Edge::Lose(_)));
+            Edge::Receive(message, _) | Edge::Lose(message) if self.spec.keeps_order() => {
+                self.remove_from_channel(row, message, matches!(edge, Edge::Lose(_)));
             }
-            Edge::Receive(message, _) | Edge::Lose(message) => self.layout.remove(row, message),
+            Edge::Receive(message, _) | Edge::Lose(message) => {
+                self.layout.remove_message(row, message)
+            }
             _ => {}
         }
     }
@@ -596,29 +642,30 @@ impl<'a> Model<'a> {
     /// Adds messages to a row. Each is given by the number of its first copy, and gets that of the
     /// next free one.
     #[inline]
-    pub fn send(&self, row: &mut [u64], sends: &[u32]) -> Result<(), Miss> {
+    pub fn send_messages(&self, row: &mut [u64], sends: &[u32]) -> Result<(), CacheMiss> {
         let layout = self.layout;
-        let is_sent_once =
-            |message| self.sends_once && !self.must_arrive[self.table.receiver(message)];
+        let is_sent_once = |message| {
+            self.merges_identical_sends && !self.must_arrive[self.table.receiver(message)]
+        };
 
         for sent in sends {
             let mut number = *sent;
-            for _ in 0..self.before(row, *sent) {
-                number = self.table.copy(number)?;
+            for _ in 0..self.count_messages_ahead(row, *sent) {
+                number = self.table.lookup_next_copy(number)?;
             }
 
             // An identical message that is already in flight has this number.
             loop {
-                if number as usize >= layout.messages() {
-                    return Err(Miss::Wide);
+                if number as usize >= layout.message_capacity() {
+                    return Err(CacheMiss::RowTooNarrow);
                 }
-                if is_sent_once(number) || !layout.has(row, number) {
+                if is_sent_once(number) || !layout.has_message(row, number) {
                     break;
                 }
-                number = self.table.copy(number)?;
+                number = self.table.lookup_next_copy(number)?;
             }
 
-            layout.add(row, number);
+            layout.add_message(row, number);
         }
         Ok(())
     }
@@ -626,13 +673,13 @@ impl<'a> Model<'a> {
     /// Counts the messages ahead of a new message on its channel. Returns 0 unless channels keep
     /// order.
     #[inline]
-    fn before(&self, row: &[u64], message: u32) -> usize {
+    fn count_messages_ahead(&self, row: &[u64], message: u32) -> usize {
         let mut count = 0;
-        if self.question.keeps_order() {
-            let channel = self.table.channel(message);
-            self.layout.each(
+        if self.spec.keeps_order() {
+            let channel = self.table.message_channel(message);
+            self.layout.for_each_message_in(
                 row,
-                |word| self.table.messages_on(channel, word),
+                |word| self.table.channel_message_mask(channel, word),
                 |_| count += 1,
             );
         }
@@ -641,42 +688,44 @@ impl<'a> Model<'a> {
 
     /// Removes a message from its channel, together with those ahead of it unless `is_loss`. The
     /// messages behind it move up.
-    fn take_from_channel(&self, row: &mut [u64], message: u32, is_loss: bool) {
+    fn remove_from_channel(&self, row: &mut [u64], message: u32, is_loss: bool) {
         let layout = self.layout;
         let table = &self.table;
-        let channel = table.channel(message);
+        let channel = table.message_channel(message);
         let last = table.message(message).copy;
         let first = if is_loss { last } else { 0 };
 
         let mut affected = Vec::new();
-        layout.each(
+        layout.for_each_message_in(
             row,
-            |word| table.messages_on(channel, word),
+            |word| table.channel_message_mask(channel, word),
             |other| affected.push(other),
         );
 
         // A message's number includes its position on the channel, so moving up means renumbering.
         affected.retain(|other| table.message(*other).copy >= first);
-        affected.iter().for_each(|other| layout.remove(row, *other));
+        affected
+            .iter()
+            .for_each(|other| layout.remove_message(row, *other));
         for other in affected
             .into_iter()
             .filter(|other| table.message(*other).copy > last)
         {
-            layout.add(
+            layout.add_message(
                 row,
-                (first..=last).fold(other, |other, _| table.nearer(other)),
+                (first..=last).fold(other, |other, _| table.previous_copy(other)),
             );
         }
     }
 
     /// Returns the actor that takes an edge, and its transition.
     #[inline]
-    pub fn of(&self, edge: Edge) -> (usize, TransitionId) {
+    pub fn actor_and_transition(&self, edge: Edge) -> (usize, TransitionId) {
         match edge {
             Edge::Receive(message, id) | Edge::ReceiveCopy(message, id) => {
                 (self.table.receiver(message), id)
             }
-            Edge::Lose(message) => (self.table.receiver(message), NOTHING),
+            Edge::Lose(message) => (self.table.receiver(message), NO_EFFECT),
             Edge::Act(actor, id) | Edge::Crash(actor, id) | Edge::Restart(actor, id) => (actor, id),
         }
     }
@@ -684,27 +733,27 @@ impl<'a> Model<'a> {
     /// Whether a run may end in a state with these edges: no actor has to act any more, and the
     /// messages in flight may get lost.
     #[inline]
-    pub fn may_end(&self, state: &[u64], edges: &[Edge]) -> bool {
+    pub fn may_run_end(&self, state: &[u64], edges: &[Edge]) -> bool {
         // With bounded channels, any message in flight may be what blocks its sender.
-        if self.question.within.per_channel.is_some() {
+        if self.spec.within.per_channel.is_some() {
             let can_arrive = |message: u32| {
-                let local = self.layout.local(state, self.table.receiver(message));
+                let local = self.layout.local_state(state, self.table.receiver(message));
                 // Of identical messages, only the last one has been looked up.
                 self.table
-                    .receive(local, message)
-                    .is_ok_and(|id| id != LATER)
+                    .lookup_receive(local, message)
+                    .is_ok_and(|id| id != DEFERRED)
             };
-            if self.layout.flying(state).any(can_arrive) {
+            if self.layout.messages_in_flight(state).any(can_arrive) {
                 return false;
             }
         }
 
         let Faults {
             losses, crashes, ..
-        } = self.question.faults;
+        } = self.spec.faults;
         // Where channels keep order, a message that has no effect may let through one that has.
 
-        let is_idle = |id: TransitionId| id == NOTHING && !self.question.keeps_order();
+        let is_idle = |id: TransitionId| id == NO_EFFECT && !self.spec.keeps_order();
         edges.iter().all(|edge| match *edge {
             Edge::Crash(..) | Edge::Restart(..) | Edge::Lose(_) => true,
             Edge::Receive(_, id) if is_idle(id) => true,
@@ -716,7 +765,7 @@ impl<'a> Model<'a> {
     }
 
     /// Converts an edge to a move, which does not depend on the numbering of this search.
-    pub fn named(&self, edge: Edge) -> Move {
+    pub fn edge_to_move(&self, edge: Edge) -> Move {
         match edge {
             Edge::Receive(message, _) | Edge::ReceiveCopy(message, _) | Edge::Lose(message) => {
                 let InFlight {
@@ -725,7 +774,7 @@ impl<'a> Model<'a> {
                     message,
                     copy,
                 } = self.table.message(message).clone();
-                let n_ahead = if self.question.keeps_order() {
+                let n_ahead = if self.spec.keeps_order() {
                     copy as usize
                 } else {
                     0
@@ -736,31 +785,39 @@ impl<'a> Model<'a> {
                         from,
                         to,
                         message,
-                        past: n_ahead,
+                        n_ahead,
                     };
                 }
                 Move::Receive {
                     from,
                     to,
                     message,
-                    again: matches!(edge, Edge::ReceiveCopy(..)),
-                    past: n_ahead,
+                    keeps_copy: matches!(edge, Edge::ReceiveCopy(..)),
+                    n_ahead,
                 }
             }
 
-            Edge::Act(actor, id) if self.table.transition(id).handles => {
-                Move::Handle(actor_id(actor))
+            Edge::Act(actor, id) if self.table.transition(id).handles_inbox => {
+                Move::Handle(to_actor_id(actor))
             }
             Edge::Act(actor, id) => {
-                let Transition { rules, chosen, .. } = self.table.transition(id);
-                Move::Act(actor_id(actor), rules.clone(), chosen.as_deref().cloned())
+                let Transition {
+                    rules,
+                    argument: chosen,
+                    ..
+                } = self.table.transition(id);
+                Move::Act(
+                    to_actor_id(actor),
+                    rules.clone(),
+                    chosen.as_deref().cloned(),
+                )
             }
 
-            Edge::Crash(actor, _) if self.question.crash_is_restart() => {
-                Move::CrashAndRestart(actor_id(actor))
+            Edge::Crash(actor, _) if self.spec.merges_crash_and_restart() => {
+                Move::CrashAndRestart(to_actor_id(actor))
             }
-            Edge::Crash(actor, _) => Move::Crash(actor_id(actor)),
-            Edge::Restart(actor, _) => Move::Restart(actor_id(actor)),
+            Edge::Crash(actor, _) => Move::Crash(to_actor_id(actor)),
+            Edge::Restart(actor, _) => Move::Restart(to_actor_id(actor)),
         }
     }
 }

@@ -26,23 +26,23 @@
 //! a state leads to the goal if and only if its image does, whether or not the start is its own
 //! image.
 
-use crate::explored::{Explored, StateId};
+use crate::explored::{StateId, StateSpace};
 use crate::finding::{Counterexample, Violation};
 use crate::model::{Edge, Model};
 use crate::properties::CompiledCondition;
-use crate::question::{Bounds, Faults, OnProgress, Question};
-use crate::row::Layout;
-use crate::symmetry::Scratch;
+use crate::question::{Faults, OnProgress, ResourceLimits, SearchSpec};
+use crate::row::RowLayout;
+use crate::symmetry::SortBuffers;
 use crate::threads;
-use crate::transitions::{Miss, Transitions};
-use crate::visited::Visited;
+use crate::transitions::{CacheMiss, TransitionTable};
+use crate::visited::StateSet;
 use crate::{counterexample, eventually};
 use protocol::claim::ClaimKind;
-use protocol::evaluate::{Computed, RuntimeError};
+use protocol::evaluate::{EvalResult, RuntimeError};
 use protocol::program::{Claim, ClaimId, Condition};
 
 /// How many starts are searched between two progress reports.
-const ROUND: usize = 4_096;
+const PROGRESS_INTERVAL: usize = 4_096;
 /// The number of cached states at which the cache is cleared, and the maximum number visited for
 /// one start before it counts as undecided. If the main search has a low limit, one start may visit
 /// only ten times that many.
@@ -52,9 +52,9 @@ const BYTES_MAX: usize = 1 << 28;
 
 /// Whether the goal can be reached from a start.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Answer {
-    Yes,
-    No,
+enum Reachability {
+    Reachable,
+    Unreachable,
     Undecided,
     Error(RuntimeError),
 }
@@ -65,23 +65,23 @@ enum Answer {
 /// # Errors
 ///
 /// Returns a shortest run to a state from which a goal has become unreachable.
-pub fn stay(
-    space: &Explored<'_>,
+pub fn check_possible_claims(
+    space: &StateSpace<'_>,
     is_complete: bool,
-    limits: Bounds,
+    limits: ResourceLimits,
     progress: &mut OnProgress<'_>,
 ) -> Result<Vec<ClaimId>, Counterexample> {
-    let original = space.model.question;
+    let original = space.model.spec;
     if original.rules.program.loses_nothing {
         // That check needs the whole graph. If the search did not finish, a limit of 0 skips it.
-        let limits = Bounds {
-            states: if is_complete { usize::MAX } else { 0 },
+        let limits = ResourceLimits {
+            states_max: if is_complete { usize::MAX } else { 0 },
             ..limits
         };
-        return eventually::stays_possible(original, limits, progress);
+        return eventually::check_possible_on_graph(original, limits, progress);
     }
 
-    let spec = Question {
+    let spec = SearchSpec {
         faults: Faults {
             crashes: false,
             restarts: original.faults.restarts,
@@ -95,22 +95,22 @@ pub fn stay(
         ..original.clone()
     };
 
-    let states_max = limits.states.saturating_mul(10).min(STATES_MAX);
+    let states_max = limits.states_max.saturating_mul(10).min(STATES_MAX);
 
     let mut undecided = Vec::new();
-    for (id, claim) in spec.rules.program.claims_of(&ClaimKind::Possible) {
-        let finders: Computed<Vec<Finder<'_>>> = (0..limits.threads.max(1))
-            .map(|_| Finder::new(&spec, claim, states_max))
+    for (id, claim) in spec.rules.program.claims_of_kind(&ClaimKind::Possible) {
+        let finders: EvalResult<Vec<GoalFinder<'_>>> = (0..limits.threads.max(1))
+            .map(|_| GoalFinder::new(&spec, claim, states_max))
             .collect();
 
-        match ask(space, &mut finders?, progress) {
-            Some((_, Answer::Undecided)) => undecided.push(id),
+        match find_first_stuck_state(space, &mut finders?, progress) {
+            Some((_, Reachability::Undecided)) => undecided.push(id),
             Some((state, reachability)) => {
                 let violation = match reachability {
-                    Answer::Error(error) => Violation::Error(error),
+                    Reachability::Error(error) => Violation::Error(error),
                     _ => Violation::Claim(id),
                 };
-                let moves = counterexample::moves_to(space, state);
+                let moves = counterexample::moves_to_state(space, state);
                 return Err(Counterexample::new(violation, moves));
             }
             None => {}
@@ -120,57 +120,57 @@ pub fn stay(
 }
 
 /// Returns the first state from which the goal is not known to be reachable, and why.
-fn ask(
-    space: &Explored<'_>,
-    finders: &mut [Finder<'_>],
+fn find_first_stuck_state(
+    space: &StateSpace<'_>,
+    finders: &mut [GoalFinder<'_>],
     progress: &mut OnProgress<'_>,
-) -> Option<(StateId, Answer)> {
+) -> Option<(StateId, Reachability)> {
     let layout = space.model.layout;
     let program = space.model.table.program();
     // Messages are dropped at the start, so states that differ only in them need one check. That
     // does not hold if crash notifications survive, or a condition observes messages.
-    let messages_matter = program.crash.is_some() || program.asked_of_messages() != 0;
+    let messages_matter = program.crash.is_some() || program.observed_message_mask() != 0;
     let width = if messages_matter {
         layout.width
     } else {
-        layout.locals
+        layout.local_words
     };
 
-    let mut seen = Visited::new(width);
+    let mut seen = StateSet::new(width);
     let mut n_checked = 0;
     for level in 0..space.n_levels() {
         let starts: Vec<StateId> = space
-            .level(level)
+            .states_at_depth(level)
             .into_iter()
             .filter(|state| seen.insert(&space.row(*state)[..width]).1)
             .collect();
 
-        for chunk in starts.chunks(ROUND) {
-            let stuck = first_bad(space, finders, chunk);
+        for chunk in starts.chunks(PROGRESS_INTERVAL) {
+            let stuck = find_stuck_state_in_chunk(space, finders, chunk);
             if stuck.is_some() {
                 return stuck;
             }
 
             n_checked += chunk.len() as u64;
             if progress(n_checked, 0).is_break() {
-                return Some((chunk[0], Answer::Undecided));
+                return Some((chunk[0], Reachability::Undecided));
             }
         }
     }
     None
 }
 /// Like [`find_first_stuck_state`], but for one chunk of states, which the threads share.
-fn first_bad(
-    space: &Explored<'_>,
-    finders: &mut [Finder<'_>],
+fn find_stuck_state_in_chunk(
+    space: &StateSpace<'_>,
+    finders: &mut [GoalFinder<'_>],
     states: &[StateId],
-) -> Option<(StateId, Answer)> {
+) -> Option<(StateId, Reachability)> {
     let threads = finders.len();
     let first = threads::scope(|scope| {
         let mut handles = Vec::new();
         for (thread, finder) in finders.iter_mut().enumerate() {
             let share = states.iter().enumerate().skip(thread).step_by(threads);
-            handles.push(scope.spawn(move || finder.first_bad(space, share)));
+            handles.push(scope.spawn(move || finder.find_stuck_state(space, share)));
         }
 
         let found = handles
@@ -182,56 +182,62 @@ fn first_bad(
 }
 
 /// One thread's search for runs that reach a goal.
-struct Finder<'a> {
+struct GoalFinder<'a> {
     model: Model<'a>,
     claim: &'a Claim,
     /// The maximum number of states visited for one start.
-    most: usize,
+    states_max: usize,
     when: Option<CompiledCondition>,
     goal: CompiledCondition,
-    rows: Visited,
+    rows: StateSet,
     /// For each row, whether it is known to lead to the goal.
-    leads: Vec<bool>,
+    reaches_goal: Vec<bool>,
     /// For each row, the generation in which it was last visited.
-    looked: Vec<u32>,
+    last_visit: Vec<u32>,
     /// Counts the depth-first searches, so that `last_visit` never has to be cleared.
-    start: u32,
-    scratch: Scratch,
+    generation: u32,
+    scratch: SortBuffers,
 }
 
 /// A state on the current path, and its edges that have not been tried yet.
-struct Here {
+struct StackFrame {
     row: usize,
     untried: Vec<Edge>,
 }
 
-impl<'a> Finder<'a> {
-    fn new(spec: &'a Question<'a>, claim: &'a Claim, states_max: usize) -> Computed<Finder<'a>> {
+impl<'a> GoalFinder<'a> {
+    fn new(
+        spec: &'a SearchSpec<'a>,
+        claim: &'a Claim,
+        states_max: usize,
+    ) -> EvalResult<GoalFinder<'a>> {
         let model = Model::new(spec)?;
         let when = claim.when.as_ref();
-        Ok(Finder {
-            when: when.map(|when| CompiledCondition::of(when, &model.table)),
-            goal: CompiledCondition::of(&claim.condition, &model.table),
+        Ok(GoalFinder {
+            when: when.map(|when| CompiledCondition::new(when, &model.table)),
+            goal: CompiledCondition::new(&claim.condition, &model.table),
             claim,
-            most: states_max,
-            rows: Visited::new(model.layout.width),
+            states_max,
+            rows: StateSet::new(model.layout.width),
             model,
-            leads: Vec::new(),
-            looked: Vec::new(),
-            start: 0,
-            scratch: Scratch::default(),
+            reaches_goal: Vec::new(),
+            last_visit: Vec::new(),
+            generation: 0,
+            scratch: SortBuffers::default(),
         })
     }
 
     /// Returns the first of these states from which the goal is not known to be reachable.
-    fn first_bad<'s>(
+    fn find_stuck_state<'s>(
         &mut self,
-        space: &Explored<'_>,
+        space: &StateSpace<'_>,
         states: impl Iterator<Item = (usize, &'s StateId)>,
-    ) -> Option<(usize, Answer)> {
+    ) -> Option<(usize, Reachability)> {
         for (index, state) in states {
-            let reachability = self.answer(space, *state).unwrap_or_else(Answer::Error);
-            if reachability != Answer::Yes {
+            let reachability = self
+                .check_reachability(space, *state)
+                .unwrap_or_else(Reachability::Error);
+            if reachability != Reachability::Reachable {
                 return Some((index, reachability));
             }
         }
@@ -240,112 +246,124 @@ impl<'a> Finder<'a> {
 
     /// Decides whether the goal can be reached from a state. If the claim's condition does not hold
     /// there, that counts as reachable.
-    fn answer(&mut self, space: &Explored<'_>, state: StateId) -> Computed<Answer> {
+    fn check_reachability(
+        &mut self,
+        space: &StateSpace<'_>,
+        state: StateId,
+    ) -> EvalResult<Reachability> {
         let Model { table, layout, .. } = &space.model;
         let row = space.row(state);
         let holds = |compiled: &CompiledCondition, condition: &Condition| {
-            compiled.holds_in(condition, table, *layout, row)
+            compiled.holds_in_row(condition, table, *layout, row)
         };
 
         if let (Some(compiled), Some(when)) = (&self.when, &self.claim.when)
             && !holds(compiled, when)?
         {
-            return Ok(Answer::Yes);
+            return Ok(Reachability::Reachable);
         }
 
         if holds(&self.goal, &self.claim.condition)? {
-            return Ok(Answer::Yes);
+            return Ok(Reachability::Reachable);
         }
 
         // The cache only saves time, so it can be cleared.
-        if self.rows.len() > STATES_MAX || self.bytes() > BYTES_MAX {
-            *self = Finder::new(self.model.question, self.claim, self.most)?;
+        if self.rows.len() > STATES_MAX || self.memory_bytes() > BYTES_MAX {
+            *self = GoalFinder::new(self.model.spec, self.claim, self.states_max)?;
         }
 
         // Most goals can be reached without a second copy of any message.
-        let first = self.first(table, *layout, row)?;
-        self.model.sends_once = true;
-        let reachability = self.find(first)?;
-        if reachability == Answer::Yes {
+        let first = self.import_start_state(table, *layout, row)?;
+        self.model.merges_identical_sends = true;
+        let reachability = self.search_for_goal(first)?;
+        if reachability == Reachability::Reachable {
             return Ok(reachability);
         }
 
-        self.model.sends_once = false;
-        self.find(first)
+        self.model.merges_identical_sends = false;
+        self.search_for_goal(first)
     }
 
     /// Copies a state of the main search into this finder, without its messages except for crash
     /// notifications, and returns its index. The two have separate tables, so everything is
     /// interned again.
-    fn first(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> Computed<usize> {
+    fn import_start_state(
+        &mut self,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
+        row: &[u64],
+    ) -> EvalResult<usize> {
         loop {
             let mut start = vec![0; self.model.layout.width];
-            for actor in 0..table.actors() {
+            for actor in 0..table.n_actors() {
                 let role = table.role(actor);
-                let mut local = table.locals(role)[usize::from(layout.local(row, actor))].clone();
+                let mut local =
+                    table.local_states(role)[usize::from(layout.local_state(row, actor))].clone();
 
                 // Where channels keep order, queued messages count as in flight, and are lost too.
                 // Elsewhere, an inbox holds only messages that were queued at the start.
-                if self.model.question.keeps_order() {
-                    local.waits.clear();
+                if self.model.spec.keeps_order() {
+                    local.inbox.clear();
                 }
 
-                let local = self.model.table.local(role, &local)?;
-                self.model.layout.set_local(&mut start, actor, local);
+                let local = self.model.table.intern_local_state(role, &local)?;
+                self.model.layout.set_local_state(&mut start, actor, local);
             }
 
             let notifications: Vec<u32> = layout
-                .flying(row)
+                .messages_in_flight(row)
                 .map(|message| table.message(message))
                 .filter(|sent| table.program().crash == Some(sent.message.name))
-                .map(|sent| self.model.table.message_number(sent.clone()))
+                .map(|sent| self.model.table.intern_message(sent.clone()))
                 .collect();
 
-            let capacity = self.model.layout.messages();
+            let capacity = self.model.layout.message_capacity();
             if notifications
                 .iter()
                 .any(|message| *message as usize >= capacity)
             {
-                self.fill(Miss::Wide)?;
+                self.resolve_miss(CacheMiss::RowTooNarrow)?;
                 continue;
             }
             for message in notifications {
-                self.model.layout.add(&mut start, message);
+                self.model.layout.add_message(&mut start, message);
             }
 
-            match self.model.reduce(&mut start) {
-                Ok(_) => return Ok(self.insert(&start)),
-                Err(miss) => self.fill(miss)?,
+            match self.model.canonicalize(&mut start) {
+                Ok(_) => return Ok(self.insert_row(&start)),
+                Err(miss) => self.resolve_miss(miss)?,
             }
         }
     }
 
     /// Searches depth-first for a path from a row to the goal.
-    fn find(&mut self, start: usize) -> Computed<Answer> {
-        self.start += 1;
+    fn search_for_goal(&mut self, start: usize) -> EvalResult<Reachability> {
+        self.generation += 1;
         let states = self.rows.len();
-        let bytes = self.bytes();
+        let bytes = self.memory_bytes();
 
-        let mut stack: Vec<Here> = Vec::new();
+        let mut stack: Vec<StackFrame> = Vec::new();
         let mut next = Some(start);
         loop {
             if let Some(row) = next.take() {
-                let untried = self.untried(row)?;
-                stack.push(Here { row, untried });
-                if self.leads[row] || self.is_goal(row)? {
-                    stack.iter().for_each(|frame| self.leads[frame.row] = true);
-                    return Ok(Answer::Yes);
+                let untried = self.prioritized_edges(row)?;
+                stack.push(StackFrame { row, untried });
+                if self.reaches_goal[row] || self.is_goal_state(row)? {
+                    stack
+                        .iter()
+                        .for_each(|frame| self.reaches_goal[frame.row] = true);
+                    return Ok(Reachability::Reachable);
                 }
-                self.looked[row] = self.start;
+                self.last_visit[row] = self.generation;
             }
 
             let visited = self.rows.len() - states;
-            if visited > self.most || self.bytes().saturating_sub(bytes) > BYTES_MAX {
-                return Ok(Answer::Undecided);
+            if visited > self.states_max || self.memory_bytes().saturating_sub(bytes) > BYTES_MAX {
+                return Ok(Reachability::Undecided);
             }
 
             let Some(frame) = stack.last_mut() else {
-                return Ok(Answer::No);
+                return Ok(Reachability::Unreachable);
             };
             let Some(edge) = frame.untried.pop() else {
                 stack.pop();
@@ -353,27 +371,27 @@ impl<'a> Finder<'a> {
             };
 
             let from = frame.row;
-            let row = self.follow(from, edge)?;
-            next = (self.looked[row] != self.start).then_some(row);
+            let row = self.successor_index(from, edge)?;
+            next = (self.last_visit[row] != self.generation).then_some(row);
         }
     }
 
     /// Returns the approximate size of all caches.
-    fn bytes(&self) -> usize {
-        self.model.bytes() + self.rows.bytes()
+    fn memory_bytes(&self) -> usize {
+        self.model.memory_bytes() + self.rows.memory_bytes()
     }
 
-    fn is_goal(&self, row: usize) -> Computed<bool> {
+    fn is_goal_state(&self, row: usize) -> EvalResult<bool> {
         let Model { table, layout, .. } = &self.model;
         self.goal
-            .holds_in(&self.claim.condition, table, *layout, self.rows.row(row))
+            .holds_in_row(&self.claim.condition, table, *layout, self.rows.row(row))
     }
 
     /// Returns the edges from a row. The most promising come last, because they are popped first.
-    fn untried(&mut self, row: usize) -> Computed<Vec<Edge>> {
+    fn prioritized_edges(&mut self, row: usize) -> EvalResult<Vec<Edge>> {
         let mut edges = Vec::new();
-        while let Err(miss) = self.model.edges(self.rows.row(row), &mut edges) {
-            self.fill(miss)?;
+        while let Err(miss) = self.model.collect_edges(self.rows.row(row), &mut edges) {
+            self.resolve_miss(miss)?;
         }
 
         edges.sort_by_key(|edge| match *edge {
@@ -385,28 +403,31 @@ impl<'a> Finder<'a> {
         Ok(edges)
     }
 
-    fn follow(&mut self, from: usize, edge: Edge) -> Computed<usize> {
+    fn successor_index(&mut self, from: usize, edge: Edge) -> EvalResult<usize> {
         loop {
             let mut row = self.rows.row(from).to_vec();
-            match self.model.follow(&mut row, edge, &mut self.scratch) {
-                Ok(_) => return Ok(self.insert(&row)),
-                Err(miss) => self.fill(miss)?,
+            match self
+                .model
+                .apply_edge_and_canonicalize(&mut row, edge, &mut self.scratch)
+            {
+                Ok(_) => return Ok(self.insert_row(&row)),
+                Err(miss) => self.resolve_miss(miss)?,
             }
         }
     }
 
-    fn insert(&mut self, row: &[u64]) -> usize {
+    fn insert_row(&mut self, row: &[u64]) -> usize {
         let (index, is_new) = self.rows.insert(row);
         if is_new {
-            self.leads.push(false);
-            self.looked.push(0);
+            self.reaches_goal.push(false);
+            self.last_visit.push(0);
         }
         index
     }
 
-    fn fill(&mut self, miss: Miss) -> Computed<()> {
-        if self.model.fill(miss)? {
-            self.rows.widen(self.model.layout.width);
+    fn resolve_miss(&mut self, miss: CacheMiss) -> EvalResult<()> {
+        if self.model.resolve_miss(miss)? {
+            self.rows.widen_rows(self.model.layout.width);
         }
         Ok(())
     }

@@ -6,15 +6,15 @@
 //! of projections that was evaluated before. Each group has only a small direct-mapped cache,
 //! because a table that outgrows the CPU cache is slower than evaluating the claims again.
 
-use crate::compiled::{Compiled, View, Word};
+use crate::compiled::{CompiledExpr, Word, WordState};
 use crate::finding::Violation;
-use crate::reads::{BITS, Group, Reads};
-use crate::row::Layout;
-use crate::transitions::{Transitions, actor_id};
+use crate::reads::{GROUP_BITS, ReadGroup, ReadSet};
+use crate::row::RowLayout;
+use crate::transitions::{TransitionTable, to_actor_id};
 use hashbrown::HashTable;
 use protocol::claim::ClaimKind;
-use protocol::evaluate::{Computed, Message};
-use protocol::frame::UnderWay;
+use protocol::evaluate::{EvalResult, Message};
+use protocol::frame::InFlightMessage;
 use protocol::program::{Claim, ClaimId, Condition};
 use protocol::value::{ACTORS_MAX, ActorId, Value};
 use protocol::visit;
@@ -23,16 +23,16 @@ use simulation::claims::{self, Observation};
 use std::hash::{Hash, Hasher};
 
 /// The number of slots in the cache of a group.
-pub const SLOTS: usize = 1 << 13;
+pub const CACHE_SLOTS: usize = 1 << 13;
 /// The maximum number of actors in a cache key, at 16 of its 128 bits each. With more, every state
 /// is evaluated afresh.
-pub const KEYED_MAX: usize = 8;
+pub const KEY_ACTORS_MAX: usize = 8;
 /// Marks an empty slot. No key has this value, because projections are numbered below 65,535.
 const EMPTY: u128 = u128::MAX;
 
 /// The result of evaluating claims in a state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Judgment {
+pub struct ClaimResults {
     /// The violation, if there is one.
     pub violation: Option<Violation>,
     /// The goals that hold.
@@ -40,44 +40,44 @@ pub struct Judgment {
 }
 
 /// Checks states against invariants and goals, and caches the results.
-pub struct Properties {
-    groups: Vec<ClaimGroup>,
+pub struct StateChecker {
+    groups: Vec<GroupChecker>,
 }
 
 /// A group of claims, with the cache of its results.
-struct ClaimGroup {
-    group: Group,
+struct GroupChecker {
+    group: ReadGroup,
     claims: Vec<CompiledCondition>,
     /// The actors that the group reads, and their roles.
     actors: Vec<(usize, usize)>,
     /// The ranges of `actors` that are interchangeable, each as its start and end.
-    blocks: Vec<(usize, usize)>,
+    symmetric_ranges: Vec<(usize, usize)>,
     /// For each role, the projection of each local state.
-    views: Vec<Views>,
+    projections: Vec<Projections>,
     /// A direct-mapped cache from combinations of projections to indices into `distinct_results`.
     slots: Vec<(u128, u32)>,
-    found: Vec<Judgment>,
+    distinct_results: Vec<ClaimResults>,
     /// A reusable buffer for the evaluation in progress.
-    verdict: Judgment,
+    buffer: ClaimResults,
 }
 
 /// Numbers the distinct projections of the local states of a role.
 #[derive(Default)]
-pub struct Views {
+pub struct Projections {
     /// For each local state, the id of its projection. Ids start at 1; 0 means not computed yet.
-    of: Vec<u32>,
+    id_by_local: Vec<u32>,
     /// For each projection, one local state that has it, and its id.
-    first: HashTable<(u16, u32)>,
+    representatives: HashTable<(u16, u32)>,
 }
 
-impl Properties {
+impl StateChecker {
     /// Creates a checker with empty caches.
-    pub fn new(table: &Transitions<'_>) -> Properties {
+    pub fn new(table: &TransitionTable<'_>) -> StateChecker {
         let groups = table
             .groups
             .iter()
-            .map(|group| ClaimGroup::new(group, table));
-        Properties {
+            .map(|group| GroupChecker::new(group, table));
+        StateChecker {
             groups: groups.collect(),
         }
     }
@@ -85,13 +85,13 @@ impl Properties {
     /// Evaluates the groups in the mask `affected_groups` in a state, and calls `on_results` for
     /// each one that has a violation or a goal.
     #[inline]
-    pub fn judge(
+    pub fn check_state(
         &mut self,
         affected_groups: u64,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
-        on_results: &mut dyn FnMut(&Judgment),
+        on_results: &mut dyn FnMut(&ClaimResults),
     ) {
         let mut rest = affected_groups;
         while rest != 0 {
@@ -99,11 +99,15 @@ impl Properties {
             rest &= rest - 1;
 
             // The last bit stands for all other groups.
-            let end = if bit == BITS - 1 { usize::MAX } else { bit + 1 };
+            let end = if bit == GROUP_BITS - 1 {
+                usize::MAX
+            } else {
+                bit + 1
+            };
             let last = end.min(self.groups.len());
             for group in &mut self.groups[bit.min(last)..last] {
-                let results = group.judge(table, layout, row);
-                if *results != Judgment::default() {
+                let results = group.check_state(table, layout, row);
+                if *results != ClaimResults::default() {
                     on_results(results);
                 }
             }
@@ -111,47 +115,56 @@ impl Properties {
     }
 }
 
-impl ClaimGroup {
-    fn new(group: &Group, table: &Transitions<'_>) -> ClaimGroup {
+impl GroupChecker {
+    fn new(group: &ReadGroup, table: &TransitionTable<'_>) -> GroupChecker {
         let program = table.program();
-        let compile = |id: &ClaimId| CompiledCondition::of(&program.claims[*id].condition, table);
+        let compile = |id: &ClaimId| CompiledCondition::new(&program.claims[*id].condition, table);
 
-        let actors = table.actors_read(&group.reads);
+        let actors = table.actors_in_read_set(&group.reads);
         // Keys cover only local states, so claims about messages cannot be cached.
-        let has_keys = actors.len() <= KEYED_MAX && !group.reads.messages;
+        let has_keys = actors.len() <= KEY_ACTORS_MAX && !group.reads.messages;
 
-        ClaimGroup {
+        GroupChecker {
             claims: group.claims.iter().map(compile).collect(),
-            views: program.roles.iter().map(|_| Views::default()).collect(),
-            slots: vec![(EMPTY, 0); if has_keys { SLOTS } else { 0 }],
-            found: vec![Judgment::default()],
-            verdict: Judgment::default(),
+            projections: program
+                .roles
+                .iter()
+                .map(|_| Projections::default())
+                .collect(),
+            slots: vec![(EMPTY, 0); if has_keys { CACHE_SLOTS } else { 0 }],
+            distinct_results: vec![ClaimResults::default()],
+            buffer: ClaimResults::default(),
             group: group.clone(),
-            blocks: blocks(table, &actors),
+            symmetric_ranges: interchangeable_ranges(table, &actors),
             actors,
         }
     }
 
     #[inline]
-    fn judge(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> &Judgment {
+    fn check_state(
+        &mut self,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
+        row: &[u64],
+    ) -> &ClaimResults {
         if self.slots.is_empty() {
-            let number = self.evaluate(table, layout, row);
-            return &self.found[number as usize];
+            let number = self.evaluate_and_intern(table, layout, row);
+            return &self.distinct_results[number as usize];
         }
 
-        let mut ids = [0u16; KEYED_MAX];
+        let mut ids = [0u16; KEY_ACTORS_MAX];
         for (index, (actor, role)) in self.actors.iter().enumerate() {
-            let local = layout.local(row, *actor);
-            let projections = &mut self.views[*role];
-            let id = match projections.of.get(usize::from(local)) {
+            let local = layout.local_state(row, *actor);
+            let projections = &mut self.projections[*role];
+            let id = match projections.id_by_local.get(usize::from(local)) {
                 Some(id) if *id != 0 => *id,
                 _ => {
                     let (id, mentions_actors) =
-                        projections.number(&self.group.reads, *role, local, table);
+                        projections.intern_projection(&self.group.reads, *role, local, table);
                     // A projection that mentions actors changes when they are permuted, so sorting
                     // the key would no longer be sound.
                     if mentions_actors {
-                        self.blocks.clear();
+                        self.symmetric_ranges.clear();
                     }
                     id
                 }
@@ -160,24 +173,29 @@ impl ClaimGroup {
         }
 
         // It makes no difference which of several interchangeable actors has which projection.
-        for (first, end) in &self.blocks {
+        for (first, end) in &self.symmetric_ranges {
             ids[*first..*end].sort_unstable();
         }
 
         let key = ids.iter().fold(0, |key, id| key << 16 | u128::from(*id));
-        let slot = slot(key);
+        let slot = cache_slot(key);
         if self.slots[slot].0 != key {
-            self.slots[slot] = (key, self.evaluate(table, layout, row));
+            self.slots[slot] = (key, self.evaluate_and_intern(table, layout, row));
         }
-        &self.found[self.slots[slot].1 as usize]
+        &self.distinct_results[self.slots[slot].1 as usize]
     }
 
     /// Evaluates the claims in a state, interns the results, and returns their index.
-    fn evaluate(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
+    fn evaluate_and_intern(
+        &mut self,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
+        row: &[u64],
+    ) -> u32 {
         let mut words = [[].as_slice(); ACTORS_MAX];
-        let view = view(table, layout, row, &mut words);
+        let view = build_word_state(table, layout, row, &mut words);
 
-        let results = &mut self.verdict;
+        let results = &mut self.buffer;
         results.violation = None;
         results.goals.clear();
 
@@ -186,7 +204,10 @@ impl ClaimGroup {
                 kind, condition, ..
             } = &table.program().claims[*id];
 
-            match (compiled.holds(condition, &view, table, layout, row), kind) {
+            match (
+                compiled.holds_in_word_state(condition, &view, table, layout, row),
+                kind,
+            ) {
                 (Err(error), _) if results.violation.is_none() => {
                     results.violation = Some(Violation::Error(error));
                 }
@@ -198,10 +219,13 @@ impl ClaimGroup {
             }
         }
 
-        let known = self.found.iter().position(|known| known == results);
+        let known = self
+            .distinct_results
+            .iter()
+            .position(|known| known == results);
         let number = known.unwrap_or_else(|| {
-            self.found.push(results.clone());
-            self.found.len() - 1
+            self.distinct_results.push(results.clone());
+            self.distinct_results.len() - 1
         });
         u32::try_from(number).expect("few verdicts differ")
     }
@@ -209,17 +233,17 @@ impl ClaimGroup {
 
 /// A condition, compiled to integers where possible.
 pub struct CompiledCondition {
-    compiled: Option<Compiled>,
+    compiled: Option<CompiledExpr>,
     /// A bit mask of the messages that it observes in flight.
-    messages: u64,
+    observed_messages: u64,
 }
 
 impl CompiledCondition {
     /// Compiles a condition. If that is impossible, it will be interpreted instead.
-    pub fn of(condition: &Condition, table: &Transitions<'_>) -> CompiledCondition {
+    pub fn new(condition: &Condition, table: &TransitionTable<'_>) -> CompiledCondition {
         CompiledCondition {
-            compiled: Compiled::of(&condition.body, table.rules.cluster),
-            messages: visit::asked_of_messages(&condition.body),
+            compiled: CompiledExpr::compile(&condition.body, table.rules.cluster),
+            observed_messages: visit::observed_message_mask(&condition.body),
         }
     }
 
@@ -228,67 +252,67 @@ impl CompiledCondition {
     /// # Errors
     ///
     /// Fails if evaluating it causes a runtime error.
-    pub fn holds_in(
+    pub fn holds_in_row(
         &self,
         condition: &Condition,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
-    ) -> Computed<bool> {
+    ) -> EvalResult<bool> {
         let mut words = [[].as_slice(); ACTORS_MAX];
-        let view = view(table, layout, row, &mut words);
-        self.holds(condition, &view, table, layout, row)
+        let view = build_word_state(table, layout, row, &mut words);
+        self.holds_in_word_state(condition, &view, table, layout, row)
     }
 
-    fn holds(
+    fn holds_in_word_state(
         &self,
         condition: &Condition,
-        state: &View<'_>,
-        table: &Transitions<'_>,
-        layout: Layout,
+        state: &WordState<'_>,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
-    ) -> Computed<bool> {
+    ) -> EvalResult<bool> {
         let compiled = self.compiled.as_ref();
-        if let Some(word) = compiled.and_then(|expr| state.value(expr, &mut [0; 8])) {
+        if let Some(word) = compiled.and_then(|expr| state.eval(expr, &mut [0; 8])) {
             return Ok(word == 1);
         }
 
-        let seen = seen(self.messages, table, layout, row);
-        claims::holds(table.rules, condition, &seen)
+        let seen = observe_row(self.observed_messages, table, layout, row);
+        claims::condition_holds(table.rules, condition, &seen)
     }
 }
 
 /// Returns what claims can observe in a row. Only the messages in the mask `observed_messages` are
 /// included.
-pub fn seen<'t>(
+pub fn observe_row<'t>(
     observed_messages: u64,
-    table: &'t Transitions<'_>,
-    layout: Layout,
+    table: &'t TransitionTable<'_>,
+    layout: RowLayout,
     row: &[u64],
 ) -> Observation<'t> {
     let mut registers = Vec::new();
     let mut alive = 0;
-    for actor in 0..table.actors() {
+    for actor in 0..table.n_actors() {
         let role = table.role(actor);
-        let local = layout.local(row, actor);
+        let local = layout.local_state(row, actor);
         registers.push(table.registers(role, local));
         alive |= u64::from(table.is_alive(role, local)) << actor;
     }
 
     Observation {
-        everyone: registers,
+        registers,
         alive,
-        under_way: under_way(observed_messages, table, layout, row),
+        in_flight: observed_messages_in_flight(observed_messages, table, layout, row),
     }
 }
 
 /// Returns the messages in flight or in an inbox whose names are in the mask `observed_messages`.
-fn under_way(
+fn observed_messages_in_flight(
     observed_messages: u64,
-    table: &Transitions<'_>,
-    layout: Layout,
+    table: &TransitionTable<'_>,
+    layout: RowLayout,
     row: &[u64],
-) -> Vec<UnderWay> {
+) -> Vec<InFlightMessage> {
     let mut messages = Vec::new();
     if observed_messages == 0 {
         return messages;
@@ -296,71 +320,80 @@ fn under_way(
 
     let mut add = |from: ActorId, to: ActorId, message: &Message| {
         let is_observed = observed_messages >> message.name.0 & 1 == 1;
-        messages.extend(is_observed.then(|| message.under_way(from, to)));
+        messages.extend(is_observed.then(|| message.to_in_flight(from, to)));
     };
 
-    for sent in layout.flying(row).map(|number| table.message(number)) {
+    for sent in layout
+        .messages_in_flight(row)
+        .map(|number| table.message(number))
+    {
         add(sent.from, sent.to, &sent.message);
     }
 
-    for actor in 0..table.actors() {
-        let local = usize::from(layout.local(row, actor));
-        for (from, message) in &table.locals(table.role(actor))[local].waits {
-            add(*from, actor_id(actor), message);
+    for actor in 0..table.n_actors() {
+        let local = usize::from(layout.local_state(row, actor));
+        for (from, message) in &table.local_states(table.role(actor))[local].inbox {
+            add(*from, to_actor_id(actor), message);
         }
     }
     messages
 }
 
 /// Returns a state with its registers as integers, using `words` as storage.
-fn view<'w, 't: 'w>(
-    table: &'t Transitions<'_>,
-    layout: Layout,
+fn build_word_state<'w, 't: 'w>(
+    table: &'t TransitionTable<'_>,
+    layout: RowLayout,
     row: &[u64],
     words: &'w mut [&'t [Word]; ACTORS_MAX],
-) -> View<'w> {
+) -> WordState<'w> {
     let mut alive = 0;
-    for (actor, words) in words.iter_mut().enumerate().take(table.actors()) {
+    for (actor, words) in words.iter_mut().enumerate().take(table.n_actors()) {
         let role = table.role(actor);
-        let local = layout.local(row, actor);
-        *words = table.words(role, local);
+        let local = layout.local_state(row, actor);
+        *words = table.register_words(role, local);
         alive |= u64::from(table.is_alive(role, local)) << actor;
     }
 
-    View {
+    WordState {
         cluster: table.rules.cluster,
-        everyone: &words[..table.actors()],
+        registers: &words[..table.n_actors()],
         alive,
     }
 }
 
 /// Returns the cache slot for a combination of projections.
 #[inline]
-pub fn slot(key: u128) -> usize {
+pub fn cache_slot(key: u128) -> usize {
     // Fibonacci hashing: multiply by 2⁶⁴ divided by the golden ratio, and keep the top bits.
     let mixed = (key as u64 ^ (key >> 64) as u64).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-    (mixed >> (64 - SLOTS.trailing_zeros())) as usize
+    (mixed >> (64 - CACHE_SLOTS.trailing_zeros())) as usize
 }
 
-impl Views {
+impl Projections {
     /// Returns the id of a local state's projection. Ids start at 1.
-    pub fn view(&mut self, reads: &Reads, role: usize, local: u16, table: &Transitions<'_>) -> u32 {
-        match self.of.get(usize::from(local)) {
+    pub fn projection_id(
+        &mut self,
+        reads: &ReadSet,
+        role: usize,
+        local: u16,
+        table: &TransitionTable<'_>,
+    ) -> u32 {
+        match self.id_by_local.get(usize::from(local)) {
             Some(id) if *id != 0 => *id,
-            _ => self.number(reads, role, local, table).0,
+            _ => self.intern_projection(reads, role, local, table).0,
         }
     }
 
     /// Interns the projection of a local state. Returns its id, and whether it mentions actors.
     #[cold]
-    fn number(
+    fn intern_projection(
         &mut self,
-        reads: &Reads,
+        reads: &ReadSet,
         role: usize,
         local: u16,
-        table: &Transitions<'_>,
+        table: &TransitionTable<'_>,
     ) -> (u32, bool) {
-        let locals = table.locals(role);
+        let locals = table.local_states(role);
         let project = |local: u16| {
             let registers = &locals[usize::from(local)].registers;
             reads.registers[&role]
@@ -373,32 +406,37 @@ impl Views {
             hasher.finish()
         };
         let is_same = |(other, _): &(u16, u32)| {
-            !reads.differ(
+            !reads.distinguishes(
                 role,
                 &locals[usize::from(*other)],
                 &locals[usize::from(local)],
             )
         };
-        let names_actors = project(local).any(names_actors);
+        let names_actors = project(local).any(value_mentions_actors);
 
-        let next = u32::try_from(self.first.len() + 1).expect("there are fewer local states");
+        let next =
+            u32::try_from(self.representatives.len() + 1).expect("there are fewer local states");
         let new = (local, next);
         let number = self
-            .first
+            .representatives
             .entry(hash(&new), is_same, hash)
             .or_insert(new)
             .get()
             .1;
 
-        self.of.resize(self.of.len().max(usize::from(local) + 1), 0);
-        self.of[usize::from(local)] = number;
+        self.id_by_local
+            .resize(self.id_by_local.len().max(usize::from(local) + 1), 0);
+        self.id_by_local[usize::from(local)] = number;
         (number, names_actors)
     }
 }
 
 /// Returns the ranges of a group's actors that are interchangeable, as positions in the group.
-fn blocks(table: &Transitions<'_>, actors: &[(usize, usize)]) -> Vec<(usize, usize)> {
-    let class = |(actor, _): &(usize, usize)| table.blocks.block(*actor);
+fn interchangeable_ranges(
+    table: &TransitionTable<'_>,
+    actors: &[(usize, usize)],
+) -> Vec<(usize, usize)> {
+    let class = |(actor, _): &(usize, usize)| table.symmetry_classes.class_of(*actor);
     let chunks = actors.chunk_by(|a, b| class(a) == class(b));
     let ends = chunks.scan(0, |end, chunk| {
         let first = *end;
@@ -411,10 +449,10 @@ fn blocks(table: &Transitions<'_>, actors: &[(usize, usize)]) -> Vec<(usize, usi
 }
 
 /// Whether a value is an actor or may contain one.
-pub fn names_actors(value: &Value) -> bool {
+pub fn value_mentions_actors(value: &Value) -> bool {
     match value {
         Value::Actor(_) | Value::Set(_) => true,
-        Value::List(entries) | Value::Record(entries) => entries.iter().any(names_actors),
+        Value::List(entries) | Value::Record(entries) => entries.iter().any(value_mentions_actors),
         // A table is indexed by actors.
         Value::Table(..) => true,
         _ => false,

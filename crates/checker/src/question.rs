@@ -10,7 +10,7 @@ use simulation::world::{Rules, World};
 use std::ops::ControlFlow;
 
 /// The cost up to which claims count as cheap, in expressions evaluated per state.
-const CHEAP: u64 = 1_000;
+const CHEAP_CLAIM_COST: u64 = 1_000;
 
 /// The faults that can happen in a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -29,7 +29,7 @@ pub struct Faults {
 
 /// Bounds on the runs that a search explores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Within {
+pub struct SearchBounds {
     /// The maximum number of manual actions in a run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clicks: Option<u16>,
@@ -39,17 +39,17 @@ pub struct Within {
     pub per_channel: Option<u16>,
 }
 
-impl Within {
+impl SearchBounds {
     /// Whether no bound is set.
-    pub fn is_everything(&self) -> bool {
-        *self == Within::default()
+    pub fn is_unrestricted(&self) -> bool {
+        *self == SearchBounds::default()
     }
 }
 
 /// The specification of a search. Its serialized form is hashed into the keys of `.checks`, so
 /// fields cannot be renamed or reordered without invalidating cached results.
 #[derive(Clone, Debug, Serialize)]
-pub struct Question<'a> {
+pub struct SearchSpec<'a> {
     /// The protocol and the cast.
     pub rules: Rules<'a>,
     /// The initial state.
@@ -59,8 +59,8 @@ pub struct Question<'a> {
     /// The faults that can happen.
     pub faults: Faults,
     /// Bounds on the runs that are explored.
-    #[serde(skip_serializing_if = "Within::is_everything")]
-    pub within: Within,
+    #[serde(skip_serializing_if = "SearchBounds::is_unrestricted")]
+    pub within: SearchBounds,
     /// Whether `possible` claims are checked in every state.
     pub possibles: bool,
     /// Whether to merge states that differ only in dead messages, or by a permutation of
@@ -68,10 +68,10 @@ pub struct Question<'a> {
     pub reduced: bool,
 }
 
-impl Question<'_> {
+impl SearchSpec<'_> {
     /// Whether a crash and the following restart are one transition, because nothing can observe
     /// the difference.
-    pub fn crash_is_restart(&self) -> bool {
+    pub fn merges_crash_and_restart(&self) -> bool {
         let Faults {
             crashes,
             restarts,
@@ -81,41 +81,41 @@ impl Question<'_> {
 
         // Messages that arrive during the downtime are lost. Skipping the downtime is sound only if
         // they may as well get lost otherwise, or stay in flight.
-        let may_skip = (losses || self.rules.program.arrives_once().is_none())
+        let may_skip = (losses || self.rules.program.reason_against_duplicates().is_none())
             && self.within.per_channel.is_none();
 
         let is_one_move = !self.drive.is_network();
-        crashes && restarts && may_skip && is_one_move && !sees_crashes(self.rules.program)
+        crashes && restarts && may_skip && is_one_move && !observes_crashes(self.rules.program)
     }
 
     /// Whether messages on one channel arrive in the order in which they were sent.
     pub fn keeps_order(&self) -> bool {
-        self.rules.program.keeps_order()
+        self.rules.program.has_fifo_channels()
     }
 
     /// Returns a bit mask of the messages whose every arrival is a transition. With bounded
     /// channels that is all of them, because each arrival makes room.
-    pub fn counted_messages(&self) -> u64 {
+    pub fn counted_message_mask(&self) -> u64 {
         let all = self.within.per_channel.map(|_| !0);
-        all.unwrap_or_else(|| self.rules.program.counted_messages())
+        all.unwrap_or_else(|| self.rules.program.tracked_message_mask())
     }
 
     /// Whether a crash is a transition. A crash without a restart makes no difference unless a
     /// claim or a rule observes it.
-    pub fn has_crashes(&self) -> bool {
-        self.faults.crashes && (self.faults.restarts || sees_crashes(self.rules.program))
+    pub fn explores_crashes(&self) -> bool {
+        self.faults.crashes && (self.faults.restarts || observes_crashes(self.rules.program))
     }
 
     /// Returns how many states to check between two progress reports: `states_max`, or fewer if
     /// claims are expensive.
-    pub fn states_between_news(&self, states_max: usize) -> usize {
+    pub fn progress_interval(&self, states_max: usize) -> usize {
         let Rules { program, cluster } = self.rules;
         let costs = program
             .searched_claims()
-            .map(|claim| claims::cost_of(claim, cluster));
+            .map(|claim| claims::claim_cost(claim, cluster));
         let cost = costs.fold(0, u64::saturating_add);
 
-        let cost_factor = usize::try_from(cost / CHEAP).unwrap_or(usize::MAX);
+        let cost_factor = usize::try_from(cost / CHEAP_CLAIM_COST).unwrap_or(usize::MAX);
         (states_max / cost_factor.max(1)).max(1)
     }
 }
@@ -123,13 +123,13 @@ impl Question<'_> {
 /// Whether a protocol can observe that an actor is down: a checked claim uses `alive(a)` or asks
 /// what is in flight (a crashed actor loses its messages), actors are notified of crashes, or there
 /// is an `eventually` claim.
-pub fn sees_crashes(program: &Program) -> bool {
+pub fn observes_crashes(program: &Program) -> bool {
     let mut observes = program.crash.is_some()
-        || program.asked_of_messages() != 0
-        || program.has(&ClaimKind::Eventually);
+        || program.observed_message_mask() != 0
+        || program.has_claim_of_kind(&ClaimKind::Eventually);
 
     for condition in program.searched_claims().flat_map(Claim::conditions) {
-        visit::expressions(&condition.body, &mut |expr| {
+        visit::walk_expressions(&condition.body, &mut |expr| {
             observes |= expr.reads_crashes();
         });
     }
@@ -138,19 +138,19 @@ pub fn sees_crashes(program: &Program) -> bool {
 
 /// The algorithm of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Method {
+pub enum SearchMethod {
     /// Breadth-first search through all states.
-    Every,
+    Exhaustive,
     /// A search of all fair runs, for `eventually` claims only.
-    Fair {
+    Liveness {
         /// Whether a message that is resent forever eventually arrives, although each copy may get
         /// lost.
         fair_losses: bool,
     },
     /// This many random walks.
-    Orders(u32),
+    RandomWalks(u32),
     /// This many simulated runs on a clock.
-    Timed(u32),
+    TimedRuns(u32),
 }
 
 /// A progress callback. It gets the number of states and transitions so far, and may stop the
@@ -159,14 +159,14 @@ pub type OnProgress<'a> = dyn FnMut(u64, u64) -> ControlFlow<()> + 'a;
 
 /// The resources that a search may use.
 #[derive(Clone, Copy, Debug)]
-pub struct Bounds {
+pub struct ResourceLimits {
     /// The maximum number of states.
-    pub states: usize,
+    pub states_max: usize,
     /// The maximum memory use, in bytes.
-    pub bytes: usize,
+    pub bytes_max: usize,
     /// The maximum number of states once the state space is known to be infinite. Each level of
     /// depth counts as additional states.
-    pub endless: usize,
+    pub infinite_states_max: usize,
     /// The number of threads; the result does not depend on it.
     pub threads: usize,
 }

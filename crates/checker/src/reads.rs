@@ -2,26 +2,26 @@
 //! changes one of them.
 
 use crate::local::LocalState;
-use protocol::claim::DecidedBy;
+use protocol::claim::ClaimScope;
 use protocol::program::{Claim, ClaimId, Expr, Program, RegisterId, RoleId};
 use protocol::visit;
 use std::collections::BTreeMap;
 
 /// The width of a mask of groups. The last bit stands for all remaining groups.
-pub const BITS: usize = 64;
+pub const GROUP_BITS: usize = 64;
 
 /// Claims that read the same registers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Group {
+pub struct ReadGroup {
     /// The claims.
     pub claims: Vec<ClaimId>,
     /// The registers that they read.
-    pub reads: Reads,
+    pub reads: ReadSet,
 }
 
 /// The parts of a state that a claim reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reads {
+pub struct ReadSet {
     /// The registers of each role, in ascending order.
     pub registers: BTreeMap<usize, Vec<RegisterId>>,
     /// Whether it uses `alive(a)`: then every actor matters.
@@ -30,11 +30,11 @@ pub struct Reads {
     pub messages: bool,
 }
 
-impl Reads {
+impl ReadSet {
     /// Computes the read set of a claim's main condition.
-    pub fn of(claim: &Claim, program: &Program) -> Reads {
-        let mut reads = Reads::default();
-        read(&claim.condition.body, &mut reads);
+    pub fn from_claim(claim: &Claim, program: &Program) -> ReadSet {
+        let mut reads = ReadSet::default();
+        collect_reads(&claim.condition.body, &mut reads);
 
         if reads.alive {
             for role in 0..program.roles.len() {
@@ -45,7 +45,7 @@ impl Reads {
     }
 
     /// Whether two local states of a role differ in anything that is read.
-    pub fn differ(&self, role: usize, before: &LocalState, after: &LocalState) -> bool {
+    pub fn distinguishes(&self, role: usize, before: &LocalState, after: &LocalState) -> bool {
         let Some(registers) = self.registers.get(&role) else {
             return false;
         };
@@ -57,17 +57,17 @@ impl Reads {
 }
 
 /// Groups the claims that are checked in each state by their read sets.
-pub fn groups(program: &Program) -> Vec<Group> {
-    let mut groups: Vec<Group> = Vec::new();
-    for (id, claim) in program.numbered_claims() {
-        if claim.kind.decided_by() != DecidedBy::States {
+pub fn group_claims(program: &Program) -> Vec<ReadGroup> {
+    let mut groups: Vec<ReadGroup> = Vec::new();
+    for (id, claim) in program.claims_with_ids() {
+        if claim.kind.scope() != ClaimScope::States {
             continue;
         }
 
-        let reads = Reads::of(claim, program);
+        let reads = ReadSet::from_claim(claim, program);
         match groups.iter_mut().find(|group| group.reads == reads) {
             Some(group) => group.claims.push(id),
-            None => groups.push(Group {
+            None => groups.push(ReadGroup {
                 claims: vec![id],
                 reads,
             }),
@@ -77,10 +77,10 @@ pub fn groups(program: &Program) -> Vec<Group> {
 }
 
 /// Returns the registers that any condition of a claim reads, by role.
-pub fn read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
-    let mut reads = Reads::default();
+pub fn registers_read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
+    let mut reads = ReadSet::default();
     for condition in claim.conditions() {
-        read(&condition.body, &mut reads);
+        collect_reads(&condition.body, &mut reads);
     }
 
     let registers = reads.registers.into_iter();
@@ -90,8 +90,8 @@ pub fn read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
 }
 
 /// Adds everything that an expression reads to a read set.
-fn read(expr: &Expr, reads: &mut Reads) {
-    visit::expressions(expr, &mut |expr| match expr {
+fn collect_reads(expr: &Expr, reads: &mut ReadSet) {
+    visit::walk_expressions(expr, &mut |expr| match expr {
         Expr::Each(_, _, _, domain, _) => {
             if let Expr::Everyone(role) = **domain {
                 // An entry without registers still records that the claim ranges over this role.
@@ -111,22 +111,27 @@ fn read(expr: &Expr, reads: &mut Reads) {
 }
 
 /// Returns a bit mask of the groups that a change of an actor's local state affects.
-pub fn touched(groups: &[Group], role: usize, before: &LocalState, after: &LocalState) -> u64 {
+pub fn affected_groups_mask(
+    groups: &[ReadGroup],
+    role: usize,
+    before: &LocalState,
+    after: &LocalState,
+) -> u64 {
     let mut mask = 0;
     for (index, group) in groups.iter().enumerate() {
-        if group.reads.differ(role, before, after) {
-            mask |= 1 << index.min(BITS - 1);
+        if group.reads.distinguishes(role, before, after) {
+            mask |= 1 << index.min(GROUP_BITS - 1);
         }
     }
     mask
 }
 
 /// Returns a bit mask of the groups that ask what is in flight.
-pub fn asking_of_messages(groups: &[Group]) -> u64 {
+pub fn message_groups_mask(groups: &[ReadGroup]) -> u64 {
     let mut mask = 0;
     for (index, group) in groups.iter().enumerate() {
         if group.reads.messages {
-            mask |= 1 << index.min(BITS - 1);
+            mask |= 1 << index.min(GROUP_BITS - 1);
         }
     }
     mask
@@ -134,10 +139,10 @@ pub fn asking_of_messages(groups: &[Group]) -> u64 {
 
 /// Returns the step invariants about computed values, with their read sets. Those about a single
 /// register are left out.
-pub fn followed(program: &Program) -> Vec<(ClaimId, Reads)> {
-    let claims = program.numbered_claims();
+pub fn computed_step_invariants(program: &Program) -> Vec<(ClaimId, ReadSet)> {
+    let claims = program.claims_with_ids();
     claims
-        .filter(|(_, claim)| claim.is_followed())
-        .map(|(id, claim)| (id, Reads::of(claim, program)))
+        .filter(|(_, claim)| claim.watches_computed_value())
+        .map(|(id, claim)| (id, ReadSet::from_claim(claim, program)))
         .collect()
 }

@@ -54,24 +54,28 @@ pub struct SearchResult {
 
 impl SearchResult {
     /// Converts a finding, leaving out its runs.
-    pub fn of(finding: &Finding, program: &Program) -> SearchResult {
+    pub fn from_finding(finding: &Finding, program: &Program) -> SearchResult {
         let name = |claim: &ClaimId| program.claims[*claim].name.clone();
         SearchResult {
             states: finding.states,
             transitions: finding.transitions,
             depth: finding.depth,
             complete: finding.complete,
-            counted: finding.counted,
+            counted: finding.unit,
             unbounded: finding.unbounded.clone(),
             undecided: finding.undecided.iter().map(name).collect(),
             largest: finding
                 .growth
                 .as_ref()
-                .map_or_else(Vec::new, |growth| largest(program, growth)),
+                .map_or_else(Vec::new, |growth| describe_largest_growth(program, growth)),
             goals: finding.goals.keys().map(name).collect(),
             outcomes: finding.outcomes.clone(),
-            broken: match finding.broken.as_ref().map(|broken| &broken.violation) {
-                Some(Violation::Claim(claim)) => description(program, *claim),
+            broken: match finding
+                .counterexample
+                .as_ref()
+                .map(|broken| &broken.violation)
+            {
+                Some(Violation::Claim(claim)) => describe_violated_claim(program, *claim),
                 Some(Violation::Error(error)) => error.message.clone(),
                 None => String::new(),
             },
@@ -80,14 +84,14 @@ impl SearchResult {
     }
 
     /// Returns the violated claim. `None` if there is none, or if the violation is a runtime error.
-    pub fn broken_claim(&self, program: &Program) -> Option<ClaimId> {
-        let mut claims = program.numbered_claims().map(|(claim, _)| claim);
-        claims.find(|claim| description(program, *claim) == self.broken)
+    pub fn violated_claim(&self, program: &Program) -> Option<ClaimId> {
+        let mut claims = program.claims_with_ids().map(|(claim, _)| claim);
+        claims.find(|claim| describe_violated_claim(program, *claim) == self.broken)
     }
 }
 
 /// Returns the registers and messages with the most distinct values, each as count and label.
-fn largest(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
+fn describe_largest_growth(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
     let register = |((role, register), values): (&(usize, usize), &usize)| {
         let role = &program.roles[*role];
         let name = &role.registers[*register].name;
@@ -105,7 +109,7 @@ fn largest(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
 
 /// Describes a violated claim for results and messages: by its name or, for a step invariant, by
 /// what happened: `` `highest` of an acceptor decreases ``.
-pub fn description(program: &Program, claim: ClaimId) -> String {
+pub fn describe_violated_claim(program: &Program, claim: ClaimId) -> String {
     let claim = &program.claims[claim];
     let ClaimKind::Never(never) = claim.kind else {
         return claim.name.clone();
@@ -118,5 +122,5 @@ pub fn description(program: &Program, claim: ClaimId) -> String {
         }
         None => format!("`{}`", claim.name),
     };
-    format!("{subject} {}", never.word())
+    format!("{subject} {}", never.keyword())
 }

@@ -6,63 +6,63 @@ use std::iter::successors;
 
 /// The layout of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Layout {
+pub struct RowLayout {
     /// The number of words for local states.
-    pub locals: usize,
+    pub local_words: usize,
     /// The total number of words.
     pub width: usize,
 }
 
-impl Layout {
+impl RowLayout {
     /// Creates a layout for this many actors, with room for at least this many messages.
-    pub fn new(n_actors: usize, n_messages: usize) -> Layout {
+    pub fn new(n_actors: usize, n_messages: usize) -> RowLayout {
         let locals = n_actors.div_ceil(4);
-        Layout {
-            locals,
+        RowLayout {
+            local_words: locals,
             width: locals + n_messages.div_ceil(64).max(1),
         }
     }
 
     /// Returns how many messages a row has room for.
-    pub fn messages(self) -> usize {
-        (self.width - self.locals) * 64
+    pub fn message_capacity(self) -> usize {
+        (self.width - self.local_words) * 64
     }
 
     /// Returns the number of an actor's local state.
     #[inline]
-    pub fn local(self, row: &[u64], actor: usize) -> u16 {
+    pub fn local_state(self, row: &[u64], actor: usize) -> u16 {
         (row[actor / 4] >> (actor % 4 * 16) & 0xFFFF) as u16
     }
 
     /// Sets the number of an actor's local state.
     #[inline]
-    pub fn set_local(self, row: &mut [u64], actor: usize, local: u16) {
+    pub fn set_local_state(self, row: &mut [u64], actor: usize, local: u16) {
         let shift = actor % 4 * 16;
         row[actor / 4] = row[actor / 4] & !(0xFFFF << shift) | u64::from(local) << shift;
     }
 
     /// Whether a message is in flight.
     #[inline]
-    pub fn has(self, row: &[u64], message: u32) -> bool {
-        row[self.locals + message as usize / 64] >> (message % 64) & 1 == 1
+    pub fn has_message(self, row: &[u64], message: u32) -> bool {
+        row[self.local_words + message as usize / 64] >> (message % 64) & 1 == 1
     }
 
     /// Adds a message to those in flight.
     #[inline]
-    pub fn add(self, row: &mut [u64], message: u32) {
-        row[self.locals + message as usize / 64] |= 1 << (message % 64);
+    pub fn add_message(self, row: &mut [u64], message: u32) {
+        row[self.local_words + message as usize / 64] |= 1 << (message % 64);
     }
 
     /// Removes a message from those in flight.
     #[inline]
-    pub fn remove(self, row: &mut [u64], message: u32) {
-        row[self.locals + message as usize / 64] &= !(1 << (message % 64));
+    pub fn remove_message(self, row: &mut [u64], message: u32) {
+        row[self.local_words + message as usize / 64] &= !(1 << (message % 64));
     }
 
     /// Iterates over the messages in flight, in the order of their numbers.
-    pub fn flying(self, row: &[u64]) -> impl Iterator<Item = u32> {
+    pub fn messages_in_flight(self, row: &[u64]) -> impl Iterator<Item = u32> {
         (0..)
-            .zip(&row[self.locals..])
+            .zip(&row[self.local_words..])
             .flat_map(|(word_index, word)| {
                 let rests = successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)))
                     .take_while(|rest| *rest != 0);
@@ -73,8 +73,13 @@ impl Layout {
     /// Calls `visit` with each message in flight that is also in a bit set, in the order of their
     /// numbers. `mask_word` returns one word of that set.
     #[inline]
-    pub fn each(self, row: &[u64], mask_word: impl Fn(usize) -> u64, mut visit: impl FnMut(u32)) {
-        for (word_index, word) in row[self.locals..].iter().enumerate() {
+    pub fn for_each_message_in(
+        self,
+        row: &[u64],
+        mask_word: impl Fn(usize) -> u64,
+        mut visit: impl FnMut(u32),
+    ) {
+        for (word_index, word) in row[self.local_words..].iter().enumerate() {
             let mut rest = *word & mask_word(word_index);
             while rest != 0 {
                 visit(word_index as u32 * 64 + rest.trailing_zeros());

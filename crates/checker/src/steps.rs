@@ -10,15 +10,15 @@
 //! them.
 
 use crate::finding::Violation;
-use crate::properties::{KEYED_MAX, SLOTS, Views, seen, slot};
-use crate::reads::{Reads, followed};
-use crate::row::Layout;
-use crate::transitions::Transitions;
-use protocol::evaluate::Computed;
+use crate::properties::{CACHE_SLOTS, KEY_ACTORS_MAX, Projections, cache_slot, observe_row};
+use crate::reads::{ReadSet, computed_step_invariants};
+use crate::row::RowLayout;
+use crate::transitions::TransitionTable;
+use protocol::evaluate::EvalResult;
 use protocol::program::ClaimId;
 use protocol::value::Value;
 use rustc_hash::FxHashMap;
-use simulation::claims::{keeps, values};
+use simulation::claims::{evaluate_per_binding, is_change_allowed};
 
 /// Marks an empty slot. No key has this value, because projections are numbered below 65,535.
 const EMPTY: u128 = u128::MAX;
@@ -26,133 +26,161 @@ const EMPTY: u128 = u128::MAX;
 const BYTES_MAX: usize = 1 << 24;
 
 /// Checks steps against all step invariants about computed values.
-pub struct Steps {
-    all: Vec<WatchedValue>,
+pub struct StepInvariantChecker {
+    invariants: Vec<CachedStepInvariant>,
 }
 
 /// One step invariant, with the cache of its values.
-struct WatchedValue {
+struct CachedStepInvariant {
     claim: ClaimId,
-    reads: Reads,
+    reads: ReadSet,
     /// The actors that the value depends on, and their roles.
     actors: Vec<(usize, usize)>,
     /// For each role, the projections of its local states.
-    views: Vec<Views>,
+    projections: Vec<Projections>,
     /// A direct-mapped cache from combinations of projections to indices into `values`.
     slots: Vec<(u128, u32)>,
-    numbers: FxHashMap<Held, u32>,
-    found: Vec<Held>,
+    value_numbers: FxHashMap<BindingValues, u32>,
+    values: Vec<BindingValues>,
     /// The approximate size of these values in bytes.
     bytes: usize,
 }
 
 /// The value for each binding of a step invariant's quantified variables, or the runtime error.
-type Held = Computed<Vec<Value>>;
+type BindingValues = EvalResult<Vec<Value>>;
 
-impl Steps {
+impl StepInvariantChecker {
     /// Creates a checker with empty caches.
-    pub fn new(table: &Transitions<'_>) -> Steps {
+    pub fn new(table: &TransitionTable<'_>) -> StepInvariantChecker {
         let program = table.program();
         let mut invariants = Vec::new();
-        for (claim, reads) in followed(program) {
-            let actors = table.actors_read(&reads);
-            invariants.push(WatchedValue {
+        for (claim, reads) in computed_step_invariants(program) {
+            let actors = table.actors_in_read_set(&reads);
+            invariants.push(CachedStepInvariant {
                 claim,
-                slots: vec![(EMPTY, 0); if actors.len() <= KEYED_MAX { SLOTS } else { 0 }],
+                slots: vec![
+                    (EMPTY, 0);
+                    if actors.len() <= KEY_ACTORS_MAX {
+                        CACHE_SLOTS
+                    } else {
+                        0
+                    }
+                ],
                 actors,
-                views: program.roles.iter().map(|_| Views::default()).collect(),
+                projections: program
+                    .roles
+                    .iter()
+                    .map(|_| Projections::default())
+                    .collect(),
                 reads,
-                numbers: FxHashMap::default(),
-                found: Vec::new(),
+                value_numbers: FxHashMap::default(),
+                values: Vec::new(),
                 bytes: 0,
             });
         }
-        Steps { all: invariants }
+        StepInvariantChecker { invariants }
     }
 
     /// Checks an initial state, in which evaluating a value may already cause a runtime error.
-    pub fn at_start(
+    pub fn check_initial_state(
         &mut self,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
     ) -> Option<Violation> {
-        self.broken(table, layout, row, row)
+        self.check_step(table, layout, row, row)
     }
 
     /// Returns the first violation by a step from one state to another.
-    pub fn broken(
+    pub fn check_step(
         &mut self,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         before: &[u64],
         after: &[u64],
     ) -> Option<Violation> {
-        self.all.iter_mut().find_map(|invariant| {
+        self.invariants.iter_mut().find_map(|invariant| {
             // Clearing between the two lookups would invalidate the first index.
             if invariant.bytes > BYTES_MAX {
-                invariant.forget();
+                invariant.clear_cache();
             }
 
-            let before = invariant.held(table, layout, before);
-            let after = invariant.held(table, layout, after);
-            invariant.judge(table, before, after)
+            let before = invariant.cached_values_index(table, layout, before);
+            let after = invariant.cached_values_index(table, layout, after);
+            invariant.check_change(table, before, after)
         })
     }
 }
 
-impl WatchedValue {
-    fn forget(&mut self) {
+impl CachedStepInvariant {
+    fn clear_cache(&mut self) {
         self.slots.fill((EMPTY, 0));
-        self.numbers.clear();
-        self.found.clear();
+        self.value_numbers.clear();
+        self.values.clear();
         self.bytes = 0;
     }
 
     /// Returns the index of the invariant's values in a state, from the cache if possible.
-    fn held(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
+    fn cached_values_index(
+        &mut self,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
+        row: &[u64],
+    ) -> u32 {
         if self.slots.is_empty() {
-            return self.evaluate(table, layout, row);
+            return self.evaluate_and_intern(table, layout, row);
         }
 
         let mut key = 0;
         for (actor, role) in &self.actors {
-            let local = layout.local(row, *actor);
-            let projection = self.views[*role].view(&self.reads, *role, local, table);
+            let local = layout.local_state(row, *actor);
+            let projection =
+                self.projections[*role].projection_id(&self.reads, *role, local, table);
             key = key << 16 | u128::from((projection - 1) as u16);
         }
 
-        let slot = slot(key);
+        let slot = cache_slot(key);
         if self.slots[slot].0 != key {
-            self.slots[slot] = (key, self.evaluate(table, layout, row));
+            self.slots[slot] = (key, self.evaluate_and_intern(table, layout, row));
         }
         self.slots[slot].1
     }
 
     /// Evaluates the invariant in a state, interns its values, and returns their index.
-    fn evaluate(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
-        let seen = seen(0, table, layout, row);
+    fn evaluate_and_intern(
+        &mut self,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
+        row: &[u64],
+    ) -> u32 {
+        let seen = observe_row(0, table, layout, row);
         let claim = &table.program().claims[self.claim];
-        let bindings = values(table.rules, &claim.condition, &seen);
-        let computed: Held = bindings.into_iter().map(|(_, value)| value).collect();
+        let bindings = evaluate_per_binding(table.rules, &claim.condition, &seen);
+        let computed: BindingValues = bindings.into_iter().map(|(_, value)| value).collect();
 
-        let next = u32::try_from(self.found.len()).expect("they are forgotten before");
-        let number = *self.numbers.entry(computed.clone()).or_insert(next);
+        let next = u32::try_from(self.values.len()).expect("they are forgotten before");
+        let number = *self.value_numbers.entry(computed.clone()).or_insert(next);
         if number == next {
-            let values: usize = computed.iter().flatten().map(Value::bytes).sum();
-            self.bytes += 2 * (size_of::<Held>() + values);
-            self.found.push(computed);
+            let values: usize = computed.iter().flatten().map(Value::size_in_bytes).sum();
+            self.bytes += 2 * (size_of::<BindingValues>() + values);
+            self.values.push(computed);
         }
         number
     }
 
-    fn judge(&self, table: &Transitions<'_>, before: u32, after: u32) -> Option<Violation> {
-        let [before, after] = [before, after].map(|number| &self.found[number as usize]);
+    fn check_change(
+        &self,
+        table: &TransitionTable<'_>,
+        before: u32,
+        after: u32,
+    ) -> Option<Violation> {
+        let [before, after] = [before, after].map(|number| &self.values[number as usize]);
         match (before, after) {
             (Ok(before), Ok(after)) => {
-                let never = table.program().claims[self.claim].never()?;
+                let never = table.program().claims[self.claim].forbidden_change()?;
                 let mut pairs = before.iter().zip(after);
-                let is_broken = pairs.any(|(before, after)| !keeps(never, before, after));
+                let is_broken =
+                    pairs.any(|(before, after)| !is_change_allowed(never, before, after));
                 is_broken.then_some(Violation::Claim(self.claim))
             }
             (Err(error), _) | (_, Err(error)) => Some(Violation::Error(error.clone())),

@@ -7,13 +7,13 @@
 //! there are too many orders to try, some of these states stay separate, which costs memory and
 //! nothing else.
 
-use crate::interchangeable::{BLOCK_MAX, Blocks, permuted, permuted_message};
-use crate::row::Layout;
-use crate::transitions::{Miss, Transitions};
+use crate::interchangeable::{CLASS_SIZE_MAX, SymmetryClasses, permute_message, permute_value};
+use crate::row::RowLayout;
+use crate::transitions::{CacheMiss, TransitionTable};
 use protocol::value::ActorId;
 
 /// The maximum number of orders that are tried for actors with the same key.
-const TRIED_MAX: usize = 24;
+const TIE_ORDERS_MAX: usize = 24;
 /// Marks an image that has not been computed yet.
 const UNKNOWN: u32 = u32::MAX;
 /// Marks an image that cannot be interned, because its role has too many local states.
@@ -21,9 +21,9 @@ const NO_ROOM: u32 = u32::MAX - 1;
 
 /// All permutations of the interchangeable actors of a cast.
 pub struct Symmetry {
-    blocks: Blocks,
+    classes: SymmetryClasses,
     /// For each class, the orders to try, by the pattern of ties.
-    arrangements: Vec<Vec<Vec<Vec<u8>>>>,
+    tie_orders: Vec<Vec<Vec<Vec<u8>>>>,
     permutations: Vec<Permutation>,
     bytes: usize,
 }
@@ -31,35 +31,35 @@ pub struct Symmetry {
 /// A permutation: the new position of each actor, and the cached images of local states and
 /// messages.
 struct Permutation {
-    who: Vec<u8>,
-    locals: Vec<Vec<u32>>,
-    messages: Vec<u32>,
+    mapping: Vec<u8>,
+    local_images: Vec<Vec<u32>>,
+    message_images: Vec<u32>,
 }
 
 /// Reusable buffers for sorting the actors of a row.
 #[derive(Default)]
-pub struct Scratch {
+pub struct SortBuffers {
     keys: Vec<(u64, u64)>,
-    orders: Vec<usize>,
+    candidates: Vec<usize>,
     best: Vec<u64>,
     next: Vec<u64>,
 }
 
 impl Symmetry {
     /// Enumerates all permutations. The first is the identity.
-    pub fn new(table: &Transitions<'_>) -> Symmetry {
+    pub fn new(table: &TransitionTable<'_>) -> Symmetry {
         let n_roles = table.program().roles.len();
-        let n_actors = u8::try_from(table.actors()).expect("a cast has fewer actors");
+        let n_actors = u8::try_from(table.n_actors()).expect("a cast has fewer actors");
 
         // The index of a permutation is a mixed-radix number with one digit per class: the
         // lexicographic rank of that class's order. `find_candidates` relies on this.
         let mut mappings: Vec<Vec<u8>> = vec![(0..n_actors).collect()];
-        for actors in &table.blocks.blocks {
+        for actors in &table.symmetry_classes.classes {
             let block: Vec<u8> = actors.iter().map(|actor| *actor as u8).collect();
 
             let mut next = Vec::new();
             for mapping in mappings {
-                for order in orders(&block) {
+                for order in all_permutations(&block) {
                     let mut mapping = mapping.clone();
                     for (actor, target) in actors.iter().zip(order) {
                         mapping[*actor] = target;
@@ -71,21 +71,23 @@ impl Symmetry {
         }
 
         let permutation = |mapping| Permutation {
-            who: mapping,
-            locals: vec![Vec::new(); n_roles],
-            messages: Vec::new(),
+            mapping,
+            local_images: vec![Vec::new(); n_roles],
+            message_images: Vec::new(),
         };
-        let classes = table.blocks.blocks.iter();
+        let classes = table.symmetry_classes.classes.iter();
         Symmetry {
-            arrangements: classes.map(|class| arrangements(class.len())).collect(),
-            blocks: table.blocks.clone(),
+            tie_orders: classes
+                .map(|class| orders_by_tie_mask(class.len()))
+                .collect(),
+            classes: table.symmetry_classes.clone(),
             permutations: mappings.into_iter().map(permutation).collect(),
             bytes: 0,
         }
     }
 
     /// Returns the approximate size of the cached images.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         self.bytes
     }
 
@@ -93,31 +95,31 @@ impl Symmetry {
     pub fn permutations(&self) -> impl Iterator<Item = &[u8]> {
         self.permutations
             .iter()
-            .map(|permutation| permutation.who.as_slice())
+            .map(|permutation| permutation.mapping.as_slice())
     }
 
     /// Returns the permutation with this index, as the new position of every actor.
-    pub fn who(&self, index: usize) -> &[u8] {
-        &self.permutations[index].who
+    pub fn permutation(&self, index: usize) -> &[u8] {
+        &self.permutations[index].mapping
     }
 
     /// Sorts interchangeable actors, so that a row represents all states that differ from it only
     /// in names. Returns the index of the permutation that does it.
     #[inline]
-    pub fn order(
+    pub fn sort_actors(
         &self,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &mut [u64],
-        scratch: &mut Scratch,
-    ) -> Result<usize, Miss> {
+        scratch: &mut SortBuffers,
+    ) -> Result<usize, CacheMiss> {
         if self.permutations.len() <= 1 {
             return Ok(0);
         }
 
-        self.candidates(table, layout, row, scratch);
-        let Scratch {
-            orders: candidates,
+        self.find_candidates(table, layout, row, scratch);
+        let SortBuffers {
+            candidates,
             best,
             next,
             ..
@@ -130,7 +132,8 @@ impl Symmetry {
         best.clear();
         let mut chosen = 0;
         for index in candidates.iter().copied() {
-            let is_interned = self.permutations[index].apply(index, table, layout, row, next)?;
+            let is_interned =
+                self.permutations[index].permute_row(index, table, layout, row, next)?;
             if is_interned && (best.is_empty() || next < best) {
                 std::mem::swap(best, next);
                 chosen = index;
@@ -146,32 +149,32 @@ impl Symmetry {
 
     /// Writes the indices of the permutations that sort the actors of each class by their keys into
     /// `scratch.candidates`.
-    fn candidates(
+    fn find_candidates(
         &self,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
-        scratch: &mut Scratch,
+        scratch: &mut SortBuffers,
     ) {
         let keys = &mut scratch.keys;
-        let indices = &mut scratch.orders;
+        let indices = &mut scratch.candidates;
         indices.clear();
         indices.push(0);
 
-        for (class, tie_orders) in self.blocks.blocks.iter().zip(&self.arrangements) {
+        for (class, tie_orders) in self.classes.classes.iter().zip(&self.tie_orders) {
             keys.clear();
             for actor in class {
-                let local = layout.local(row, *actor);
-                keys.push((table.local_shape(table.role(*actor), local), 0));
+                let local = layout.local_state(row, *actor);
+                keys.push((table.symmetric_local_hash(table.role(*actor), local), 0));
             }
 
             // Messages take longer to compare, so they only decide between equal local states.
-            let (mut positions, mut ties) = sorted(keys);
+            let (mut positions, mut ties) = sort_keys(keys);
             if ties != 0 {
                 for (actor, key) in class.iter().zip(&mut *keys) {
-                    key.1 = shape_of_messages(table, layout, row, *actor);
+                    key.1 = hash_actor_messages(table, layout, row, *actor);
                 }
-                (positions, ties) = sorted(keys);
+                (positions, ties) = sort_keys(keys);
             }
 
             // Every order of the earlier classes combines with every order of this one.
@@ -179,16 +182,17 @@ impl Symmetry {
             let n_orders: usize = (1..=count).product();
             let before = indices.len();
             let mut tied = tie_orders[ties].as_slice();
-            if before * tied.len() > TRIED_MAX {
+            if before * tied.len() > TIE_ORDERS_MAX {
                 tied = &tied[..1];
             }
 
             for order in &tied[1..] {
-                let rank = rank(|position| positions[usize::from(order[position])], count);
+                let rank =
+                    permutation_rank(|position| positions[usize::from(order[position])], count);
                 (0..before).for_each(|index| indices.push(indices[index] * n_orders + rank));
             }
 
-            let rank = rank(|position| positions[position], count);
+            let rank = permutation_rank(|position| positions[position], count);
             for index in &mut indices[..before] {
                 *index = *index * n_orders + rank;
             }
@@ -196,39 +200,39 @@ impl Symmetry {
     }
 
     /// Computes the missing image of a local state or a message.
-    pub fn fill(&mut self, miss: Miss, table: &mut Transitions<'_>) {
+    pub fn resolve_miss(&mut self, miss: CacheMiss, table: &mut TransitionTable<'_>) {
         match miss {
-            Miss::Image(index, role, local) => {
+            CacheMiss::LocalImage(index, role, local) => {
                 let permutation = &mut self.permutations[index];
-                let mapping = &permutation.who;
-                let mut state = table.locals(role)[usize::from(local)].clone();
+                let mapping = &permutation.mapping;
+                let mut state = table.local_states(role)[usize::from(local)].clone();
 
                 for value in &mut state.registers {
-                    *value = permuted(value, mapping);
+                    *value = permute_value(value, mapping);
                 }
-                for (from, message) in &mut state.waits {
+                for (from, message) in &mut state.inbox {
                     *from = ActorId(mapping[usize::from(from.0)]);
-                    *message = permuted_message(message, mapping);
+                    *message = permute_message(message, mapping);
                 }
 
-                let image = table.local(role, &state);
-                let images = &mut permutation.locals[role];
-                self.bytes += grow(images, usize::from(local));
+                let image = table.intern_local_state(role, &state);
+                let images = &mut permutation.local_images[role];
+                self.bytes += reserve_image(images, usize::from(local));
                 images[usize::from(local)] = image.map_or(NO_ROOM, u32::from);
             }
 
-            Miss::MessageImage(index, message) => {
+            CacheMiss::MessageImage(index, message) => {
                 let permutation = &mut self.permutations[index];
-                let mapping = &permutation.who;
+                let mapping = &permutation.mapping;
                 let mut image = table.message(message).clone();
                 for actor in [&mut image.from, &mut image.to] {
                     *actor = ActorId(mapping[usize::from(actor.0)]);
                 }
-                image.message = permuted_message(&image.message, mapping);
+                image.message = permute_message(&image.message, mapping);
 
-                let image = table.message_number(image);
-                let images = &mut permutation.messages;
-                self.bytes += grow(images, message as usize);
+                let image = table.intern_message(image);
+                let images = &mut permutation.message_images;
+                self.bytes += reserve_image(images, message as usize);
                 images[message as usize] = image;
             }
 
@@ -238,7 +242,7 @@ impl Symmetry {
 }
 
 /// Extends `images` to include `index`, and returns how many more bytes that takes.
-fn grow(images: &mut Vec<u32>, index: usize) -> usize {
+fn reserve_image(images: &mut Vec<u32>, index: usize) -> usize {
     let before = images.len();
     images.resize(before.max(index + 1), UNKNOWN);
     (images.len() - before) * size_of::<u32>()
@@ -247,49 +251,55 @@ fn grow(images: &mut Vec<u32>, index: usize) -> usize {
 impl Permutation {
     /// Writes the image of `row` into `out`. Returns `false` if a local state cannot be interned.
     #[inline]
-    fn apply(
+    fn permute_row(
         &self,
         permutation_index: usize,
-        table: &Transitions<'_>,
-        layout: Layout,
+        table: &TransitionTable<'_>,
+        layout: RowLayout,
         row: &[u64],
         out: &mut Vec<u64>,
-    ) -> Result<bool, Miss> {
+    ) -> Result<bool, CacheMiss> {
         out.clear();
         out.resize(row.len(), 0);
 
-        for actor in 0..self.who.len() {
+        for actor in 0..self.mapping.len() {
             let role = table.role(actor);
-            let local = layout.local(row, actor);
-            let cached = self.locals[role].get(usize::from(local));
+            let local = layout.local_state(row, actor);
+            let cached = self.local_images[role].get(usize::from(local));
             match cached.copied().unwrap_or(UNKNOWN) {
-                UNKNOWN => return Err(Miss::Image(permutation_index, role, local)),
+                UNKNOWN => return Err(CacheMiss::LocalImage(permutation_index, role, local)),
                 NO_ROOM => return Ok(false),
-                image => layout.set_local(out, usize::from(self.who[actor]), image as u16),
+                image => {
+                    layout.set_local_state(out, usize::from(self.mapping[actor]), image as u16)
+                }
             }
         }
         if table.counts_clicks {
-            layout.set_local(out, self.who.len(), layout.local(row, self.who.len()));
+            layout.set_local_state(
+                out,
+                self.mapping.len(),
+                layout.local_state(row, self.mapping.len()),
+            );
         }
 
-        for (word_index, word) in row[layout.locals..].iter().enumerate() {
+        for (word_index, word) in row[layout.local_words..].iter().enumerate() {
             let mut rest = *word;
             while rest != 0 {
                 let message = word_index as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
 
                 let image = self
-                    .messages
+                    .message_images
                     .get(message as usize)
                     .copied()
                     .unwrap_or(UNKNOWN);
                 if image == UNKNOWN {
-                    return Err(Miss::MessageImage(permutation_index, message));
+                    return Err(CacheMiss::MessageImage(permutation_index, message));
                 }
-                if image as usize >= layout.messages() {
-                    return Err(Miss::Wide);
+                if image as usize >= layout.message_capacity() {
+                    return Err(CacheMiss::RowTooNarrow);
                 }
-                layout.add(out, image);
+                layout.add_message(out, image);
             }
         }
         Ok(true)
@@ -297,14 +307,19 @@ impl Permutation {
 }
 
 /// Hashes the messages to or from an actor, regardless of their order.
-fn shape_of_messages(table: &Transitions<'_>, layout: Layout, row: &[u64], actor: usize) -> u64 {
+fn hash_actor_messages(
+    table: &TransitionTable<'_>,
+    layout: RowLayout,
+    row: &[u64],
+    actor: usize,
+) -> u64 {
     let mut sum = 0u64;
-    layout.each(
+    layout.for_each_message_in(
         row,
-        |word| table.messages_of(actor, word),
+        |word| table.actor_message_mask(actor, word),
         |message| {
             let is_to = u64::from(table.receiver(message) == actor);
-            let hash = table.message_shape(message) ^ is_to;
+            let hash = table.symmetric_message_hash(message) ^ is_to;
             // Mix before adding, or flipping the low bits of two hashes could cancel out. The
             // multiplier is 2⁶⁴ divided by the golden ratio.
             sum = sum.wrapping_add((hash ^ hash >> 29).wrapping_mul(0x9E37_79B9_7F4A_7C15));
@@ -316,8 +331,8 @@ fn shape_of_messages(table: &Transitions<'_>, layout: Layout, row: &[u64], actor
 /// Returns the indices of a few keys in sorted order, by insertion sort. Also returns a mask of
 /// ties: bit `i` is set if the sorted keys `i` and `i + 1` are equal.
 #[inline]
-fn sorted(keys: &[(u64, u64)]) -> ([u8; BLOCK_MAX], usize) {
-    let mut order = [0u8; BLOCK_MAX];
+fn sort_keys(keys: &[(u64, u64)]) -> ([u8; CLASS_SIZE_MAX], usize) {
+    let mut order = [0u8; CLASS_SIZE_MAX];
 
     for index in 0..keys.len() {
         let mut position = index;
@@ -338,8 +353,8 @@ fn sorted(keys: &[(u64, u64)]) -> ([u8; BLOCK_MAX], usize) {
 /// Returns the lexicographic rank of the permutation of `n` actors that moves the actor at
 /// `order(position)` to `position`.
 #[inline]
-fn rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
-    let mut positions = [0u8; BLOCK_MAX];
+fn permutation_rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
+    let mut positions = [0u8; CLASS_SIZE_MAX];
     (0..n).for_each(|position| positions[usize::from(order(position))] = position as u8);
 
     // The Lehmer code of the permutation, read as a number in the factorial number system.
@@ -354,8 +369,8 @@ fn rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
 
 /// Returns, for each mask of ties among `n` sorted keys (see [`sort_keys`]), the orders that leave
 /// the keys sorted. Only the identity if there would be too many.
-fn arrangements(n: usize) -> Vec<Vec<Vec<u8>>> {
-    let all_orders = orders(&(0..n as u8).collect::<Vec<u8>>());
+fn orders_by_tie_mask(n: usize) -> Vec<Vec<Vec<u8>>> {
+    let all_orders = all_permutations(&(0..n as u8).collect::<Vec<u8>>());
     let mut by_mask = Vec::new();
     for ties in 0..1 << n.saturating_sub(1) {
         // Positions with equal keys belong to one group.
@@ -369,7 +384,7 @@ fn arrangements(n: usize) -> Vec<Vec<Vec<u8>>> {
         };
 
         let mut valid: Vec<Vec<u8>> = all_orders.iter().filter(stays_sorted).cloned().collect();
-        if valid.len() > TRIED_MAX {
+        if valid.len() > TIE_ORDERS_MAX {
             valid.truncate(1);
         }
         by_mask.push(valid);
@@ -378,7 +393,7 @@ fn arrangements(n: usize) -> Vec<Vec<Vec<u8>>> {
 }
 
 /// Returns all permutations of some items, in lexicographic order.
-fn orders<T: Copy>(items: &[T]) -> Vec<Vec<T>> {
+fn all_permutations<T: Copy>(items: &[T]) -> Vec<Vec<T>> {
     if items.len() <= 1 {
         return vec![items.to_vec()];
     }
@@ -388,7 +403,7 @@ fn orders<T: Copy>(items: &[T]) -> Vec<Vec<T>> {
         let mut rest = items.to_vec();
         rest.remove(index);
 
-        for mut order in orders(&rest) {
+        for mut order in all_permutations(&rest) {
             order.insert(0, *first);
             permutations.push(order);
         }
@@ -398,12 +413,12 @@ fn orders<T: Copy>(items: &[T]) -> Vec<Vec<T>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{arrangements, orders, rank, sorted};
+    use super::{all_permutations, orders_by_tie_mask, permutation_rank, sort_keys};
 
     #[test]
     fn permutations_are_numbered_as_they_are_listed() {
         for n in 1..=5 {
-            let all = orders(&(0..n as u8).collect::<Vec<u8>>());
+            let all = all_permutations(&(0..n as u8).collect::<Vec<u8>>());
             for (index, mapping) in all.iter().enumerate() {
                 let source_of = |position: usize| {
                     mapping
@@ -411,7 +426,7 @@ mod tests {
                         .position(|target| usize::from(*target) == position)
                 };
                 assert_eq!(
-                    rank(
+                    permutation_rank(
                         |position| source_of(position).expect("somebody is there") as u8,
                         n
                     ),
@@ -423,13 +438,13 @@ mod tests {
 
     #[test]
     fn ties_are_tried_in_every_order_that_leaves_keys_sorted() {
-        let all = arrangements(3);
+        let all = orders_by_tie_mask(3);
         assert_eq!(all[0b00], [[0, 1, 2]]);
         assert_eq!(all[0b01], [[0, 1, 2], [1, 0, 2]]);
         assert_eq!(all[0b10], [[0, 1, 2], [0, 2, 1]]);
         assert_eq!(all[0b11].len(), 6);
         assert_eq!(
-            sorted(&[(5, 0), (3, 1), (3, 1)]),
+            sort_keys(&[(5, 0), (3, 1), (3, 1)]),
             ([1, 2, 0, 0, 0, 0], 0b01)
         );
     }

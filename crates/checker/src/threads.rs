@@ -25,7 +25,7 @@ mod in_turns {
     }
 
     /// The result of a job that has already run.
-    pub struct Finished<T>(T);
+    pub struct JoinHandle<T>(T);
 
     impl<T> Finished<T> {
         pub fn join(self) -> Result<T, Infallible> {

@@ -11,19 +11,21 @@
 //! A counterexample consists of a seed and some clicks. It is minimized by removing clicks and
 //! moving them earlier, as long as the claim is still violated.
 
-use crate::compiled::{Compiled, View, Word, word};
+use crate::compiled::{CompiledExpr, Word, WordState, encode_word};
 use crate::finding::{Counterexample, Finding, Unit, Violation};
-use crate::question::{Bounds, OnProgress, Question};
+use crate::question::{OnProgress, ResourceLimits, SearchSpec};
 use crate::threads;
 use protocol::claim::ClaimKind;
-use protocol::evaluate::Computed;
+use protocol::evaluate::EvalResult;
 use protocol::program::{Claim, ClaimId};
 use protocol::value::ActorId;
-use simulation::chance::Stream;
+use simulation::chance::SeededRng;
 use simulation::claims;
 use simulation::fault::Fault;
 use simulation::settle::Drive;
-use simulation::timeline::{Act, Click, EVENTS_MAX, Event, Stage, Timeline, Until, play};
+use simulation::timeline::{
+    Click, ClickAction, EVENTS_MAX, Event, RunConfig, Timeline, Until, play_run,
+};
 use simulation::timing::Timing;
 use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
@@ -31,34 +33,34 @@ use std::collections::BTreeSet;
 /// The length of a run, in milliseconds.
 const RUN_MS: u32 = 60_000;
 /// The number of events after which a run stops, well before the simulator would report an error.
-const RUN_EVENTS: usize = EVENTS_MAX / 2;
+const RUN_EVENTS_MAX: usize = EVENTS_MAX / 2;
 /// The longest pause between two random actions or faults, in milliseconds.
-const PAUSE_MS: u32 = 1_500;
+const PAUSE_MS_MAX: u32 = 1_500;
 /// Out of this many rolls, one each is a crash (0), a restart (1), a loss (2), an isolation or
 /// partition (3), and the end of one (4). The others are actions.
-const RARE: u32 = 12;
+const FAULT_ODDS: u32 = 12;
 /// The maximum number of runs between two progress reports.
-const ROUND: u32 = 256;
+const PROGRESS_INTERVAL: u32 = 256;
 /// How much later a violation may occur once a click is removed, because other messages then get
 /// other latencies.
-const LATER_MS: u32 = 10_000;
+const REPLAY_SLACK_MS: u32 = 10_000;
 /// How many shorter pauses are tried before each click of a counterexample.
-const PAUSES: u32 = 64;
+const PAUSE_CANDIDATES: u32 = 64;
 
 /// Plays `runs` timed runs, or fewer if one finds a violation.
 pub fn search(
-    spec: &Question<'_>,
+    spec: &SearchSpec<'_>,
     seed: u32,
     runs: u32,
-    limits: Bounds,
+    limits: ResourceLimits,
     progress: &mut OnProgress<'_>,
 ) -> Finding {
     let threads = u32::try_from(limits.threads.max(1)).expect("a machine has fewer");
-    let chunk_size = spec.states_between_news(ROUND as usize);
-    let chunk_size = u32::try_from(chunk_size).unwrap_or(ROUND);
+    let chunk_size = spec.progress_interval(PROGRESS_INTERVAL as usize);
+    let chunk_size = u32::try_from(chunk_size).unwrap_or(PROGRESS_INTERVAL);
 
     let mut finding = Finding {
-        counted: Unit::Runs,
+        unit: Unit::Runs,
         ..Finding::default()
     };
 
@@ -70,7 +72,7 @@ pub fn search(
             let mut handles = Vec::new();
             for thread in 0..threads {
                 let share = (first + thread..end).step_by(threads as usize);
-                handles.push(scope.spawn(move || many(spec, seed, share)));
+                handles.push(scope.spawn(move || play_timed_runs(spec, seed, share)));
             }
 
             handles
@@ -80,7 +82,7 @@ pub fn search(
         });
 
         for (found, failed) in found {
-            finding.add(found);
+            finding.merge(found);
             if let Some(failed) = failed
                 && failure
                     .as_ref()
@@ -97,37 +99,40 @@ pub fn search(
     }
 
     finding.complete = failure.is_none() && first == runs;
-    finding.broken = failure.map(|(_, failure)| failure);
+    finding.counterexample = failure.map(|(_, failure)| failure);
     finding
 }
 
 /// Plays one thread's share of the runs. Stops at the first counterexample, and returns it with the
 /// index of its run.
-fn many(
-    spec: &Question<'_>,
+fn play_timed_runs(
+    spec: &SearchSpec<'_>,
     seed: u32,
     run_indices: impl Iterator<Item = u32>,
 ) -> (Finding, Option<(u32, Counterexample)>) {
     let mut finding = Finding::default();
-    let checker = TimedClaims::of(spec);
+    let checker = EventChecker::new(spec);
     for run_index in run_indices {
         let mut run = TimedRun::new(&checker, seed, run_index);
-        let violation = run.play().err();
+        let violation = run.play_to_end().err();
 
         finding.states += 1;
-        finding.transitions += run.judged as u64;
-        let depth = u32::try_from(run.judged).expect("runs are short");
+        finding.transitions += run.n_checked as u64;
+        let depth = u32::try_from(run.n_checked).expect("runs are short");
         finding.depth = finding.depth.max(depth);
         for goal in &run.goals {
             finding.goals.insert(*goal, Vec::new());
         }
 
         if let Some(violation) = violation {
-            return (finding, Some((run_index, run.shortened(violation))));
+            return (
+                finding,
+                Some((run_index, run.into_minimal_counterexample(violation))),
+            );
         }
 
         if run.is_over
-            && let Some(outcome) = claims::outcome_in(spec.rules, &run.seen)
+            && let Some(outcome) = claims::world_outcome(spec.rules, &run.world)
         {
             *finding.outcomes.entry(outcome).or_default() += 1;
         }
@@ -137,14 +142,14 @@ fn many(
 
 /// A run, and how far it has been checked.
 struct TimedRun<'a> {
-    question: &'a Question<'a>,
-    asked: &'a TimedClaims<'a>,
-    chance: Stream,
+    spec: &'a SearchSpec<'a>,
+    checker: &'a EventChecker<'a>,
+    rng: SeededRng,
     timing: Timing,
     clicks: Vec<Click>,
     /// The world after the last event that was checked.
-    seen: World,
-    judged: usize,
+    world: World,
+    n_checked: usize,
     events: Vec<Event>,
     goals: BTreeSet<ClaimId>,
     /// Whether nothing more can happen.
@@ -152,17 +157,17 @@ struct TimedRun<'a> {
 }
 
 impl<'a> TimedRun<'a> {
-    fn new(checker: &'a TimedClaims<'a>, seed: u32, run_index: u32) -> TimedRun<'a> {
-        let spec = checker.question;
-        let mut rng = Stream::new([seed, run_index, 0, 4]);
+    fn new(checker: &'a EventChecker<'a>, seed: u32, run_index: u32) -> TimedRun<'a> {
+        let spec = checker.spec;
+        let mut rng = SeededRng::new([seed, run_index, 0, 4]);
         TimedRun {
-            question: spec,
-            asked: checker,
-            timing: Timing::drawn(rng.below(u32::MAX)),
-            chance: rng,
+            spec,
+            checker,
+            timing: Timing::from_seed(rng.next_below(u32::MAX)),
+            rng,
             clicks: Vec::new(),
-            seen: spec.start.clone(),
-            judged: 0,
+            world: spec.start.clone(),
+            n_checked: 0,
             events: Vec::new(),
             goals: BTreeSet::new(),
             is_over: false,
@@ -170,78 +175,79 @@ impl<'a> TimedRun<'a> {
     }
 
     /// Plays to the end, or to the first violation.
-    fn play(&mut self) -> Result<(), Violation> {
+    fn play_to_end(&mut self) -> Result<(), Violation> {
         let timing = self.timing.clone();
-        let stage = stage(self.question, &timing);
-        self.asked.state(&self.seen, &mut self.goals)?;
+        let stage = timed_run_config(self.spec, &timing);
+        self.checker.check_state(&self.world, &mut self.goals)?;
 
-        let mut timeline = Timeline::open(stage)?;
+        let mut timeline = Timeline::start(stage)?;
         let mut time_ms = 0;
         loop {
-            time_ms += 1 + self.chance.below(PAUSE_MS);
-            let played = timeline.run(stage, Until::Time(time_ms));
+            time_ms += 1 + self.rng.next_below(PAUSE_MS_MAX);
+            let played = timeline.advance(stage, Until::Time(time_ms));
             // A violation among the events before a runtime error comes first.
-            self.judge(&timeline.events)?;
+            self.check_new_events(&timeline.events)?;
             played?;
 
-            let action = self.choose(stage, &timeline)?;
+            let action = self.pick_click(stage, &timeline)?;
             self.is_over = action.is_none() && timeline.is_at_rest();
-            if self.is_over || time_ms > RUN_MS || timeline.events.len() > RUN_EVENTS {
+            if self.is_over || time_ms > RUN_MS || timeline.events.len() > RUN_EVENTS_MAX {
                 return Ok(());
             }
 
             let Some(action) = action else { continue };
-            self.clicks.push(Click {
-                at: time_ms,
-                act: action,
-            });
-            timeline.click(stage, action)?;
-            self.judge(&timeline.events)?;
+            self.clicks.push(Click { time_ms, action });
+            timeline.apply_click(stage, action)?;
+            self.check_new_events(&timeline.events)?;
         }
     }
 
     /// Picks the next action or fault at random.
-    fn choose(&mut self, config: Stage<'_>, timeline: &Timeline) -> Computed<Option<Act>> {
+    fn pick_click(
+        &mut self,
+        config: RunConfig<'_>,
+        timeline: &Timeline,
+    ) -> EvalResult<Option<ClickAction>> {
         let mut actions = Vec::new();
-        for actor in self.question.rules.cluster.actors() {
-            actions.extend(timeline.offers(config, actor)?);
+        for actor in self.spec.rules.cluster.actors() {
+            actions.extend(timeline.click_options(config, actor)?);
         }
 
         // If nothing else can happen, actors that are down either restart now or stay down.
-        let roll = self.chance.below(RARE);
+        let roll = self.rng.next_below(FAULT_ODDS);
         let wants_restart =
             roll == 1 || (actions.is_empty() && timeline.is_at_rest() && roll.is_multiple_of(2));
 
-        let faults = self.faults(roll, wants_restart, &timeline.world);
+        let faults = self.candidate_faults(roll, wants_restart, &timeline.world);
         let candidates = if faults.is_empty() { actions } else { faults };
         let count = u32::try_from(candidates.len()).expect("a run has few of them");
-        Ok((count > 0).then(|| candidates[self.chance.below(count) as usize]))
+        Ok((count > 0).then(|| candidates[self.rng.next_below(count) as usize]))
     }
 
     /// Returns the faults that can happen now, of the kind that `roll` selects: see [`FAULT_ODDS`].
-    fn faults(&self, roll: u32, wants_restart: bool, world: &World) -> Vec<Act> {
-        let Question { rules, faults, .. } = self.question;
+    fn candidate_faults(&self, roll: u32, wants_restart: bool, world: &World) -> Vec<ClickAction> {
+        let SearchSpec { rules, faults, .. } = self.spec;
         let actors: Vec<ActorId> = rules.cluster.actors().collect();
         let service = actors
             .iter()
-            .filter(|target| !World::is_outside(*rules, **target));
+            .filter(|target| !World::is_outside_service(*rules, **target));
         let mut actions = Vec::new();
 
         if roll == 0 && faults.crashes {
             let up = service
                 .clone()
                 .filter(|target| world.actors[**target].alive);
-            actions.extend(up.map(|target| Act::Actor(Fault::Kill, *target)));
+            actions.extend(up.map(|target| ClickAction::ActorFault(Fault::Kill, *target)));
         }
         if wants_restart && faults.restarts {
             let down = actors.iter().filter(|target| !world.actors[**target].alive);
-            actions.extend(down.map(|target| Act::Actor(Fault::Restart, *target)));
+            actions.extend(down.map(|target| ClickAction::ActorFault(Fault::Restart, *target)));
         }
         if roll == 2 && faults.losses {
             let flying = world.flying.iter();
-            actions.extend(
-                flying.map(|target| Act::Message(Fault::Drop, target.from, target.to, target.nth)),
-            );
+            actions.extend(flying.map(|target| {
+                ClickAction::MessageFault(Fault::Drop, target.from, target.to, target.nth)
+            }));
         }
 
         let network: &[Fault] = match roll {
@@ -252,31 +258,41 @@ impl<'a> TimedRun<'a> {
 
         // Healing needs an actor that is cut off; isolating or splitting needs one that is not.
         for actor in service.filter(|target| world.actors[**target].is_cut_off() == (roll == 4)) {
-            actions.extend(network.iter().map(|fault| Act::Actor(*fault, *actor)));
+            actions.extend(
+                network
+                    .iter()
+                    .map(|fault| ClickAction::ActorFault(*fault, *actor)),
+            );
         }
         actions
     }
 
     /// Checks the events since the last call.
-    fn judge(&mut self, events: &[Event]) -> Result<(), Violation> {
-        let new = &events[self.judged..];
-        let violation = self.asked.events(new, &mut self.seen, &mut self.goals);
+    fn check_new_events(&mut self, events: &[Event]) -> Result<(), Violation> {
+        let new = &events[self.n_checked..];
+        let violation = self
+            .checker
+            .check_events(new, &mut self.world, &mut self.goals);
         let count = violation.as_ref().map_or(new.len(), |(index, _)| index + 1);
         self.events.extend_from_slice(&new[..count]);
-        self.judged += count;
+        self.n_checked += count;
         violation.map_or(Ok(()), |(_, violation)| Err(violation))
     }
 
     /// Turns the run into a counterexample, without the clicks and pauses that the violation does
     /// not need.
-    fn shortened(self, violation: Violation) -> Counterexample {
-        let mut best = broken(violation, self.events);
-        let end = best.events.last().map_or(0, |event| event.at).max(1);
-        let until = self.clicks.last().map_or(end, |click| end.max(click.at)) + LATER_MS;
-        let replay = Replay {
-            asked: self.asked,
+    fn into_minimal_counterexample(self, violation: Violation) -> Counterexample {
+        let mut best = timed_counterexample(violation, self.events);
+        let end = best.events.last().map_or(0, |event| event.time_ms).max(1);
+        let until = self
+            .clicks
+            .last()
+            .map_or(end, |click| end.max(click.time_ms))
+            + REPLAY_SLACK_MS;
+        let replay = Replayer {
+            checker: self.checker,
             timing: &self.timing,
-            until,
+            end_ms: until,
         };
 
         let mut clicks = self.clicks;
@@ -284,40 +300,40 @@ impl<'a> TimedRun<'a> {
         while index < clicks.len() {
             let mut fewer = clicks.clone();
             fewer.remove(index);
-            match replay.again(&fewer, &best.violation) {
+            match replay.reproduce_violation(&fewer, &best.violation) {
                 // Clicks that were needed only for the removed one can go now, so start again.
                 Some(broken) => (clicks, best, index) = (fewer, broken, 0),
                 None => index += 1,
             }
         }
-        replay.sooner(clicks, best)
+        replay.shorten_pauses(clicks, best)
     }
 }
 
 /// Checks the events of timed runs against the claims, which are compiled where possible.
-struct TimedClaims<'a> {
-    question: &'a Question<'a>,
-    compiled: Vec<Option<Compiled>>,
+struct EventChecker<'a> {
+    spec: &'a SearchSpec<'a>,
+    compiled: Vec<Option<CompiledExpr>>,
     /// Whether a claim asks what is in flight.
-    counts: bool,
+    observes_messages: bool,
     /// Whether there is a step invariant about a computed value.
-    follows: bool,
+    has_computed_step_invariants: bool,
 }
 
-impl<'a> TimedClaims<'a> {
-    fn of(spec: &'a Question<'a>) -> TimedClaims<'a> {
+impl<'a> EventChecker<'a> {
+    fn new(spec: &'a SearchSpec<'a>) -> EventChecker<'a> {
         let Rules { program, cluster } = spec.rules;
-        let compile = |claim: &Claim| Compiled::of(&claim.condition.body, cluster);
-        TimedClaims {
-            question: spec,
+        let compile = |claim: &Claim| CompiledExpr::compile(&claim.condition.body, cluster);
+        EventChecker {
+            spec,
             compiled: program.claims.iter().map(compile).collect(),
-            counts: program.asked_of_messages() != 0,
-            follows: program.claims.iter().any(Claim::is_followed),
+            observes_messages: program.observed_message_mask() != 0,
+            has_computed_step_invariants: program.claims.iter().any(Claim::watches_computed_value),
         }
     }
 
     /// Applies events one by one, and returns the first violation with the index of its event.
-    fn events(
+    fn check_events(
         &self,
         events: &[Event],
         world: &mut World,
@@ -326,52 +342,61 @@ impl<'a> TimedClaims<'a> {
         events
             .iter()
             .enumerate()
-            .find_map(|(index, event)| Some((index, self.event(event, world, goals).err()?)))
+            .find_map(|(index, event)| Some((index, self.check_event(event, world, goals).err()?)))
     }
 
     /// Applies an event, and checks both the step and the state after it.
-    fn event(
+    fn check_event(
         &self,
         event: &Event,
         world: &mut World,
         goals: &mut BTreeSet<ClaimId>,
     ) -> Result<(), Violation> {
-        let rules = self.question.rules;
-        let actor = event.happened.actor;
+        let rules = self.spec.rules;
+        let actor = event.outcome.actor;
         let before = world.actors[actor].clone();
-        let world_before = self.follows.then(|| world.clone());
+        let world_before = self.has_computed_step_invariants.then(|| world.clone());
         world.apply(rules, event.step)?;
 
         let after = &world.actors[actor];
         let is_same = (&before.registers, before.alive) == (&after.registers, after.alive);
-        if is_same && !self.counts {
+        if is_same && !self.observes_messages {
             return Ok(());
         }
 
-        if event.happened.begins(rules).is_none() {
-            let role = rules.cluster.role(actor);
+        if event.outcome.initialized_register(rules).is_none() {
+            let role = rules.cluster.role_of(actor);
 
-            let mut claims = rules.program.numbered_claims();
+            let mut claims = rules.program.claims_with_ids();
             let violated = claims.find(|(_, claim)| {
-                claims::breaks(claim, role, &before.registers, &after.registers)
+                claims::violates_register_invariant(
+                    claim,
+                    role,
+                    &before.registers,
+                    &after.registers,
+                )
             });
             if let Some((violated, _)) = violated {
                 return Err(Violation::Claim(violated));
             }
 
             if let Some(before) = world_before {
-                self.followed(&before, world)?;
+                self.check_computed_step_invariants(&before, world)?;
             }
         }
-        self.state(world, goals)
+        self.check_state(world, goals)
     }
 
     /// Checks a step against the step invariants about computed values.
-    fn followed(&self, before: &World, after: &World) -> Result<(), Violation> {
-        let rules = self.question.rules;
-        let claims = rules.program.numbered_claims();
-        for (id, claim) in claims.filter(|(_, candidate)| candidate.is_followed()) {
-            if !claims::keeps_in(rules, claim, before, after)? {
+    fn check_computed_step_invariants(
+        &self,
+        before: &World,
+        after: &World,
+    ) -> Result<(), Violation> {
+        let rules = self.spec.rules;
+        let claims = rules.program.claims_with_ids();
+        for (id, claim) in claims.filter(|(_, candidate)| candidate.watches_computed_value()) {
+            if !claims::step_invariant_holds(rules, claim, before, after)? {
                 return Err(Violation::Claim(id));
             }
         }
@@ -379,32 +404,32 @@ impl<'a> TimedClaims<'a> {
     }
 
     /// Checks a state, and records the goals that hold there.
-    fn state(&self, world: &World, goals: &mut BTreeSet<ClaimId>) -> Result<(), Violation> {
-        let Rules { program, cluster } = self.question.rules;
+    fn check_state(&self, world: &World, goals: &mut BTreeSet<ClaimId>) -> Result<(), Violation> {
+        let Rules { program, cluster } = self.spec.rules;
         let mut words: Vec<Vec<Word>> = Vec::new();
         let mut alive = 0;
         for (index, actor) in world.actors.iter().enumerate() {
-            words.push(actor.registers.iter().map(word).collect());
+            words.push(actor.registers.iter().map(encode_word).collect());
             alive |= u64::from(actor.alive) << index;
         }
 
         let registers: Vec<&[Word]> = words.iter().map(Vec::as_slice).collect();
-        let state = View {
+        let state = WordState {
             cluster,
-            everyone: &registers,
+            registers: &registers,
             alive,
         };
 
-        for (id, claim) in program.numbered_claims() {
+        for (id, claim) in program.claims_with_ids() {
             let is_goal = claim.kind == ClaimKind::Goal;
             if !claim.is_invariant() && (!is_goal || goals.contains(&id)) {
                 continue;
             }
 
             let compiled = self.compiled[id.0].as_ref();
-            let holds = match compiled.and_then(|expr| state.value(expr, &mut [0; 8])) {
+            let holds = match compiled.and_then(|expr| state.eval(expr, &mut [0; 8])) {
                 Some(word) => word == 1,
-                None => claims::holds_in(self.question.rules, &claim.condition, world)?,
+                None => claims::condition_holds_in_world(self.spec.rules, &claim.condition, world)?,
             };
 
             match (holds, is_goal) {
@@ -418,42 +443,56 @@ impl<'a> TimedClaims<'a> {
 }
 
 /// Replays a run with the same timing but other clicks.
-struct Replay<'a> {
-    asked: &'a TimedClaims<'a>,
+struct Replayer<'a> {
+    checker: &'a EventChecker<'a>,
     timing: &'a Timing,
-    until: u32,
+    end_ms: u32,
 }
 
-impl Replay<'_> {
+impl Replayer<'_> {
     /// Plays some clicks, and returns the run if it ends in the same violation.
-    fn again(&self, clicks: &[Click], violation: &Violation) -> Option<Counterexample> {
-        let spec = self.asked.question;
+    fn reproduce_violation(
+        &self,
+        clicks: &[Click],
+        violation: &Violation,
+    ) -> Option<Counterexample> {
+        let spec = self.checker.spec;
         // A run that ends in a runtime error has no events to show; the longer one is kept.
-        let timeline = play(stage(spec, self.timing), clicks, Until::Time(self.until)).ok()?;
+        let timeline = play_run(
+            timed_run_config(spec, self.timing),
+            clicks,
+            Until::Time(self.end_ms),
+        )
+        .ok()?;
 
         let mut world = spec.start.clone();
         let mut goals = BTreeSet::new();
         let (index, found) = self
-            .asked
-            .events(&timeline.events, &mut world, &mut goals)?;
+            .checker
+            .check_events(&timeline.events, &mut world, &mut goals)?;
         let events = timeline.events[..=index].to_vec();
-        (found == *violation).then(|| broken(found, events))
+        (found == *violation).then(|| timed_counterexample(found, events))
     }
 
     /// Shortens the pause before each click in turn, if fewer events then lead to the same
     /// violation. Whatever repeats by itself until somebody clicks is of no interest.
-    fn sooner(&self, mut clicks: Vec<Click>, mut best: Counterexample) -> Counterexample {
+    fn shorten_pauses(&self, mut clicks: Vec<Click>, mut best: Counterexample) -> Counterexample {
         for index in 0..clicks.len() {
-            let before = index.checked_sub(1).map_or(0, |before| clicks[before].at);
-            let pause = clicks[index].at - before;
-            let shorter = (1..=PAUSES).map(|part| (pause - 1) * part / PAUSES);
+            let before = index
+                .checked_sub(1)
+                .map_or(0, |before| clicks[before].time_ms);
+            let pause = clicks[index].time_ms - before;
+            let shorter = (1..=PAUSE_CANDIDATES).map(|part| (pause - 1) * part / PAUSE_CANDIDATES);
 
             let found = shorter.filter_map(|shift_ms| {
                 let mut earlier = clicks.clone();
                 earlier[index..]
                     .iter_mut()
-                    .for_each(|click| click.at -= shift_ms);
-                Some((self.again(&earlier, &best.violation)?, earlier))
+                    .for_each(|click| click.time_ms -= shift_ms);
+                Some((
+                    self.reproduce_violation(&earlier, &best.violation)?,
+                    earlier,
+                ))
             });
 
             let shortest = found.min_by_key(|(found, _)| found.events.len());
@@ -467,21 +506,21 @@ impl Replay<'_> {
     }
 }
 
-fn broken(violation: Violation, events: Vec<Event>) -> Counterexample {
+fn timed_counterexample(violation: Violation, events: Vec<Event>) -> Counterexample {
     Counterexample {
         events,
         ..Counterexample::new(violation, Vec::new())
     }
 }
 
-fn stage<'s>(spec: &'s Question<'_>, timing: &'s Timing) -> Stage<'s> {
-    Stage {
+fn timed_run_config<'s>(spec: &'s SearchSpec<'_>, timing: &'s Timing) -> RunConfig<'s> {
+    RunConfig {
         rules: spec.rules,
         drive: Drive::Auto,
         opening: &spec.start,
         timing,
-        has_waits: true,
-        told: None,
-        is_varied: true,
+        has_timers: true,
+        story: None,
+        randomizes_initial_values: true,
     }
 }

@@ -4,26 +4,31 @@
 //! cached; from then on, a search only handles numbers. Many threads may look up transitions at the
 //! same time. An absent entry is a [`CacheMiss`], which one thread resolves while the others wait.
 
-use crate::compiled::{Word, word};
-use crate::interchangeable::Blocks;
+use crate::compiled::{Word, encode_word};
+use crate::interchangeable::SymmetryClasses;
 use crate::local::{InFlight, LocalState};
-use crate::question::Question;
-use crate::reads::{Group, Reads, asking_of_messages, followed, groups, touched};
+use crate::question::SearchSpec;
+use crate::reads::{
+    ReadGroup, ReadSet, affected_groups_mask, computed_step_invariants, group_claims,
+    message_groups_mask,
+};
 use hashbrown::HashTable;
-use protocol::evaluate::{Acting, Computed, Effect, Message, RuntimeError, Sent, first};
-use protocol::frame::Everyone;
+use protocol::evaluate::{
+    Effect, EvalResult, Message, OutgoingMessage, RuleEvaluator, RuntimeError, initial_registers,
+};
+use protocol::frame::RegisterLookup;
 use protocol::program::{ClaimId, MessageId, Program, RoleId, Rule, Trigger};
 use protocol::value::{ActorId, Value};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use simulation::claims;
-use simulation::settle::{Drive, is_immediate, settle};
-use simulation::world::{Rules, World, is_queued, told_of_crash};
+use simulation::settle::{Drive, is_immediate, run_until_idle};
+use simulation::world::{Rules, World, crash_notifications, is_queued};
 use std::hash::BuildHasher;
 
 /// The maximum number of local states of one role: more do not fit into sixteen bits.
 pub const LOCALS_MAX: usize = 65_535;
 /// A safety margin: more local states than a single random walk adds.
-const ROOM: usize = 4_096;
+const LOCALS_MARGIN: usize = 4_096;
 
 /// The index of a [`Transition`]. The first three values are sentinels.
 pub type TransitionId = u32;
@@ -31,9 +36,9 @@ pub type TransitionId = u32;
 /// Not computed yet.
 const UNKNOWN: TransitionId = 0;
 /// The step changes nothing and sends nothing, so it is not a transition.
-pub const NOTHING: TransitionId = 1;
+pub const NO_EFFECT: TransitionId = 1;
 /// The message stays queued: its guards do not hold yet, or older messages are handled first.
-pub const LATER: TransitionId = 2;
+pub const DEFERRED: TransitionId = 2;
 
 /// The effect of one step of one actor, in terms of interned states and messages.
 #[derive(Clone, Debug, Default)]
@@ -45,186 +50,186 @@ pub struct Transition {
     /// The rules that ran, in order.
     pub rules: Vec<u8>,
     /// The argument of the first rule, if that is an action with a parameter.
-    pub chosen: Option<Box<Value>>,
+    pub argument: Option<Box<Value>>,
     /// Whether it handles the message that has waited longest.
-    pub handles: bool,
+    pub handles_inbox: bool,
     /// The intermediate local states, if the actor continues by itself, each with the number of
     /// messages sent up to then.
-    pub between: Vec<(u16, usize)>,
+    pub intermediates: Vec<(u16, usize)>,
     /// The first step invariant about a single register that it violates.
-    pub breaks: Option<ClaimId>,
+    pub violated_claim: Option<ClaimId>,
     /// Whether it changes an input of a step invariant about a computed value.
-    pub is_followed: bool,
+    pub affects_step_invariants: bool,
     /// Whether it is a timed action.
     pub is_timed: bool,
     /// Whether it is a manual action.
     pub is_click: bool,
     /// A bit mask of the groups of claims whose inputs it changes.
-    pub touched: u64,
+    pub affected_groups: u64,
 }
 
 /// The maximum number of actors in a search if actions read the registers of other actors.
-const LOOKED_AT_MAX: usize = 16;
+const OBSERVED_ACTORS_MAX: usize = 16;
 
 /// The local states of all actors: the cache key for actions that read other actors.
-pub type View = [u16; LOOKED_AT_MAX];
+pub type AllLocalStates = [u16; OBSERVED_ACTORS_MAX];
 
 /// An absent cache entry, which [`crate::model::Model::resolve_miss`] can compute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Miss {
+pub enum CacheMiss {
     /// The effect of a message on its receiver in a local state.
     Receive(u16, u32),
     /// The actions of an actor in a local state.
     Actions(usize, u16),
     /// The actions of an actor that read other actors, given the local states of all.
-    Look(usize, View),
+    ObservingActions(usize, AllLocalStates),
     /// The effect of a crash.
     Crash(usize, u16),
     /// The effect of a restart.
     Restart(usize, u16),
     /// The number of the next copy of this message.
-    Copy(u32),
+    NextCopy(u32),
     /// The image of a local state under a permutation: permutation, role and local state.
-    Image(usize, usize, u16),
+    LocalImage(usize, usize, u16),
     /// The image of a message under a permutation of actors.
     MessageImage(usize, u32),
     /// The effect that a message can still have on its receiver in a local state.
-    Use(u32, u16),
+    MessageRelevance(u32, u16),
     /// Whether all replies to a message are dead at its sender in a local state.
-    Answers(u32, u16),
+    DeadReplies(u32, u16),
     /// A message has a number for which rows have no bit yet.
-    Wide,
+    RowTooNarrow,
 }
 
 /// The cached transitions of an actor in one local state.
 #[derive(Clone, Debug, Default)]
-struct KnownState {
+struct CachedTransitions {
     /// The effect of each message, by its index among those to this actor.
     receive: Vec<TransitionId>,
     actions: Option<Vec<TransitionId>>,
     /// How many of these actions are manual, immediate and timed, in this order.
-    ready: [u32; 3],
+    action_counts: [u32; 3],
     crash: TransitionId,
     restart: TransitionId,
 }
 
 /// The interned local states, messages and transitions of a program and a cast.
-pub struct Transitions<'a> {
+pub struct TransitionTable<'a> {
     /// The protocol and the cast.
     pub rules: Rules<'a>,
     /// Which actors are interchangeable.
-    pub blocks: Blocks,
+    pub symmetry_classes: SymmetryClasses,
     /// The claims that are checked, in groups that read the same registers.
-    pub groups: Vec<Group>,
+    pub groups: Vec<ReadGroup>,
     /// A bit mask of the groups that ask what is in flight.
-    pub watching: u64,
+    pub message_groups: u64,
     /// The messages that they ask about, as bits.
-    asked: u64,
+    observed_messages: u64,
     /// The messages whose every arrival is a step, as bits.
-    counted: u64,
+    counted_messages: u64,
     /// The read sets of the step invariants about computed values.
-    followed: Vec<Reads>,
+    step_invariant_reads: Vec<ReadSet>,
     /// Whether the number of clicks so far is part of a state.
     pub counts_clicks: bool,
     drive: Drive,
     /// Whether a crash and the restart after it are one transition.
-    at_once: bool,
+    merges_crash_and_restart: bool,
     roles: Vec<usize>,
     /// For each role, a hash table of indices into `locals`, which avoids storing each state twice.
-    numbers: Vec<HashTable<u16>>,
+    local_numbers: Vec<HashTable<u16>>,
     locals: Vec<Vec<LocalState>>,
     words: Vec<Vec<Vec<Word>>>,
-    shapes: Vec<Vec<u64>>,
-    message_shapes: Vec<u64>,
+    local_hashes: Vec<Vec<u64>>,
+    message_hashes: Vec<u64>,
     messages: Vec<InFlight>,
     message_numbers: FxHashMap<InFlight, u32>,
     receivers: Vec<u8>,
     /// For each message, its index among those to the same actor. This keeps the caches dense.
-    places: Vec<u32>,
+    receiver_indices: Vec<u32>,
     /// For each message, the number of its next copy. `UNKNOWN` is 0, which is never a later copy.
-    copies: Vec<u32>,
+    next_copies: Vec<u32>,
     /// For each message, the number of its previous copy; for a first copy, its own.
-    nearer: Vec<u32>,
+    previous_copies: Vec<u32>,
     /// The messages of each channel, as bits.
-    messages_on: Vec<Vec<u64>>,
+    channel_messages: Vec<Vec<u64>>,
     /// The messages to or from each actor, as bits.
-    messages_of: Vec<Vec<u64>>,
-    arriving: Vec<u32>,
+    actor_messages: Vec<Vec<u64>>,
+    n_messages_to: Vec<u32>,
     transitions: Vec<Transition>,
     /// The cached transitions, by actor and local state.
-    known: Vec<Vec<KnownState>>,
+    cache: Vec<Vec<CachedTransitions>>,
     /// Whether each actor has actions that read the registers of others.
-    looks: Vec<bool>,
+    observes_others: Vec<bool>,
     /// The cached transitions of those actions.
-    looked: FxHashMap<(usize, View), Vec<TransitionId>>,
+    observing_actions: FxHashMap<(usize, AllLocalStates), Vec<TransitionId>>,
     bytes: usize,
 }
 
 /// The registers of all actors in an [`AllLocalStates`].
 #[derive(Debug)]
-struct Looked<'t>(Vec<&'t [Value]>);
+struct AllRegisters<'t>(Vec<&'t [Value]>);
 
-impl Everyone for Looked<'_> {
+impl RegisterLookup for AllRegisters<'_> {
     fn registers(&self, actor: ActorId) -> &[Value] {
         self.0[usize::from(actor.0)]
     }
 }
 
-impl<'a> Transitions<'a> {
+impl<'a> TransitionTable<'a> {
     /// Creates an empty table.
-    pub fn new(spec: &Question<'a>) -> Transitions<'a> {
+    pub fn new(spec: &SearchSpec<'a>) -> TransitionTable<'a> {
         let rules = spec.rules;
         let roles: Vec<usize> = rules
             .cluster
             .actors()
-            .map(|actor| usize::from(rules.cluster.role(actor).0))
+            .map(|actor| usize::from(rules.cluster.role_of(actor).0))
             .collect();
         let actors = roles.len();
         let n_roles = rules.program.roles.len();
-        let groups = groups(rules.program);
+        let groups = group_claims(rules.program);
 
-        Transitions {
+        TransitionTable {
             rules,
             // Instant deliveries happen in the order of the actors, which breaks symmetry.
-            blocks: if spec.reduced && !spec.drive.is_network() {
-                Blocks::of(rules.program, rules.cluster, &spec.start)
+            symmetry_classes: if spec.reduced && !spec.drive.is_network() {
+                SymmetryClasses::from_program(rules.program, rules.cluster, &spec.start)
             } else {
-                Blocks::none(rules.cluster)
+                SymmetryClasses::empty(rules.cluster)
             },
-            watching: asking_of_messages(&groups),
-            asked: rules.program.asked_of_messages(),
-            counted: spec.counted_messages(),
+            message_groups: message_groups_mask(&groups),
+            observed_messages: rules.program.observed_message_mask(),
+            counted_messages: spec.counted_message_mask(),
             groups,
-            followed: followed(rules.program)
+            step_invariant_reads: computed_step_invariants(rules.program)
                 .into_iter()
                 .map(|(_, reads)| reads)
                 .collect(),
             counts_clicks: spec.within.clicks.is_some(),
             drive: spec.drive,
-            at_once: spec.crash_is_restart(),
-            numbers: vec![HashTable::new(); n_roles],
+            merges_crash_and_restart: spec.merges_crash_and_restart(),
+            local_numbers: vec![HashTable::new(); n_roles],
             locals: vec![Vec::new(); n_roles],
             words: vec![Vec::new(); n_roles],
-            shapes: vec![Vec::new(); n_roles],
-            message_shapes: Vec::new(),
+            local_hashes: vec![Vec::new(); n_roles],
+            message_hashes: Vec::new(),
             messages: Vec::new(),
             message_numbers: FxHashMap::default(),
             receivers: Vec::new(),
-            places: Vec::new(),
-            copies: Vec::new(),
-            nearer: Vec::new(),
+            receiver_indices: Vec::new(),
+            next_copies: Vec::new(),
+            previous_copies: Vec::new(),
             // Each pair of actors has a second channel, for crash notifications.
-            messages_on: vec![Vec::new(); 2 * actors * actors],
-            messages_of: vec![Vec::new(); actors],
-            arriving: vec![0; actors],
+            channel_messages: vec![Vec::new(); 2 * actors * actors],
+            actor_messages: vec![Vec::new(); actors],
+            n_messages_to: vec![0; actors],
             // Placeholders for `UNKNOWN`, `NO_EFFECT` and `DEFERRED`.
             transitions: vec![Transition::default(); 3],
-            known: vec![Vec::new(); actors],
-            looks: roles
+            cache: vec![Vec::new(); actors],
+            observes_others: roles
                 .iter()
-                .map(|role| rules.program.roles[*role].looks())
+                .map(|role| rules.program.roles[*role].reads_other_actors())
                 .collect(),
-            looked: FxHashMap::default(),
+            observing_actions: FxHashMap::default(),
             roles,
             bytes: 0,
         }
@@ -236,13 +241,13 @@ impl<'a> Transitions<'a> {
     }
 
     /// The number of actors.
-    pub fn actors(&self) -> usize {
+    pub fn n_actors(&self) -> usize {
         self.roles.len()
     }
 
     /// Returns the actors whose registers are in a read set, with their roles.
-    pub fn actors_read(&self, reads: &Reads) -> Vec<(usize, usize)> {
-        (0..self.actors())
+    pub fn actors_in_read_set(&self, reads: &ReadSet) -> Vec<(usize, usize)> {
+        (0..self.n_actors())
             .map(|actor| (actor, self.role(actor)))
             .filter(|(_, role)| reads.registers.contains_key(role))
             .collect()
@@ -252,16 +257,16 @@ impl<'a> Transitions<'a> {
     pub fn is_nearly_full(&self) -> bool {
         self.locals
             .iter()
-            .any(|locals| locals.len() > LOCALS_MAX - ROOM)
+            .any(|locals| locals.len() > LOCALS_MAX - LOCALS_MARGIN)
     }
 
     /// The approximate size in bytes.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         self.bytes
     }
 
     /// The number of interned messages.
-    pub fn messages(&self) -> usize {
+    pub fn n_messages(&self) -> usize {
         self.messages.len()
     }
 
@@ -271,14 +276,14 @@ impl<'a> Transitions<'a> {
     }
 
     /// Whether a claim asks if messages with this name are in flight.
-    pub fn is_asked(&self, name: MessageId) -> bool {
-        self.asked >> name.0 & 1 == 1
+    pub fn is_observed_message(&self, name: MessageId) -> bool {
+        self.observed_messages >> name.0 & 1 == 1
     }
 
     /// Whether every arrival of a message of this name is a step, even if it has no effect.
     #[inline]
-    pub fn is_counted(&self, name: MessageId) -> bool {
-        self.counted >> name.0 & 1 == 1
+    pub fn is_counted_message(&self, name: MessageId) -> bool {
+        self.counted_messages >> name.0 & 1 == 1
     }
 
     /// The receiver of a message.
@@ -289,32 +294,32 @@ impl<'a> Transitions<'a> {
 
     /// Returns one word of the bit set of the messages to or from an actor.
     #[inline]
-    pub fn messages_of(&self, actor: usize, word_index: usize) -> u64 {
-        self.messages_of[actor]
+    pub fn actor_message_mask(&self, actor: usize, word_index: usize) -> u64 {
+        self.actor_messages[actor]
             .get(word_index)
             .copied()
             .unwrap_or(0)
     }
 
     /// Returns the channel index of an interned message.
-    pub fn channel(&self, message: u32) -> usize {
+    pub fn message_channel(&self, message: u32) -> usize {
         let InFlight {
             from, to, message, ..
         } = self.message(message);
-        self.channel_of(*from, *to, message)
+        self.channel_index(*from, *to, message)
     }
 
     /// Returns the index of the channel on which a message travels. Crash notifications have
     /// channels of their own, after all others.
-    pub fn channel_of(&self, from: ActorId, to: ActorId, message: &Message) -> usize {
+    pub fn channel_index(&self, from: ActorId, to: ActorId, message: &Message) -> usize {
         let (from, to, is_crash_notification) = message.channel(self.rules.program, from, to);
-        let kind = usize::from(is_crash_notification) * self.actors();
-        (kind + usize::from(from.0)) * self.actors() + usize::from(to.0)
+        let kind = usize::from(is_crash_notification) * self.n_actors();
+        (kind + usize::from(from.0)) * self.n_actors() + usize::from(to.0)
     }
 
     /// Returns one word of the bit set of the messages on a channel.
-    pub fn messages_on(&self, channel: usize, word_index: usize) -> u64 {
-        self.messages_on[channel]
+    pub fn channel_message_mask(&self, channel: usize, word_index: usize) -> u64 {
+        self.channel_messages[channel]
             .get(word_index)
             .copied()
             .unwrap_or(0)
@@ -322,8 +327,8 @@ impl<'a> Transitions<'a> {
 
     /// Returns the number that a message gets when the one ahead of it is gone; for the first, its
     /// own.
-    pub fn nearer(&self, message: u32) -> u32 {
-        self.nearer[message as usize]
+    pub fn previous_copy(&self, message: u32) -> u32 {
+        self.previous_copies[message as usize]
     }
 
     /// The role of an actor.
@@ -333,7 +338,7 @@ impl<'a> Transitions<'a> {
     }
 
     /// The local states of a role, by their number.
-    pub fn locals(&self, role: usize) -> &[LocalState] {
+    pub fn local_states(&self, role: usize) -> &[LocalState] {
         &self.locals[role]
     }
 
@@ -351,21 +356,21 @@ impl<'a> Transitions<'a> {
 
     /// The registers of an actor of a role in a local state, as integers.
     #[inline]
-    pub fn words(&self, role: usize, local: u16) -> &[Word] {
+    pub fn register_words(&self, role: usize, local: u16) -> &[Word] {
         &self.words[role][usize::from(local)]
     }
 
     /// Returns a hash of a local state that does not change when interchangeable actors are
     /// permuted.
     #[inline]
-    pub fn local_shape(&self, role: usize, local: u16) -> u64 {
-        self.shapes[role][usize::from(local)]
+    pub fn symmetric_local_hash(&self, role: usize, local: u16) -> u64 {
+        self.local_hashes[role][usize::from(local)]
     }
 
     /// Returns a hash of a message that does not change when interchangeable actors are permuted.
     #[inline]
-    pub fn message_shape(&self, message: u32) -> u64 {
-        self.message_shapes[message as usize]
+    pub fn symmetric_message_hash(&self, message: u32) -> u64 {
+        self.message_hashes[message as usize]
     }
 
     /// The transition with this id.
@@ -379,11 +384,11 @@ impl<'a> Transitions<'a> {
     /// # Errors
     ///
     /// Fails if the role has more than [`LOCALS_MAX`] local states.
-    pub fn local(&mut self, role: usize, local: &LocalState) -> Computed<u16> {
+    pub fn intern_local_state(&mut self, role: usize, local: &LocalState) -> EvalResult<u16> {
         let locals = &self.locals[role];
         let hash = FxBuildHasher.hash_one(local);
         if let Some(number) =
-            self.numbers[role].find(hash, |index| locals[usize::from(*index)] == *local)
+            self.local_numbers[role].find(hash, |index| locals[usize::from(*index)] == *local)
         {
             return Ok(*number);
         }
@@ -397,28 +402,32 @@ impl<'a> Transitions<'a> {
         }
 
         let number = u16::try_from(number).expect("the limit is below");
-        self.words[role].push(local.registers.iter().map(word).collect());
-        self.shapes[role].push(self.blocks.local_shape(local));
+        self.words[role].push(local.registers.iter().map(encode_word).collect());
+        self.local_hashes[role].push(self.symmetry_classes.hash_local_state(local));
         self.locals[role].push(local.clone());
 
         let locals = &self.locals[role];
         let hash_of = |index: &u16| FxBuildHasher.hash_one(&locals[usize::from(*index)]);
-        self.numbers[role].insert_unique(hash, number, hash_of);
+        self.local_numbers[role].insert_unique(hash, number, hash_of);
 
-        let inbox_bytes: usize = local.waits.iter().map(|(_, message)| message.bytes()).sum();
-        let register_bytes: usize = local.registers.iter().map(Value::bytes).sum();
+        let inbox_bytes: usize = local
+            .inbox
+            .iter()
+            .map(|(_, message)| message.size_in_bytes())
+            .sum();
+        let register_bytes: usize = local.registers.iter().map(Value::size_in_bytes).sum();
         self.bytes += 2 * size_of::<LocalState>() + register_bytes + inbox_bytes;
         Ok(number)
     }
 
     /// Interns a message and all its earlier copies, and returns its number.
-    pub fn message_number(&mut self, message: InFlight) -> u32 {
+    pub fn intern_message(&mut self, message: InFlight) -> u32 {
         if let Some(number) = self.message_numbers.get(&message) {
             return *number;
         }
 
         let previous = message.copy.checked_sub(1).map(|copy| {
-            self.message_number(InFlight {
+            self.intern_message(InFlight {
                 copy,
                 ..message.clone()
             })
@@ -427,25 +436,25 @@ impl<'a> Transitions<'a> {
         let number = u32::try_from(self.messages.len()).expect("a search stops before");
         let (from, to) = (usize::from(message.from.0), usize::from(message.to.0));
         self.receivers.push(message.to.0);
-        self.places.push(self.arriving[to]);
-        self.arriving[to] += 1;
-        self.copies.push(UNKNOWN);
+        self.receiver_indices.push(self.n_messages_to[to]);
+        self.n_messages_to[to] += 1;
+        self.next_copies.push(UNKNOWN);
 
         // Link the copies here, so that the link exists no matter who interned this one.
         if let Some(previous_number) = previous {
-            self.copies[previous_number as usize] = number;
+            self.next_copies[previous_number as usize] = number;
         }
-        self.nearer.push(previous.unwrap_or(number));
+        self.previous_copies.push(previous.unwrap_or(number));
 
         for actor in [from, to] {
-            note(&mut self.messages_of[actor], number);
+            set_message_bit(&mut self.actor_messages[actor], number);
         }
-        let channel = self.channel_of(message.from, message.to, &message.message);
-        note(&mut self.messages_on[channel], number);
+        let channel = self.channel_index(message.from, message.to, &message.message);
+        set_message_bit(&mut self.channel_messages[channel], number);
 
-        self.bytes += 2 * (size_of::<InFlight>() + message.message.bytes()) + 16;
-        self.message_shapes
-            .push(self.blocks.message_shape(&message));
+        self.bytes += 2 * (size_of::<InFlight>() + message.message.size_in_bytes()) + 16;
+        self.message_hashes
+            .push(self.symmetry_classes.hash_message(&message));
         self.message_numbers.insert(message.clone(), number);
         self.messages.push(message);
         number
@@ -453,87 +462,91 @@ impl<'a> Transitions<'a> {
 
     /// Looks up the effect of a message on its receiver in a local state.
     #[inline]
-    pub fn receive(&self, local: u16, message: u32) -> Result<TransitionId, Miss> {
-        self.known[self.receiver(message)]
+    pub fn lookup_receive(&self, local: u16, message: u32) -> Result<TransitionId, CacheMiss> {
+        self.cache[self.receiver(message)]
             .get(usize::from(local))
-            .and_then(|cached| cached.receive.get(self.places[message as usize] as usize))
+            .and_then(|cached| {
+                cached
+                    .receive
+                    .get(self.receiver_indices[message as usize] as usize)
+            })
             .copied()
             .filter(|id| *id != UNKNOWN)
-            .ok_or(Miss::Receive(local, message))
+            .ok_or(CacheMiss::Receive(local, message))
     }
 
     /// Looks up the actions of an actor in a local state. With an automatic drive, these are only
     /// the actions that wait for a click or for time.
     #[inline]
-    pub fn actions(&self, actor: usize, local: u16) -> Result<&[TransitionId], Miss> {
-        let cached = self.known[actor].get(usize::from(local));
+    pub fn lookup_actions(&self, actor: usize, local: u16) -> Result<&[TransitionId], CacheMiss> {
+        let cached = self.cache[actor].get(usize::from(local));
         cached
             .and_then(|entry| entry.actions.as_deref())
-            .ok_or(Miss::Actions(actor, local))
+            .ok_or(CacheMiss::Actions(actor, local))
     }
 
     /// Whether an actor has actions that read the registers of others.
     #[inline]
-    pub fn looks(&self, actor: usize) -> bool {
-        self.looks[actor]
+    pub fn observes_others(&self, actor: usize) -> bool {
+        self.observes_others[actor]
     }
 
     /// Looks up an actor's actions that read other actors. `local_of` returns each actor's local
     /// state.
-    pub fn looking(
+    pub fn lookup_observing_actions(
         &self,
         actor: usize,
         local_of: impl Fn(usize) -> u16,
-    ) -> Result<&[TransitionId], Miss> {
-        let mut locals = View::default();
+    ) -> Result<&[TransitionId], CacheMiss> {
+        let mut locals = AllLocalStates::default();
         (0..self.roles.len())
             .zip(&mut locals)
             .for_each(|(other, slot)| *slot = local_of(other));
-        self.looked
+        self.observing_actions
             .get(&(actor, locals))
             .map(Vec::as_slice)
-            .ok_or(Miss::Look(actor, locals))
+            .ok_or(CacheMiss::ObservingActions(actor, locals))
     }
 
     /// Looks up how many actions of an actor in a local state are manual, immediate and timed.
     #[inline]
-    pub fn ready(&self, actor: usize, local: u16) -> Result<[u32; 3], Miss> {
-        let cached = self.known[actor]
+    pub fn lookup_action_counts(&self, actor: usize, local: u16) -> Result<[u32; 3], CacheMiss> {
+        let cached = self.cache[actor]
             .get(usize::from(local))
             .filter(|entry| entry.actions.is_some());
         cached
-            .map(|entry| entry.ready)
-            .ok_or(Miss::Actions(actor, local))
+            .map(|entry| entry.action_counts)
+            .ok_or(CacheMiss::Actions(actor, local))
     }
 
     /// Looks up the effect of a crash, including the restart if both are one transition.
     #[inline]
-    pub fn crash(&self, actor: usize, local: u16) -> Result<TransitionId, Miss> {
-        let cached = self.known[actor]
+    pub fn lookup_crash(&self, actor: usize, local: u16) -> Result<TransitionId, CacheMiss> {
+        let cached = self.cache[actor]
             .get(usize::from(local))
             .map(|entry| entry.crash);
         cached
             .filter(|id| *id != UNKNOWN)
-            .ok_or(Miss::Crash(actor, local))
+            .ok_or(CacheMiss::Crash(actor, local))
     }
 
     /// Looks up the effect of restarting a crashed actor.
     #[inline]
-    pub fn restart(&self, actor: usize, local: u16) -> Result<TransitionId, Miss> {
-        let cached = self.known[actor]
+    pub fn lookup_restart(&self, actor: usize, local: u16) -> Result<TransitionId, CacheMiss> {
+        let cached = self.cache[actor]
             .get(usize::from(local))
             .map(|entry| entry.restart);
         cached
             .filter(|id| *id != UNKNOWN)
-            .ok_or(Miss::Restart(actor, local))
+            .ok_or(CacheMiss::Restart(actor, local))
     }
 
     /// Looks up the number of the next copy of a message.
     #[inline]
-    pub fn copy(&self, message: u32) -> Result<u32, Miss> {
-        let copy = self.copies[message as usize];
+    pub fn lookup_next_copy(&self, message: u32) -> Result<u32, CacheMiss> {
+        let copy = self.next_copies[message as usize];
         if copy == UNKNOWN {
-            Err(Miss::Copy(message))
+            Err(CacheMiss::NextCopy(message))
         } else {
             Ok(copy)
         }
@@ -541,8 +554,8 @@ impl<'a> Transitions<'a> {
 
     /// Returns the number of the next copy of a message, if that has been interned.
     #[inline]
-    pub fn known_copy(&self, message: u32) -> Option<u32> {
-        Some(self.copies[message as usize]).filter(|copy| *copy != UNKNOWN)
+    pub fn next_copy_if_interned(&self, message: u32) -> Option<u32> {
+        Some(self.next_copies[message as usize]).filter(|copy| *copy != UNKNOWN)
     }
 
     /// Computes a missing transition or copy of a message.
@@ -550,11 +563,11 @@ impl<'a> Transitions<'a> {
     /// # Errors
     ///
     /// Fails if a rule causes a runtime error, or a role has too many local states.
-    pub fn fill(&mut self, miss: Miss) -> Computed<()> {
+    pub fn resolve_miss(&mut self, miss: CacheMiss) -> EvalResult<()> {
         match miss {
-            Miss::Receive(local, message) => self.find_receipt(local, message)?,
-            Miss::Actions(actor, local) => {
-                let actions = self.find_actions(actor, local)?;
+            CacheMiss::Receive(local, message) => self.cache_receive(local, message)?,
+            CacheMiss::Actions(actor, local) => {
+                let actions = self.compute_actions(actor, local)?;
 
                 let mut counts = [0; 3];
                 for id in &actions {
@@ -569,30 +582,33 @@ impl<'a> Transitions<'a> {
                     counts[kind] += 1;
                 }
 
-                let cached = self.known(actor, local);
-                cached.ready = counts;
+                let cached = self.cache_entry_mut(actor, local);
+                cached.action_counts = counts;
                 cached.actions = Some(actions);
             }
 
-            Miss::Look(actor, locals) => self.look(actor, locals)?,
-            Miss::Crash(actor, local) => {
-                let id = self.find_crash(actor, local)?;
-                self.known(actor, local).crash = id;
+            CacheMiss::ObservingActions(actor, locals) => {
+                self.cache_observing_actions(actor, locals)?
             }
-            Miss::Restart(actor, local) => {
-                let id = self.find_restart(actor, local)?;
-                self.known(actor, local).restart = id;
+            CacheMiss::Crash(actor, local) => {
+                let id = self.compute_crash(actor, local)?;
+                self.cache_entry_mut(actor, local).crash = id;
             }
-            Miss::Copy(message) => {
+            CacheMiss::Restart(actor, local) => {
+                let id = self.compute_restart(actor, local)?;
+                self.cache_entry_mut(actor, local).restart = id;
+            }
+            CacheMiss::NextCopy(message) => {
                 let original = self.message(message).clone();
                 let copy = original.copy + 1;
-                self.copies[message as usize] = self.message_number(InFlight { copy, ..original });
+                self.next_copies[message as usize] =
+                    self.intern_message(InFlight { copy, ..original });
             }
-            Miss::Image(..)
-            | Miss::MessageImage(..)
-            | Miss::Use(..)
-            | Miss::Answers(..)
-            | Miss::Wide => {
+            CacheMiss::LocalImage(..)
+            | CacheMiss::MessageImage(..)
+            | CacheMiss::MessageRelevance(..)
+            | CacheMiss::DeadReplies(..)
+            | CacheMiss::RowTooNarrow => {
                 unreachable!("others fill other misses")
             }
         }
@@ -600,7 +616,7 @@ impl<'a> Transitions<'a> {
     }
 
     /// Computes and caches the effect of a message on its receiver in a local state.
-    fn find_receipt(&mut self, local: u16, message: u32) -> Computed<()> {
+    fn cache_receive(&mut self, local: u16, message: u32) -> EvalResult<()> {
         let InFlight {
             from,
             to,
@@ -611,29 +627,30 @@ impl<'a> Transitions<'a> {
         let to = *to;
 
         let actor = usize::from(to.0);
-        let index = self.places[message as usize] as usize;
+        let index = self.receiver_indices[message as usize] as usize;
         let state = &self.locals[self.roles[actor]][usize::from(local)];
-        let is_in_order = self.rules.program.keeps_order();
+        let is_in_order = self.rules.program.has_fifo_channels();
         let is_queued = is_queued(self.rules, to, content);
 
         let id = if !state.alive {
-            NOTHING
+            NO_EFFECT
         } else if is_in_order && is_queued {
-            self.find_arrival(to, local, message)?
+            self.compute_enqueue(to, local, message)?
         } else {
             // A queued message waits for its guards, and for those before it.
-            let context = self.acting(to, &state.registers);
+            let context = self.actor_context(to, &state.registers);
             let must_wait = is_queued
-                && (!context.takes(content, from)? || first_waiting(&context, state)?.is_some());
+                && (!context.accepts_message(content, from)?
+                    || oldest_ready_message(&context, state)?.is_some());
             if must_wait {
-                LATER
+                DEFERRED
             } else {
-                let effect = context.receive(content, from)?;
-                self.transition_of(to, local, effect)?
+                let effect = context.receive_message(content, from)?;
+                self.transition_for_effect(to, local, effect)?
             }
         };
 
-        let receive = &mut self.known(actor, local).receive;
+        let receive = &mut self.cache_entry_mut(actor, local).receive;
         let grown = (index + 1).saturating_sub(receive.len());
         receive.resize(receive.len().max(index + 1), UNKNOWN);
         receive[index] = id;
@@ -642,59 +659,70 @@ impl<'a> Transitions<'a> {
     }
 
     /// Computes the transition that adds a queued message to its receiver's inbox.
-    fn find_arrival(&mut self, to: ActorId, local: u16, message: u32) -> Computed<TransitionId> {
+    fn compute_enqueue(
+        &mut self,
+        to: ActorId,
+        local: u16,
+        message: u32,
+    ) -> EvalResult<TransitionId> {
         let role = self.roles[usize::from(to.0)];
         let mut state = self.locals[role][usize::from(local)].clone();
         let InFlight { from, message, .. } = self.message(message).clone();
-        state.waits.push((from, message));
-        let enqueued = self.local(role, &state)?;
-        let transition = self.follow(to, enqueued, None)?;
-        Ok(self.push(role, local, transition))
+        state.inbox.push((from, message));
+        let enqueued = self.intern_local_state(role, &state)?;
+        let transition = self.build_transition(to, enqueued, None)?;
+        Ok(self.add_transition(role, local, transition))
     }
 
-    fn find_actions(&mut self, actor: usize, local: u16) -> Computed<Vec<TransitionId>> {
-        let id = actor_id(actor);
+    fn compute_actions(&mut self, actor: usize, local: u16) -> EvalResult<Vec<TransitionId>> {
+        let id = to_actor_id(actor);
         let state = self.locals[self.roles[actor]][usize::from(local)].clone();
         let mut actions = Vec::new();
         if !state.alive {
             return Ok(actions);
         }
 
-        if let Some(index) = first_waiting(&self.acting(id, &state.registers), &state)? {
-            let mut inbox = state.waits.clone();
+        if let Some(index) =
+            oldest_ready_message(&self.actor_context(id, &state.registers), &state)?
+        {
+            let mut inbox = state.inbox.clone();
             let (from, message) = inbox.remove(index);
             let role = self.roles[actor];
             let rest = LocalState {
-                waits: inbox,
+                inbox,
                 ..state.clone()
             };
-            let dequeued = self.local(role, &rest)?;
-            let effect = self.acting(id, &state.registers).receive(&message, from)?;
+            let dequeued = self.intern_local_state(role, &rest)?;
+            let effect = self
+                .actor_context(id, &state.registers)
+                .receive_message(&message, from)?;
             let handled = Transition {
-                handles: true,
-                ..self.follow(id, dequeued, effect)?
+                handles_inbox: true,
+                ..self.build_transition(id, dequeued, effect)?
             };
-            actions.push(self.push(role, local, handled));
+            actions.push(self.add_transition(role, local, handled));
         }
 
-        for choice in self.acting(id, &state.registers).enabled()? {
+        for choice in self.actor_context(id, &state.registers).enabled_actions()? {
             // With an automatic drive, immediate actions are part of the preceding transition.
-            if self.drive.is_automatic() && self.is_immediate(actor, choice.rule) {
+            if self.drive.is_automatic() && self.is_immediate_action(actor, choice.rule) {
                 continue;
             }
 
-            let effect = self.acting(id, &state.registers).act(choice)?;
-            let transition = self.transition_of(id, local, Some(effect))?;
-            actions.extend(Some(transition).filter(|id| *id != NOTHING));
+            let effect = self
+                .actor_context(id, &state.registers)
+                .run_action(choice)?;
+            let transition = self.transition_for_effect(id, local, Some(effect))?;
+            actions.extend(Some(transition).filter(|id| *id != NO_EFFECT));
         }
         Ok(actions)
     }
 
     /// Computes and caches an actor's actions that read other actors.
-    fn look(&mut self, actor: usize, locals: View) -> Computed<()> {
-        if self.roles.len() > LOOKED_AT_MAX {
+    fn cache_observing_actions(&mut self, actor: usize, locals: AllLocalStates) -> EvalResult<()> {
+        if self.roles.len() > OBSERVED_ACTORS_MAX {
             return Err(RuntimeError {
-                message: format!("more than {LOOKED_AT_MAX} actors who look at each other"),
+                message: format!("more than {OBSERVED_ACTORS_MAX} actors who look at each other"),
                 range: 0..0,
             });
         }
@@ -708,56 +736,58 @@ impl<'a> Transitions<'a> {
             .iter()
             .zip(locals)
             .map(|(role, local)| self.registers(*role, local));
-        let others = Looked(others.collect());
-        let context = Acting {
+        let others = AllRegisters(others.collect());
+        let context = RuleEvaluator {
             others: Some(&others),
-            ..self.acting(actor_id(actor), &state.registers)
+            ..self.actor_context(to_actor_id(actor), &state.registers)
         };
 
         let rules = &self.rules.program.roles[role].rules;
         let mut effects = Vec::new();
         if state.alive {
-            for choice in context.enabled()? {
+            for choice in context.enabled_actions()? {
                 if rules[choice.rule].looks {
-                    effects.push(context.act(choice)?);
+                    effects.push(context.run_action(choice)?);
                 }
             }
         }
 
         let mut actions = Vec::new();
         for effect in effects {
-            let transition = self.transition_of(actor_id(actor), local, Some(effect))?;
-            actions.extend(Some(transition).filter(|id| *id != NOTHING));
+            let transition = self.transition_for_effect(to_actor_id(actor), local, Some(effect))?;
+            actions.extend(Some(transition).filter(|id| *id != NO_EFFECT));
         }
 
-        self.bytes += size_of::<(usize, View)>() + 2 * size_of::<Vec<u32>>();
-        self.looked.insert((actor, locals), actions);
+        self.bytes += size_of::<(usize, AllLocalStates)>() + 2 * size_of::<Vec<u32>>();
+        self.observing_actions.insert((actor, locals), actions);
         Ok(())
     }
 
-    fn find_crash(&mut self, actor: usize, local: u16) -> Computed<TransitionId> {
+    fn compute_crash(&mut self, actor: usize, local: u16) -> EvalResult<TransitionId> {
         let role = self.roles[actor];
         let mut state = self.locals[role][usize::from(local)].clone();
         if !state.alive || !self.may_crash(actor) {
-            return Ok(NOTHING);
+            return Ok(NO_EFFECT);
         }
 
         state.alive = false;
-        state.waits.clear();
-        let down = self.local(role, &state)?;
+        state.inbox.clear();
+        let down = self.intern_local_state(role, &state)?;
         // No claim sees the actor down, so only the change from before to after counts.
-        if self.at_once {
-            let id = self.find_restart(actor, down)?;
+        if self.merges_crash_and_restart {
+            let id = self.compute_restart(actor, down)?;
             let both = self.transition(id).clone();
-            if both.local == local && both.sends.is_empty() && both.between.is_empty() {
-                return Ok(NOTHING);
+            if both.local == local && both.sends.is_empty() && both.intermediates.is_empty() {
+                return Ok(NO_EFFECT);
             }
-            return Ok(self.push(role, local, both));
+            return Ok(self.add_transition(role, local, both));
         }
 
         let mut sends = Vec::new();
-        for Sent { message, to, .. } in told_of_crash(self.rules, actor_id(actor)) {
-            sends.push(self.message_number(InFlight {
+        for OutgoingMessage { message, to, .. } in
+            crash_notifications(self.rules, to_actor_id(actor))
+        {
+            sends.push(self.intern_message(InFlight {
                 from: to,
                 to,
                 message,
@@ -770,67 +800,67 @@ impl<'a> Transitions<'a> {
             sends,
             ..Transition::default()
         };
-        Ok(self.push(role, local, crash))
+        Ok(self.add_transition(role, local, crash))
     }
 
-    fn find_restart(&mut self, actor: usize, local: u16) -> Computed<TransitionId> {
-        let id = actor_id(actor);
+    fn compute_restart(&mut self, actor: usize, local: u16) -> EvalResult<TransitionId> {
+        let id = to_actor_id(actor);
         let role = self.roles[actor];
         let state = self.locals[role][usize::from(local)].clone();
         if state.alive {
-            return Ok(NOTHING);
+            return Ok(NO_EFFECT);
         }
 
         let Rules { program, cluster } = self.rules;
-        let registers = first(program, cluster, id, Some(&state.registers))?;
-        let effect = self.acting(id, &registers).restart()?;
+        let registers = initial_registers(program, cluster, id, Some(&state.registers))?;
+        let effect = self.actor_context(id, &registers).run_restart_rule()?;
 
         let restarted = LocalState {
             registers,
             alive: true,
-            waits: Vec::new(),
+            inbox: Vec::new(),
         };
-        let up = self.local(role, &restarted)?;
+        let up = self.intern_local_state(role, &restarted)?;
 
         let has_rule = effect.is_some();
-        let mut transition = self.follow(id, up, effect)?;
+        let mut transition = self.build_transition(id, up, effect)?;
 
         // The state right after the restart has to be checked too. With a restart rule,
         // `append_effect` records the intermediate states.
         if !has_rule && transition.local != up {
-            transition.between.insert(0, (up, 0));
+            transition.intermediates.insert(0, (up, 0));
         }
 
-        Ok(self.push(role, local, transition))
+        Ok(self.add_transition(role, local, transition))
     }
 
     /// Interns the transition that an effect causes, or returns `NO_EFFECT`.
-    fn transition_of(
+    fn transition_for_effect(
         &mut self,
         actor: ActorId,
         before: u16,
         effect: Option<Effect>,
-    ) -> Computed<TransitionId> {
+    ) -> EvalResult<TransitionId> {
         let role = self.roles[usize::from(actor.0)];
-        let transition = self.follow(actor, before, effect)?;
+        let transition = self.build_transition(actor, before, effect)?;
         if transition.local == before
             && transition.sends.is_empty()
-            && transition.between.is_empty()
+            && transition.intermediates.is_empty()
         {
-            Ok(NOTHING)
+            Ok(NO_EFFECT)
         } else {
-            Ok(self.push(role, before, transition))
+            Ok(self.add_transition(role, before, transition))
         }
     }
 
     /// Builds the transition for an effect. With an automatic drive, it includes everything that
     /// the actor then does immediately.
-    fn follow(
+    fn build_transition(
         &mut self,
         actor: ActorId,
         before: u16,
         effect: Option<Effect>,
-    ) -> Computed<Transition> {
+    ) -> EvalResult<Transition> {
         let mut transition = Transition {
             local: before,
             ..Transition::default()
@@ -838,25 +868,25 @@ impl<'a> Transitions<'a> {
 
         let mut sends = Vec::new();
         if let Some(mut effect) = effect {
-            transition.chosen = effect.chosen.take().map(Box::new);
-            self.run(actor, effect, None, &mut transition, &mut sends)?;
+            transition.argument = effect.parameter.take().map(Box::new);
+            self.append_effect(actor, effect, None, &mut transition, &mut sends)?;
         }
 
         if self.drive.is_automatic() {
             let rules = self.rules;
-            settle(
+            run_until_idle(
                 rules,
                 actor,
                 &mut (&mut *self, &mut transition, &mut sends),
-                |(table, transition, _)| table.next_at_once(actor, transition.local),
+                |(table, transition, _)| table.next_immediate_effect(actor, transition.local),
                 |(table, transition, sends), (handled, effect)| {
-                    table.run(actor, effect, handled, transition, sends)
+                    table.append_effect(actor, effect, handled, transition, sends)
                 },
             )?;
         }
 
-        for Sent { message, to, .. } in sends {
-            let number = self.message_number(InFlight {
+        for OutgoingMessage { message, to, .. } in sends {
+            let number = self.intern_message(InFlight {
                 from: actor,
                 to,
                 message,
@@ -869,17 +899,17 @@ impl<'a> Transitions<'a> {
 
     /// Appends the effect of one rule to a transition. `handled` is the inbox index of the message
     /// that the rule handles.
-    fn run(
+    fn append_effect(
         &mut self,
         actor: ActorId,
         effect: Effect,
         handled: Option<usize>,
         transition: &mut Transition,
-        sends: &mut Vec<Sent>,
-    ) -> Computed<()> {
+        sends: &mut Vec<OutgoingMessage>,
+    ) -> EvalResult<()> {
         let role = self.roles[usize::from(actor.0)];
         let mut inbox = self.locals[role][usize::from(transition.local)]
-            .waits
+            .inbox
             .clone();
         if let Some(index) = handled {
             inbox.remove(index);
@@ -888,12 +918,14 @@ impl<'a> Transitions<'a> {
         let after = LocalState {
             registers: effect.registers,
             alive: true,
-            waits: inbox,
+            inbox,
         };
-        let after = self.local(role, &after)?;
+        let after = self.intern_local_state(role, &after)?;
 
         if !transition.rules.is_empty() {
-            transition.between.push((transition.local, sends.len()));
+            transition
+                .intermediates
+                .push((transition.local, sends.len()));
         }
 
         transition.local = after;
@@ -907,47 +939,54 @@ impl<'a> Transitions<'a> {
     /// Returns the effect of the next thing that an actor does without waiting. Where channels keep
     /// order, it handles queued messages immediately, and the inbox index is returned too;
     /// elsewhere, queued messages count as in flight.
-    fn next_at_once(
+    fn next_immediate_effect(
         &self,
         actor: ActorId,
         local: u16,
-    ) -> Computed<Option<(Option<usize>, Effect)>> {
+    ) -> EvalResult<Option<(Option<usize>, Effect)>> {
         let actor_index = usize::from(actor.0);
         let state = &self.locals[self.roles[actor_index]][usize::from(local)];
-        let context = self.acting(actor, &state.registers);
+        let context = self.actor_context(actor, &state.registers);
 
-        if self.rules.program.keeps_order()
-            && let Some(index) = first_waiting(&context, state)?
+        if self.rules.program.has_fifo_channels()
+            && let Some(index) = oldest_ready_message(&context, state)?
         {
-            let (from, message) = &state.waits[index];
-            let effect = context.receive(message, *from)?;
+            let (from, message) = &state.inbox[index];
+            let effect = context.receive_message(message, *from)?;
             return Ok(effect.map(|effect| (Some(index), effect)));
         }
 
         let next = context
-            .enabled()?
+            .enabled_actions()?
             .into_iter()
-            .find(|action| self.is_immediate(actor_index, action.rule));
+            .find(|action| self.is_immediate_action(actor_index, action.rule));
         match next {
-            Some(choice) => Ok(Some((None, context.act(choice)?))),
+            Some(choice) => Ok(Some((None, context.run_action(choice)?))),
             None => Ok(None),
         }
     }
 
-    fn is_immediate(&self, actor: usize, rule: usize) -> bool {
+    fn is_immediate_action(&self, actor: usize, rule: usize) -> bool {
         is_immediate(&self.rules.program.roles[self.roles[actor]].rules[rule].trigger)
     }
 
     /// Returns the first step invariant about a single register that is violated along a path of
     /// local states.
-    fn broken(&self, role: usize, before: u16, path: &[u16]) -> Option<ClaimId> {
+    fn find_violated_register_invariant(
+        &self,
+        role: usize,
+        before: u16,
+        path: &[u16],
+    ) -> Option<ClaimId> {
         let role_id = RoleId(role as u8);
         let mut before = self.registers(role, before);
 
         for after in path {
             let after = self.registers(role, *after);
-            let mut claims = self.rules.program.numbered_claims();
-            let violated = claims.find(|(_, claim)| claims::breaks(claim, role_id, before, after));
+            let mut claims = self.rules.program.claims_with_ids();
+            let violated = claims.find(|(_, claim)| {
+                claims::violates_register_invariant(claim, role_id, before, after)
+            });
             if let Some((claim, _)) = violated {
                 return Some(claim);
             }
@@ -958,19 +997,24 @@ impl<'a> Transitions<'a> {
 
     /// Whether an actor belongs to the service, so that it may crash.
     pub fn may_crash(&self, actor: usize) -> bool {
-        !World::is_outside(self.rules, actor_id(actor))
+        !World::is_outside_service(self.rules, to_actor_id(actor))
     }
 
     /// Computes how a transition from a local state affects the claims, stores it, and returns its
     /// id.
-    fn push(&mut self, role: usize, before: u16, mut transition: Transition) -> TransitionId {
+    fn add_transition(
+        &mut self,
+        role: usize,
+        before: u16,
+        mut transition: Transition,
+    ) -> TransitionId {
         let path: Vec<u16> = transition
-            .between
+            .intermediates
             .iter()
             .map(|(local, _)| *local)
             .chain([transition.local])
             .collect();
-        transition.breaks = self.broken(role, before, &path);
+        transition.violated_claim = self.find_violated_register_invariant(role, before, &path);
 
         let rules = &self.rules.program.roles[role].rules;
         let first = transition
@@ -979,20 +1023,21 @@ impl<'a> Transitions<'a> {
             .map(|rule| &rules[usize::from(*rule)]);
         transition.is_timed = first
             .is_some_and(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }));
-        transition.is_click = first.is_some_and(Rule::is_by_hand);
+        transition.is_click = first.is_some_and(Rule::is_click_action);
 
         let local = |number: u16| &self.locals[role][usize::from(number)];
-        transition.touched = touched(&self.groups, role, local(before), local(transition.local));
-        transition.is_followed = path.iter().any(|after| {
-            self.followed
+        transition.affected_groups =
+            affected_groups_mask(&self.groups, role, local(before), local(transition.local));
+        transition.affects_step_invariants = path.iter().any(|after| {
+            self.step_invariant_reads
                 .iter()
-                .any(|reads| reads.differ(role, local(before), local(*after)))
+                .any(|reads| reads.distinguishes(role, local(before), local(*after)))
         });
 
         let Transition {
             sends,
             rules,
-            between,
+            intermediates: between,
             ..
         } = &transition;
         self.bytes += size_of::<Transition>() + sends.len() * 4 + rules.len() + between.len() * 16;
@@ -1000,34 +1045,37 @@ impl<'a> Transitions<'a> {
         u32::try_from(self.transitions.len() - 1).expect("a search stops before")
     }
 
-    fn known(&mut self, actor: usize, local: u16) -> &mut KnownState {
-        let entries = &mut self.known[actor];
+    fn cache_entry_mut(&mut self, actor: usize, local: u16) -> &mut CachedTransitions {
+        let entries = &mut self.cache[actor];
         let index = usize::from(local);
         if entries.len() <= index {
-            self.bytes += (index + 1 - entries.len()) * size_of::<KnownState>();
-            entries.resize(index + 1, KnownState::default());
+            self.bytes += (index + 1 - entries.len()) * size_of::<CachedTransitions>();
+            entries.resize(index + 1, CachedTransitions::default());
         }
         &mut entries[index]
     }
 
-    fn acting<'b>(&'b self, actor: ActorId, registers: &'b [Value]) -> Acting<'b> {
+    fn actor_context<'b>(&'b self, actor: ActorId, registers: &'b [Value]) -> RuleEvaluator<'b> {
         let Rules { program, cluster } = self.rules;
-        Acting {
+        RuleEvaluator {
             program,
             cluster,
             actor,
             registers,
             others: None,
-            is_heard: false,
-            is_seen: false,
+            needs_sentences: false,
+            needs_labels: false,
         }
     }
 }
 
 /// Returns the inbox index of the oldest message that an actor can handle.
-fn first_waiting(context: &Acting<'_>, state: &LocalState) -> Computed<Option<usize>> {
-    for (index, (from, message)) in state.waits.iter().enumerate() {
-        if context.takes(message, *from)? {
+fn oldest_ready_message(
+    context: &RuleEvaluator<'_>,
+    state: &LocalState,
+) -> EvalResult<Option<usize>> {
+    for (index, (from, message)) in state.inbox.iter().enumerate() {
+        if context.accepts_message(message, *from)? {
             return Ok(Some(index));
         }
     }
@@ -1035,13 +1083,13 @@ fn first_waiting(context: &Acting<'_>, state: &LocalState) -> Computed<Option<us
 }
 
 /// Adds a message to a bit set, which grows as needed.
-fn note(bits: &mut Vec<u64>, message: u32) {
+fn set_message_bit(bits: &mut Vec<u64>, message: u32) {
     let word = message as usize / 64;
     bits.resize(bits.len().max(word + 1), 0);
     bits[word] |= 1 << (message % 64);
 }
 
 /// Converts an index in the cast to an actor id.
-pub fn actor_id(index: usize) -> ActorId {
+pub fn to_actor_id(index: usize) -> ActorId {
     ActorId(u8::try_from(index).expect("a cast has fewer actors"))
 }

@@ -10,76 +10,77 @@
 //! So a protocol that only counts far is never mistaken for one that counts forever. One that does
 //! may be missed: then a search continues until it reaches its own limit.
 
-use crate::counterexample::{has_room, moves_to};
-use crate::explored::Explored;
+use crate::counterexample::{moves_to_state, respects_channel_capacity};
+use crate::explored::StateSpace;
 use crate::growth::{Grows, Unbounded};
 use crate::model::Model;
-use crate::question::Question;
+use crate::question::SearchSpec;
 use crate::transitions::LOCALS_MAX;
 use protocol::evaluate::{Message, Registers};
 use protocol::program::{Expr, Instruction, MessageId, Program, RegisterId};
 use protocol::value::{ActorId, LIST_MAX, Value};
 use protocol::visit;
-use simulation::moves::{Move, before, steps};
-use simulation::world::{Envelope, Happened, Rules, World};
+use simulation::moves::{Move, apply_move, messages_ahead};
+use simulation::world::{Envelope, Rules, StepOutcome, World};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// How many of the deepest states are sampled.
-const LOOKED_AT: usize = 12;
+const SAMPLES: usize = 12;
 /// The minimum number of times that a segment is repeated.
-const ROUNDS: usize = 60;
+const ROUNDS_MIN: usize = 60;
 /// How many segments of one run are tried.
-const TRIED_MAX: usize = 200;
+const SEGMENTS_MAX: usize = 200;
 /// The budget of steps for one check, after which the search continues. A step in a large world
 /// counts as several.
 const STEPS_MAX: usize = 150_000;
 /// A step costs one more for every so many messages in flight, and so many bytes in registers.
-const MESSAGES: usize = 32;
-const BYTES: usize = 1 << 10;
+const MESSAGES_PER_COST: usize = 32;
+const BYTES_PER_COST: usize = 1 << 10;
 
 /// The state of an actor without its numbers and the contents of its lists.
 #[derive(PartialEq)]
-struct Shape {
+struct ActorShape {
     alive: bool,
     registers: Registers,
-    waits: Vec<(ActorId, MessageId)>,
+    inbox: Vec<(ActorId, MessageId)>,
     open: Vec<RegisterId>,
 }
 
 /// Returns the cause of an infinite state space, if a run to one of the deepest states shows one.
-pub fn grows(space: &Explored<'_>) -> Option<Unbounded> {
-    let spec = space.model.question;
-    let deepest = space.level(space.n_levels() - 1);
-    let stride = deepest.len().div_ceil(LOOKED_AT).max(1);
+pub fn find_unbounded_growth(space: &StateSpace<'_>) -> Option<Unbounded> {
+    let spec = space.model.spec;
+    let deepest = space.states_at_depth(space.n_levels() - 1);
+    let stride = deepest.len().div_ceil(SAMPLES).max(1);
     let mut samples = deepest.iter().rev().step_by(stride);
     let mut model = Model::new(spec).ok()?;
     let mut budget = STEPS_MAX;
     samples.find_map(|state| {
-        Run::new(spec, moves_to(space, *state), &mut budget)?.grows(&mut model, &mut budget)
+        Run::new(spec, moves_to_state(space, *state), &mut budget)?
+            .find_growth(&mut model, &mut budget)
     })
 }
 
 /// A run, with the world before each move and the one at its end.
 struct Run<'a> {
-    question: &'a Question<'a>,
+    spec: &'a SearchSpec<'a>,
     moves: Vec<Move>,
     worlds: Vec<World>,
 }
 
 impl<'a> Run<'a> {
     /// Replays a run, and deducts its steps from `budget`.
-    fn new(spec: &'a Question<'a>, moves: Vec<Move>, budget: &mut usize) -> Option<Run<'a>> {
+    fn new(spec: &'a SearchSpec<'a>, moves: Vec<Move>, budget: &mut usize) -> Option<Run<'a>> {
         let mut world = spec.start.clone();
         let mut worlds = vec![world.clone()];
         for mv in &moves {
-            *budget = budget.checked_sub(cost(&world))?;
-            steps(spec.rules, &mut world, mv, spec.drive).ok()?;
+            *budget = budget.checked_sub(step_cost(&world))?;
+            apply_move(spec.rules, &mut world, mv, spec.drive).ok()?;
             worlds.push(world.clone());
         }
 
         Some(Run {
-            question: spec,
+            spec,
             moves,
             worlds,
         })
@@ -87,108 +88,115 @@ impl<'a> Run<'a> {
 
     /// Tries to pump segments of the run, shortest first, and returns what grows. The steps are
     /// deducted from `budget`.
-    fn grows(&self, model: &mut Model<'_>, budget: &mut usize) -> Option<Unbounded> {
-        let shapes: Vec<Vec<Shape>> = self.worlds.iter().map(shape).collect();
+    fn find_growth(&self, model: &mut Model<'_>, budget: &mut usize) -> Option<Unbounded> {
+        let shapes: Vec<Vec<ActorShape>> = self.worlds.iter().map(actor_shapes).collect();
         let segments = (1..shapes.len()).flat_map(|length| {
             let last = shapes.len() - length;
             (0..last).rev().map(move |from| from..from + length)
         });
         let alike = segments.filter(|segment| shapes[segment.start] == shapes[segment.end]);
         alike
-            .take(TRIED_MAX)
-            .find_map(|segment| self.repeats(segment, model, budget))
+            .take(SEGMENTS_MAX)
+            .find_map(|segment| self.pump_segment(segment, model, budget))
     }
 
     /// Repeats a segment of the run, and returns what grows. `None` if it cannot be repeated
     /// forever, or nothing grows.
-    fn repeats(
+    fn pump_segment(
         &self,
         segment: Range<usize>,
         model: &mut Model<'_>,
         budget: &mut usize,
     ) -> Option<Unbounded> {
-        let rules = self.question.rules;
+        let rules = self.spec.rules;
         let first = &self.worlds[segment.start];
         let mut world = self.worlds[segment.end].clone();
-        let moves: Vec<Repeated<'_>> = self.moves[segment.clone()]
+        let moves: Vec<RepeatedMove<'_>> = self.moves[segment.clone()]
             .iter()
             .zip(&self.worlds[segment])
-            .map(|(mv, world)| Repeated::of(mv, rules, world))
+            .map(|(mv, world)| RepeatedMove::new(mv, rules, world))
             .collect();
 
         // If clicks are bounded, none can be repeated forever.
-        if self.question.within.clicks.is_some()
-            && moves.iter().any(|candidate| candidate.is_click(rules))
+        if self.spec.within.clicks.is_some()
+            && moves
+                .iter()
+                .any(|candidate| candidate.is_manual_action(rules))
         {
             return None;
         }
 
         let mut seen = BTreeSet::new();
-        for round in 0..rounds(self.question, first, &world) {
+        for round in 0..rounds_needed(self.spec, first, &world) {
             let before = world.clone();
-            let cost = cost(&before);
+            let cost = step_cost(&before);
             for mv in &moves {
                 *budget = budget.checked_sub(cost)?;
-                let next = mv.again(rules, &world);
-                if !next.is_some_and(|candidate| self.goes(&mut world, &candidate)) {
-                    return self.fills_list(&moves, first, &before);
+                let next = mv.adapt_to_world(rules, &world);
+                if !next.is_some_and(|candidate| self.try_move(&mut world, &candidate)) {
+                    return self.find_overflowing_list(&moves, first, &before);
                 }
             }
-            if shape(&world) != shape(&before) {
+            if actor_shapes(&world) != actor_shapes(&before) {
                 return None;
             }
 
             // Each round has to end in a state that the search would regard as new.
-            if round < ROUNDS {
-                let world = with_one_each(self.question, &world);
-                let (mut row, _) = model.representative(&world).ok()?;
+            if round < ROUNDS_MIN {
+                let world = merge_identical_messages(self.spec, &world);
+                let (mut row, _) = model.canonical_row(&world).ok()?;
                 // Rows get wider as messages are interned, so compare them without trailing zeros.
                 let zeros = row.iter().rev().take_while(|word| **word == 0).count();
                 row.truncate(row.len() - zeros);
                 seen.insert(row).then_some(())?;
             }
         }
-        self.explained(&moves, world)
+        self.explain_growth(&moves, world)
     }
 
     /// Applies a move. Returns `false` if it is impossible or overfills a channel.
-    fn goes(&self, world: &mut World, mv: &Move) -> bool {
-        let before = self.question.within.per_channel.map(|_| world.clone());
-        steps(self.question.rules, world, mv, self.question.drive).is_ok()
-            && before.is_none_or(|before| has_room(self.question, &before, world))
+    fn try_move(&self, world: &mut World, mv: &Move) -> bool {
+        let before = self.spec.within.per_channel.map(|_| world.clone());
+        apply_move(self.spec.rules, world, mv, self.spec.drive).is_ok()
+            && before.is_none_or(|before| respects_channel_capacity(self.spec, &before, world))
     }
 
     /// Called when pumping gets stuck. If a list has grown to three quarters of its maximum length
     /// since `first`, blames that limit and returns the register that grows.
-    fn fills_list(&self, moves: &[Repeated<'_>], first: &World, full: &World) -> Option<Unbounded> {
-        let mut lengths = lengths(first).zip(lengths(full));
+    fn find_overflowing_list(
+        &self,
+        moves: &[RepeatedMove<'_>],
+        first: &World,
+        full: &World,
+    ) -> Option<Unbounded> {
+        let mut lengths = list_lengths(first).zip(list_lengths(full));
         if !lengths.any(|(before, after)| before < after && after * 4 >= LIST_MAX * 3) {
             return None;
         }
 
-        self.explained(moves, full.clone())
+        self.explain_growth(moves, full.clone())
             .filter(|growth| matches!(growth.what, Grows::Register(..)))
     }
 
     /// Plays one more round to find out which register or message grows, and which rule causes it.
-    fn explained(&self, moves: &[Repeated<'_>], mut world: World) -> Option<Unbounded> {
-        let Question { rules, drive, .. } = *self.question;
+    fn explain_growth(&self, moves: &[RepeatedMove<'_>], mut world: World) -> Option<Unbounded> {
+        let SearchSpec { rules, drive, .. } = *self.spec;
         let first = world.clone();
         let mut changes = Vec::new();
         let mut sends = Vec::new();
         let mut clicks = false;
         for mv in moves {
             let mut now = world.clone();
-            let Some(next) = mv.again(rules, &world) else {
+            let Some(next) = mv.adapt_to_world(rules, &world) else {
                 break;
             };
-            let Ok(taken) = steps(rules, &mut world, &next, drive) else {
+            let Ok(taken) = apply_move(rules, &mut world, &next, drive) else {
                 break;
             };
 
             for step in taken {
                 let before = now.clone();
-                let Ok(Some(Happened {
+                let Ok(Some(StepOutcome {
                     actor,
                     rule: Some(rule),
                     sent,
@@ -197,15 +205,15 @@ impl<'a> Run<'a> {
                 else {
                     continue;
                 };
-                let cause = (usize::from(rules.cluster.role(actor).0), rule);
-                clicks |= rules.role(actor).rules[rule].is_by_hand();
+                let cause = (usize::from(rules.cluster.role_of(actor).0), rule);
+                clicks |= rules.role(actor).rules[rule].is_click_action();
 
                 let before = &before.actors[actor].registers;
                 for (register, value) in now.actors[actor].registers.iter().enumerate() {
                     if before[register] != *value {
                         changes.push(Change {
                             actor,
-                            by: cause,
+                            cause,
                             register,
                         });
                     }
@@ -217,11 +225,12 @@ impl<'a> Run<'a> {
 
         // A counter is a better explanation than a register that only copies it.
         changes.retain(|item| item.value_in(&first) != item.value_in(&world));
-        let is_counter = |item: &&Change| counts_on(rules.program, item.by, item.register);
+        let is_counter =
+            |item: &&Change| updates_from_own_value(rules.program, item.cause, item.register);
         if let Some(change) = changes.iter().find(is_counter).or(changes.first()) {
             return Some(Unbounded {
-                what: Grows::Register(change.by.0, change.register),
-                by: change.by,
+                what: Grows::Register(change.cause.0, change.register),
+                by: change.cause,
                 clicks,
             });
         }
@@ -248,7 +257,7 @@ impl<'a> Run<'a> {
 struct Change {
     actor: ActorId,
     /// The role and the rule.
-    by: (usize, usize),
+    cause: (usize, usize),
     register: usize,
 }
 
@@ -260,14 +269,14 @@ impl Change {
 
 /// Returns the cost of a step in this world. It grows with the world's size, because each step
 /// copies the world.
-fn cost(world: &World) -> usize {
+fn step_cost(world: &World) -> usize {
     let registers = world.actors.iter().flat_map(|actor| &actor.registers);
-    let bytes: usize = registers.map(Value::bytes).sum();
-    1 + world.flying.len() / MESSAGES + bytes / BYTES
+    let bytes: usize = registers.map(Value::size_in_bytes).sum();
+    1 + world.flying.len() / MESSAGES_PER_COST + bytes / BYTES_PER_COST
 }
 
 /// Iterates over the length of each register that is a list, and 0 for each other register.
-fn lengths(world: &World) -> impl Iterator<Item = usize> {
+fn list_lengths(world: &World) -> impl Iterator<Item = usize> {
     let registers = world.actors.iter().flat_map(|actor| &actor.registers);
     registers.map(|value| match value {
         Value::List(entries) => entries.len(),
@@ -276,13 +285,17 @@ fn lengths(world: &World) -> impl Iterator<Item = usize> {
 }
 
 /// Whether a rule computes the new value of a register from its old one.
-fn counts_on(program: &Program, (role, rule): (usize, usize), register: usize) -> bool {
+fn updates_from_own_value(
+    program: &Program,
+    (role, rule): (usize, usize),
+    register: usize,
+) -> bool {
     let mut reads_itself = false;
-    visit::statements(&program.roles[role].rules[rule].body, &mut |statement| {
+    visit::walk_statements(&program.roles[role].rules[rule].body, &mut |statement| {
         if let Instruction::Set(set, value) = &statement.does
             && usize::from(set.0) == register
         {
-            visit::expressions(value, &mut |expr| {
+            visit::walk_expressions(value, &mut |expr| {
                 reads_itself |= *expr == Expr::Register(*set)
             });
         }
@@ -292,11 +305,11 @@ fn counts_on(program: &Program, (role, rule): (usize, usize), register: usize) -
 
 /// Returns how often to repeat a segment: until each counter has passed every number in the
 /// protocol that it can reach before a search runs out of local states.
-fn rounds(spec: &Question<'_>, before: &World, after: &World) -> usize {
+fn rounds_needed(spec: &SearchSpec<'_>, before: &World, after: &World) -> usize {
     let mut increments = BTreeSet::new();
     for (before, after) in before.actors.iter().zip(&after.actors) {
         for (before, after) in before.registers.iter().zip(&after.registers) {
-            differences(before, after, &mut increments);
+            collect_differences(before, after, &mut increments);
         }
     }
 
@@ -307,7 +320,7 @@ fn rounds(spec: &Question<'_>, before: &World, after: &World) -> usize {
         .map(|item| item.unsigned_abs())
         .collect();
     let mut collect_numbers = |expr: &Expr| {
-        visit::expressions(expr, &mut |expr| {
+        visit::walk_expressions(expr, &mut |expr| {
             if let Expr::Value(Value::Number(number)) = expr {
                 numbers.insert(number.unsigned_abs());
             }
@@ -317,8 +330,8 @@ fn rounds(spec: &Question<'_>, before: &World, after: &World) -> usize {
         rule.guards
             .iter()
             .for_each(|guard| collect_numbers(&guard.condition));
-        visit::statements(&rule.body, &mut |item| {
-            visit::of_statement(item)
+        visit::walk_statements(&rule.body, &mut |item| {
+            visit::statement_operands(item)
                 .into_iter()
                 .for_each(&mut collect_numbers);
         });
@@ -327,11 +340,11 @@ fn rounds(spec: &Question<'_>, before: &World, after: &World) -> usize {
     let rounds = increments
         .iter()
         .flat_map(|increments| numbers.iter().map(move |item| (item / increments) as usize));
-    2 * rounds.filter(|item| *item < LOCALS_MAX).max().unwrap_or(0) + ROUNDS
+    2 * rounds.filter(|item| *item < LOCALS_MAX).max().unwrap_or(0) + ROUNDS_MIN
 }
 
 /// Collects the differences between corresponding numbers in two values of the same shape.
-fn differences(before: &Value, after: &Value, increments: &mut BTreeSet<u32>) {
+fn collect_differences(before: &Value, after: &Value, increments: &mut BTreeSet<u32>) {
     match (before, after) {
         (Value::Number(before), Value::Number(after)) if before != after => {
             increments.insert(before.abs_diff(*after));
@@ -340,21 +353,25 @@ fn differences(before: &Value, after: &Value, increments: &mut BTreeSet<u32>) {
         | (Value::Record(before), Value::Record(after))
         | (Value::Table(_, before), Value::Table(_, after)) => {
             let pairs = before.iter().zip(after);
-            pairs.for_each(|(before, after)| differences(before, after, increments));
+            pairs.for_each(|(before, after)| collect_differences(before, after, increments));
         }
         _ => {}
     }
 }
 
 /// Returns the state of each actor without its numbers and the contents of its lists.
-fn shape(world: &World) -> Vec<Shape> {
+fn actor_shapes(world: &World) -> Vec<ActorShape> {
     let mut shapes = Vec::new();
     for actor in &world.actors {
         let inbox = actor.inbox.iter();
-        shapes.push(Shape {
+        shapes.push(ActorShape {
             alive: actor.alive,
-            registers: actor.registers.iter().map(outline).collect(),
-            waits: inbox
+            registers: actor
+                .registers
+                .iter()
+                .map(erase_numbers_and_lists)
+                .collect(),
+            inbox: inbox
                 .map(|envelope| (envelope.from, envelope.message.name))
                 .collect(),
             open: actor.open.clone(),
@@ -363,63 +380,65 @@ fn shape(world: &World) -> Vec<Shape> {
     shapes
 }
 
-fn outline(value: &Value) -> Value {
+fn erase_numbers_and_lists(value: &Value) -> Value {
     match value {
         Value::Number(_) => Value::Number(0),
         Value::List(_) => Value::List(Vec::new()),
-        Value::Record(entries) => Value::Record(entries.iter().map(outline).collect()),
-        Value::Table(first, entries) => Value::Table(*first, entries.iter().map(outline).collect()),
+        Value::Record(entries) => {
+            Value::Record(entries.iter().map(erase_numbers_and_lists).collect())
+        }
+        Value::Table(first, entries) => Value::Table(
+            *first,
+            entries.iter().map(erase_numbers_and_lists).collect(),
+        ),
         value => value.clone(),
     }
 }
 
 /// A move that is repeated in each round, with whatever its message then carries.
-struct Repeated<'a> {
-    one: &'a Move,
+struct RepeatedMove<'a> {
+    original: &'a Move,
     /// The rule that the message runs at its receiver, if the move is about one.
     rule: Option<usize>,
 }
 
-impl<'a> Repeated<'a> {
-    fn of(original: &'a Move, rules: Rules<'_>, world: &World) -> Repeated<'a> {
+impl<'a> RepeatedMove<'a> {
+    fn new(original: &'a Move, rules: Rules<'_>, world: &World) -> RepeatedMove<'a> {
         let rule = match original {
             Move::Receive {
                 from, to, message, ..
-            } => runs(rules, world, *from, *to, message),
+            } => handling_rule(rules, world, *from, *to, message),
             _ => None,
         };
-        Repeated {
-            one: original,
-            rule,
-        }
+        RepeatedMove { original, rule }
     }
 
-    fn is_click(&self, rules: Rules<'_>) -> bool {
-        let Move::Act(actor, rule_indices, _) = self.one else {
+    fn is_manual_action(&self, rules: Rules<'_>) -> bool {
+        let Move::Act(actor, rule_indices, _) = self.original else {
             return false;
         };
         let role_rules = &rules.role(*actor).rules;
         rule_indices
             .first()
-            .is_some_and(|rule| role_rules[usize::from(*rule)].is_by_hand())
+            .is_some_and(|rule| role_rules[usize::from(*rule)].is_click_action())
     }
 
     /// Returns the corresponding move in a later world: the newest message with the same name that
     /// runs the same rule, or the same action.
-    fn again(&self, rules: Rules<'_>, world: &World) -> Option<Move> {
-        let mut next = self.one.clone();
+    fn adapt_to_world(&self, rules: Rules<'_>, world: &World) -> Option<Move> {
+        let mut next = self.original.clone();
         let (Move::Receive {
             from,
             to,
             message,
-            past: n_ahead,
+            n_ahead,
             ..
         }
         | Move::Lose {
             from,
             to,
             message,
-            past: n_ahead,
+            n_ahead,
         }) = &mut next
         else {
             return Some(next);
@@ -428,11 +447,11 @@ impl<'a> Repeated<'a> {
         let fits = |envelope: &&Envelope| {
             let is_alike =
                 (envelope.from, envelope.to, envelope.message.name) == (*from, *to, message.name);
-            let is_next =
-                !rules.program.keeps_order() || before(rules, world, envelope).count() == *n_ahead;
+            let is_next = !rules.program.has_fifo_channels()
+                || messages_ahead(rules, world, envelope).count() == *n_ahead;
             let runs_same_rule = || {
                 self.rule.is_none()
-                    || runs(rules, world, *from, *to, &envelope.message) == self.rule
+                    || handling_rule(rules, world, *from, *to, &envelope.message) == self.rule
             };
             is_alike && is_next && runs_same_rule()
         };
@@ -442,19 +461,22 @@ impl<'a> Repeated<'a> {
 }
 
 /// Returns the index of the rule that a message would run at its receiver.
-fn runs(
+fn handling_rule(
     rules: Rules<'_>,
     world: &World,
     from: ActorId,
     to: ActorId,
     message: &Message,
 ) -> Option<usize> {
-    let effect = world.acting(rules, to).receive(message, from).ok()??;
+    let effect = world
+        .actor_context(rules, to)
+        .receive_message(message, from)
+        .ok()??;
     Some(effect.rule)
 }
 
 /// Returns a world as a search sees it: with duplicates allowed, identical messages count once.
-fn with_one_each(spec: &Question<'_>, world: &World) -> World {
+fn merge_identical_messages(spec: &SearchSpec<'_>, world: &World) -> World {
     let mut world = world.clone();
     if spec.faults.duplicates {
         let mut seen = BTreeSet::new();
@@ -469,7 +491,7 @@ fn with_one_each(spec: &Question<'_>, world: &World) -> World {
 mod tests {
     use super::{Run, STEPS_MAX};
     use crate::model::Model;
-    use crate::question::{Faults, Question, Within};
+    use crate::question::{Faults, SearchBounds, SearchSpec};
     use diagnostic::{Diagnostics, Source};
     use protocol::cluster::Cluster;
     use protocol::value::ActorId;
@@ -497,19 +519,19 @@ role server
 role sink
     x = 0
 ";
-        let source = Source::read("p.protocol", text.as_bytes(), &mut Diagnostics::new());
-        let program = protocol::read(&source).expect("it has no mistakes");
+        let source = Source::from_bytes("p.protocol", text.as_bytes(), &mut Diagnostics::new());
+        let program = protocol::compile(&source).expect("it has no mistakes");
         let cluster = Cluster::new(&[1, 30], Vec::new());
         let rules = Rules {
             program: &program,
             cluster: &cluster,
         };
-        let spec = Question {
+        let spec = SearchSpec {
             rules,
-            start: World::first(rules).expect("it has first values"),
+            start: World::initial(rules).expect("it has first values"),
             drive: Drive::Step,
             faults: Faults::default(),
-            within: Within::default(),
+            within: SearchBounds::default(),
             possibles: false,
             reduced: true,
         };
@@ -520,7 +542,7 @@ role sink
         let mut model = Model::new(&spec).expect("it has a start");
 
         // The list is full, but it does not grow.
-        assert_eq!(run.grows(&mut model, &mut budget), None);
+        assert_eq!(run.find_growth(&mut model, &mut budget), None);
         assert!(
             budget < 1_000,
             "it has counted to 60,000 with {budget} to spare"

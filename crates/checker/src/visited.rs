@@ -5,18 +5,18 @@
 //! bytes, and [`StateSet::prefetch`] loads what the next lookups need in advance, so that their
 //! cache misses overlap.
 
-use crate::hash::SameHasher;
+use crate::hash::PortableHasher;
 use std::hash::Hasher;
 use std::hint::black_box;
 
 /// Marks an empty slot of the table.
 const EMPTY: u32 = u32::MAX;
 /// The initial size of the table.
-const SMALLEST: usize = 16;
+const INITIAL_SLOTS: usize = 16;
 
 /// A set of rows of equal length, indexed in the order of insertion.
 #[derive(Debug)]
-pub struct Visited {
+pub struct StateSet {
     width: usize,
     words: Vec<u64>,
     len: usize,
@@ -26,14 +26,14 @@ pub struct Visited {
     table: Vec<u32>,
 }
 
-impl Visited {
+impl StateSet {
     /// Creates an empty set for rows of `width` words.
-    pub fn new(width: usize) -> Visited {
-        Visited {
+    pub fn new(width: usize) -> StateSet {
+        StateSet {
             width,
             words: Vec::new(),
             len: 0,
-            table: vec![EMPTY; SMALLEST],
+            table: vec![EMPTY; INITIAL_SLOTS],
         }
     }
 
@@ -56,7 +56,7 @@ impl Visited {
     /// Inserts a row. Returns its index, and whether it is new.
     #[inline]
     pub fn insert(&mut self, row: &[u64]) -> (usize, bool) {
-        self.insert_hashed(hash(row), row)
+        self.insert_hashed(hash_row(row), row)
     }
 
     /// Like [`StateSet::insert`], for a row whose [`hash_row`] is already known.
@@ -66,15 +66,15 @@ impl Visited {
         // At most three quarters full: probes stay short, and no row index has all its bits set, so
         // no entry can be mistaken for `EMPTY`.
         if self.len * 4 >= self.table.len() * 3 {
-            self.enlarge();
+            self.grow_table();
         }
 
-        let slot = match self.find(hash, row) {
+        let slot = match self.probe(hash, row) {
             Ok(index) => return (index, false),
             Err(slot) => slot,
         };
 
-        let mask = self.mask();
+        let mask = self.index_mask();
         let index = self.len;
         self.table[slot as usize] = hash as u32 & !mask | index as u32;
         self.words.extend_from_slice(row);
@@ -84,14 +84,14 @@ impl Visited {
 
     /// Whether the set contains a row, given its [`hash_row`].
     #[inline]
-    pub fn has(&self, hash: u64, row: &[u64]) -> bool {
-        self.find(hash, row).is_ok()
+    pub fn contains(&self, hash: u64, row: &[u64]) -> bool {
+        self.probe(hash, row).is_ok()
     }
 
     /// Returns the index of a row or, if it is absent, the empty slot where it belongs.
     #[inline]
-    fn find(&self, hash: u64, row: &[u64]) -> Result<usize, u32> {
-        let mask = self.mask();
+    fn probe(&self, hash: u64, row: &[u64]) -> Result<usize, u32> {
+        let mask = self.index_mask();
         let mut slot = hash as u32 & mask;
         loop {
             let entry = self.table[slot as usize];
@@ -100,7 +100,7 @@ impl Visited {
             }
 
             let index = (entry & mask) as usize;
-            if (entry ^ hash as u32) & !mask == 0 && is_same(self.row(index), row) {
+            if (entry ^ hash as u32) & !mask == 0 && rows_equal(self.row(index), row) {
                 return Ok(index);
             }
 
@@ -111,8 +111,8 @@ impl Visited {
     /// Loads the slots for these hashes into the CPU cache, and also their rows if those are likely
     /// to match.
     #[inline]
-    pub fn fetch(&self, hashes: impl Iterator<Item = u64>) {
-        let mask = self.mask();
+    pub fn prefetch(&self, hashes: impl Iterator<Item = u64>) {
+        let mask = self.index_mask();
         let last = self.words.len().saturating_sub(1);
         let mut read = 0;
         for hash in hashes {
@@ -129,11 +129,11 @@ impl Visited {
 
     /// Returns the mask for the bits of an entry that hold the index of a row.
     #[inline]
-    fn mask(&self) -> u32 {
+    fn index_mask(&self) -> u32 {
         (self.table.len() - 1) as u32
     }
 
-    fn enlarge(&mut self) {
+    fn grow_table(&mut self) {
         let size = self.table.len() * 2;
         assert!(
             u32::try_from(size - 1).is_ok(),
@@ -142,9 +142,9 @@ impl Visited {
         self.table.clear();
         self.table.resize(size, EMPTY);
 
-        let mask = self.mask();
+        let mask = self.index_mask();
         for index in 0..self.len {
-            let hash = hash(self.row(index)) as u32;
+            let hash = hash_row(self.row(index)) as u32;
             let mut slot = hash & mask;
             while self.table[slot as usize] != EMPTY {
                 slot = (slot + 1) & mask;
@@ -154,8 +154,8 @@ impl Visited {
     }
 
     /// Pads every row with zeros to the new width. Rows keep their indices.
-    pub fn widen(&mut self, width: usize) {
-        let old = std::mem::replace(self, Visited::new(width));
+    pub fn widen_rows(&mut self, width: usize) {
+        let old = std::mem::replace(self, StateSet::new(width));
         let mut row = vec![0; width];
 
         self.words.reserve(old.len() * width);
@@ -171,21 +171,21 @@ impl Visited {
     }
 
     /// The approximate total size in bytes.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         self.words.capacity() * 8 + self.table.capacity() * 4
     }
 }
 
 /// Compares two rows of equal length. They are so short that calling `memcmp` would take longer.
 #[inline]
-fn is_same(a: &[u64], b: &[u64]) -> bool {
+fn rows_equal(a: &[u64], b: &[u64]) -> bool {
     a.iter().zip(b).all(|(a, b)| a == b)
 }
 
 /// Hashes a row without its trailing zeros, so that it keeps its hash when it is widened.
 #[inline]
-pub fn hash(row: &[u64]) -> u64 {
-    let mut hasher = SameHasher::default();
+pub fn hash_row(row: &[u64]) -> u64 {
+    let mut hasher = PortableHasher::default();
     let zeros = row.iter().rev().take_while(|word| **word == 0).count();
     for word in &row[..row.len() - zeros] {
         hasher.write_u64(*word);
@@ -195,21 +195,21 @@ pub fn hash(row: &[u64]) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{Visited, hash};
+    use super::{StateSet, hash_row};
 
     #[test]
-    fn a_row_has_one_number_however_often_it_comes_and_however_wide() {
-        let mut visited = Visited::new(2);
+    fn a_row_keeps_its_index_when_reinserted_or_widened() {
+        let mut visited = StateSet::new(2);
         for index in 0..1000 {
             assert_eq!(visited.insert(&[index, index % 7]), (index as usize, true));
         }
         assert_eq!(visited.insert(&[500, 500 % 7]), (500, false));
-        visited.widen(3);
+        visited.widen_rows(3);
         assert_eq!(visited.len(), 1000);
         assert_eq!(visited.insert(&[500, 500 % 7, 0]), (500, false));
         assert_eq!(visited.insert(&[500, 500 % 7, 1]), (1000, true));
         assert_eq!(visited.row(999), [999, 999 % 7, 0]);
-        assert_eq!(hash(&[500, 3]), hash(&[500, 3, 0, 0]));
-        assert_ne!(hash(&[500, 3]), hash(&[500, 0, 3]));
+        assert_eq!(hash_row(&[500, 3]), hash_row(&[500, 3, 0, 0]));
+        assert_ne!(hash_row(&[500, 3]), hash_row(&[500, 0, 3]));
     }
 }

@@ -4,15 +4,15 @@
 //! writes for "Unicode Text") or `FE FF` (big-endian). Anything else is UTF-8, with or without the
 //! mark `EF BB BF`.
 
-use crate::Part;
+use crate::Segment;
 use std::borrow::Cow;
 use std::ops::Range;
 
 /// Decodes a file, dropping its byte order mark. Also returns whether all bytes were valid.
-pub fn decoded(bytes: &[u8]) -> (String, bool) {
+pub fn decode(bytes: &[u8]) -> (String, bool) {
     match bytes {
-        [0xFF, 0xFE, text @ ..] => from_utf16(text, u16::from_le_bytes),
-        [0xFE, 0xFF, text @ ..] => from_utf16(text, u16::from_be_bytes),
+        [0xFF, 0xFE, text @ ..] => decode_utf16(text, u16::from_le_bytes),
+        [0xFE, 0xFF, text @ ..] => decode_utf16(text, u16::from_be_bytes),
         _ => match String::from_utf8_lossy(bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes)) {
             Cow::Borrowed(text) => (text.to_string(), true),
             Cow::Owned(text) => (text, false),
@@ -20,7 +20,7 @@ pub fn decoded(bytes: &[u8]) -> (String, bool) {
     }
 }
 
-fn from_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> (String, bool) {
+fn decode_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> (String, bool) {
     let (pairs, rest) = bytes.as_chunks();
     let units: Vec<u16> = pairs.iter().copied().map(to_code_unit).collect();
     match String::from_utf16(&units) {
@@ -32,7 +32,7 @@ fn from_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> (String, bool) 
 }
 
 /// Converts `\r\n` and `\r` to `\n`.
-pub fn with_line_feeds(text: String) -> String {
+pub fn normalize_line_endings(text: String) -> String {
     if text.contains('\r') {
         text.replace("\r\n", "\n").replace('\r', "\n")
     } else {
@@ -41,8 +41,8 @@ pub fn with_line_feeds(text: String) -> String {
 }
 
 /// Builds a file from segments of the old one and new text; see [`crate::Source::assemble`].
-pub fn composed(bytes: &[u8], segments: &[Part<'_>]) -> Option<Vec<u8>> {
-    let (original, true) = decoded(bytes) else {
+pub fn assemble_file(bytes: &[u8], segments: &[Segment<'_>]) -> Option<Vec<u8>> {
+    let (original, true) = decode(bytes) else {
         return None;
     };
 
@@ -64,23 +64,25 @@ pub fn composed(bytes: &[u8], segments: &[Part<'_>]) -> Option<Vec<u8>> {
     let mut text = String::with_capacity(original.len());
     for segment in segments {
         match segment {
-            Part::Old(range) => add(
+            Segment::Original(range) => append_segment(
                 &mut text,
                 original.get(original_offset(range.start)..original_offset(range.end))?,
             ),
-            Part::Rest(start) => add(&mut text, original.get(original_offset(*start)..)?),
-            Part::New(new) => {
-                let new = with_line_feeds((*new).to_string());
-                add(&mut text, &new.replace('\n', line_ending));
+            Segment::OriginalFrom(start) => {
+                append_segment(&mut text, original.get(original_offset(*start)..)?)
+            }
+            Segment::New(new) => {
+                let new = normalize_line_endings((*new).to_string());
+                append_segment(&mut text, &new.replace('\n', line_ending));
             }
         }
     }
-    Some(encoded(&text, bytes))
+    Some(encode_like(&text, bytes))
 }
 
 /// Appends a segment. In a file with mixed line endings, a `\r` and a `\n` may end up next to each
 /// other; an extra `\n` keeps them two line endings instead of one.
-fn add(text: &mut String, segment: &str) {
+fn append_segment(text: &mut String, segment: &str) {
     if text.ends_with('\r') && segment.starts_with('\n') {
         text.push('\n');
     }
@@ -88,7 +90,7 @@ fn add(text: &mut String, segment: &str) {
 }
 
 /// Encodes `text` with the encoding and byte order mark of `original`.
-fn encoded(text: &str, original: &[u8]) -> Vec<u8> {
+fn encode_like(text: &str, original: &[u8]) -> Vec<u8> {
     let units_with_bom = || "\u{feff}".encode_utf16().chain(text.encode_utf16());
     match original {
         [0xFF, 0xFE, ..] => units_with_bom().flat_map(u16::to_le_bytes).collect(),
@@ -100,7 +102,7 @@ fn encoded(text: &str, original: &[u8]) -> Vec<u8> {
 
 /// The characters for bytes 128 to 255 in Windows-1252 and in Mac OS Roman. Programs on those
 /// systems fall back on these code pages if they do not know that a file is UTF-8.
-const MISREAD: [&str; 2] = [
+const LEGACY_CODE_PAGES: [&str; 2] = [
     "\
      €\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ\u{a0}¡¢£¤¥¦§¨©ª«¬\
      \u{ad}®¯°±²³´µ¶·¸¹º»¼½¾¿ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖ×ØÙÚÛÜÝÞßàáâãäåæçèéêëìíîïðñòóôõö÷\
@@ -112,7 +114,7 @@ const MISREAD: [&str; 2] = [
 
 /// Finds the first mojibake: UTF-8 that a program decoded with a legacy code page and saved again.
 /// Returns its range and the original text, such as `→` for `â†’`.
-pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
+pub fn find_mojibake(text: &str) -> Option<(Range<usize>, String)> {
     for part in text.split(['\n', '\t']) {
         let Some(start) = part.find(|ch: char| !ch.is_ascii()) else {
             continue;
@@ -122,10 +124,12 @@ pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
 
         // The whole cell or line must be valid UTF-8 under the code page. Text that people write
         // rarely is.
-        let repaired = MISREAD
-            .iter()
-            .find(|code_page| as_utf8(part, code_page).is_some_and(|whole| !is_chance(&whole)));
-        if let Some(repaired) = repaired.and_then(|code_page| as_utf8(&rest[..end], code_page)) {
+        let repaired = LEGACY_CODE_PAGES.iter().find(|code_page| {
+            reinterpret_as_utf8(part, code_page).is_some_and(|whole| !is_likely_coincidence(&whole))
+        });
+        if let Some(repaired) =
+            repaired.and_then(|code_page| reinterpret_as_utf8(&rest[..end], code_page))
+        {
             let offset = part.as_ptr() as usize - text.as_ptr() as usize + start;
             return Some((offset..offset + end, repaired));
         }
@@ -136,14 +140,14 @@ pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
 /// Returns whether a repair is probably a coincidence, as when `É…` decodes to `Ʌ`. That is assumed
 /// if it has just one or two characters outside Latin-1 and the blocks of punctuation and symbols
 /// (U+2000 to U+2BFF): real text in another script has more.
-fn is_chance(repaired: &str) -> bool {
+fn is_likely_coincidence(repaired: &str) -> bool {
     let is_unusual = |ch: &char| !matches!(ch, '\0'..='ÿ' | '\u{2000}'..='\u{2BFF}');
     (1..3).contains(&repaired.chars().filter(is_unusual).count())
 }
 
 /// Encodes `text` with `code_page` and decodes the bytes as UTF-8. Returns `None` if either step
 /// fails.
-fn as_utf8(text: &str, code_page: &str) -> Option<String> {
+fn reinterpret_as_utf8(text: &str, code_page: &str) -> Option<String> {
     let bytes = text.chars().map(|ch| {
         if ch.is_ascii() {
             u8::try_from(ch).ok()
@@ -156,7 +160,7 @@ fn as_utf8(text: &str, code_page: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{encoded, garbled};
+    use super::{encode_like, find_mojibake};
     use crate::Source;
 
     #[test]
@@ -180,7 +184,7 @@ mod tests {
             // The `\r` and the `\n` must not merge into one line ending.
             (b"a\rb\nc", 2..3, "", b"a\r\n\nc"),
         ] {
-            let edited = Source::replaced(file, &[(range, new)]);
+            let edited = Source::apply_edits(file, &[(range, new)]);
             assert_eq!(edited.as_deref(), Some(expected), "{file:?}");
         }
 
@@ -190,12 +194,12 @@ mod tests {
             (b"\xC3\xA9", 1..2),
             (b"a", 1..2),
         ] {
-            assert_eq!(Source::replaced(file, &[(range, "")]), None, "{file:?}");
+            assert_eq!(Source::apply_edits(file, &[(range, "")]), None, "{file:?}");
         }
     }
 
     /// Returns a pseudo-random number below `bound`, from a linear congruential generator.
-    fn next(seed: &mut u64, bound: usize) -> usize {
+    fn random_below(seed: &mut u64, bound: usize) -> usize {
         *seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (*seed >> 33) as usize % bound
     }
@@ -203,8 +207,8 @@ mod tests {
     fn random_text(seed: &mut u64, line_ends: &[&str]) -> String {
         let letters = ["a", "\t", "\"", "é", "→", "😀", "\u{feff}"];
         let all = [&letters[..], line_ends].concat();
-        (0..next(seed, 12))
-            .map(|_| all[next(seed, all.len())])
+        (0..random_below(seed, 12))
+            .map(|_| all[random_below(seed, all.len())])
             .collect()
     }
 
@@ -217,17 +221,18 @@ mod tests {
         for round in 0..20_000 {
             let ends = ends[round % 4];
             let first = format!("first{}", ends[0]);
-            let file = encoded(&(first + &random_text(seed, ends)), boms[round / 4 % 4]);
-            let text = |file: &[u8]| Source::read("a", file, &mut Vec::new()).text.clone();
+            let file = encode_like(&(first + &random_text(seed, ends)), boms[round / 4 % 4]);
+            let text = |file: &[u8]| Source::from_bytes("a", file, &mut Vec::new()).text.clone();
             let before = text(&file);
 
             // The first line is not edited, because new text takes its line ending from there.
-            let mut cuts = [0; 4].map(|_| before.floor_char_boundary(6 + next(seed, before.len())));
+            let mut cuts =
+                [0; 4].map(|_| before.floor_char_boundary(6 + random_below(seed, before.len())));
             cuts.sort_unstable();
             let new = [random_text(seed, &["\n"]), random_text(seed, &["\n"])];
             let [a, b, c, d] = cuts;
-            let edited =
-                Source::replaced(&file, &[(a..b, &new[0]), (c..d, &new[1])]).expect("it is text");
+            let edited = Source::apply_edits(&file, &[(a..b, &new[0]), (c..d, &new[1])])
+                .expect("it is text");
             let expected = [&before[..a], &new[0], &before[b..c], &new[1], &before[d..]].concat();
             assert_eq!(text(&edited), expected, "{file:?}");
 
@@ -236,7 +241,7 @@ mod tests {
                 (a..b2, &before[a..b]),
                 (d2 - new[1].len()..d2, &before[c..d]),
             ];
-            let undone = Source::replaced(&edited, &undone).expect("it is text");
+            let undone = Source::apply_edits(&edited, &undone).expect("it is text");
             assert_eq!(text(&undone), before, "{file:?}");
             if ends.len() == 1 {
                 assert_eq!(undone, file);
@@ -245,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn misread_letters_are_told_from_those_that_people_write() {
+    fn mojibake_is_detected_but_ordinary_text_is_not() {
         for (text, expected) in [
             ("Press **â†’**, or click", Some(("â†’", "→"))),
             ("a\tGrÃ¶ÃŸe\tb", Some(("Ã¶ÃŸ", "öß"))),
@@ -258,7 +263,7 @@ mod tests {
             ("ÐŸÑ€Ð¸Ð²ÐµÑ‚", Some(("ÐŸÑ€Ð¸Ð²ÐµÑ‚", "Привет"))),
             ("", None),
         ] {
-            let found = garbled(text);
+            let found = find_mojibake(text);
             let found = found
                 .as_ref()
                 .map(|(range, repaired)| (&text[range.clone()], repaired.as_str()));

@@ -9,12 +9,12 @@ pub struct Help {
     /// The text after `help:`.
     pub text: String,
     /// The quick fix, if replacing one word solves the problem.
-    pub instead: Option<Instead>,
+    pub instead: Option<Suggestion>,
 }
 
 /// A wrong word within the span of a diagnostic, and its possible replacements.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Instead {
+pub struct Suggestion {
     /// The word to replace.
     pub of: String,
     /// The most likely replacement, if there is one.
@@ -25,8 +25,8 @@ pub struct Instead {
 
 impl Help {
     /// Suggests replacing `word`, within the diagnostic's span, with `replacement`.
-    pub fn instead(mut self, word: &str, replacement: impl Into<String>) -> Help {
-        self.instead = Some(Instead {
+    pub fn with_replacement(mut self, word: &str, replacement: impl Into<String>) -> Help {
+        self.instead = Some(Suggestion {
             of: word.to_string(),
             meant: Some(replacement.into()),
             known: Vec::new(),

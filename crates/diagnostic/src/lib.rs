@@ -30,11 +30,11 @@ pub struct Source {
 
 /// A piece of a new version of a text file; see [`Source::assemble`].
 #[derive(Clone, Debug)]
-pub enum Part<'a> {
+pub enum Segment<'a> {
     /// A range of the old text, copied byte for byte.
-    Old(Range<usize>),
+    Original(Range<usize>),
     /// The old text from this offset to its end, copied byte for byte.
-    Rest(usize),
+    OriginalFrom(usize),
     /// New text.
     New(&'a str),
 }
@@ -51,7 +51,7 @@ pub struct SheetCell {
     /// The stored number, if it has one: `0.5` for a cell that displays `50%`.
     pub number: Option<String>,
     /// A warning to report if the cell is in a column that is read.
-    pub note: Option<Note>,
+    pub note: Option<CellWarning>,
     /// Whether its row is hidden.
     pub is_row_hidden: bool,
     /// Whether its column is hidden.
@@ -60,7 +60,7 @@ pub struct SheetCell {
 
 /// A warning that a cell will not look on the slide as it does in the spreadsheet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Note {
+pub struct CellWarning {
     /// The problem, as in a [`Diagnostic`].
     pub message: String,
     /// How to fix it.
@@ -69,7 +69,7 @@ pub struct Note {
 
 impl SheetCell {
     /// Returns the cell's address in A1 notation, such as `B7`.
-    pub fn name(&self) -> String {
+    pub fn address(&self) -> String {
         let mut column = self.column + 1;
 
         // Column letters are base 26 without a zero digit (Z is followed by AA), hence the `- 1`.
@@ -85,7 +85,7 @@ impl SheetCell {
 
 /// A byte range in a source.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct Span {
     /// The text that the offsets refer to.
     pub source: Arc<Source>,
     /// Byte offsets, at character boundaries.
@@ -96,7 +96,7 @@ pub struct Place {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// Stops the build; no files are written.
-    Mistake,
+    Error,
     /// Worth a look; the build continues.
     Warning,
 }
@@ -109,11 +109,11 @@ pub struct Diagnostic {
     /// The problem: lower case, no full stop, names in backticks.
     pub message: String,
     /// The primary span. A message about a whole file points at its start.
-    pub place: Place,
+    pub place: Span,
     /// A short text next to the caret.
     pub label: String,
     /// Secondary spans, each with its own label.
-    pub also: Vec<(Place, String)>,
+    pub also: Vec<(Span, String)>,
     /// How to fix it.
     pub help: Option<Help>,
     /// A scene that reproduces the problem, as TOML for `scenes.toml`.
@@ -130,7 +130,7 @@ const DIAGNOSTICS_MAX: usize = 10_000;
 const QUOTED_MAX: usize = 100;
 
 /// Returns whether there are so many diagnostics that parsing should stop.
-pub fn is_enough(diagnostics: &[Diagnostic]) -> bool {
+pub fn is_limit_reached(diagnostics: &[Diagnostic]) -> bool {
     diagnostics.len() >= DIAGNOSTICS_MAX
 }
 
@@ -147,9 +147,9 @@ impl Source {
     /// Decodes a UTF-8 or UTF-16 file and normalizes its line endings to `\n`.
     ///
     /// Invalid bytes become `U+FFFD` and are reported as a single error, as are control characters.
-    pub fn read(path: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Arc<Source> {
-        let (text, is_valid) = encoding::decoded(bytes);
-        let text = encoding::with_line_feeds(text);
+    pub fn from_bytes(path: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Arc<Source> {
+        let (text, is_valid) = encoding::decode(bytes);
+        let text = encoding::normalize_line_endings(text);
 
         let source = Source::new(path, text);
 
@@ -163,14 +163,14 @@ impl Source {
             let encoding_error = |span, _| {
                 let message = format!("`{path}` is not UTF-8 text");
                 let help = format!("save the file as UTF-8{excel_hint}");
-                Diagnostic::mistake(span, message).help(help)
+                Diagnostic::error(span, message).help(help)
             };
 
             let is_replacement = |ch| ch == char::REPLACEMENT_CHARACTER;
-            source.find(is_replacement, encoding_error, diagnostics);
+            source.report_first_invalid_char(is_replacement, encoding_error, diagnostics);
         }
 
-        source.check(diagnostics);
+        source.check_characters(diagnostics);
         source
     }
 
@@ -180,44 +180,47 @@ impl Source {
     /// Everything else keeps its bytes, including the encoding, the byte order mark and line
     /// endings. New text uses the file's first line ending. Returns `None` if the file cannot be
     /// decoded or a range is invalid.
-    pub fn replaced(bytes: &[u8], edits: &[(Range<usize>, &str)]) -> Option<Vec<u8>> {
+    pub fn apply_edits(bytes: &[u8], edits: &[(Range<usize>, &str)]) -> Option<Vec<u8>> {
         let mut segments = Vec::new();
         let mut offset = 0;
         for (range, replacement) in edits {
-            segments.extend([Part::Old(offset..range.start), Part::New(replacement)]);
+            segments.extend([
+                Segment::Original(offset..range.start),
+                Segment::New(replacement),
+            ]);
             offset = range.end;
         }
-        segments.push(Part::Rest(offset));
+        segments.push(Segment::OriginalFrom(offset));
 
-        Source::composed(bytes, &segments)
+        Source::assemble(bytes, &segments)
     }
 
     /// Builds a new version of a text file from `segments`. Like [`Source::apply_edits`], but it
     /// can also reorder the old text.
-    pub fn composed(bytes: &[u8], segments: &[Part<'_>]) -> Option<Vec<u8>> {
-        encoding::composed(bytes, segments)
+    pub fn assemble(bytes: &[u8], segments: &[Segment<'_>]) -> Option<Vec<u8>> {
+        encoding::assemble_file(bytes, segments)
     }
 
     /// Reports mojibake and control characters.
-    pub fn check(self: &Arc<Self>, diagnostics: &mut Diagnostics) {
-        if let Some((range, original)) = encoding::garbled(&self.text) {
-            let garbled = short(&self.text[range.clone()]).into_owned();
-            let intended = short(&original);
+    pub fn check_characters(self: &Arc<Self>, diagnostics: &mut Diagnostics) {
+        if let Some((range, original)) = encoding::find_mojibake(&self.text) {
+            let garbled = truncate_for_message(&self.text[range.clone()]).into_owned();
+            let intended = truncate_for_message(&original);
             let message =
                 format!("`{garbled}` was `{intended}` before a program misread this file");
             let help = "open the earlier file as UTF-8 (in Excel: Data, From Text/CSV, 65001), or \
                         write these letters again";
-            diagnostics.push(Diagnostic::warning(self.place(range), message).help(help));
+            diagnostics.push(Diagnostic::warning(self.span(range), message).help(help));
         }
 
-        self.find(is_control, no_text, diagnostics);
+        self.report_first_invalid_char(is_forbidden_control, control_character_error, diagnostics);
     }
 
     /// Reports the first character that matches `is_invalid`, with a count of the others.
-    fn find(
+    fn report_first_invalid_char(
         self: &Arc<Self>,
         is_invalid: impl Fn(char) -> bool,
-        make_error: impl Fn(Place, char) -> Diagnostic,
+        make_error: impl Fn(Span, char) -> Diagnostic,
         diagnostics: &mut Diagnostics,
     ) {
         let mut invalid = self.text.char_indices().filter(|(_, ch)| is_invalid(*ch));
@@ -228,21 +231,21 @@ impl Source {
                 more => format!("and {more} more in this file"),
             };
 
-            let span = self.place(offset..offset + ch.len_utf8());
+            let span = self.span(offset..offset + ch.len_utf8());
             diagnostics.push(make_error(span, ch).label(label));
         }
     }
 
     /// Returns the span of a byte range in this source.
-    pub fn place(self: &Arc<Self>, range: Range<usize>) -> Place {
-        Place {
+    pub fn span(self: &Arc<Self>, range: Range<usize>) -> Span {
+        Span {
             source: self.clone(),
             range,
         }
     }
 }
 
-impl Place {
+impl Span {
     /// Returns the spreadsheet cell in which the span starts, or `None` in a text file.
     pub fn cell(&self) -> Option<&SheetCell> {
         let cells = &self.source.cells;
@@ -261,9 +264,9 @@ impl Place {
 
 impl Diagnostic {
     /// Creates a diagnostic that stops the build.
-    pub fn mistake(span: Place, message: impl Into<String>) -> Diagnostic {
+    pub fn error(span: Span, message: impl Into<String>) -> Diagnostic {
         Diagnostic {
-            severity: Severity::Mistake,
+            severity: Severity::Error,
             message: message.into(),
             place: span,
             label: String::new(),
@@ -274,10 +277,10 @@ impl Diagnostic {
     }
 
     /// Creates a diagnostic that does not stop the build.
-    pub fn warning(span: Place, message: impl Into<String>) -> Diagnostic {
+    pub fn warning(span: Span, message: impl Into<String>) -> Diagnostic {
         Diagnostic {
             severity: Severity::Warning,
-            ..Diagnostic::mistake(span, message)
+            ..Diagnostic::error(span, message)
         }
     }
 
@@ -294,33 +297,33 @@ impl Diagnostic {
     }
 
     /// Adds a secondary span with its label.
-    pub fn also(mut self, span: Place, label: impl Into<String>) -> Diagnostic {
+    pub fn with_related_span(mut self, span: Span, label: impl Into<String>) -> Diagnostic {
         self.also.push((span, label.into()));
         self
     }
 }
 
 /// Returns whether `ch` is a control character other than a tab or a line ending.
-pub fn is_control(ch: char) -> bool {
+pub fn is_forbidden_control(ch: char) -> bool {
     ch.is_control() && !matches!(ch, '\t' | '\n' | '\r')
 }
 
 /// Creates the error for a control character in a text.
-pub fn no_text(span: Place, ch: char) -> Diagnostic {
+pub fn control_character_error(span: Span, ch: char) -> Diagnostic {
     let code = u32::from(ch);
     let message = format!("this text contains a control character, U+{code:04X}");
-    Diagnostic::mistake(span, message).help("remove it, or write a space")
+    Diagnostic::error(span, message).help("remove it, or write a space")
 }
 
 /// Returns whether any of these diagnostics stops the build.
-pub fn any_mistake(diagnostics: &[Diagnostic]) -> bool {
+pub fn has_errors(diagnostics: &[Diagnostic]) -> bool {
     diagnostics
         .iter()
-        .any(|diagnostic| diagnostic.severity == Severity::Mistake)
+        .any(|diagnostic| diagnostic.severity == Severity::Error)
 }
 
 /// Truncates a very long word, so that a message can quote it.
-pub fn short(word: &str) -> Cow<'_, str> {
+pub fn truncate_for_message(word: &str) -> Cow<'_, str> {
     match word.char_indices().nth(QUOTED_MAX) {
         Some((end, _)) => Cow::Owned(format!("{}…", &word[..end])),
         None => Cow::Borrowed(word),
@@ -335,14 +338,14 @@ pub fn with_article(word: &str) -> String {
 }
 
 /// Formats a number with its noun in the singular or the plural: `1 slide`, `1,000 slides`.
-pub fn counted(number: impl TryInto<u64>, noun: &str) -> String {
+pub fn format_count(number: impl TryInto<u64>, noun: &str) -> String {
     let number = number.try_into().unwrap_or(u64::MAX);
     let suffix = if number == 1 { "" } else { "s" };
-    format!("{} {noun}{suffix}", grouped(number))
+    format!("{} {noun}{suffix}", format_thousands(number))
 }
 
 /// Formats a number with commas as thousands separators.
-pub fn grouped(number: u64) -> String {
+pub fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
 
@@ -357,7 +360,7 @@ pub fn grouped(number: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{SheetCell, counted, grouped};
+    use super::{SheetCell, format_count, format_thousands};
 
     #[test]
     fn cells_have_the_names_of_a_spreadsheet() {
@@ -375,28 +378,28 @@ mod tests {
                     column,
                     ..SheetCell::default()
                 }
-                .name(),
+                .address(),
                 expected
             );
         }
     }
 
     #[test]
-    fn one_thing_is_in_the_singular() {
+    fn a_count_of_one_is_singular() {
         for (number, expected) in [(0, "0 slides"), (1, "1 slide"), (1_000, "1,000 slides")] {
-            assert_eq!(counted(number, "slide"), expected);
+            assert_eq!(format_count(number, "slide"), expected);
         }
     }
 
     #[test]
-    fn digits_stand_in_groups_of_three() {
+    fn digits_are_grouped_in_threes() {
         for (number, expected) in [
             (0, "0"),
             (999, "999"),
             (1_000, "1,000"),
             (1_234_567, "1,234,567"),
         ] {
-            assert_eq!(grouped(number), expected);
+            assert_eq!(format_thousands(number), expected);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Pairs a source with the diagnostics found in it, so that a parser can report one in a line.
 
 use crate::help::Help;
-use crate::{Diagnostic, Diagnostics, Place, Source, is_enough};
+use crate::{Diagnostic, Diagnostics, Source, Span, is_limit_reached};
 use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
@@ -17,20 +17,20 @@ pub struct Reader {
 
 /// Marks a failure whose diagnostic has already been reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Unreadable;
+pub struct ErrorReported;
 
 /// The result of a parser that reports its errors to a [`Reader`].
-pub type Read<T> = Result<T, Unreadable>;
+pub type ReadResult<T> = Result<T, ErrorReported>;
 
-impl Unreadable {
+impl ErrorReported {
     /// Returns `None`, so that a function that returns an [`Option`] can report and fail at once.
-    pub fn none<T>(self) -> Option<T> {
+    pub fn into_none<T>(self) -> Option<T> {
         None
     }
 }
 
 /// Calls `parse` with a reader for `source`, and appends what it reports to `diagnostics`.
-pub fn read<T>(
+pub fn with_reader<T>(
     source: &Arc<Source>,
     diagnostics: &mut Diagnostics,
     parse: impl FnOnce(&Reader) -> T,
@@ -51,39 +51,39 @@ impl Reader {
     }
 
     /// Reports an error with a help text.
-    pub fn mistake(
+    pub fn error(
         &self,
-        span: &Place,
+        span: &Span,
         message: impl Into<String>,
         help: impl Into<Help>,
-    ) -> Unreadable {
-        self.report(Diagnostic::mistake(span.clone(), message).help(help))
+    ) -> ErrorReported {
+        self.report(Diagnostic::error(span.clone(), message).help(help))
     }
 
     /// Reports a warning with a help text.
-    pub fn warning(&self, span: &Place, message: impl Into<String>, help: impl Into<Help>) {
+    pub fn warning(&self, span: &Span, message: impl Into<String>, help: impl Into<Help>) {
         self.report(Diagnostic::warning(span.clone(), message).help(help));
     }
 
     /// Reports a diagnostic that the caller has built, for example one with labels.
-    pub fn report(&self, diagnostic: Diagnostic) -> Unreadable {
+    pub fn report(&self, diagnostic: Diagnostic) -> ErrorReported {
         self.report_all([diagnostic])
     }
 
     /// Reports several diagnostics.
-    pub fn report_all(&self, diagnostics: impl IntoIterator<Item = Diagnostic>) -> Unreadable {
+    pub fn report_all(&self, diagnostics: impl IntoIterator<Item = Diagnostic>) -> ErrorReported {
         self.diagnostics.borrow_mut().extend(diagnostics);
-        Unreadable
+        ErrorReported
     }
 
     /// Returns whether there are so many diagnostics that parsing should stop.
-    pub fn has_enough(&self) -> bool {
-        is_enough(&self.diagnostics.borrow())
+    pub fn has_too_many_diagnostics(&self) -> bool {
+        is_limit_reached(&self.diagnostics.borrow())
     }
 
     /// Returns the span of a byte range in the source.
-    pub fn place(&self, range: Range<usize>) -> Place {
-        self.source.place(range)
+    pub fn span(&self, range: Range<usize>) -> Span {
+        self.source.span(range)
     }
 
     /// Returns all errors and warnings that were reported.

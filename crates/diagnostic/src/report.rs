@@ -1,12 +1,12 @@
 //! Turns diagnostics into text for the author, in the style of rustc.
 
-use crate::shown::{shown, shown_on_one_line};
-use crate::{Diagnostic, Place, Severity};
+use crate::shown::{escape_for_terminal, escape_single_line};
+use crate::{Diagnostic, Severity, Span};
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use std::ops::Range;
 
 /// The maximum number of diagnostics that are shown; the rest are only counted.
-pub const DRAWN_MAX: usize = 100;
+pub const RENDERED_MAX: usize = 100;
 
 /// Renders diagnostics with terminal colours, sorted by position and followed by a summary line.
 /// Returns an empty string if there are none.
@@ -15,35 +15,35 @@ pub const DRAWN_MAX: usize = 100;
 /// sequences in the text, so it is safe to strip them for a pipe.
 pub fn render(diagnostics: &[Diagnostic]) -> String {
     let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
-    sorted.sort_by_key(|one| (start(one), one.severity));
+    sorted.sort_by_key(|one| (start_position(one), one.severity));
     // Duplicates have the same position, so the quadratic search only runs within small groups.
-    let by_position = sorted.chunk_by(|one, other| start(one) == start(other));
-    let sorted: Vec<&Diagnostic> = by_position.flat_map(distinct).collect();
+    let by_position = sorted.chunk_by(|one, other| start_position(one) == start_position(other));
+    let sorted: Vec<&Diagnostic> = by_position.flat_map(deduplicate).collect();
 
     let mut text = String::new();
-    for diagnostic in sorted.iter().take(DRAWN_MAX) {
-        text.push_str(&draw(diagnostic));
+    for diagnostic in sorted.iter().take(RENDERED_MAX) {
+        text.push_str(&render_diagnostic(diagnostic));
         text.push_str("\n\n");
     }
 
-    if sorted.len() > DRAWN_MAX {
-        text.push_str(&format!("… and {} more\n", sorted.len() - DRAWN_MAX));
+    if sorted.len() > RENDERED_MAX {
+        text.push_str(&format!("… and {} more\n", sorted.len() - RENDERED_MAX));
     }
 
     if !sorted.is_empty() {
-        text.push_str(&count(&sorted));
+        text.push_str(&format_summary(&sorted));
         text.push('\n');
     }
     text
 }
 
 /// Returns the path and offset that a diagnostic points at.
-fn start(diagnostic: &Diagnostic) -> (&str, usize) {
+fn start_position(diagnostic: &Diagnostic) -> (&str, usize) {
     (&diagnostic.place.source.path, diagnostic.place.range.start)
 }
 
 /// Removes duplicates, keeping the first of each.
-fn distinct<'d>(diagnostics: &[&'d Diagnostic]) -> Vec<&'d Diagnostic> {
+fn deduplicate<'d>(diagnostics: &[&'d Diagnostic]) -> Vec<&'d Diagnostic> {
     let is_new = |index: &usize| !diagnostics[..*index].contains(&diagnostics[*index]);
     (0..diagnostics.len())
         .filter(is_new)
@@ -52,48 +52,50 @@ fn distinct<'d>(diagnostics: &[&'d Diagnostic]) -> Vec<&'d Diagnostic> {
 }
 
 /// A labelled span of a diagnostic.
-struct Mark<'a> {
+struct Annotation<'a> {
     kind: AnnotationKind,
-    place: &'a Place,
+    span: &'a Span,
     label: &'a str,
 }
 
-fn draw(diagnostic: &Diagnostic) -> String {
+fn render_diagnostic(diagnostic: &Diagnostic) -> String {
     let level = match diagnostic.severity {
-        Severity::Mistake => Level::ERROR,
+        Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
     };
 
-    let mut annotations = vec![Mark {
+    let mut annotations = vec![Annotation {
         kind: AnnotationKind::Primary,
-        place: &diagnostic.place,
+        span: &diagnostic.place,
         label: &diagnostic.label,
     }];
 
     for (span, label) in &diagnostic.also {
-        annotations.push(Mark {
+        annotations.push(Annotation {
             kind: AnnotationKind::Context,
-            place: span,
+            span,
             label,
         });
     }
 
     // Annotations in the same file share a snippet, which keeps their lines in order. Each other
     // file gets its own, and so does each cell of a spreadsheet.
-    let mut group = Group::with_title(level.primary_title(shown(&diagnostic.message)));
+    let mut group =
+        Group::with_title(level.primary_title(escape_for_terminal(&diagnostic.message)));
 
-    while let Some(Mark { place: first, .. }) = annotations.first() {
-        let is_here = |annotation: &Mark| {
-            annotation.place.source == first.source && annotation.place.cell() == first.cell()
+    while let Some(Annotation { span: first, .. }) = annotations.first() {
+        let is_here = |annotation: &Annotation| {
+            annotation.span.source == first.source && annotation.span.cell() == first.cell()
         };
-        let (here, elsewhere): (Vec<Mark>, Vec<Mark>) = annotations.into_iter().partition(is_here);
+        let (here, elsewhere): (Vec<Annotation>, Vec<Annotation>) =
+            annotations.into_iter().partition(is_here);
 
-        group = with_snippet(group, &here);
+        group = add_snippet(group, &here);
         annotations = elsewhere;
     }
 
     if let Some(help) = &diagnostic.help {
-        group = group.element(Level::HELP.message(shown(help)));
+        group = group.element(Level::HELP.message(escape_for_terminal(help)));
     }
 
     // The snippet of a cell has no path, because its origin line names the cell. The library still
@@ -108,35 +110,40 @@ fn draw(diagnostic: &Diagnostic) -> String {
 }
 
 /// Adds a snippet with the lines around `annotations`, which must be in one file or cell.
-fn with_snippet<'a>(mut group: Group<'a>, annotations: &[Mark<'a>]) -> Group<'a> {
-    let first = annotations[0].place;
+fn add_snippet<'a>(mut group: Group<'a>, annotations: &[Annotation<'a>]) -> Group<'a> {
+    let first = annotations[0].span;
     let source = &first.source;
     let cell = first.cell();
-    let lines = lines_around(
+    let lines = enclosing_lines(
         &source.text,
-        annotations.iter().map(|annotation| annotation.place),
+        annotations.iter().map(|annotation| annotation.span),
     );
     let line_start = match cell {
         Some(cell) => cell.row as usize + 1,
         None => source.text[..lines.start].matches('\n').count() + 1,
     };
 
-    let path = shown_on_one_line(&source.path).into_owned();
+    let path = escape_single_line(&source.path).into_owned();
     let text = &source.text[lines.clone()];
-    let mut snippet = Snippet::source(shown(text).into_owned())
+    let mut snippet = Snippet::source(escape_for_terminal(text).into_owned())
         .line_start(line_start)
         .fold(true);
 
     match cell {
-        Some(cell) => group = group.element(Origin::path(format!("{path}, {}", cell.name()))),
+        Some(cell) => group = group.element(Origin::path(format!("{path}, {}", cell.address()))),
         None => snippet = snippet.path(path),
     }
 
     // Escaping can change the length of a character, so offsets must be mapped to the escaped text.
-    let escaped_offset = |offset: usize| shown(&text[..offset - lines.start]).len();
-    for Mark { kind, place, label } in annotations {
+    let escaped_offset = |offset: usize| escape_for_terminal(&text[..offset - lines.start]).len();
+    for Annotation {
+        kind,
+        span: place,
+        label,
+    } in annotations
+    {
         let span = escaped_offset(place.range.start)..escaped_offset(place.range.end);
-        let label = (!label.is_empty()).then(|| shown(label).into_owned());
+        let label = (!label.is_empty()).then(|| escape_for_terminal(label).into_owned());
         snippet = snippet.annotation(kind.span(span).label(label));
     }
     group.element(snippet)
@@ -144,7 +151,7 @@ fn with_snippet<'a>(mut group: Group<'a>, annotations: &[Mark<'a>]) -> Group<'a>
 
 /// Returns the range of whole lines that contain `spans`, so that rendering one error does not
 /// process a whole table.
-fn lines_around<'a>(text: &str, spans: impl Iterator<Item = &'a Place>) -> Range<usize> {
+fn enclosing_lines<'a>(text: &str, spans: impl Iterator<Item = &'a Span>) -> Range<usize> {
     // Starts inverted, so that the first span replaces both ends.
     let mut around = text.len()..0;
     for span in spans {
@@ -157,8 +164,8 @@ fn lines_around<'a>(text: &str, spans: impl Iterator<Item = &'a Place>) -> Range
 }
 
 /// Formats the last line of a report, such as `2 mistakes, 1 warning`.
-fn count(diagnostics: &[&Diagnostic]) -> String {
-    let is_error = |diagnostic: &&&Diagnostic| diagnostic.severity == Severity::Mistake;
+fn format_summary(diagnostics: &[&Diagnostic]) -> String {
+    let is_error = |diagnostic: &&&Diagnostic| diagnostic.severity == Severity::Error;
     let errors = diagnostics.iter().filter(is_error).count();
     let warnings = diagnostics.len() - errors;
 

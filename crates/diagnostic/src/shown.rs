@@ -7,8 +7,8 @@ use std::borrow::Cow;
 
 /// Escapes every character that a terminal would interpret: ESC becomes `␛`, and a bidirectional
 /// control becomes `\u{202e}` or the like. Line feeds and tabs stay, and CRLF becomes a line feed.
-pub fn shown(text: &str) -> Cow<'_, str> {
-    if !text.contains(is_obeyed) {
+pub fn escape_for_terminal(text: &str) -> Cow<'_, str> {
+    if !text.contains(needs_escaping) {
         return Cow::Borrowed(text);
     }
 
@@ -18,9 +18,9 @@ pub fn shown(text: &str) -> Cow<'_, str> {
     while let Some(ch) = chars.next() {
         match ch {
             '\r' if chars.peek() == Some(&'\n') => {}
-            '\0'..='\u{1f}' if is_obeyed(ch) => out.extend(picture(ch)),
+            '\0'..='\u{1f}' if needs_escaping(ch) => out.extend(control_picture(ch)),
             '\u{7f}' => out.push('␡'),
-            _ if is_obeyed(ch) => out.extend(ch.escape_unicode()),
+            _ if needs_escaping(ch) => out.extend(ch.escape_unicode()),
             _ => out.push(ch),
         }
     }
@@ -30,8 +30,8 @@ pub fn shown(text: &str) -> Cow<'_, str> {
 
 /// Like [`escape_for_terminal`], but also escapes line feeds and tabs, so that a name cannot forge
 /// a line of output.
-pub fn shown_on_one_line(text: &str) -> Cow<'_, str> {
-    match shown(text) {
+pub fn escape_single_line(text: &str) -> Cow<'_, str> {
+    match escape_for_terminal(text) {
         text if text.contains(['\n', '\t']) => {
             Cow::Owned(text.replace('\n', "␊").replace('\t', "␉"))
         }
@@ -41,12 +41,12 @@ pub fn shown_on_one_line(text: &str) -> Cow<'_, str> {
 
 /// Returns the symbol for an ASCII control character. Unicode's Control Pictures block starts at
 /// U+2400 and has them in ASCII order.
-fn picture(ch: char) -> Option<char> {
+fn control_picture(ch: char) -> Option<char> {
     char::from_u32(0x2400 + u32::from(ch))
 }
 
 /// Returns whether a terminal interprets this character instead of printing it.
-fn is_obeyed(ch: char) -> bool {
+fn needs_escaping(ch: char) -> bool {
     // Unicode's directional marks, embeddings, overrides and isolates reorder the text around them.
     let is_bidi_control = matches!(
         ch,
@@ -57,10 +57,10 @@ fn is_obeyed(ch: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{shown, shown_on_one_line};
+    use super::{escape_for_terminal, escape_single_line};
 
     #[test]
-    fn what_a_terminal_obeys_is_shown() {
+    fn terminal_controls_are_escaped() {
         for (text, expected) in [
             ("plain\ttext\n", "plain\ttext\n"),
             ("a\r\nb\r\r\n", "a\nb␍\n"),
@@ -73,8 +73,8 @@ mod tests {
                 "a\\u{202e}b\\u{2066}c\\u{200f}",
             ),
         ] {
-            assert_eq!(shown(text), expected);
+            assert_eq!(escape_for_terminal(text), expected);
         }
-        assert_eq!(shown_on_one_line("a\nerror: b\t\u{1b}"), "a␊error: b␉␛");
+        assert_eq!(escape_single_line("a\nerror: b\t\u{1b}"), "a␊error: b␉␛");
     }
 }

@@ -1,12 +1,12 @@
 //! Builds "did you mean" hints for unknown names.
 
-use crate::help::{Help, Instead};
+use crate::help::{Help, Suggestion};
 
 /// Longer words get no suggestion, because the edit distance takes quadratic time.
 const WORD_BYTES_MAX: usize = 200;
 
 /// Returns the known word most similar to `word`, if one is close enough to be a likely typo.
-pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_match<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     if word.len() > WORD_BYTES_MAX {
         return None;
     }
@@ -26,8 +26,8 @@ pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Opti
 }
 
 /// Returns "did you mean `b`?", or a list of the known words if none is similar.
-pub fn remedy<'a>(word: &str, known: impl IntoIterator<Item = &'a str> + Clone) -> Help {
-    let text = match nearest(word, known.clone()) {
+pub fn unknown_name_help<'a>(word: &str, known: impl IntoIterator<Item = &'a str> + Clone) -> Help {
+    let text = match closest_match(word, known.clone()) {
         Some(candidate) => format!("did you mean `{candidate}`?"),
         None => {
             let names: Vec<String> = known
@@ -45,23 +45,23 @@ pub fn remedy<'a>(word: &str, known: impl IntoIterator<Item = &'a str> + Clone) 
 
     Help {
         text,
-        instead: instead(word, known),
+        instead: build_suggestion(word, known),
     }
 }
 
 /// Like [`unknown_name_help`], for actors. `known` pairs the name that scenes use for each actor
 /// with its display name, which authors may type by mistake.
-pub fn named(word: &str, known: &[(String, String)]) -> Help {
+pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
     let matches_word = |one: &str| one.to_lowercase() == word.to_lowercase();
     if let Some((name, display_name)) = known
         .iter()
         .find(|(_, display_name)| matches_word(display_name))
     {
         let text = format!("here, {display_name} is called `{name}`");
-        return Help::from(text).instead(word, name);
+        return Help::from(text).with_replacement(word, name);
     }
 
-    let help = remedy(word, known.iter().map(|(name, _)| name.as_str()));
+    let help = unknown_name_help(word, known.iter().map(|(name, _)| name.as_str()));
     let has_display_names = known
         .iter()
         .any(|(name, display_name)| name != display_name);
@@ -85,13 +85,13 @@ pub fn named(word: &str, known: &[(String, String)]) -> Help {
 }
 
 /// Returns the quick fix for an unknown word: all known words, and the closest one.
-pub fn instead<'a>(
+pub fn build_suggestion<'a>(
     word: &str,
     known: impl IntoIterator<Item = &'a str> + Clone,
-) -> Option<Instead> {
-    let meant = nearest(word, known.clone()).map(str::to_string);
+) -> Option<Suggestion> {
+    let meant = closest_match(word, known.clone()).map(str::to_string);
     let known = known.into_iter().map(str::to_string).collect();
-    Some(Instead {
+    Some(Suggestion {
         of: word.to_string(),
         meant,
         known,
@@ -100,7 +100,7 @@ pub fn instead<'a>(
 
 #[cfg(test)]
 mod tests {
-    use super::{nearest, remedy};
+    use super::{closest_match, unknown_name_help};
 
     #[test]
     fn the_nearest_word_is_suggested_only_when_it_is_near() {
@@ -112,19 +112,22 @@ mod tests {
             ("elephant", None),
             ("", None),
         ] {
-            assert_eq!(nearest(word, known), expected, "{word}");
+            assert_eq!(closest_match(word, known), expected, "{word}");
         }
     }
 
     #[test]
-    fn a_remedy_names_one_word_or_all() {
-        assert_eq!(&*remedy("sever", ["server"]), "did you mean `server`?");
+    fn help_names_the_closest_word_or_lists_all() {
         assert_eq!(
-            &*remedy("x", ["server", "client"]),
+            &*unknown_name_help("sever", ["server"]),
+            "did you mean `server`?"
+        );
+        assert_eq!(
+            &*unknown_name_help("x", ["server", "client"]),
             "available: `server`, `client`"
         );
         assert_eq!(
-            &*remedy("x", []),
+            &*unknown_name_help("x", []),
             "there are none yet: add one, or remove this name"
         );
     }

@@ -8,11 +8,11 @@ use crate::value::Value;
 use std::borrow::Cow;
 
 /// Returns the program without the lines that are `off`, which is how its protocol means it.
-pub fn own(program: &Program) -> Cow<'_, Program> {
-    if program.off.is_empty() {
+pub fn without_off_lines(program: &Program) -> Cow<'_, Program> {
+    if program.off_labels.is_empty() {
         Cow::Borrowed(program)
     } else {
-        Cow::Owned(without(program, &program.off))
+        Cow::Owned(without_labelled_lines(program, &program.off_labels))
     }
 }
 
@@ -21,7 +21,7 @@ pub fn own(program: &Program) -> Cow<'_, Program> {
 /// channels do not keep order.
 ///
 /// Rules and registers keep their indices, because runs, links and random times refer to them.
-pub fn without(program: &Program, labels: &[LabelId]) -> Program {
+pub fn without_labelled_lines(program: &Program, labels: &[LabelId]) -> Program {
     let mut program = program.clone();
     let is_dropped = |label: Option<LabelId>| label.is_some_and(|label| labels.contains(&label));
     program.order = program.order.filter(|_| !is_dropped(program.order_label));
@@ -34,7 +34,7 @@ pub fn without(program: &Program, labels: &[LabelId]) -> Program {
         for rule in &mut role.rules {
             if !is_dropped(rule.label) {
                 rule.guards.retain(|guard| !is_dropped(guard.label));
-                drop_from(&mut rule.body, &is_dropped);
+                remove_labelled_statements(&mut rule.body, &is_dropped);
                 continue;
             }
 
@@ -65,16 +65,19 @@ pub fn without_queues(program: &Program) -> Program {
     program
 }
 
-fn drop_from(block: &mut Vec<Statement>, is_dropped: &dyn Fn(Option<LabelId>) -> bool) {
+fn remove_labelled_statements(
+    block: &mut Vec<Statement>,
+    is_dropped: &dyn Fn(Option<LabelId>) -> bool,
+) {
     block.retain(|statement| !is_dropped(statement.label));
 
     for statement in block {
         match &mut statement.does {
             Instruction::If(_, then, otherwise) => {
-                drop_from(then, is_dropped);
-                drop_from(otherwise, is_dropped);
+                remove_labelled_statements(then, is_dropped);
+                remove_labelled_statements(otherwise, is_dropped);
             }
-            Instruction::For(.., block) => drop_from(block, is_dropped),
+            Instruction::For(.., block) => remove_labelled_statements(block, is_dropped),
             _ => {}
         }
     }
@@ -82,9 +85,9 @@ fn drop_from(block: &mut Vec<Statement>, is_dropped: &dyn Fn(Option<LabelId>) ->
 
 /// Returns the program in which only the claims that `keep` accepts are checked. All claims keep
 /// their IDs.
-pub fn with_claims(program: &Program, keep: impl Fn(ClaimId, &Claim) -> bool) -> Program {
+pub fn retain_claims(program: &Program, keep: impl Fn(ClaimId, &Claim) -> bool) -> Program {
     let mut reduced = program.clone();
-    for (id, claim) in program.numbered_claims() {
+    for (id, claim) in program.claims_with_ids() {
         if keep(id, claim) {
             continue;
         }
@@ -125,7 +128,7 @@ pub fn without_texts(program: &Program) -> Program {
             for guard in &mut rule.guards {
                 guard.label = None;
             }
-            silence(&mut rule.body);
+            strip_texts(&mut rule.body);
         }
     }
 
@@ -134,18 +137,20 @@ pub fn without_texts(program: &Program) -> Program {
 
 /// Removes the texts from a block. Values in them that may cause a runtime error stay, because a
 /// search must find that error.
-fn silence(block: &mut Vec<Statement>) {
+fn strip_texts(block: &mut Vec<Statement>) {
     for statement in &mut *block {
         statement.label = None;
 
         match &mut statement.does {
-            Instruction::If(_, then, otherwise) => [then, otherwise].into_iter().for_each(silence),
-            Instruction::For(.., block) => silence(block),
+            Instruction::If(_, then, otherwise) => {
+                [then, otherwise].into_iter().for_each(strip_texts)
+            }
+            Instruction::For(.., block) => strip_texts(block),
             Instruction::Send(.., texts) => texts.clear(),
             Instruction::Say(parts) => {
                 parts.retain(|part| match part {
                     TextPart::Words(_) => false,
-                    TextPart::Value(value) => !value.always_has_a_value(),
+                    TextPart::Value(value) => !value.is_infallible(),
                 });
             }
             _ => {}

@@ -8,7 +8,7 @@
 //! The names of the variants are a stored format. The player looks functions up by them, and they
 //! are part of the keys in `.checks`.
 
-use crate::tree::Each;
+use crate::tree::Quantifier;
 use serde::Serialize;
 
 /// The functions that a protocol can call by name, in the order in which messages suggest them.
@@ -23,8 +23,11 @@ pub const BUILTINS: &[Builtin] = {
         Builtin::unary("number", Function::Number, Actor, Number),
         Builtin::unary("next", Function::Next, Actor, Actor),
         Builtin::unary("previous", Function::Previous, Actor, Actor),
-        Builtin::new("first", Signature::Select(Function::First, Each::First)),
-        Builtin::new("last", Signature::Select(Function::Last, Each::Last)),
+        Builtin::new(
+            "first",
+            Signature::Select(Function::First, Quantifier::First),
+        ),
+        Builtin::new("last", Signature::Select(Function::Last, Quantifier::Last)),
         Builtin::binary("max", BinaryFunction::Max, [Number, Number], Number),
         Builtin::binary("min", BinaryFunction::Min, [Number, Number], Number),
         Builtin::binary("agree", BinaryFunction::Agree, [List, List], Truth),
@@ -64,7 +67,7 @@ pub enum Signature {
     Sum,
     /// Selects one element. It lowers to the function for a list, and to the loop for a set or for
     /// `first(a in queue by …)`.
-    Select(Function, Each),
+    Select(Function, Quantifier),
 }
 
 /// The type of a parameter or a result in a [`Signature`].

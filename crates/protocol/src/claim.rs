@@ -28,7 +28,7 @@ pub enum ClaimKind {
 
 /// The part of the state graph that decides whether a claim is true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DecidedBy {
+pub enum ClaimScope {
     /// Nothing: only the picture shows it.
     Nothing,
     /// Each state.
@@ -41,23 +41,23 @@ pub enum DecidedBy {
 
 impl ClaimKind {
     /// Returns the part of the state graph that decides whether such a claim is true.
-    pub fn decided_by(&self) -> DecidedBy {
+    pub fn scope(&self) -> ClaimScope {
         match self {
-            ClaimKind::Judge { .. } => DecidedBy::Nothing,
-            ClaimKind::Invariant | ClaimKind::Goal => DecidedBy::States,
-            ClaimKind::Never(_) => DecidedBy::Steps,
-            ClaimKind::Possible | ClaimKind::Eventually => DecidedBy::Futures,
+            ClaimKind::Judge { .. } => ClaimScope::Nothing,
+            ClaimKind::Invariant | ClaimKind::Goal => ClaimScope::States,
+            ClaimKind::Never(_) => ClaimScope::Steps,
+            ClaimKind::Possible | ClaimKind::Eventually => ClaimScope::Futures,
         }
     }
 
     /// Returns the words that follow the name of such a claim in a verdict.
-    pub fn says(&self) -> &'static str {
+    pub fn verdict_phrase(&self) -> &'static str {
         match self {
             ClaimKind::Invariant | ClaimKind::Judge { .. } => "holds",
             ClaimKind::Goal => "can be reached",
             ClaimKind::Possible => "stays possible",
             ClaimKind::Eventually => "happens",
-            ClaimKind::Never(never) => never.word(),
+            ClaimKind::Never(never) => never.keyword(),
         }
     }
 }
@@ -75,7 +75,7 @@ pub enum Never {
 
 impl Never {
     /// Returns the keyword after `never`.
-    pub fn word(self) -> &'static str {
+    pub fn keyword(self) -> &'static str {
         match self {
             Never::Changes => "changes",
             Never::Decreases => "decreases",

@@ -37,37 +37,38 @@ impl Cluster {
 
     /// Returns the number of actors.
     #[inline]
-    pub fn size(&self) -> u8 {
+    pub fn actor_count(&self) -> u8 {
         self.bounds[self.bounds.len() - 1]
     }
 
     /// Returns all actors, in order.
     #[inline]
     pub fn actors(&self) -> impl Iterator<Item = ActorId> + use<> {
-        (0..self.size()).map(ActorId)
+        (0..self.actor_count()).map(ActorId)
     }
 
     /// Returns the actors of a role, in order.
     #[inline]
-    pub fn of(&self, role: RoleId) -> impl Iterator<Item = ActorId> + use<> {
+    pub fn actors_of_role(&self, role: RoleId) -> impl Iterator<Item = ActorId> + use<> {
         let role = usize::from(role.0);
         (self.bounds[role]..self.bounds[role + 1]).map(ActorId)
     }
 
     /// Returns the actors of a role as a bit set.
     #[inline]
-    pub fn set(&self, role: RoleId) -> u64 {
-        self.of(role).fold(0, |set, actor| set | 1 << actor.0)
+    pub fn role_mask(&self, role: RoleId) -> u64 {
+        self.actors_of_role(role)
+            .fold(0, |set, actor| set | 1 << actor.0)
     }
 
     /// Returns the role of an actor.
     #[inline]
-    pub fn role(&self, actor: ActorId) -> RoleId {
-        RoleId(self.place(actor) as u8)
+    pub fn role_of(&self, actor: ActorId) -> RoleId {
+        RoleId(self.role_index(actor) as u8)
     }
 
     #[inline]
-    fn place(&self, actor: ActorId) -> usize {
+    fn role_index(&self, actor: ActorId) -> usize {
         self.bounds[1..]
             .iter()
             .take_while(|bound| **bound <= actor.0)
@@ -75,12 +76,12 @@ impl Cluster {
     }
 
     /// Returns the number of an actor within its role, from 1.
-    pub fn number(&self, actor: ActorId) -> u8 {
-        actor.0 - self.bounds[self.place(actor)] + 1
+    pub fn number_in_role(&self, actor: ActorId) -> u8 {
+        actor.0 - self.bounds[self.role_index(actor)] + 1
     }
 
     /// Returns the actor of a role with this number, from 1.
-    pub fn actor(&self, role: RoleId, number: i32) -> Option<ActorId> {
+    pub fn find_actor(&self, role: RoleId, number: i32) -> Option<ActorId> {
         let role = usize::from(role.0);
         let offset = u8::try_from(number).ok()?.checked_sub(1)?;
         let actor = self.bounds[role].checked_add(offset)?;
@@ -89,8 +90,8 @@ impl Cluster {
 
     /// Returns the actor after this one in the ring of its role: after the last one comes the
     /// first.
-    pub fn next(&self, actor: ActorId) -> ActorId {
-        let role = self.place(actor);
+    pub fn next_in_ring(&self, actor: ActorId) -> ActorId {
+        let role = self.role_index(actor);
         let is_last = actor.0 + 1 == self.bounds[role + 1];
         ActorId(if is_last {
             self.bounds[role]
@@ -100,8 +101,8 @@ impl Cluster {
     }
 
     /// Returns the actor before this one in the ring of its role.
-    pub fn previous(&self, actor: ActorId) -> ActorId {
-        let role = self.place(actor);
+    pub fn previous_in_ring(&self, actor: ActorId) -> ActorId {
+        let role = self.role_index(actor);
         let is_first = actor.0 == self.bounds[role];
         ActorId(if is_first {
             self.bounds[role + 1] - 1
@@ -120,22 +121,26 @@ mod tests {
     #[test]
     fn actors_are_numbered_through_role_by_role() {
         let cluster = Cluster::new(&[2, 0, 3], Vec::new());
-        assert_eq!(cluster.size(), 5);
+        assert_eq!(cluster.actor_count(), 5);
         assert_eq!(
-            cluster.of(RoleId(2)).collect::<Vec<_>>(),
+            cluster.actors_of_role(RoleId(2)).collect::<Vec<_>>(),
             [ActorId(2), ActorId(3), ActorId(4)]
         );
-        assert_eq!(cluster.set(RoleId(2)), 0b11100);
+        assert_eq!(cluster.role_mask(RoleId(2)), 0b11100);
         for (actor, role, number) in [(0, 0, 1), (1, 0, 2), (2, 2, 1), (4, 2, 3)] {
-            assert_eq!(cluster.role(ActorId(actor)), RoleId(role));
-            assert_eq!(cluster.number(ActorId(actor)), number);
+            assert_eq!(cluster.role_of(ActorId(actor)), RoleId(role));
+            assert_eq!(cluster.number_in_role(ActorId(actor)), number);
             assert_eq!(
-                cluster.actor(RoleId(role), i32::from(number)),
+                cluster.find_actor(RoleId(role), i32::from(number)),
                 Some(ActorId(actor))
             );
         }
         for (role, number) in [(0, 0), (0, 3), (1, 1), (2, -1), (2, 4)] {
-            assert_eq!(cluster.actor(RoleId(role), number), None, "{role} {number}");
+            assert_eq!(
+                cluster.find_actor(RoleId(role), number),
+                None,
+                "{role} {number}"
+            );
         }
     }
 
@@ -143,8 +148,8 @@ mod tests {
     fn the_actors_of_a_role_form_a_ring() {
         let cluster = Cluster::new(&[1, 3], Vec::new());
         for (actor, next) in [(0, 0), (1, 2), (2, 3), (3, 1)] {
-            assert_eq!(cluster.next(ActorId(actor)), ActorId(next));
-            assert_eq!(cluster.previous(ActorId(next)), ActorId(actor));
+            assert_eq!(cluster.next_in_ring(ActorId(actor)), ActorId(next));
+            assert_eq!(cluster.previous_in_ring(ActorId(next)), ActorId(actor));
         }
     }
 }

@@ -4,12 +4,12 @@
 //! looks at others sees their registers.
 
 use crate::cluster::Cluster;
-use crate::frame::{Everyone, Frame, UnderWay, members_of};
+use crate::frame::{EvalContext, InFlightMessage, RegisterLookup, collection_members};
 use crate::program::{
     Expr, Guard, Instruction, MessageId, Program, Rule, Statement, TextPart, Trigger,
 };
 use crate::show;
-use crate::value::{ActorId, Value, members};
+use crate::value::{ActorId, Value, actors_in_set};
 use serde::Serialize;
 use std::ops::Range;
 
@@ -42,7 +42,7 @@ impl Message {
     }
 
     /// Returns the message as claims see it while it is in flight.
-    pub fn under_way(&self, from: ActorId, to: ActorId) -> UnderWay {
+    pub fn to_in_flight(&self, from: ActorId, to: ActorId) -> InFlightMessage {
         let ends = [from, to].map(Value::Actor);
         (
             self.name,
@@ -51,42 +51,42 @@ impl Message {
     }
 
     /// Returns the initial locals of a rule that handles it: its values, and then its sender.
-    fn locals(&self, from: ActorId) -> Vec<Value> {
+    fn handler_locals(&self, from: ActorId) -> Vec<Value> {
         [self.carries.as_slice(), &[Value::Actor(from)]].concat()
     }
 
     /// Returns the approximate size of its values in bytes.
-    pub fn bytes(&self) -> usize {
-        self.carries.iter().map(Value::bytes).sum()
+    pub fn size_in_bytes(&self) -> usize {
+        self.carries.iter().map(Value::size_in_bytes).sum()
     }
 }
 
 /// A message that an actor sends.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sent {
+pub struct OutgoingMessage {
     /// The message itself.
     pub message: Message,
     /// The receiver.
     pub to: ActorId,
     /// The text that the picture shows for it; empty if the picture shows everything it carries.
-    pub shown: String,
+    pub label: String,
 }
 
 /// An enabled action, with a choice of its parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Choice {
+pub struct ActionChoice {
     /// The index of the action among the rules of its role.
     pub rule: usize,
     /// The index of its parameter in the set or list from which that is chosen; 0 if it has none.
-    pub nth: usize,
+    pub parameter_index: usize,
 }
 
-impl Choice {
+impl ActionChoice {
     /// Creates the choice of an action that has no parameter.
-    pub const fn only(rule_index: usize) -> Choice {
-        Choice {
+    pub const fn without_parameter(rule_index: usize) -> ActionChoice {
+        ActionChoice {
             rule: rule_index,
-            nth: 0,
+            parameter_index: 0,
         }
     }
 }
@@ -97,15 +97,15 @@ pub struct Effect {
     /// The index of the rule in its role.
     pub rule: usize,
     /// The parameter, if it is an action that has one.
-    pub chosen: Option<Value>,
+    pub parameter: Option<Value>,
     /// The actor's registers afterwards.
     pub registers: Registers,
     /// The messages that it sends, in order.
-    pub sends: Vec<Sent>,
+    pub sends: Vec<OutgoingMessage>,
     /// The indices of the actions whose timers restart.
     pub resets: Vec<usize>,
     /// The text of its `say` statements.
-    pub said: String,
+    pub sentence: String,
 }
 
 /// An error while a rule or a claim is evaluated: the first of an empty list, a division by zero.
@@ -119,7 +119,7 @@ pub struct RuntimeError {
 
 impl RuntimeError {
     /// Returns a function for `map_err` that attaches this source range to a message.
-    pub fn at(range: &Range<usize>) -> impl Fn(String) -> RuntimeError {
+    pub fn with_range(range: &Range<usize>) -> impl Fn(String) -> RuntimeError {
         move |message| RuntimeError {
             message,
             range: range.clone(),
@@ -128,11 +128,11 @@ impl RuntimeError {
 }
 
 /// The result of evaluating a rule or a claim.
-pub type Computed<T> = Result<T, RuntimeError>;
+pub type EvalResult<T> = Result<T, RuntimeError>;
 
 /// Evaluates the rules of one actor in one state.
 #[derive(Clone, Copy, Debug)]
-pub struct Acting<'a> {
+pub struct RuleEvaluator<'a> {
     /// The protocol.
     pub program: &'a Program,
     /// The cast.
@@ -142,31 +142,31 @@ pub struct Acting<'a> {
     /// Its registers.
     pub registers: &'a [Value],
     /// The registers of all actors. Without them, it does no action that looks at others.
-    pub others: Option<&'a dyn Everyone>,
+    pub others: Option<&'a dyn RegisterLookup>,
     /// Whether its sentences are needed. If not, they are not created, but their values are still
     /// evaluated, so that errors are found.
-    pub is_heard: bool,
+    pub needs_sentences: bool,
     /// Whether the labels that the picture shows for its messages are needed.
-    pub is_seen: bool,
+    pub needs_labels: bool,
 }
 
 /// Evaluates the initial values of an actor's registers. After a crash, durable registers keep
 /// their values from `before_crash`.
-pub fn first(
+pub fn initial_registers(
     program: &Program,
     cluster: &Cluster,
     actor: ActorId,
     before_crash: Option<&[Value]>,
-) -> Computed<Registers> {
-    let role = &program.roles[cluster.role(actor)];
-    let evaluator = Acting {
+) -> EvalResult<Registers> {
+    let role = &program.roles[cluster.role_of(actor)];
+    let evaluator = RuleEvaluator {
         program,
         cluster,
         actor,
         registers: &[],
         others: None,
-        is_heard: false,
-        is_seen: false,
+        needs_sentences: false,
+        needs_labels: false,
     };
 
     let mut values = Vec::with_capacity(role.registers.len());
@@ -176,26 +176,26 @@ pub fn first(
             continue;
         }
 
-        let first = evaluator.frame(&[]).value(&register.first);
+        let first = evaluator.eval_context(&[]).eval(&register.first);
         let range = role.rules.first().map_or(0..0, |rule| rule.range.clone());
-        values.push(first.map_err(RuntimeError::at(&range))?);
+        values.push(first.map_err(RuntimeError::with_range(&range))?);
     }
 
     Ok(values)
 }
 
-impl<'a> Acting<'a> {
+impl<'a> RuleEvaluator<'a> {
     /// Runs the first rule for this message whose guards hold. Returns `None` if there is none.
-    pub fn receive(&self, message: &Message, from: ActorId) -> Computed<Option<Effect>> {
-        let locals = message.locals(from);
-        self.first_that_fits(&locals, |rule| rule.is_for(message.name))
+    pub fn receive_message(&self, message: &Message, from: ActorId) -> EvalResult<Option<Effect>> {
+        let locals = message.handler_locals(from);
+        self.run_first_enabled_rule(&locals, |rule| rule.handles_message(message.name))
     }
 
     /// Returns whether the guards of any rule for this message hold.
-    pub fn takes(&self, message: &Message, from: ActorId) -> Computed<bool> {
-        let locals = message.locals(from);
+    pub fn accepts_message(&self, message: &Message, from: ActorId) -> EvalResult<bool> {
+        let locals = message.handler_locals(from);
         for rule in self.rules() {
-            if rule.is_for(message.name) && self.holds(rule, &locals)? {
+            if rule.handles_message(message.name) && self.guards_hold(rule, &locals)? {
                 return Ok(true);
             }
         }
@@ -203,13 +203,13 @@ impl<'a> Acting<'a> {
     }
 
     /// Runs the first rule `on restart` whose guards hold. Returns `None` if there is none.
-    pub fn restart(&self) -> Computed<Option<Effect>> {
-        self.first_that_fits(&[], |rule| rule.trigger == Trigger::Restart)
+    pub fn run_restart_rule(&self) -> EvalResult<Option<Effect>> {
+        self.run_first_enabled_rule(&[], |rule| rule.trigger == Trigger::Restart)
     }
 
     /// Returns the actions whose guards hold, each with every parameter for which they do. The
     /// choice of an initial value is not among them.
-    pub fn enabled(&self) -> Computed<Vec<Choice>> {
+    pub fn enabled_actions(&self) -> EvalResult<Vec<ActionChoice>> {
         let mut enabled_so_far = Vec::new();
         for (rule, action) in self.rules().iter().enumerate() {
             let can_look = !action.looks || self.others.is_some();
@@ -217,20 +217,22 @@ impl<'a> Acting<'a> {
                 continue;
             }
 
-            let Some(choices) = action.choices() else {
-                if self.holds(action, &[])? {
-                    enabled_so_far.push(Choice::only(rule));
+            let Some(choices) = action.parameter_domain() else {
+                if self.guards_hold(action, &[])? {
+                    enabled_so_far.push(ActionChoice::without_parameter(rule));
                 }
                 continue;
             };
 
-            for (parameter_index, parameter) in
-                self.chosen_from(action, choices)?.into_iter().enumerate()
+            for (parameter_index, parameter) in self
+                .eval_parameter_domain(action, choices)?
+                .into_iter()
+                .enumerate()
             {
-                if self.holds(action, &[parameter])? {
-                    enabled_so_far.push(Choice {
+                if self.guards_hold(action, &[parameter])? {
+                    enabled_so_far.push(ActionChoice {
                         rule,
-                        nth: parameter_index,
+                        parameter_index,
                     });
                 }
             }
@@ -240,116 +242,129 @@ impl<'a> Acting<'a> {
 
     /// Returns the possible initial locals of an action: one list for each value of its parameter.
     /// Without a parameter, there is one list, which is empty.
-    pub fn parameters(&self, rule: usize) -> Computed<Vec<Vec<Value>>> {
+    pub fn action_parameters(&self, rule: usize) -> EvalResult<Vec<Vec<Value>>> {
         let rule = &self.rules()[rule];
-        let Some(choices) = rule.choices() else {
+        let Some(choices) = rule.parameter_domain() else {
             return Ok(vec![Vec::new()]);
         };
 
-        let values = self.chosen_from(rule, choices)?;
+        let values = self.eval_parameter_domain(rule, choices)?;
         Ok(values.into_iter().map(|value| vec![value]).collect())
     }
 
     /// Evaluates the set or list from which the parameter of an action is chosen.
-    fn chosen_from(&self, rule: &Rule, choices: &Expr) -> Computed<Vec<Value>> {
-        let domain = self.frame(&[]).value(choices);
+    fn eval_parameter_domain(&self, rule: &Rule, choices: &Expr) -> EvalResult<Vec<Value>> {
+        let domain = self.eval_context(&[]).eval(choices);
         domain
-            .and_then(|domain| members_of(&domain))
-            .map_err(RuntimeError::at(&rule.range))
+            .and_then(|domain| collection_members(&domain))
+            .map_err(RuntimeError::with_range(&rule.range))
     }
 
     /// Runs an action. The caller has checked that it is enabled.
-    pub fn act(
+    pub fn run_action(
         &self,
-        Choice {
+        ActionChoice {
             rule,
-            nth: parameter_index,
-        }: Choice,
-    ) -> Computed<Effect> {
+            parameter_index,
+        }: ActionChoice,
+    ) -> EvalResult<Effect> {
         let action = &self.rules()[rule];
-        let all = action.choices().map(|all| self.chosen_from(action, all));
+        let all = action
+            .parameter_domain()
+            .map(|all| self.eval_parameter_domain(action, all));
         let chosen = all
             .transpose()?
             .map(|mut all| all.swap_remove(parameter_index));
 
-        let effect = self.run(rule, chosen.as_slice())?;
-        Ok(Effect { chosen, ..effect })
+        let effect = self.run_rule(rule, chosen.as_slice())?;
+        Ok(Effect {
+            parameter: chosen,
+            ..effect
+        })
     }
 
     fn rules(&self) -> &'a [Rule] {
-        &self.program.roles[self.cluster.role(self.actor)].rules
+        &self.program.roles[self.cluster.role_of(self.actor)].rules
     }
 
-    fn first_that_fits(
+    fn run_first_enabled_rule(
         &self,
         locals: &[Value],
         is_triggered: impl Fn(&Rule) -> bool,
-    ) -> Computed<Option<Effect>> {
+    ) -> EvalResult<Option<Effect>> {
         for (index, rule) in self.rules().iter().enumerate() {
-            if is_triggered(rule) && self.holds(rule, locals)? {
-                return self.run(index, locals).map(Some);
+            if is_triggered(rule) && self.guards_hold(rule, locals)? {
+                return self.run_rule(index, locals).map(Some);
             }
         }
         Ok(None)
     }
 
     /// Returns the first guard of an action that does not hold.
-    pub fn refused_by(
+    pub fn blocking_guard(
         &self,
-        Choice {
+        ActionChoice {
             rule,
-            nth: parameter_index,
-        }: Choice,
-    ) -> Computed<Option<&'a Guard>> {
-        failing(
+            parameter_index,
+        }: ActionChoice,
+    ) -> EvalResult<Option<&'a Guard>> {
+        first_failing_guard(
             &self.rules()[rule],
-            &mut self.frame(&self.parameters(rule)?[parameter_index]),
+            &mut self.eval_context(&self.action_parameters(rule)?[parameter_index]),
         )
     }
 
-    fn holds(&self, rule: &'a Rule, locals: &[Value]) -> Computed<bool> {
-        Ok(failing(rule, &mut self.frame(locals))?.is_none())
+    fn guards_hold(&self, rule: &'a Rule, locals: &[Value]) -> EvalResult<bool> {
+        Ok(first_failing_guard(rule, &mut self.eval_context(locals))?.is_none())
     }
 
-    fn run(&self, rule_index: usize, locals: &[Value]) -> Computed<Effect> {
+    fn run_rule(&self, rule_index: usize, locals: &[Value]) -> EvalResult<Effect> {
         let mut effect = Effect {
             rule: rule_index,
-            chosen: None,
+            parameter: None,
             registers: self.registers.to_vec(),
             sends: Vec::new(),
             resets: Vec::new(),
-            said: String::new(),
+            sentence: String::new(),
         };
 
-        self.block(&self.rules()[rule_index].body, locals, &mut effect)?;
+        self.run_block(&self.rules()[rule_index].body, locals, &mut effect)?;
         Ok(effect)
     }
 
-    fn block(&self, block: &[Statement], locals: &[Value], effect: &mut Effect) -> Computed<()> {
+    fn run_block(
+        &self,
+        block: &[Statement],
+        locals: &[Value],
+        effect: &mut Effect,
+    ) -> EvalResult<()> {
         for statement in block {
-            let to_error = RuntimeError::at(&statement.range);
-            let evaluator = self.after(effect);
+            let to_error = RuntimeError::with_range(&statement.range);
+            let evaluator = self.with_registers_from(effect);
 
             match &statement.does {
                 Instruction::If(condition, then, otherwise) => {
-                    let holds = evaluator.frame(locals).truth(condition).map_err(to_error)?;
-                    self.block(if holds { then } else { otherwise }, locals, effect)?;
+                    let holds = evaluator
+                        .eval_context(locals)
+                        .eval_bool(condition)
+                        .map_err(to_error)?;
+                    self.run_block(if holds { then } else { otherwise }, locals, effect)?;
                 }
                 Instruction::For(local, _, domain, block) => {
-                    let domain = evaluator.frame(locals).value(domain);
+                    let domain = evaluator.eval_context(locals).eval(domain);
                     let domain = domain
-                        .and_then(|domain| members_of(&domain))
+                        .and_then(|domain| collection_members(&domain))
                         .map_err(to_error)?;
 
                     for member in domain {
                         let mut inner = locals[..usize::from(*local)].to_vec();
                         inner.push(member);
-                        self.block(block, &inner, effect)?;
+                        self.run_block(block, &inner, effect)?;
                     }
                 }
 
                 _ => self
-                    .step(&statement.does, locals, effect)
+                    .run_instruction(&statement.does, locals, effect)
                     .map_err(to_error)?,
             }
         }
@@ -358,61 +373,63 @@ impl<'a> Acting<'a> {
     }
 
     /// Returns an evaluator that sees the registers as the statements so far have left them.
-    fn after<'e>(&self, effect: &'e Effect) -> Acting<'e>
+    fn with_registers_from<'e>(&self, effect: &'e Effect) -> RuleEvaluator<'e>
     where
         'a: 'e,
     {
-        Acting {
+        RuleEvaluator {
             registers: &effect.registers,
             ..*self
         }
     }
 
     /// Runs a statement that contains no block.
-    fn step(
+    fn run_instruction(
         &self,
         instruction: &Instruction,
         locals: &[Value],
         effect: &mut Effect,
     ) -> Result<(), String> {
-        let mut frame = self.after(effect).frame(locals);
+        let mut frame = self.with_registers_from(effect).eval_context(locals);
 
         match instruction {
             Instruction::Set(register, value) => {
-                let value = frame.value(value)?;
+                let value = frame.eval(value)?;
                 effect.registers[*register] = value;
             }
 
             Instruction::Send(name, carried, to, texts) => {
-                let carries = carried.iter().map(|value| frame.value(value));
+                let carries = carried.iter().map(|value| frame.eval(value));
                 let message = Message {
                     name: *name,
                     carries: carries.collect::<Result<_, _>>()?,
                 };
 
-                let receivers = match frame.value(to)? {
+                let receivers = match frame.eval(to)? {
                     Value::Actor(actor) => 1 << actor.0,
                     Value::Set(set) => set,
                     _ => return Err("there is nobody to send it to".to_string()),
                 };
 
-                let label = self.shown_as(texts, &mut frame);
-                effect.sends.extend(members(receivers).map(|to| Sent {
-                    message: message.clone(),
-                    to,
-                    shown: label.clone(),
-                }));
+                let label = self.render_message_label(texts, &mut frame);
+                effect
+                    .sends
+                    .extend(actors_in_set(receivers).map(|to| OutgoingMessage {
+                        message: message.clone(),
+                        to,
+                        label: label.clone(),
+                    }));
                 if effect.sends.len() > SENDS_MAX {
                     return Err(format!("more than {SENDS_MAX} messages at once"));
                 }
             }
 
             Instruction::Say(parts) => {
-                let sentence = self.sentence(parts, &mut frame)?;
-                if !effect.said.is_empty() {
-                    effect.said.push(' ');
+                let sentence = self.render_sentence(parts, &mut frame)?;
+                if !effect.sentence.is_empty() {
+                    effect.sentence.push(' ');
                 }
-                effect.said.push_str(&sentence);
+                effect.sentence.push_str(&sentence);
             }
 
             Instruction::Reset(rule) => effect.resets.push(usize::from(*rule)),
@@ -424,47 +441,58 @@ impl<'a> Acting<'a> {
 
     /// Renders a sentence. If it is not needed, only evaluates its values and returns an empty
     /// text.
-    fn sentence(&self, parts: &[TextPart], frame: &mut Frame<'_>) -> Result<String, String> {
-        if self.is_heard {
-            return show::text(self.program, self.cluster, parts, frame);
+    fn render_sentence(
+        &self,
+        parts: &[TextPart],
+        frame: &mut EvalContext<'_>,
+    ) -> Result<String, String> {
+        if self.needs_sentences {
+            return show::interpolate(self.program, self.cluster, parts, frame);
         }
 
         for part in parts {
             if let TextPart::Value(value) = part {
-                frame.value(value)?;
+                frame.eval(value)?;
             }
         }
         Ok(String::new())
     }
 
     /// Renders the first label whose condition holds; empty if labels are not needed.
-    fn shown_as(&self, texts: &[(Expr, Vec<TextPart>)], frame: &mut Frame<'_>) -> String {
-        let mut texts = texts.iter().filter(|_| self.is_seen);
-        let text = texts.find(|(condition, _)| frame.truth(condition) == Ok(true));
+    fn render_message_label(
+        &self,
+        texts: &[(Expr, Vec<TextPart>)],
+        frame: &mut EvalContext<'_>,
+    ) -> String {
+        let mut texts = texts.iter().filter(|_| self.needs_labels);
+        let text = texts.find(|(condition, _)| frame.eval_bool(condition) == Ok(true));
         text.map_or(String::new(), |(_, parts)| {
-            show::text_so_far(self.program, self.cluster, parts, frame)
+            show::interpolate_lossy(self.program, self.cluster, parts, frame)
         })
     }
 
-    fn frame<'l>(&self, locals: &'l [Value]) -> Frame<'l>
+    fn eval_context<'l>(&self, locals: &'l [Value]) -> EvalContext<'l>
     where
         'a: 'l,
     {
-        Frame {
+        EvalContext {
             me: Some(self.actor),
             registers: self.registers,
             others: self.others,
             locals: locals.into(),
-            ..Frame::new(self.program, self.cluster)
+            ..EvalContext::new(self.program, self.cluster)
         }
     }
 }
 
 /// Returns the first guard of a rule that does not hold.
-fn failing<'r>(rule: &'r Rule, frame: &mut Frame<'_>) -> Computed<Option<&'r Guard>> {
+fn first_failing_guard<'r>(
+    rule: &'r Rule,
+    frame: &mut EvalContext<'_>,
+) -> EvalResult<Option<&'r Guard>> {
     for guard in &rule.guards {
-        let holds = frame.truth(&guard.condition);
-        if !holds.map_err(RuntimeError::at(&guard.range))? {
+        let holds = frame.eval_bool(&guard.condition);
+        if !holds.map_err(RuntimeError::with_range(&guard.range))? {
             return Ok(Some(guard));
         }
     }

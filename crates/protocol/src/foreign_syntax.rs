@@ -3,9 +3,9 @@
 use diagnostic::help::Help;
 
 /// An operator or punctuation mark from another language.
-pub struct Foreign<'a> {
+pub struct ForeignSymbol<'a> {
     /// The symbol as it is quoted in the error.
-    pub sign: &'a str,
+    pub symbol: &'a str,
     /// The number of bytes to skip: the symbol, or a whole comment.
     pub length: usize,
     /// The suggested replacement.
@@ -14,7 +14,7 @@ pub struct Foreign<'a> {
 
 /// Foreign symbols, their replacements, and a help text unless it is just "write …". An empty
 /// replacement removes the symbol. The first match wins, so longer symbols come first.
-const SIGNS: [(&str, &str, &str); 22] = [
+const FOREIGN_SYMBOLS: [(&str, &str, &str); 22] = [
     ("===", "=", ""),
     ("==", "=", ""),
     (":=", "=", ""),
@@ -45,7 +45,11 @@ const SIGNS: [(&str, &str, &str); 22] = [
 
 /// Finds a foreign symbol at the beginning of `rest`, the rest of a line. `name` is the name before
 /// it, for examples, and `starts_line` says whether nothing precedes it on its line.
-pub fn sign<'a>(rest: &'a str, name: &str, starts_line: bool) -> Option<Foreign<'a>> {
+pub fn detect_foreign_symbol<'a>(
+    rest: &'a str,
+    name: &str,
+    starts_line: bool,
+) -> Option<ForeignSymbol<'a>> {
     // Most tokens are names and numbers.
     if rest.starts_with(|first: char| first.is_ascii_alphanumeric()) {
         return None;
@@ -59,47 +63,62 @@ pub fn sign<'a>(rest: &'a str, name: &str, starts_line: bool) -> Option<Foreign<
             length
         };
 
-        Some(Foreign { sign, length, help })
+        Some(ForeignSymbol {
+            symbol: sign,
+            length,
+            help,
+        })
     };
 
-    if let Some((sign, replacement, help)) = SIGNS.iter().find(|(sign, ..)| rest.starts_with(sign))
+    if let Some((sign, replacement, help)) = FOREIGN_SYMBOLS
+        .iter()
+        .find(|(sign, ..)| rest.starts_with(sign))
     {
         let help = if help.is_empty() {
             format!("write `{replacement}`")
         } else {
             help.to_string()
         };
-        return foreign(sign.len(), Help::from(help).instead(sign, *replacement));
+        return foreign(
+            sign.len(),
+            Help::from(help).with_replacement(sign, *replacement),
+        );
     }
 
     for (sign, operator) in [("+=", "+"), ("-=", "-"), ("*=", "*"), ("/=", "/")] {
         if rest.starts_with(sign) {
             let help = Help::from(format!("write `{name} = {name} {operator} …`"));
-            return foreign(2, help.instead(sign, format!("= {name} {operator}")));
+            return foreign(
+                2,
+                help.with_replacement(sign, format!("= {name} {operator}")),
+            );
         }
     }
 
-    let ends_line = |length: usize| is_empty(&rest[length..]);
+    let ends_line = |length: usize| is_blank_or_comment(&rest[length..]);
     for (sign, operator) in [("++", "+"), ("--", "-")] {
         // `a --1` is a valid subtraction, so `--` is foreign only at the end of a line.
         if rest.starts_with(sign) && (sign == "++" || ends_line(2)) {
             let help = Help::from(format!("write `{name} = {name} {operator} 1`"));
-            return foreign(2, help.instead(sign, format!(" = {name} {operator} 1")));
+            return foreign(
+                2,
+                help.with_replacement(sign, format!(" = {name} {operator} 1")),
+            );
         }
     }
 
     if rest.starts_with('!') && !rest.starts_with("!=") {
-        return foreign(1, Help::from("write `not`").instead("!", "not "));
+        return foreign(1, Help::from("write `not`").with_replacement("!", "not "));
     }
 
     let opens = rest.starts_with('{') && ends_line(1);
     let closes = rest.starts_with('}') && starts_line;
     if opens || closes {
         // Both braces get the same text, so that they are reported as one error.
-        return Some(Foreign {
-            sign: "{ }",
+        return Some(ForeignSymbol {
+            symbol: "{ }",
             length: 1,
-            help: INDENT.into(),
+            help: INDENTATION_HELP.into(),
         });
     }
 
@@ -107,16 +126,16 @@ pub fn sign<'a>(rest: &'a str, name: &str, starts_line: bool) -> Option<Foreign<
 }
 
 /// The help for a brace or a word that opens a block.
-pub const INDENT: &str = "remove it: blocks are marked by indentation alone";
+pub const INDENTATION_HELP: &str = "remove it: blocks are marked by indentation alone";
 
 /// Returns whether the rest of a line is empty or a comment.
-fn is_empty(rest: &str) -> bool {
+fn is_blank_or_comment(rest: &str) -> bool {
     let rest = rest.trim_start();
     rest.is_empty() || rest.starts_with('#')
 }
 
 /// Returns help for a line that begins with a keyword of another language, followed by `next_name`.
-pub fn beginning(word: &str, next_name: Option<&str>) -> Option<String> {
+pub fn help_for_keyword(word: &str, next_name: Option<&str>) -> Option<String> {
     let help = match word {
         "elif" | "elsif" | "elseif" => "write `else if …`",
         "for" | "foreach" => "write `for x in servers`, with the body indented below it",
@@ -147,7 +166,7 @@ pub fn beginning(word: &str, next_name: Option<&str>) -> Option<String> {
 }
 
 /// Returns help for a literal of another language, such as `true` or `null`.
-pub fn value(word: &str) -> Option<&'static str> {
+pub fn help_for_literal(word: &str) -> Option<&'static str> {
     match word {
         "true" | "false" => {
             Some("use a word instead: declare `voted = no or yes`, and later write `voted = yes`")
@@ -158,7 +177,7 @@ pub fn value(word: &str) -> Option<&'static str> {
 }
 
 /// Returns the number of milliseconds in a unit of time.
-pub fn milliseconds(unit: &str) -> Option<i32> {
+pub fn millis_per_unit(unit: &str) -> Option<i32> {
     match unit {
         "ms" | "msec" | "millis" | "milliseconds" => Some(1),
         "s" | "sec" | "second" | "seconds" => Some(1_000),
@@ -168,7 +187,7 @@ pub fn milliseconds(unit: &str) -> Option<i32> {
 }
 
 /// Converts a name from the style of other languages: `myPhase` becomes `my_phase`.
-pub fn name(identifier: &str) -> String {
+pub fn to_snake_case(identifier: &str) -> String {
     let letters: Vec<char> = identifier.trim_start_matches('_').chars().collect();
     let mut name = String::new();
 
@@ -191,7 +210,7 @@ pub fn name(identifier: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::name;
+    use super::to_snake_case;
 
     #[test]
     fn names_are_small_letters_with_lines_between_words() {
@@ -202,7 +221,7 @@ mod tests {
             ("HTTPServer2Log", "http_server2_log"),
             ("_x", "x"),
         ] {
-            assert_eq!(name(written), expected);
+            assert_eq!(to_snake_case(written), expected);
         }
     }
 }

@@ -5,27 +5,27 @@
 
 use crate::cluster::Cluster;
 use crate::program::{BinaryFunction, Expr, Function, MessageId, Program, RegisterId, RoleId};
-use crate::tree::{Each, Operator};
-use crate::value::{ActorId, LIST_MAX, Value, members};
+use crate::tree::{Operator, Quantifier};
+use crate::value::{ActorId, LIST_MAX, Value, actors_in_set};
 use diagnostic::with_article;
 use std::borrow::Cow;
 use std::fmt::Debug;
 use std::ops::Range;
 
 /// The maximum number of ways to assign one of several values to each receiver of a message.
-const WAYS_MAX: usize = 1_000;
+const ASSIGNMENTS_MAX: usize = 1_000;
 
 /// A message in flight: its type, and a record of its values, its sender and its receiver.
-pub type UnderWay = (MessageId, Value);
+pub type InFlightMessage = (MessageId, Value);
 
 /// The registers of all actors, for an action that looks at them.
-pub trait Everyone: Debug {
+pub trait RegisterLookup: Debug {
     /// Returns the registers of an actor.
     fn registers(&self, actor: ActorId) -> &[Value];
 }
 
 /// The environment in which an expression is evaluated.
-pub struct Frame<'a> {
+pub struct EvalContext<'a> {
     /// The protocol.
     pub program: &'a Program,
     /// The cast.
@@ -35,42 +35,42 @@ pub struct Frame<'a> {
     /// The registers of that actor.
     pub registers: &'a [Value],
     /// In a claim: the registers of every actor.
-    pub everyone: &'a [&'a [Value]],
+    pub all_registers: &'a [&'a [Value]],
     /// In an action that looks at others: the same, as they were when it began.
-    pub others: Option<&'a dyn Everyone>,
+    pub others: Option<&'a dyn RegisterLookup>,
     /// In a claim: the actors that are up, as bits.
     pub alive: u64,
     /// In a claim: the messages under way that a claim may ask about.
-    pub under_way: &'a [UnderWay],
+    pub in_flight: &'a [InFlightMessage],
     /// Values from the message, and quantified values. Only a quantifier needs its own copy.
     pub locals: Cow<'a, [Value]>,
 }
 
-impl<'a> Frame<'a> {
+impl<'a> EvalContext<'a> {
     /// Creates a context without an actor, registers or locals.
     #[inline]
-    pub fn new(program: &'a Program, cluster: &'a Cluster) -> Frame<'a> {
-        Frame {
+    pub fn new(program: &'a Program, cluster: &'a Cluster) -> EvalContext<'a> {
+        EvalContext {
             program,
             cluster,
             me: None,
             registers: &[],
-            everyone: &[],
+            all_registers: &[],
             others: None,
             alive: 0,
-            under_way: &[],
+            in_flight: &[],
             locals: Cow::Borrowed(&[]),
         }
     }
 
     /// Sets the local at this index, and drops those after it.
-    pub fn bind(&mut self, index: usize, value: Value) {
-        self.forget(index);
+    pub fn bind_local(&mut self, index: usize, value: Value) {
+        self.truncate_locals(index);
         self.locals.to_mut().push(value);
     }
 
     /// Drops the locals from this index on.
-    pub fn forget(&mut self, len: usize) {
+    pub fn truncate_locals(&mut self, len: usize) {
         match &mut self.locals {
             Cow::Borrowed(locals) => *locals = &locals[..len.min(locals.len())],
             Cow::Owned(locals) => locals.truncate(len),
@@ -78,112 +78,114 @@ impl<'a> Frame<'a> {
     }
 
     /// Evaluates an expression. The error is a message for the author.
-    pub fn value(&mut self, expr: &Expr) -> Result<Value, String> {
+    pub fn eval(&mut self, expr: &Expr) -> Result<Value, String> {
         Ok(match expr {
             Expr::Value(value) => value.clone(),
             Expr::Register(index) => self.registers[*index].clone(),
             Expr::Local(index) => self.locals[usize::from(*index)].clone(),
             Expr::Me => Value::Actor(self.me.expect("a claim has no `self`")),
-            Expr::Everyone(role) => Value::Set(self.cluster.set(*role)),
+            Expr::Everyone(role) => Value::Set(self.cluster.role_mask(*role)),
             Expr::Limit(index) => Value::Number(self.cluster.limits[usize::from(*index)]),
 
             // Functions of one value and of two.
             Expr::Function(function, inner) => {
-                let inner = self.seen(inner)?;
-                self.of(*function, &inner)?
+                let inner = self.eval_borrowed(inner)?;
+                self.apply_unary(*function, &inner)?
             }
             Expr::Conditional(condition, a, b) => {
-                if self.truth(condition)? {
-                    self.value(a)?
+                if self.eval_bool(condition)? {
+                    self.eval(a)?
                 } else {
-                    self.value(b)?
+                    self.eval(b)?
                 }
             }
             Expr::BinaryFunction(BinaryFunction::Ways, values, receivers) => {
-                self.ways(values, receivers)?
+                self.eval_assignments(values, receivers)?
             }
-            Expr::BinaryFunction(function, a, b) => {
-                of_two(*function, &*self.seen(a)?, &*self.seen(b)?)?
-            }
+            Expr::BinaryFunction(function, a, b) => apply_binary(
+                *function,
+                &*self.eval_borrowed(a)?,
+                &*self.eval_borrowed(b)?,
+            )?,
 
             // Values that consist of others, and their parts.
             Expr::Record(_, values) => {
-                let values = values.iter().map(|value| self.value(value));
+                let values = values.iter().map(|value| self.eval(value));
                 Value::Record(values.collect::<Result<_, _>>()?)
             }
             Expr::Field(record, _, field) | Expr::Carried(record, _, field) => {
-                match &*self.seen(record)? {
+                match &*self.eval_borrowed(record)? {
                     Value::Record(values) => values[usize::from(*field)].clone(),
                     _ => Value::None,
                 }
             }
-            Expr::Table(role, value) => self.table(*role, value)?,
+            Expr::Table(role, value) => self.eval_table(*role, value)?,
             Expr::Put(container, index, value) => {
-                let container = self.value(container)?;
-                let index = self.value(index)?;
-                put(container, &index, self.value(value)?)?
+                let container = self.eval(container)?;
+                let index = self.eval(index)?;
+                set_entry(container, &index, self.eval(value)?)?
             }
 
             // Actors, numbers and conditions.
             Expr::Actor(role, number) => {
-                let number = self.number(number)?;
-                let actor = self.cluster.actor(*role, number);
+                let number = self.eval_number(number)?;
+                let actor = self.cluster.find_actor(*role, number);
                 let name = &self.program.roles[*role].name;
                 Value::Actor(actor.ok_or_else(|| format!("there is no {name} {number}"))?)
             }
-            Expr::Not(inner) => Value::Truth(!self.truth(inner)?),
+            Expr::Not(inner) => Value::Truth(!self.eval_bool(inner)?),
             Expr::Negative(inner) => {
-                Value::Number(self.number(inner)?.checked_neg().ok_or(TOO_LARGE)?)
+                Value::Number(self.eval_number(inner)?.checked_neg().ok_or(TOO_LARGE)?)
             }
-            Expr::Binary(operator, a, b) => self.binary(*operator, a, b)?,
+            Expr::Binary(operator, a, b) => self.eval_operator(*operator, a, b)?,
 
             // Only claims, and actions that look at others, can ask for these.
             Expr::RegisterOf(actor, role, register) => {
-                self.register_of(actor, *role, *register)?.clone()
+                self.read_register(actor, *role, *register)?.clone()
             }
             Expr::UnderWay(name) => {
-                let all = self.under_way.iter().filter(|(known, _)| known == name);
+                let all = self.in_flight.iter().filter(|(known, _)| known == name);
                 Value::List(all.map(|(_, message)| message.clone()).collect())
             }
 
             // Quantifiers and other loops over a set or a list.
             Expr::Each(each, first, names, domain, body) => {
-                let domain = self.value(domain)?;
-                self.each(*each, *first..*first + names.len() as u8, &domain, body)?
+                let domain = self.eval(domain)?;
+                self.eval_quantifier(*each, *first..*first + names.len() as u8, &domain, body)?
             }
         })
     }
 
     /// Builds a table with an entry for each actor of a role, all with this value.
-    fn table(&mut self, role: RoleId, value: &Expr) -> Result<Value, String> {
-        let value = self.value(value)?;
-        let actors: Vec<ActorId> = self.cluster.of(role).collect();
+    fn eval_table(&mut self, role: RoleId, value: &Expr) -> Result<Value, String> {
+        let value = self.eval(value)?;
+        let actors: Vec<ActorId> = self.cluster.actors_of_role(role).collect();
         let first = actors.first().copied().unwrap_or(ActorId(0));
         Ok(Value::Table(first, vec![value; actors.len()]))
     }
 
     /// Lists all ways to assign one of the values to each receiver, as tables. The receivers have
     /// the same role, and its other actors get `none`.
-    fn ways(&mut self, values: &Expr, receivers: &Expr) -> Result<Value, String> {
-        let values = members_of(&self.value(values)?)?;
-        let Value::Set(receivers) = self.value(receivers)? else {
+    fn eval_assignments(&mut self, values: &Expr, receivers: &Expr) -> Result<Value, String> {
+        let values = collection_members(&self.eval(values)?)?;
+        let Value::Set(receivers) = self.eval(receivers)? else {
             return Err("`none` is not a set".to_string());
         };
 
-        let role = members(receivers)
+        let role = actors_in_set(receivers)
             .next()
-            .map(|receiver_id| self.cluster.role(receiver_id));
+            .map(|receiver_id| self.cluster.role_of(receiver_id));
         let role_actors: Vec<ActorId> = match role {
-            Some(role) => self.cluster.of(role).collect(),
+            Some(role) => self.cluster.actors_of_role(role).collect(),
             None => Vec::new(),
         };
         let first = role_actors.first().copied().unwrap_or(ActorId(0));
 
         let mut assignments = vec![vec![Value::None; role_actors.len()]];
-        for receiver in members(receivers) {
-            if assignments.len() * values.len() > WAYS_MAX {
+        for receiver in actors_in_set(receivers) {
+            if assignments.len() * values.len() > ASSIGNMENTS_MAX {
                 return Err(format!(
-                    "there are more than {WAYS_MAX} ways to tell each something"
+                    "there are more than {ASSIGNMENTS_MAX} ways to tell each something"
                 ));
             }
 
@@ -207,53 +209,57 @@ impl<'a> Frame<'a> {
 
     /// Evaluates an expression, without cloning its value if that is in a register or a message.
     #[inline]
-    fn seen(&mut self, expr: &Expr) -> Result<Cow<'a, Value>, String> {
+    fn eval_borrowed(&mut self, expr: &Expr) -> Result<Cow<'a, Value>, String> {
         let register = match expr {
             Expr::Register(index) => &self.registers[*index],
-            Expr::RegisterOf(actor, role, register) => self.register_of(actor, *role, *register)?,
+            Expr::RegisterOf(actor, role, register) => {
+                self.read_register(actor, *role, *register)?
+            }
             Expr::Local(index) if let Cow::Borrowed(locals) = self.locals => {
                 &locals[usize::from(*index)]
             }
             // These are the most common of the rest, and going through `value` is slower.
             Expr::Value(value) => return Ok(Cow::Owned(value.clone())),
-            Expr::Binary(operator, a, b) => return self.binary(*operator, a, b).map(Cow::Owned),
-            _ => return self.value(expr).map(Cow::Owned),
+            Expr::Binary(operator, a, b) => {
+                return self.eval_operator(*operator, a, b).map(Cow::Owned);
+            }
+            _ => return self.eval(expr).map(Cow::Owned),
         };
         Ok(Cow::Borrowed(register))
     }
 
     /// Evaluates a condition.
-    pub fn truth(&mut self, expr: &Expr) -> Result<bool, String> {
-        match *self.seen(expr)? {
+    pub fn eval_bool(&mut self, expr: &Expr) -> Result<bool, String> {
+        match *self.eval_borrowed(expr)? {
             Value::Truth(truth) => Ok(truth),
             _ => Err("this is neither true nor false".to_string()),
         }
     }
 
-    fn number(&mut self, expr: &Expr) -> Result<i32, String> {
-        match *self.seen(expr)? {
+    fn eval_number(&mut self, expr: &Expr) -> Result<i32, String> {
+        match *self.eval_borrowed(expr)? {
             Value::Number(number) => Ok(number),
             _ => Err("`none` is not a number".to_string()),
         }
     }
 
     /// Evaluates an expression that must be an actor.
-    pub fn actor(&mut self, expr: &Expr) -> Result<ActorId, String> {
-        match self.value(expr)? {
+    pub fn eval_actor(&mut self, expr: &Expr) -> Result<ActorId, String> {
+        match self.eval(expr)? {
             Value::Actor(actor) => Ok(actor),
             _ => Err("`none` is not an actor".to_string()),
         }
     }
 
     /// Reads a register of an actor, which must be of this role.
-    fn register_of(
+    fn read_register(
         &mut self,
         actor: &Expr,
         role: RoleId,
         register: RegisterId,
     ) -> Result<&'a Value, String> {
-        let actor = self.actor(actor)?;
-        let actual_role = self.cluster.role(actor);
+        let actor = self.eval_actor(actor)?;
+        let actual_role = self.cluster.role_of(actor);
         if actual_role != role {
             let register = &self.program.roles[role].registers[register].name;
             let actual_role = with_article(&self.program.roles[actual_role].name);
@@ -262,13 +268,13 @@ impl<'a> Frame<'a> {
 
         let registers = match self.others {
             Some(others) => others.registers(actor),
-            None => self.everyone[usize::from(actor.0)],
+            None => self.all_registers[usize::from(actor.0)],
         };
 
         Ok(&registers[register])
     }
 
-    fn of(&self, function: Function, value: &Value) -> Result<Value, String> {
+    fn apply_unary(&self, function: Function, value: &Value) -> Result<Value, String> {
         let number = |count: usize| Value::Number(i32::try_from(count).unwrap_or(i32::MAX));
 
         Ok(match (function, value) {
@@ -276,12 +282,14 @@ impl<'a> Frame<'a> {
             (Function::Count, Value::List(list)) => number(list.len()),
             (Function::Majority, Value::Set(set)) => number(set.count_ones() as usize / 2 + 1),
             (Function::Number, Value::Actor(actor)) => {
-                Value::Number(i32::from(self.cluster.number(*actor)))
+                Value::Number(i32::from(self.cluster.number_in_role(*actor)))
             }
 
-            (Function::Next, Value::Actor(actor)) => Value::Actor(self.cluster.next(*actor)),
+            (Function::Next, Value::Actor(actor)) => {
+                Value::Actor(self.cluster.next_in_ring(*actor))
+            }
             (Function::Previous, Value::Actor(actor)) => {
-                Value::Actor(self.cluster.previous(*actor))
+                Value::Actor(self.cluster.previous_in_ring(*actor))
             }
             (Function::Alive, Value::Actor(actor)) => Value::Truth(self.alive >> actor.0 & 1 == 1),
 
@@ -290,9 +298,11 @@ impl<'a> Frame<'a> {
                 .ok_or("an empty list has no first entry")?
                 .clone(),
             // Only for a register that may begin with any member of a set.
-            (Function::First, Value::Set(set)) => {
-                Value::Actor(members(*set).next().ok_or("an empty set has no members")?)
-            }
+            (Function::First, Value::Set(set)) => Value::Actor(
+                actors_in_set(*set)
+                    .next()
+                    .ok_or("an empty set has no members")?,
+            ),
 
             (Function::Last, Value::List(list)) => list.last().cloned().unwrap_or(Value::None),
             (Function::Rest, Value::List(list)) => {
@@ -317,35 +327,35 @@ impl<'a> Frame<'a> {
         })
     }
 
-    fn binary(&mut self, operator: Operator, a: &Expr, b: &Expr) -> Result<Value, String> {
+    fn eval_operator(&mut self, operator: Operator, a: &Expr, b: &Expr) -> Result<Value, String> {
         use Operator as O;
 
         let truth = match operator {
-            O::Or => self.truth(a)? || self.truth(b)?,
-            O::And => self.truth(a)? && self.truth(b)?,
-            O::Equal => self.seen(a)? == self.seen(b)?,
-            O::Unequal => self.seen(a)? != self.seen(b)?,
-            O::In => match (self.actor(a)?, self.value(b)?) {
+            O::Or => self.eval_bool(a)? || self.eval_bool(b)?,
+            O::And => self.eval_bool(a)? && self.eval_bool(b)?,
+            O::Equal => self.eval_borrowed(a)? == self.eval_borrowed(b)?,
+            O::Unequal => self.eval_borrowed(a)? != self.eval_borrowed(b)?,
+            O::In => match (self.eval_actor(a)?, self.eval(b)?) {
                 (actor, Value::Set(set)) => set >> actor.0 & 1 == 1,
                 _ => return Err("`none` is not a set".to_string()),
             },
 
-            O::Less => self.number(a)? < self.number(b)?,
-            O::LessOrEqual => self.number(a)? <= self.number(b)?,
-            O::Greater => self.number(a)? > self.number(b)?,
-            O::GreaterOrEqual => self.number(a)? >= self.number(b)?,
+            O::Less => self.eval_number(a)? < self.eval_number(b)?,
+            O::LessOrEqual => self.eval_number(a)? <= self.eval_number(b)?,
+            O::Greater => self.eval_number(a)? > self.eval_number(b)?,
+            O::GreaterOrEqual => self.eval_number(a)? >= self.eval_number(b)?,
 
             O::Plus | O::Minus | O::Times | O::Divided | O::Remainder => {
-                let a = self.number(a)?;
-                let b = self.number(b)?;
+                let a = self.eval_number(a)?;
+                let b = self.eval_number(b)?;
 
                 let result = match operator {
                     O::Plus => a.checked_add(b),
                     O::Minus => a.checked_sub(b),
                     O::Times => a.checked_mul(b),
                     _ if b == 0 => return Err("division by zero".to_string()),
-                    O::Remainder => Some(remainder(a, b)),
-                    _ => divided(a, b),
+                    O::Remainder => Some(floor_mod(a, b)),
+                    _ => floor_div(a, b),
                 };
 
                 return Ok(Value::Number(result.ok_or(TOO_LARGE)?));
@@ -356,7 +366,7 @@ impl<'a> Frame<'a> {
 
     /// Returns the member for which `body` is smallest or, with `is_last`, largest; `none` if there
     /// are no members. `local` is the index of the loop variable.
-    fn one_of(
+    fn eval_argmin_or_argmax(
         &mut self,
         is_last: bool,
         local: u8,
@@ -365,9 +375,9 @@ impl<'a> Frame<'a> {
     ) -> Result<Value, String> {
         let mut chosen: Option<(i32, Value)> = None;
 
-        for member in members_of(domain)? {
-            self.bind(usize::from(local), member.clone());
-            let number = self.number(body)?;
+        for member in collection_members(domain)? {
+            self.bind_local(usize::from(local), member.clone());
+            let number = self.eval_number(body)?;
 
             // A tie goes to the earlier member for `first`, and to the later one for `last`.
             let is_better = match &chosen {
@@ -381,29 +391,34 @@ impl<'a> Frame<'a> {
             }
         }
 
-        self.forget(usize::from(local));
+        self.truncate_locals(usize::from(local));
         Ok(chosen.map_or(Value::None, |(_, member)| member))
     }
 
     /// Evaluates a quantifier, count, sum, filter or selection, with one nested loop over `domain`
     /// for each of these locals.
-    fn each(
+    fn eval_quantifier(
         &mut self,
-        each: Each,
+        each: Quantifier,
         mut locals: Range<u8>,
         domain: &Value,
         body: &Expr,
     ) -> Result<Value, String> {
-        if matches!(each, Each::First | Each::Last) {
-            return self.one_of(each == Each::Last, locals.start, domain, body);
+        if matches!(each, Quantifier::First | Quantifier::Last) {
+            return self.eval_argmin_or_argmax(
+                each == Quantifier::Last,
+                locals.start,
+                domain,
+                body,
+            );
         }
 
         // Once all locals are bound, the recursion ends with the body.
         let Some(first) = locals.next() else {
             return match each {
-                Each::Count => Ok(Value::Number(i32::from(self.truth(body)?))),
-                Each::Sum => Ok(Value::Number(self.number(body)?)),
-                _ => Ok(Value::Truth(self.truth(body)?)),
+                Quantifier::Count => Ok(Value::Number(i32::from(self.eval_bool(body)?))),
+                Quantifier::Sum => Ok(Value::Number(self.eval_number(body)?)),
+                _ => Ok(Value::Truth(self.eval_bool(body)?)),
             };
         };
 
@@ -413,17 +428,22 @@ impl<'a> Frame<'a> {
         let mut filtered = 0;
         let mut first_error = None;
 
-        for member in members_of(domain)? {
-            self.bind(usize::from(first), member.clone());
+        for member in collection_members(domain)? {
+            self.bind_local(usize::from(first), member.clone());
 
             // The result must not depend on the order of the members: an error for one member
             // counts only if no other member decides the result.
-            match (each, self.each(each, locals.clone(), domain, body)) {
+            match (
+                each,
+                self.eval_quantifier(each, locals.clone(), domain, body),
+            ) {
                 (_, Err(message)) => first_error = first_error.or(Some(message)),
-                (Each::Count | Each::Sum, Ok(Value::Number(addend))) => sum += i64::from(addend),
-                (Each::All, Ok(Value::Truth(false))) => return Ok(Value::Truth(false)),
-                (Each::Some, Ok(Value::Truth(true))) => return Ok(Value::Truth(true)),
-                (Each::Filter, Ok(Value::Truth(true))) => {
+                (Quantifier::Count | Quantifier::Sum, Ok(Value::Number(addend))) => {
+                    sum += i64::from(addend)
+                }
+                (Quantifier::All, Ok(Value::Truth(false))) => return Ok(Value::Truth(false)),
+                (Quantifier::Some, Ok(Value::Truth(true))) => return Ok(Value::Truth(true)),
+                (Quantifier::Filter, Ok(Value::Truth(true))) => {
                     if let Value::Actor(actor) = member {
                         filtered |= 1 << actor.0;
                     }
@@ -432,32 +452,34 @@ impl<'a> Frame<'a> {
             }
         }
 
-        self.forget(usize::from(first));
+        self.truncate_locals(usize::from(first));
         if let Some(message) = first_error {
             return Err(message);
         }
 
         Ok(match each {
-            Each::Count | Each::Sum => Value::Number(i32::try_from(sum).map_err(|_| TOO_LARGE)?),
-            Each::All => Value::Truth(true),
-            Each::Some => Value::Truth(false),
-            Each::Filter => Value::Set(filtered),
-            Each::First | Each::Last => unreachable!("`one_of` finds one member"),
+            Quantifier::Count | Quantifier::Sum => {
+                Value::Number(i32::try_from(sum).map_err(|_| TOO_LARGE)?)
+            }
+            Quantifier::All => Value::Truth(true),
+            Quantifier::Some => Value::Truth(false),
+            Quantifier::Filter => Value::Set(filtered),
+            Quantifier::First | Quantifier::Last => unreachable!("`one_of` finds one member"),
         })
     }
 }
 
 /// Returns the members of a set or a list, in order.
-pub fn members_of(collection: &Value) -> Result<Vec<Value>, String> {
+pub fn collection_members(collection: &Value) -> Result<Vec<Value>, String> {
     match collection {
-        Value::Set(set) => Ok(members(*set).map(Value::Actor).collect()),
+        Value::Set(set) => Ok(actors_in_set(*set).map(Value::Actor).collect()),
         Value::List(list) => Ok(list.clone()),
         _ => Err("`none` is not a set".to_string()),
     }
 }
 
 /// Applies a function to two values.
-fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, String> {
+fn apply_binary(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, String> {
     use BinaryFunction as F;
     Ok(match (function, a, b) {
         // Functions of numbers and lists.
@@ -475,7 +497,7 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
             let item = index.and_then(|index| list.get(index).cloned());
             item.unwrap_or(Value::None)
         }
-        (F::Item, Value::Table(first, table), Value::Actor(actor)) => place_of(*first, *actor)
+        (F::Item, Value::Table(first, table), Value::Actor(actor)) => table_index(*first, *actor)
             .and_then(|index| table.get(index))
             .cloned()
             .unwrap_or(Value::None),
@@ -489,8 +511,8 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
         (F::Union, Value::Set(set), Value::Set(more)) => Value::Set(set | more),
 
         // Lists: none of them may become too long.
-        (F::Append, Value::List(list), value) => joined(list, std::slice::from_ref(value))?,
-        (F::Join, Value::List(list), Value::List(more)) => joined(list, more)?,
+        (F::Append, Value::List(list), value) => concat_lists(list, std::slice::from_ref(value))?,
+        (F::Join, Value::List(list), Value::List(more)) => concat_lists(list, more)?,
         (F::Cut, Value::List(list), Value::Number(length)) => {
             let length = usize::try_from(*length).unwrap_or(0).min(list.len());
             Value::List(list[..length].to_vec())
@@ -503,7 +525,7 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
         }
         (F::Range, Value::Number(low), Value::Number(high)) => {
             if i64::from(*high) - i64::from(*low) >= LIST_MAX as i64 {
-                return Err(too_long());
+                return Err(list_too_long_message());
             }
             Value::List((*low..=*high).map(Value::Number).collect())
         }
@@ -526,16 +548,16 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
 }
 
 /// Concatenates two lists, unless the result would be too long.
-fn joined(list: &[Value], more: &[Value]) -> Result<Value, String> {
+fn concat_lists(list: &[Value], more: &[Value]) -> Result<Value, String> {
     if list.len() + more.len() > LIST_MAX {
-        Err(too_long())
+        Err(list_too_long_message())
     } else {
         Ok(Value::List([list, more].concat()))
     }
 }
 
 /// Replaces one entry of a list or a table. A list that is too short is padded with `none`.
-fn put(container: Value, key: &Value, value: Value) -> Result<Value, String> {
+fn set_entry(container: Value, key: &Value, value: Value) -> Result<Value, String> {
     match (container, key) {
         (Value::List(mut list), Value::Number(key)) => {
             let key = usize::try_from(*key)
@@ -543,7 +565,7 @@ fn put(container: Value, key: &Value, value: Value) -> Result<Value, String> {
                 .and_then(|key| key.checked_sub(1))
                 .ok_or("the first entry of a list is number 1")?;
             if key >= LIST_MAX {
-                return Err(too_long());
+                return Err(list_too_long_message());
             }
 
             list.resize(list.len().max(key + 1), Value::None);
@@ -552,7 +574,7 @@ fn put(container: Value, key: &Value, value: Value) -> Result<Value, String> {
         }
 
         (Value::Table(first, mut table), Value::Actor(actor)) => {
-            let key = place_of(first, *actor).filter(|key| *key < table.len());
+            let key = table_index(first, *actor).filter(|key| *key < table.len());
             table[key.ok_or("this table has no entry for this actor")?] = value;
             Ok(Value::Table(first, table))
         }
@@ -564,18 +586,18 @@ fn put(container: Value, key: &Value, value: Value) -> Result<Value, String> {
 }
 
 /// Returns the index of an actor in a table that begins with the actor `first`.
-fn place_of(first: ActorId, actor: ActorId) -> Option<usize> {
+fn table_index(first: ActorId, actor: ActorId) -> Option<usize> {
     actor.0.checked_sub(first.0).map(usize::from)
 }
 
-fn too_long() -> String {
+fn list_too_long_message() -> String {
     format!("a list has more than {LIST_MAX} entries")
 }
 
 const TOO_LARGE: &str = "a number is too large";
 
 /// Returns the remainder of [`floor_div`]: it has the sign of `b`, so `-1 mod 3` is `2`.
-fn remainder(a: i32, b: i32) -> i32 {
+fn floor_mod(a: i32, b: i32) -> i32 {
     let rest = a.wrapping_rem(b);
     if rest != 0 && (rest < 0) != (b < 0) {
         rest + b
@@ -585,7 +607,7 @@ fn remainder(a: i32, b: i32) -> i32 {
 }
 
 /// Divides two numbers and rounds down, so that `-1 / 3` is `-1`.
-fn divided(a: i32, b: i32) -> Option<i32> {
+fn floor_div(a: i32, b: i32) -> Option<i32> {
     let quotient = a.checked_div(b)?;
     let rest = a.checked_rem(b)?;
     if rest != 0 && (rest < 0) != (b < 0) {

@@ -1,7 +1,7 @@
 //! Compiles the source of a protocol into a program, and evaluates the program's rules.
 //!
 //! The language is described in `LANGUAGE.md` in this package. [`outline`] tokenizes the lines and
-//! groups them by indentation, [`parse`] builds the AST, [`analysis`] resolves names, checks types
+//! groups them by indentation, [`parse_protocol`] builds the AST, [`analysis`] resolves names, checks types
 //! and lowers the AST to a [`Program`], and [`evaluate`] runs its rules. This package knows nothing
 //! about worlds, time or pictures.
 
@@ -24,10 +24,10 @@ pub mod value;
 pub mod visit;
 pub mod words;
 
-use crate::analysis::uses::Use;
+use crate::analysis::uses::NameUse;
 use crate::program::{Claim, Program};
-use crate::token::{Lexeme, Token};
-use diagnostic::{Diagnostic, Diagnostics, Place, Source};
+use crate::token::{SpannedToken, Token};
+use diagnostic::{Diagnostic, Diagnostics, Source, Span};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -41,34 +41,34 @@ const BYTES_MAX: usize = 100_000;
 /// # Errors
 ///
 /// All syntax errors or, if there are none, all other errors.
-pub fn read(source: &Arc<Source>) -> Result<Program, Diagnostics> {
+pub fn compile(source: &Arc<Source>) -> Result<Program, Diagnostics> {
     if source.text.len() > BYTES_MAX {
         let message = format!("this protocol has {} bytes", source.text.len());
         let help = format!("the maximum is {BYTES_MAX}");
         return Err(vec![
-            Diagnostic::mistake(source.place(0..0), message).help(help),
+            Diagnostic::error(source.span(0..0), message).help(help),
         ]);
     }
 
     // After a syntax error, nothing else is checked: the broken line may declare a name.
-    analysis::check(source, &Arc::new(parse::parse(source)?))
+    analysis::check_protocol(source, &Arc::new(parse::parse_protocol(source)?))
 }
 
 /// Resolves the names in a protocol, in source order. Lines with syntax errors are skipped.
-pub fn names(source: &Arc<Source>) -> Vec<Use> {
+pub fn resolve_names(source: &Arc<Source>) -> Vec<NameUse> {
     if source.text.len() > BYTES_MAX {
         return Vec::new();
     }
-    analysis::uses(source, &Arc::new(parse::readable(source).0))
+    analysis::collect_name_uses(source, &Arc::new(parse::parse_with_recovery(source).0))
 }
 
 /// Returns the string literals of a protocol, each with its range between the quotes.
-pub fn texts(source: &Source) -> Vec<(Range<usize>, String)> {
+pub fn string_literals(source: &Source) -> Vec<(Range<usize>, String)> {
     let mut texts = Vec::new();
     let mut start = 0;
 
     for line in source.text.split('\n') {
-        for Lexeme { token, range } in token::tokens(source, start..start + line.len()) {
+        for SpannedToken { token, range } in token::tokenize(source, start..start + line.len()) {
             if let Token::Text(text) = token {
                 texts.push((range.start + 1..range.end - 1, text));
             }
@@ -81,16 +81,16 @@ pub fn texts(source: &Source) -> Vec<(Range<usize>, String)> {
 
 /// Makes a text fit for a string literal. The language has no escapes, so quotes and line breaks
 /// are replaced.
-pub fn as_text(text: &str) -> String {
+pub fn sanitize_literal(text: &str) -> String {
     text.replace('"', "”").replace('\n', " ")
 }
 
 /// Returns the source with the content of each string literal replaced by the result of `replace`.
-pub fn with_texts(source: &Source, replace: impl Fn(&str) -> String) -> Arc<Source> {
+pub fn map_string_literals(source: &Source, replace: impl Fn(&str) -> String) -> Arc<Source> {
     let mut text = String::new();
     let mut offset = 0;
 
-    for (range, literal) in texts(source) {
+    for (range, literal) in string_literals(source) {
         text.push_str(&source.text[offset..range.start]);
         text.push_str(&replace(&literal));
         offset = range.end;
@@ -105,9 +105,9 @@ pub fn with_texts(source: &Source, replace: impl Fn(&str) -> String) -> Arc<Sour
 /// # Errors
 ///
 /// All errors in the conditions, with spans in their own file.
-pub fn conditions(
+pub fn compile_conditions(
     program: &Program,
-    conditions: &[(&str, Place)],
+    conditions: &[(&str, Span)],
 ) -> Result<Vec<Claim>, Diagnostics> {
     if conditions.is_empty() {
         return Ok(Vec::new());
@@ -118,19 +118,22 @@ pub fn conditions(
     let mut text = format!("{}\n", program.source.text);
     let mut starts = Vec::new();
     for (index, (condition, _)) in conditions.iter().enumerate() {
-        text.push_str(&format!("goal {}{index}\n    ", unused_name(program)));
+        text.push_str(&format!(
+            "goal {}{index}\n    ",
+            unused_claim_prefix(program)
+        ));
         starts.push(text.len());
         text.push_str(&condition.replace('\n', " "));
         text.push('\n');
     }
 
     let source = Source::new(program.source.path.as_str(), text);
-    let tree = parse::parse_more(
+    let tree = parse::parse_appended(
         &source,
         program.source.text.len() + 1,
-        (*program.tree).clone(),
+        (*program.ast).clone(),
     );
-    let errors = match tree.and_then(|tree| analysis::check(&source, &Arc::new(tree))) {
+    let errors = match tree.and_then(|tree| analysis::check_protocol(&source, &Arc::new(tree))) {
         Ok(mut extended) => {
             return Ok(extended
                 .claims
@@ -164,7 +167,7 @@ pub fn conditions(
         // An error in the `goal` line of the first condition lies before its start.
         let [start, end] = [range.start, range.end].map(|it| it.saturating_sub(starts[index]));
         condition_errors.push(Diagnostic {
-            place: inside(text, span, start..end),
+            place: span_within_condition(text, span, start..end),
             also: Vec::new(),
             ..error
         });
@@ -174,7 +177,7 @@ pub fn conditions(
 }
 
 /// Returns a prefix that the name of no claim begins with.
-fn unused_name(program: &Program) -> String {
+fn unused_claim_prefix(program: &Program) -> String {
     let mut name = "told".to_string();
     let is_used = |name: &str| program.claims.iter().any(|it| it.name.starts_with(name));
     while is_used(&name) {
@@ -186,7 +189,7 @@ fn unused_name(program: &Program) -> String {
 
 /// Returns the span of a part of a condition if its file contains the condition literally, and
 /// otherwise the span of the whole condition.
-fn inside(condition: &str, span: &Place, part: Range<usize>) -> Place {
+fn span_within_condition(condition: &str, span: &Span, part: Range<usize>) -> Span {
     let source_text = &span.source.text[span.range.clone()];
     match source_text
         .find(condition)
@@ -194,7 +197,7 @@ fn inside(condition: &str, span: &Place, part: Range<usize>) -> Place {
     {
         Some(offset) => {
             let start = span.range.start + offset;
-            span.source.place(start + part.start..start + part.end)
+            span.source.span(start + part.start..start + part.end)
         }
         None => span.clone(),
     }

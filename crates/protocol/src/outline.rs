@@ -1,7 +1,7 @@
 //! Turns the source of a protocol into an outline: lines of tokens, each with the lines indented
 //! below it.
 
-use crate::token::{Lexeme, Token, tell, tokens};
+use crate::token::{SpannedToken, Token, report_lex_errors, tokenize};
 use diagnostic::Diagnostic;
 use diagnostic::reader::Reader;
 use std::ops::Range;
@@ -9,64 +9,64 @@ use std::ops::Range;
 /// The maximum number of lines in a protocol.
 pub const LINES_MAX: usize = 2_000;
 /// The maximum length of a line in bytes.
-pub const LINE_MAX: usize = 400;
+pub const LINE_BYTES_MAX: usize = 400;
 /// The maximum depth of indentation.
 pub const DEPTH_MAX: usize = 8;
 
 /// A line and the lines below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Node {
+pub struct OutlineNode {
     /// Its tokens; at least one.
-    pub lexemes: Vec<Lexeme>,
+    pub tokens: Vec<SpannedToken>,
     /// From the first byte of its first token to the end of its last one.
     pub range: Range<usize>,
     /// The lines indented below it.
-    pub children: Vec<Node>,
+    pub children: Vec<OutlineNode>,
 }
 
-struct Line {
+struct IndentedLine {
     indent: usize,
-    node: Node,
+    node: OutlineNode,
 }
 
 /// Parses the outline of the source from the byte offset `start` on.
-pub fn outline(reader: &Reader, start: usize) -> Vec<Node> {
-    let mut lines = lines(reader, start).into_iter().peekable();
+pub fn parse_outline(reader: &Reader, start: usize) -> Vec<OutlineNode> {
+    let mut lines = tokenize_lines(reader, start).into_iter().peekable();
     let mut nodes = Vec::new();
 
     while let Some(line) = lines.next() {
         if line.indent > 0 {
-            let span = reader.place(line.node.range.clone());
+            let span = reader.span(line.node.range.clone());
             let message = "this line is indented, but it does not belong to any line above";
             let help = "start roles and claims without indentation";
-            reader.mistake(&span, message, help);
+            reader.error(&span, message, help);
         }
 
         let mut node = line.node;
-        node.children = under(reader, &mut lines, line.indent, 1);
+        node.children = parse_children(reader, &mut lines, line.indent, 1);
         nodes.push(node);
     }
     nodes
 }
 
 /// Takes the lines that are indented deeper than `indent`, and returns them as an outline.
-fn under(
+fn parse_children(
     reader: &Reader,
-    lines: &mut std::iter::Peekable<std::vec::IntoIter<Line>>,
+    lines: &mut std::iter::Peekable<std::vec::IntoIter<IndentedLine>>,
     indent: usize,
     depth: usize,
-) -> Vec<Node> {
-    let mut nodes: Vec<Node> = Vec::new();
+) -> Vec<OutlineNode> {
+    let mut nodes: Vec<OutlineNode> = Vec::new();
     let mut block_indent = None;
 
     while let Some(line) = lines.next_if(|line| line.indent > indent) {
-        let span = reader.place(line.node.range.clone());
+        let span = reader.span(line.node.range.clone());
         let block_indent = *block_indent.get_or_insert(line.indent);
 
         if depth > DEPTH_MAX {
             let message = format!("more than {DEPTH_MAX} levels of indentation");
             let help = "split it into two rules, each with its own guards";
-            reader.mistake(&span, message, help);
+            reader.error(&span, message, help);
             while lines.next_if(|line| line.indent > indent).is_some() {}
             return nodes;
         }
@@ -75,11 +75,11 @@ fn under(
             let message = "the indentation does not match the lines around it";
             let help =
                 format!("indent it by {block_indent} spaces, like the first line of this block");
-            reader.mistake(&span, message, help);
+            reader.error(&span, message, help);
         }
 
         let mut node = line.node;
-        node.children = under(reader, lines, line.indent.max(block_indent), depth + 1);
+        node.children = parse_children(reader, lines, line.indent.max(block_indent), depth + 1);
         nodes.push(node);
     }
 
@@ -88,7 +88,7 @@ fn under(
 
 /// Tokenizes the lines. Returns none if some are indented with tabs and others with spaces: then
 /// the outline is unclear until the tabs, which are reported, are gone.
-fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
+fn tokenize_lines(reader: &Reader, mut start: usize) -> Vec<IndentedLine> {
     let mut parsed = Vec::new();
     let mut tabs = Vec::new();
     let mut invalid = Vec::new();
@@ -102,21 +102,21 @@ fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
 
         if index >= LINES_MAX {
             let message = format!("more than {LINES_MAX} lines");
-            reader.mistake(&reader.place(line), message, "shorten it");
+            reader.error(&reader.span(line), message, "shorten it");
             break;
         }
 
         let content = &reader.source.text[line.clone()];
-        if content.len() > LINE_MAX {
+        if content.len() > LINE_BYTES_MAX {
             let message = format!("this line has {} bytes", content.len());
-            let help = format!("the maximum is {LINE_MAX}; split it into several lines");
-            reader.mistake(&reader.place(line), message, help);
+            let help = format!("the maximum is {LINE_BYTES_MAX}; split it into several lines");
+            reader.error(&reader.span(line), message, help);
             continue;
         }
 
         let indentation = &content[..content.len() - content.trim_start_matches([' ', '\t']).len()];
-        let lexemes = tokens(&reader.source, line.start + indentation.len()..line.end);
-        let is_invalid = |lexeme: &&Lexeme| matches!(lexeme.token, Token::Mistaken(_));
+        let lexemes = tokenize(&reader.source, line.start + indentation.len()..line.end);
+        let is_invalid = |lexeme: &&SpannedToken| matches!(lexeme.token, Token::Invalid(_));
         invalid.extend(lexemes.iter().filter(is_invalid).cloned());
 
         // A line with only a bracket or a comment from another language does not count as a line.
@@ -129,19 +129,19 @@ fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
                 tabs.push(line.start..line.start + indentation.len());
             }
 
-            parsed.push(Line {
-                indent: width(indentation),
-                node: Node {
+            parsed.push(IndentedLine {
+                indent: indentation_width(indentation),
+                node: OutlineNode {
                     range: first.range.start..last.range.end,
-                    lexemes,
+                    tokens: lexemes,
                     children: Vec::new(),
                 },
             });
         }
     }
 
-    tell(reader, &invalid);
-    tell_tabs(reader, &tabs);
+    report_lex_errors(reader, &invalid);
+    report_tabs(reader, &tabs);
 
     let indented = parsed.iter().filter(|line| line.indent > 0).count();
     if !tabs.is_empty() && indented > tabs.len() {
@@ -151,7 +151,7 @@ fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
     }
 }
 
-fn tell_tabs(reader: &Reader, tabs: &[Range<usize>]) {
+fn report_tabs(reader: &Reader, tabs: &[Range<usize>]) {
     let Some(first) = tabs.first() else {
         return;
     };
@@ -160,14 +160,14 @@ fn tell_tabs(reader: &Reader, tabs: &[Range<usize>]) {
         more => format!("and {more} more in this file"),
     };
 
-    let span = reader.place(first.clone());
-    let error = Diagnostic::mistake(span, "this line is indented with a tab");
+    let span = reader.span(first.clone());
+    let error = Diagnostic::error(span, "this line is indented with a tab");
     reader.report(error.label(label).help("use four spaces per level"));
 }
 
 /// Returns the width of an indentation in spaces. A tab is an error, but it advances to the next
 /// multiple of four, as in an editor, so that the lines around it can still be parsed.
-fn width(indentation: &str) -> usize {
+fn indentation_width(indentation: &str) -> usize {
     indentation.chars().fold(0, |width, letter| {
         if letter == '\t' {
             width / 4 * 4 + 4

@@ -6,10 +6,10 @@
 //! [`crate::ablation::without_texts`] removes. So the names of fields and variants are a stored
 //! format, and a new field changes every key unless it is skipped while it has its default.
 
-use crate::claim::{ClaimKind, DecidedBy, Never};
-use crate::tree::{Each, Operator, Runs, Tree};
+use crate::claim::{ClaimKind, ClaimScope, Never};
+use crate::tree::{Ast, Operator, Quantifier, Runs};
 use crate::value::Value;
-use diagnostic::{Place, Source};
+use diagnostic::{Source, Span};
 use serde::{Deserialize, Serialize, Serializer};
 use std::ops::{IndexMut, Range};
 use std::sync::Arc;
@@ -25,10 +25,10 @@ pub struct Program {
     pub source: Arc<Source>,
     /// Its AST, to which the conditions of scenes are added.
     #[serde(skip)]
-    pub tree: Arc<Tree>,
+    pub ast: Arc<Ast>,
     /// The template with which sentences join two things: `{first} and {last}`.
     #[serde(skip)]
-    pub and: String,
+    pub and_template: String,
     /// All words that registers hold.
     pub words: Vec<String>,
     /// Their translations, if the deck is in another language than the protocol. Otherwise empty.
@@ -42,7 +42,7 @@ pub struct Program {
     pub messages: Vec<String>,
     /// For each message, the names that its first rule gives to its values.
     #[serde(skip)]
-    pub carried: Vec<Vec<String>>,
+    pub message_parameter_names: Vec<Vec<String>>,
     /// The message that notifies an actor of a crash, if there is a rule `on crash of p`. An actor
     /// gets it from itself, because a failure detector is a part of each actor.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -50,7 +50,7 @@ pub struct Program {
     /// Named numbers, which a search can set to other values.
     pub limits: Vec<(String, i32)>,
     /// Its claims, in source order.
-    #[serde(flatten, serialize_with = "by_check")]
+    #[serde(flatten, serialize_with = "serialize_claims")]
     pub claims: Vec<Claim>,
     /// The role and the register that say how a run ended.
     pub outcome: Option<(RoleId, RegisterId)>,
@@ -59,8 +59,8 @@ pub struct Program {
     pub outcome_has_names: bool,
     /// The span of the line `channels keep order`, if there is one: then messages from one actor to
     /// another arrive in the order in which they were sent.
-    #[serde(serialize_with = "is_there")]
-    pub order: Option<Place>,
+    #[serde(serialize_with = "serialize_is_some")]
+    pub order: Option<Span>,
     /// The label of that line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order_label: Option<LabelId>,
@@ -76,7 +76,7 @@ pub struct Program {
     pub labels: Vec<String>,
     /// The labels of lines that are `off`: only some scenes have these lines.
     #[serde(skip)]
-    pub off: Vec<LabelId>,
+    pub off_labels: Vec<LabelId>,
 }
 
 /// Named values that are stored and sent together.
@@ -169,7 +169,7 @@ pub struct RoleName {
 
 impl RoleName {
     /// Returns the name of the actor with this number, counted from 1, if it has one of its own.
-    pub fn of(&self, number: u8) -> Option<&str> {
+    pub fn actor_name(&self, number: u8) -> Option<&str> {
         self.names
             .get(usize::from(number).checked_sub(1)?)
             .map(String::as_str)
@@ -283,7 +283,7 @@ pub enum Duration {
 
 impl Duration {
     /// Returns the duration in milliseconds, given the values of all limits. It is never 0.
-    pub fn ms(self, limits: &[i32]) -> u32 {
+    pub fn to_millis(self, limits: &[i32]) -> u32 {
         match self {
             Duration::Ms(ms) => ms,
             Duration::Limit { limit } => limits[usize::from(limit)].max(1).unsigned_abs(),
@@ -399,19 +399,19 @@ pub enum Expr {
     Carried(Box<Expr>, MessageId, u8),
     /// A quantifier, count or sum over a set or a list: the index of the first local, the source
     /// names of the locals, the set or list, and the body.
-    Each(Each, u8, Vec<String>, Box<Expr>, Box<Expr>),
+    Each(Quantifier, u8, Vec<String>, Box<Expr>, Box<Expr>),
 }
 
 impl Function {
     /// Builds the expression that applies this function to an argument.
-    pub fn of(self, argument: Expr) -> Expr {
+    pub fn call(self, argument: Expr) -> Expr {
         Expr::Function(self, Box::new(argument))
     }
 }
 
 impl BinaryFunction {
     /// Builds the expression that applies this function to two arguments.
-    pub fn of(self, first: Expr, second: Expr) -> Expr {
+    pub fn call(self, first: Expr, second: Expr) -> Expr {
         Expr::BinaryFunction(self, Box::new(first), Box::new(second))
     }
 }
@@ -441,16 +441,16 @@ pub struct Claim {
     /// empty if it has none.
     pub say: Vec<TextPart>,
     /// The span of its name.
-    pub place: Place,
+    pub span: Span,
 }
 
 /// A condition or a value in a claim, for each member that the claim names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition {
-    /// The expression, inside one [`Expr::Each`] for each set of names, the first outermost. These
+    /// The expression, inside one [`Expr::Quantifier`] for each set of names, the first outermost. These
     /// sets do not depend on registers.
     pub body: Expr,
-    /// The number of these [`Expr::Each`].
+    /// The number of these [`Expr::Quantifier`].
     pub depth: usize,
     /// Where a runtime error in it is reported: at the name of the claim.
     pub range: Range<usize>,
@@ -488,22 +488,22 @@ pub struct Search {
     pub per_channel: Option<u16>,
     /// Its span in the source.
     #[serde(skip)]
-    pub place: Place,
+    pub span: Span,
 }
 
 impl Program {
     /// Returns the index of a claim within the JSON list for its kind.
-    pub fn place_in_json(&self, id: ClaimId) -> usize {
-        let list = list_in_json(&self.claims[id].kind);
+    pub fn claim_index_in_json(&self, id: ClaimId) -> usize {
+        let list = json_list_index(&self.claims[id].kind);
         self.claims[..id.0]
             .iter()
-            .filter(|claim| list_in_json(&claim.kind) == list)
+            .filter(|claim| json_list_index(&claim.kind) == list)
             .count()
     }
 }
 
 /// Returns the index of the field of [`ClaimLists`] that holds claims of this kind.
-fn list_in_json(kind: &ClaimKind) -> u8 {
+fn json_list_index(kind: &ClaimKind) -> u8 {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => 0,
         ClaimKind::Possible => 1,
@@ -568,7 +568,7 @@ struct ValueJson<'a> {
 }
 
 impl Claim {
-    fn json<'a>(&'a self, kind: KindJson, condition: &'a Condition) -> ClaimJson<'a> {
+    fn to_json<'a>(&'a self, kind: KindJson, condition: &'a Condition) -> ClaimJson<'a> {
         ClaimJson {
             kind,
             name: &self.name,
@@ -577,16 +577,16 @@ impl Claim {
         }
     }
 
-    fn value_json<'a>(&'a self, condition: &'a Condition) -> ValueJson<'a> {
+    fn to_value_json<'a>(&'a self, condition: &'a Condition) -> ValueJson<'a> {
         ValueJson {
-            claim: self.json(KindJson::Invariant, condition),
+            claim: self.to_json(KindJson::Invariant, condition),
             depth: condition.depth,
         }
     }
 }
 
 /// Serializes claims as [`ClaimLists`].
-fn by_check<S: Serializer>(claims: &[Claim], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_claims<S: Serializer>(claims: &[Claim], serializer: S) -> Result<S::Ok, S::Error> {
     let mut lists = ClaimLists::default();
 
     for claim in claims {
@@ -596,30 +596,32 @@ fn by_check<S: Serializer>(claims: &[Claim], serializer: S) -> Result<S::Ok, S::
 
         match &claim.kind {
             ClaimKind::Invariant => {
-                let claim = claim.json(KindJson::Invariant, condition);
+                let claim = claim.to_json(KindJson::Invariant, condition);
                 lists.claims.push(claim);
             }
-            ClaimKind::Goal => lists.claims.push(claim.json(KindJson::Goal, condition)),
+            ClaimKind::Goal => lists.claims.push(claim.to_json(KindJson::Goal, condition)),
             ClaimKind::Judge { .. } => {
-                let claim = claim.json(KindJson::Judge([]), condition);
+                let claim = claim.to_json(KindJson::Judge([]), condition);
                 lists.claims.push(claim);
             }
 
             ClaimKind::Possible => lists.possibles.push(FutureJson {
-                condition: when.as_ref().map(|when| claim.json(KindJson::Goal, when)),
-                goal: claim.json(KindJson::Goal, condition),
+                condition: when
+                    .as_ref()
+                    .map(|when| claim.to_json(KindJson::Goal, when)),
+                goal: claim.to_json(KindJson::Goal, condition),
                 lasts: false,
             }),
             ClaimKind::Eventually => lists.eventuallys.push(FutureJson {
-                condition: when.as_ref().map(|when| claim.value_json(when)),
-                goal: claim.value_json(condition),
+                condition: when.as_ref().map(|when| claim.to_value_json(when)),
+                goal: claim.to_value_json(condition),
                 lasts: claim.lasts,
             }),
             ClaimKind::Never(never) => lists.step_invariants.push(StepsJson {
                 never: *never,
                 of: match claim.register {
                     Some((role, register)) => WatchedJson::Register(role, register),
-                    None => WatchedJson::Value(claim.value_json(condition)),
+                    None => WatchedJson::Value(claim.to_value_json(condition)),
                 },
             }),
         }
@@ -629,7 +631,7 @@ fn by_check<S: Serializer>(claims: &[Claim], serializer: S) -> Result<S::Ok, S::
 }
 
 /// Serializes only whether there is a span, so that moving a line does not invalidate the cache.
-fn is_there<S: Serializer>(span: &Option<Place>, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_is_some<S: Serializer>(span: &Option<Span>, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_bool(span.is_some())
 }
 
@@ -640,7 +642,7 @@ impl Claim {
     }
 
     /// Returns the change that it forbids, if it is a `never` claim.
-    pub fn never(&self) -> Option<Never> {
+    pub fn forbidden_change(&self) -> Option<Never> {
         if let ClaimKind::Never(never) = self.kind {
             Some(never)
         } else {
@@ -650,8 +652,8 @@ impl Claim {
 
     /// Returns whether it is a `never` claim about a computed value, and not about a single
     /// register.
-    pub fn is_followed(&self) -> bool {
-        self.never().is_some() && self.register.is_none()
+    pub fn watches_computed_value(&self) -> bool {
+        self.forbidden_change().is_some() && self.register.is_none()
     }
 
     /// Returns the `when` condition, if there is one, and then the main condition.
@@ -662,14 +664,14 @@ impl Claim {
 
 impl Register {
     /// Returns its label in the picture, or `None` if the picture does not show it.
-    pub fn in_picture(&self) -> Option<&str> {
+    pub fn picture_label(&self) -> Option<&str> {
         let RegisterText { name, .. } = self.shown.as_ref()?;
         Some(if name.is_empty() { &self.name } else { name })
     }
 
     /// Returns its name for readers: the label in the picture if that labels the plain value, and
     /// otherwise its name in the source.
-    pub fn called(&self) -> &str {
+    pub fn display_name(&self) -> &str {
         let shown = self
             .shown
             .as_ref()
@@ -680,37 +682,45 @@ impl Register {
 
 impl Role {
     /// Returns the name that readers see, in the singular.
-    pub fn one(&self) -> &str {
+    pub fn display_name(&self) -> &str {
         self.called.as_ref().map_or(&self.name, |names| &names.one)
     }
 
     /// Returns the name that readers see, in the plural.
-    pub fn many(&self) -> &str {
+    pub fn display_plural(&self) -> &str {
         self.called
             .as_ref()
             .map_or(&self.plural, |names| &names.many)
     }
 
     /// Returns whether its actors read the registers of others.
-    pub fn looks(&self) -> bool {
+    pub fn reads_other_actors(&self) -> bool {
         self.rules.iter().any(|rule| rule.looks)
     }
 
     /// Returns whether its actors do something when they are clicked.
-    pub fn acts_by_hand(&self) -> bool {
-        self.rules.iter().any(Rule::is_by_hand)
+    pub fn has_click_action(&self) -> bool {
+        self.rules.iter().any(Rule::is_click_action)
     }
 
     /// Returns whether a reader who clicks an actor may have to choose an action or a parameter.
     pub fn has_choices(&self) -> bool {
-        let by_hand = self.rules.iter().filter(|rule| rule.is_by_hand()).count();
-        by_hand > 1 || self.rules.iter().any(|rule| rule.choices().is_some())
+        let by_hand = self
+            .rules
+            .iter()
+            .filter(|rule| rule.is_click_action())
+            .count();
+        by_hand > 1
+            || self
+                .rules
+                .iter()
+                .any(|rule| rule.parameter_domain().is_some())
     }
 }
 
 impl Rule {
     /// Returns whether it is an action that happens when its actor is clicked.
-    pub fn is_by_hand(&self) -> bool {
+    pub fn is_click_action(&self) -> bool {
         matches!(
             self.trigger,
             Trigger::Action {
@@ -724,7 +734,7 @@ impl Rule {
 
 impl Program {
     /// Returns the role with this name.
-    pub fn role(&self, name: &str) -> Option<RoleId> {
+    pub fn find_role(&self, name: &str) -> Option<RoleId> {
         self.role_ids().find(|role| self.roles[*role].name == name)
     }
 
@@ -734,13 +744,13 @@ impl Program {
     }
 
     /// Returns the label with this name.
-    pub fn label(&self, name: &str) -> Option<LabelId> {
+    pub fn find_label(&self, name: &str) -> Option<LabelId> {
         let index = self.labels.iter().position(|label| label == name)?;
         u8::try_from(index).ok()
     }
 
     /// Returns the claims with their IDs.
-    pub fn numbered_claims(&self) -> impl Iterator<Item = (ClaimId, &Claim)> + Clone {
+    pub fn claims_with_ids(&self) -> impl Iterator<Item = (ClaimId, &Claim)> + Clone {
         self.claims
             .iter()
             .enumerate()
@@ -748,38 +758,38 @@ impl Program {
     }
 
     /// Returns the claims of this kind with their IDs.
-    pub fn claims_of(&self, kind: &ClaimKind) -> impl Iterator<Item = (ClaimId, &Claim)> {
-        self.numbered_claims()
+    pub fn claims_of_kind(&self, kind: &ClaimKind) -> impl Iterator<Item = (ClaimId, &Claim)> {
+        self.claims_with_ids()
             .filter(move |(_, claim)| claim.kind == *kind)
     }
 
     /// Returns whether it has a claim of this kind.
-    pub fn has(&self, kind: &ClaimKind) -> bool {
-        self.claims_of(kind).next().is_some()
+    pub fn has_claim_of_kind(&self, kind: &ClaimKind) -> bool {
+        self.claims_of_kind(kind).next().is_some()
     }
 
     /// Returns the claims that searches evaluate: all except those that only the picture shows, and
     /// those about a single register.
     pub fn searched_claims(&self) -> impl Iterator<Item = &Claim> {
-        self.claims.iter().filter(|claim| {
-            claim.kind.decided_by() != DecidedBy::Nothing && claim.register.is_none()
-        })
+        self.claims
+            .iter()
+            .filter(|claim| claim.kind.scope() != ClaimScope::Nothing && claim.register.is_none())
     }
 
     /// Returns whether messages from one actor to another arrive in the order in which they were
     /// sent.
-    pub fn keeps_order(&self) -> bool {
+    pub fn has_fifo_channels(&self) -> bool {
         self.order.is_some()
     }
 
     /// Returns why messages cannot be duplicated, if that is so, and what an author could remove to
     /// allow it. For the same reason, a loss makes a difference, so it must be asked for.
-    pub fn arrives_once(&self) -> Option<(&'static str, &'static str)> {
-        if self.keeps_order() {
+    pub fn reason_against_duplicates(&self) -> Option<(&'static str, &'static str)> {
+        if self.has_fifo_channels() {
             Some(("channels keep order", "`channels keep order`"))
         } else if self.loses_nothing {
             Some(("channels lose nothing", "`channels lose nothing`"))
-        } else if self.asked_of_messages() != 0 {
+        } else if self.observed_message_mask() != 0 {
             Some(("a claim asks what is under way", "that claim"))
         } else {
             None
@@ -792,18 +802,18 @@ impl Program {
     }
 
     /// Returns whether any search limits the number of clicks.
-    pub fn counts_clicks(&self) -> bool {
+    pub fn has_click_limit(&self) -> bool {
         self.searches.iter().any(|search| search.clicks.is_some())
     }
 
     /// Returns whether a crashed actor stays down in a search, as where textbooks assume a perfect
     /// failure detector: there is a rule `on crash of`, but none for a restart.
-    pub fn stays_down(&self) -> bool {
+    pub fn is_crash_stop(&self) -> bool {
         self.crash.is_some() && !self.rules().any(|rule| rule.trigger == Trigger::Restart)
     }
 
     /// Returns the claim with this name.
-    pub fn claim(&self, name: &str) -> Option<ClaimId> {
+    pub fn find_claim(&self, name: &str) -> Option<ClaimId> {
         self.claims
             .iter()
             .position(|claim| claim.name == name)

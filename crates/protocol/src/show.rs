@@ -1,102 +1,107 @@
 //! Formats values as text for pictures and sentences.
 
 use crate::cluster::Cluster;
-use crate::frame::Frame;
+use crate::frame::EvalContext;
 use crate::program::{Program, RegisterId, RoleId, TextPart};
-use crate::value::{ActorId, Value, members};
+use crate::value::{ActorId, Value, actors_in_set};
 
 /// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`.
-pub fn actor(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
-    if let Some(name) = own_name(program, cluster, actor) {
+pub fn actor_display_name(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
+    if let Some(name) = individual_name(program, cluster, actor) {
         return name.to_string();
     }
 
-    let role = program.roles[cluster.role(actor)].one();
-    if has_number(program, cluster, actor) {
-        format!("{role} {}", cluster.number(actor))
+    let role = program.roles[cluster.role_of(actor)].display_name();
+    if name_needs_number(program, cluster, actor) {
+        format!("{role} {}", cluster.number_in_role(actor))
     } else {
         role.to_string()
     }
 }
 
 /// Returns the short name of an actor in a diagram: `A2`, `K2` or `A`.
-pub fn initial(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
-    if let Some(name) = own_name(program, cluster, actor) {
-        return first_letter(name);
+pub fn actor_abbreviation(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
+    if let Some(name) = individual_name(program, cluster, actor) {
+        return uppercase_initial(name);
     }
 
-    let initial = first_letter(program.roles[cluster.role(actor)].one());
-    if has_number(program, cluster, actor) {
-        format!("{initial}{}", cluster.number(actor))
+    let initial = uppercase_initial(program.roles[cluster.role_of(actor)].display_name());
+    if name_needs_number(program, cluster, actor) {
+        format!("{initial}{}", cluster.number_in_role(actor))
     } else {
         initial
     }
 }
 
 /// Returns the name that a deck gives to this actor alone.
-fn own_name<'p>(program: &'p Program, cluster: &Cluster, actor: ActorId) -> Option<&'p str> {
-    let names = program.roles[cluster.role(actor)].called.as_ref()?;
-    names.of(cluster.number(actor))
+fn individual_name<'p>(program: &'p Program, cluster: &Cluster, actor: ActorId) -> Option<&'p str> {
+    let names = program.roles[cluster.role_of(actor)].called.as_ref()?;
+    names.actor_name(cluster.number_in_role(actor))
 }
 
 /// Returns whether the name of an actor includes its number. If the deck gives a name to its role,
 /// as in `Alice`, and the role has no other actor, the name is enough.
-fn has_number(program: &Program, cluster: &Cluster, actor: ActorId) -> bool {
-    let role = cluster.role(actor);
-    program.roles[role].called.is_none() || cluster.of(role).count() > 1
+fn name_needs_number(program: &Program, cluster: &Cluster, actor: ActorId) -> bool {
+    let role = cluster.role_of(actor);
+    program.roles[role].called.is_none() || cluster.actors_of_role(role).count() > 1
 }
 
 /// Returns the first letter of a name in upper case.
-pub fn first_letter(name: &str) -> String {
+pub fn uppercase_initial(name: &str) -> String {
     name.chars().take(1).flat_map(char::to_uppercase).collect()
 }
 
 /// Returns the name of an actor as authors write it: `buyer 2`.
-pub fn written(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
-    let role = &program.roles[cluster.role(actor)].name;
-    format!("{role} {}", cluster.number(actor))
+pub fn actor_source_name(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
+    let role = &program.roles[cluster.role_of(actor)].name;
+    format!("{role} {}", cluster.number_in_role(actor))
 }
 
 /// Formats a value for readers, in the language of the deck.
-pub fn value(program: &Program, cluster: &Cluster, value: &Value) -> String {
+pub fn format_value(program: &Program, cluster: &Cluster, value: &Value) -> String {
     let translated = &program.translated_words;
     let words = if translated.is_empty() {
         &program.words
     } else {
         translated
     };
-    value_in(words, program, cluster, value)
+    format_with_words(words, program, cluster, value)
 }
 
 /// Formats a value for readers, in the language of the protocol.
-pub fn untranslated(program: &Program, cluster: &Cluster, value: &Value) -> String {
-    value_in(&program.words, program, cluster, value)
+pub fn format_untranslated(program: &Program, cluster: &Cluster, value: &Value) -> String {
+    format_with_words(&program.words, program, cluster, value)
 }
 
-fn value_in(words: &[String], program: &Program, cluster: &Cluster, value: &Value) -> String {
+fn format_with_words(
+    words: &[String],
+    program: &Program,
+    cluster: &Cluster,
+    value: &Value,
+) -> String {
     match value {
         Value::None => "none".to_string(),
         Value::Number(number @ 0..) => number.to_string(),
-        Value::Number(number) => minus(&number.to_string()),
+        Value::Number(number) => with_minus_sign(&number.to_string()),
         Value::Word(word) => words[usize::from(*word)].replace('_', " "),
-        Value::Actor(who) => actor(program, cluster, *who),
+        Value::Actor(who) => actor_display_name(program, cluster, *who),
         // Not "nobody": actors may stand for things as well as people.
         Value::Set(0) => "none".to_string(),
 
         Value::Set(set) => {
-            let names: Vec<String> = members(*set)
-                .map(|member| actor(program, cluster, member))
+            let names: Vec<String> = actors_in_set(*set)
+                .map(|member| actor_display_name(program, cluster, member))
                 .collect();
             names.join(", ")
         }
 
         Value::List(list) if list.is_empty() => "empty".to_string(),
-        Value::List(values) | Value::Table(_, values) => each(values, ", ", |value| {
-            value_in(words, program, cluster, value)
+        Value::List(values) | Value::Table(_, values) => join_values(values, ", ", |value| {
+            format_with_words(words, program, cluster, value)
         }),
 
-        Value::Record(values) => each(values, ":", |value| {
-            value_in(words, program, cluster, value)
+        Value::Record(values) => join_values(values, ":", |value| {
+            format_with_words(words, program, cluster, value)
         }),
         Value::Truth(truth) => if *truth { "yes" } else { "no" }.to_string(),
     }
@@ -104,9 +109,9 @@ fn value_in(words: &[String], program: &Program, cluster: &Cluster, value: &Valu
 
 /// Formats the parameter of an action as authors write it. A table of values for the receivers is
 /// written entry by entry: `general 2: attack, general 3: retreat`.
-pub fn parameter(program: &Program, cluster: &Cluster, value: &Value) -> String {
+pub fn format_parameter(program: &Program, cluster: &Cluster, value: &Value) -> String {
     match value {
-        Value::Actor(actor) => written(program, cluster, *actor),
+        Value::Actor(actor) => actor_source_name(program, cluster, *actor),
         Value::Word(word) => program.words[usize::from(*word)].clone(),
         Value::Table(first, entries) => {
             let entries = (first.0..)
@@ -116,27 +121,27 @@ pub fn parameter(program: &Program, cluster: &Cluster, value: &Value) -> String 
 
             entries
                 .map(|(actor, value)| {
-                    let value = self::parameter(program, cluster, value);
-                    format!("{}: {value}", written(program, cluster, actor))
+                    let value = self::format_parameter(program, cluster, value);
+                    format!("{}: {value}", actor_source_name(program, cluster, actor))
                 })
                 .collect::<Vec<String>>()
                 .join(", ")
         }
-        _ => untranslated(program, cluster, value),
+        _ => format_untranslated(program, cluster, value),
     }
 }
 
 /// Formats a value for a sentence. Actors of one role share its name, `acceptors 1 and 3`, and in a
 /// list a dash stands for `none`.
-fn spoken(program: &Program, cluster: &Cluster, value: &Value) -> String {
+fn format_for_sentence(program: &Program, cluster: &Cluster, value: &Value) -> String {
     let dashed = |value: &Value| match value {
         Value::None => "–".to_string(),
-        _ => self::value(program, cluster, value),
+        _ => self::format_value(program, cluster, value),
     };
 
     match value {
         Value::Set(set) if *set != 0 => {
-            actors(program, cluster, &members(*set).collect::<Vec<_>>())
+            format_actor_list(program, cluster, &actors_in_set(*set).collect::<Vec<_>>())
         }
         Value::List(values) if !values.is_empty() => {
             let maybe_actors = values.iter().map(|value| match value {
@@ -144,58 +149,58 @@ fn spoken(program: &Program, cluster: &Cluster, value: &Value) -> String {
                 _ => None,
             });
             match maybe_actors.collect::<Option<Vec<ActorId>>>() {
-                Some(values) => actors(program, cluster, &values),
-                None => each(values, ", ", dashed),
+                Some(values) => format_actor_list(program, cluster, &values),
+                None => join_values(values, ", ", dashed),
             }
         }
-        Value::Table(_, values) => each(values, ", ", dashed),
-        _ => self::value(program, cluster, value),
+        Value::Table(_, values) => join_values(values, ", ", dashed),
+        _ => self::format_value(program, cluster, value),
     }
 }
 
 /// Lists actors role by role: `proposer 1 and acceptors 1 and 3`.
-fn actors(program: &Program, cluster: &Cluster, actor_ids: &[ActorId]) -> String {
+fn format_actor_list(program: &Program, cluster: &Cluster, actor_ids: &[ActorId]) -> String {
     let roles = program
         .role_ids()
-        .filter_map(|role| of_role(program, cluster, actor_ids, role))
+        .filter_map(|role| format_actors_of_role(program, cluster, actor_ids, role))
         .collect();
-    joined(program, roles)
+    join_with_and(program, roles)
 }
 
 /// Lists those of the actors that have this role, if any: `acceptors 1 and 3`.
-fn of_role(
+fn format_actors_of_role(
     program: &Program,
     cluster: &Cluster,
     actor_ids: &[ActorId],
     role: RoleId,
 ) -> Option<String> {
-    let mut actor_ids = actor_ids.iter().filter(|it| cluster.role(**it) == role);
+    let mut actor_ids = actor_ids.iter().filter(|it| cluster.role_of(**it) == role);
     let first = *actor_ids.next()?;
 
-    let mut numbers = vec![cluster.number(first).to_string()];
-    numbers.extend(actor_ids.map(|it| cluster.number(*it).to_string()));
+    let mut numbers = vec![cluster.number_in_role(first).to_string()];
+    numbers.extend(actor_ids.map(|it| cluster.number_in_role(*it).to_string()));
     if numbers.len() == 1 {
-        return Some(actor(program, cluster, first));
+        return Some(actor_display_name(program, cluster, first));
     }
 
-    let plural = program.roles[role].many();
-    Some(format!("{plural} {}", joined(program, numbers)))
+    let plural = program.roles[role].display_plural();
+    Some(format!("{plural} {}", join_with_and(program, numbers)))
 }
 
 /// Joins items as in a sentence: `1`, `1 and 2`, `1, 2 and 3`.
-fn joined(program: &Program, mut items: Vec<String>) -> String {
+fn join_with_and(program: &Program, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();
     if items.is_empty() {
         last
     } else {
         program
-            .and
+            .and_template
             .replace("{first}", &items.join(", "))
             .replace("{last}", &last)
     }
 }
 
-fn each(values: &[Value], separator: &str, format_one: impl Fn(&Value) -> String) -> String {
+fn join_values(values: &[Value], separator: &str, format_one: impl Fn(&Value) -> String) -> String {
     values
         .iter()
         .map(format_one)
@@ -204,35 +209,37 @@ fn each(values: &[Value], separator: &str, format_one: impl Fn(&Value) -> String
 }
 
 /// Replaces a hyphen by a minus sign, which is visible from the back of a room.
-pub fn minus(number: &str) -> String {
+pub fn with_minus_sign(number: &str) -> String {
     number.replace('-', "−")
 }
 
 /// Formats a value for tests and scripts: `none`, a number, or the numbers of actors, separated by
 /// commas.
-pub fn raw(program: &Program, cluster: &Cluster, value: &Value) -> String {
+pub fn format_machine_readable(program: &Program, cluster: &Cluster, value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
         Value::Word(word) => program.words[usize::from(*word)].clone(),
-        Value::Actor(who) => cluster.number(*who).to_string(),
+        Value::Actor(who) => cluster.number_in_role(*who).to_string(),
         Value::Set(set) => {
-            let numbers: Vec<String> = members(*set)
-                .map(|member| cluster.number(member).to_string())
+            let numbers: Vec<String> = actors_in_set(*set)
+                .map(|member| cluster.number_in_role(member).to_string())
                 .collect();
             numbers.join(",")
         }
 
-        Value::List(values) | Value::Table(_, values) => {
-            each(values, ",", |value| raw(program, cluster, value))
-        }
-        Value::Record(values) => each(values, ":", |value| raw(program, cluster, value)),
-        _ => self::value(program, cluster, value),
+        Value::List(values) | Value::Table(_, values) => join_values(values, ",", |value| {
+            format_machine_readable(program, cluster, value)
+        }),
+        Value::Record(values) => join_values(values, ":", |value| {
+            format_machine_readable(program, cluster, value)
+        }),
+        _ => self::format_value(program, cluster, value),
     }
 }
 
 /// Replaces each `none` in a comma-separated text by a dash, as the picture shows it.
 /// `web/player/simulation/evaluate.js` does the same.
-pub fn with_dashes(text: &str) -> String {
+pub fn replace_none_with_dash(text: &str) -> String {
     if !text.contains("none") {
         return text.to_string();
     }
@@ -244,51 +251,51 @@ pub fn with_dashes(text: &str) -> String {
 }
 
 /// Formats a register of an actor for the picture. Returns `None` if the picture does not show it.
-pub fn register(
+pub fn format_register(
     program: &Program,
     cluster: &Cluster,
     me: ActorId,
     registers: &[Value],
     register_id: RegisterId,
 ) -> Option<String> {
-    let template = program.roles[cluster.role(me)].registers[register_id]
+    let template = program.roles[cluster.role_of(me)].registers[register_id]
         .shown
         .as_ref()?;
 
     if template.value.is_empty() {
-        return Some(value(program, cluster, &registers[register_id]));
+        return Some(format_value(program, cluster, &registers[register_id]));
     }
 
-    let mut frame = Frame {
+    let mut frame = EvalContext {
         me: Some(me),
         registers,
-        ..Frame::new(program, cluster)
+        ..EvalContext::new(program, cluster)
     };
 
     // If a part of it cannot be computed, the rest would say little: `–` rather than `–/3`.
-    let text = text(program, cluster, &template.value, &mut frame);
-    Some(text.unwrap_or_else(|_| value(program, cluster, &Value::None)))
+    let text = interpolate(program, cluster, &template.value, &mut frame);
+    Some(text.unwrap_or_else(|_| format_value(program, cluster, &Value::None)))
 }
 
 /// Describes what a rule without a sentence has changed in the picture: `lamp 1: light 3.` The text
 /// is empty if it has changed nothing there.
-pub fn changes(
+pub fn describe_changes(
     program: &Program,
     cluster: &Cluster,
     me: ActorId,
     before: &[Value],
     after: &[Value],
 ) -> String {
-    let shown = |registers, id| register(program, cluster, me, registers, id);
-    let registers = &program.roles[cluster.role(me)].registers;
+    let shown = |registers, id| format_register(program, cluster, me, registers, id);
+    let registers = &program.roles[cluster.role_of(me)].registers;
 
     let mut changed = Vec::new();
     for (id, register) in (0..).map(RegisterId).zip(registers) {
         let now = shown(after, id);
-        if let (Some(name), Some(text)) = (register.in_picture(), &now)
+        if let (Some(name), Some(text)) = (register.picture_label(), &now)
             && now != shown(before, id)
         {
-            changed.push(format!("{name} {}", with_dashes(text)));
+            changed.push(format!("{name} {}", replace_none_with_dash(text)));
         }
     }
 
@@ -302,7 +309,7 @@ pub fn changes(
 
     format!(
         "{}: {}.",
-        actor(program, cluster, me),
+        actor_display_name(program, cluster, me),
         changed.join(separator)
     )
 }
@@ -311,25 +318,25 @@ pub fn changes(
 pub const MISSING: &str = "—";
 
 /// Fills in the values of a text, with [`MISSING`] for each that cannot be evaluated.
-pub fn text_so_far(
+pub fn interpolate_lossy(
     program: &Program,
     cluster: &Cluster,
     parts: &[TextPart],
-    context: &mut Frame<'_>,
+    context: &mut EvalContext<'_>,
 ) -> String {
     let render_part = |part| {
-        let text = text(program, cluster, std::slice::from_ref(part), context);
+        let text = interpolate(program, cluster, std::slice::from_ref(part), context);
         text.unwrap_or_else(|_| MISSING.to_string())
     };
     parts.iter().map(render_part).collect()
 }
 
 /// Fills in the values of a text.
-pub fn text(
+pub fn interpolate(
     program: &Program,
     cluster: &Cluster,
     parts: &[TextPart],
-    context: &mut Frame<'_>,
+    context: &mut EvalContext<'_>,
 ) -> Result<String, String> {
     let mut text = String::new();
 
@@ -337,7 +344,7 @@ pub fn text(
         match part {
             TextPart::Words(words) => text.push_str(words),
             TextPart::Value(expr) => {
-                text.push_str(&spoken(program, cluster, &context.value(expr)?))
+                text.push_str(&format_for_sentence(program, cluster, &context.eval(expr)?))
             }
         }
     }

@@ -20,21 +20,21 @@ pub enum Token {
     /// An operator or a bracket.
     Symbol(&'static str),
     /// Anything else. [`report_lex_errors`] reports it, so the parser does not report it again.
-    Mistaken(Mistaken),
+    Invalid(LexError),
 }
 
 /// The reason why something is not a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistaken {
+pub struct LexError {
     message: String,
     help: Help,
     /// Whether it is syntax from another language, which is reported once however often it occurs.
-    is_habit: bool,
+    is_foreign_syntax: bool,
 }
 
 /// A token and its range in the source.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lexeme {
+pub struct SpannedToken {
     /// The token.
     pub token: Token,
     /// Its range in the source, in bytes.
@@ -48,8 +48,8 @@ const SYMBOLS: [&str; 19] = [
 ];
 
 /// Tokenizes `range`, a line or a part of one, up to a comment.
-pub fn tokens(source: &Source, range: Range<usize>) -> Vec<Lexeme> {
-    let mut result: Vec<Lexeme> = Vec::new();
+pub fn tokenize(source: &Source, range: Range<usize>) -> Vec<SpannedToken> {
+    let mut result: Vec<SpannedToken> = Vec::new();
     let mut offset = range.start;
 
     while offset < range.end {
@@ -64,8 +64,8 @@ pub fn tokens(source: &Source, range: Range<usize>) -> Vec<Lexeme> {
             continue;
         }
 
-        let (length, token) = token(rest, first, result.last().map(|lexeme| &lexeme.token));
-        result.push(Lexeme {
+        let (length, token) = lex_token(rest, first, result.last().map(|lexeme| &lexeme.token));
+        result.push(SpannedToken {
             token,
             range: offset..offset + length,
         });
@@ -75,16 +75,16 @@ pub fn tokens(source: &Source, range: Range<usize>) -> Vec<Lexeme> {
 }
 
 /// Reports the invalid tokens of a whole source or a part of it.
-pub fn tell(reader: &Reader, lexemes: &[Lexeme]) {
-    let mut errors: Vec<(&Mistaken, Range<usize>, usize)> = Vec::new();
+pub fn report_lex_errors(reader: &Reader, lexemes: &[SpannedToken]) {
+    let mut errors: Vec<(&LexError, Range<usize>, usize)> = Vec::new();
     for lexeme in lexemes {
-        let Token::Mistaken(lex_error) = &lexeme.token else {
+        let Token::Invalid(lex_error) = &lexeme.token else {
             continue;
         };
 
         let same = errors
             .iter_mut()
-            .find(|(other, ..)| lex_error.is_habit && *other == lex_error);
+            .find(|(other, ..)| lex_error.is_foreign_syntax && *other == lex_error);
         match same {
             Some((.., repeats)) => *repeats += 1,
             None => errors.push((lex_error, lexeme.range.clone(), 0)),
@@ -98,40 +98,48 @@ pub fn tell(reader: &Reader, lexemes: &[Lexeme]) {
             format!("and {repeats} more in this file")
         };
 
-        let Mistaken { message, help, .. } = lex_error.clone();
-        let error = Diagnostic::mistake(reader.place(range), message);
+        let LexError { message, help, .. } = lex_error.clone();
+        let error = Diagnostic::error(reader.span(range), message);
         reader.report(error.label(label).help(help));
     }
 }
 
 /// Returns the length in bytes of the token at the beginning of `rest`, and that token.
-fn token(rest: &str, first: char, previous: Option<&Token>) -> (usize, Token) {
+fn lex_token(rest: &str, first: char, previous: Option<&Token>) -> (usize, Token) {
     // The previous name is used in suggestions: `n += 1` becomes `n = n + …`.
     let name_before = match previous {
         Some(Token::Name(name)) => name,
         _ => "x",
     };
 
-    if let Some(foreign) = foreign_syntax::sign(rest, name_before, previous.is_none()) {
-        return (foreign.length, habit(foreign.sign, foreign.help));
+    if let Some(foreign) =
+        foreign_syntax::detect_foreign_symbol(rest, name_before, previous.is_none())
+    {
+        return (
+            foreign.length,
+            foreign_syntax_error(foreign.symbol, foreign.help),
+        );
     }
 
     match first {
-        '0'..='9' => number(rest),
-        '"' => text(rest),
-        '@' => label(rest),
-        _ if is_letter(first) => name(rest, name_before == "role"),
+        '0'..='9' => lex_number(rest),
+        '"' => lex_string(rest),
+        '@' => lex_label(rest),
+        _ if is_name_char(first) => lex_name(rest, name_before == "role"),
         _ => match SYMBOLS.iter().find(|symbol| rest.starts_with(**symbol)) {
             Some(symbol) => (symbol.len(), Token::Symbol(symbol)),
             None => {
                 let sign = &rest[..first.len_utf8()];
-                (sign.len(), habit(sign, "the language has no such sign"))
+                (
+                    sign.len(),
+                    foreign_syntax_error(sign, "the language has no such sign"),
+                )
             }
         },
     }
 }
 
-fn habit(source_text: &str, help: impl Into<Help>) -> Token {
+fn foreign_syntax_error(source_text: &str, help: impl Into<Help>) -> Token {
     let message = format!(
         "`{}` does not exist here",
         // Control characters are escaped to make them visible, but `escape_debug` would also put a
@@ -145,46 +153,46 @@ fn habit(source_text: &str, help: impl Into<Help>) -> Token {
             .collect::<String>()
     );
 
-    Token::Mistaken(Mistaken {
+    Token::Invalid(LexError {
         message,
         help: help.into(),
-        is_habit: true,
+        is_foreign_syntax: true,
     })
 }
 
-fn mistaken(message: impl Into<String>, help: impl Into<Help>) -> Token {
-    Token::Mistaken(Mistaken {
+fn invalid_token(message: impl Into<String>, help: impl Into<Help>) -> Token {
+    Token::Invalid(LexError {
         message: message.into(),
         help: help.into(),
-        is_habit: false,
+        is_foreign_syntax: false,
     })
 }
 
-fn is_letter(letter: char) -> bool {
+fn is_name_char(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
 }
 
 /// Returns the letters, digits and `_` at the beginning of `rest`.
-fn letters(rest: &str) -> &str {
-    let end = rest.find(|letter| !is_letter(letter));
+fn leading_word(rest: &str) -> &str {
+    let end = rest.find(|letter| !is_name_char(letter));
     &rest[..end.unwrap_or(rest.len())]
 }
 
 /// Lexes a name. `is_role` says that it follows the word `role`, which changes the help.
-fn name(rest: &str, is_role: bool) -> (usize, Token) {
-    let word = letters(rest);
+fn lex_name(rest: &str, is_role: bool) -> (usize, Token) {
+    let word = leading_word(rest);
     let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '_');
 
     if word.starts_with(|first: char| first.is_ascii_lowercase()) && word.chars().all(is_allowed) {
         return (word.len(), Token::Name(word.to_string()));
     }
 
-    let suggestion = foreign_syntax::name(word);
+    let suggestion = foreign_syntax::to_snake_case(word);
     let help = if suggestion.chars().all(is_allowed) && !suggestion.is_empty() {
         Help::from(format!(
             "names are small letters, digits and `_`: `{suggestion}`"
         ))
-        .instead(word, suggestion)
+        .with_replacement(word, suggestion)
     } else if is_role {
         format!(
             "use the letters a to z, and in deck.toml give the role the name that readers see: \
@@ -195,18 +203,18 @@ fn name(rest: &str, is_role: bool) -> (usize, Token) {
         "names are the letters a to z, digits and `_`".into()
     };
 
-    (word.len(), habit(word, help))
+    (word.len(), foreign_syntax_error(word, help))
 }
 
-fn number(rest: &str) -> (usize, Token) {
+fn lex_number(rest: &str) -> (usize, Token) {
     // Letters after the digits are included, so that `5s` gets one helpful error.
-    let word = letters(rest);
+    let word = leading_word(rest);
     let unit = word.trim_start_matches(|digit: char| digit.is_ascii_digit());
 
-    let token = match (word.parse().ok(), foreign_syntax::milliseconds(unit)) {
+    let token = match (word.parse().ok(), foreign_syntax::millis_per_unit(unit)) {
         (Some(number), _) => Token::Number(number),
 
-        (None, _) if unit.is_empty() => mistaken(
+        (None, _) if unit.is_empty() => invalid_token(
             format!("`{word}` is not a number that fits"),
             format!("whole numbers go up to {}", i32::MAX),
         ),
@@ -219,18 +227,17 @@ fn number(rest: &str) -> (usize, Token) {
                 .and_then(|number: i32| number.checked_mul(scale));
 
             let help = "durations are milliseconds, without a unit";
-            habit(
+            foreign_syntax_error(
                 word,
                 match millis {
-                    Some(millis) => {
-                        Help::from(format!("{help}: `{millis}`")).instead(word, millis.to_string())
-                    }
+                    Some(millis) => Help::from(format!("{help}: `{millis}`"))
+                        .with_replacement(word, millis.to_string()),
                     None => help.into(),
                 },
             )
         }
 
-        (None, None) => mistaken(
+        (None, None) => invalid_token(
             format!("`{word}` is neither a number nor a name"),
             "numbers are digits, and names begin with a letter",
         ),
@@ -239,40 +246,40 @@ fn number(rest: &str) -> (usize, Token) {
     (word.len(), token)
 }
 
-fn text(rest: &str) -> (usize, Token) {
+fn lex_string(rest: &str) -> (usize, Token) {
     match rest[1..].find('"') {
         Some(end) => (end + 2, Token::Text(rest[1..=end].to_string())),
         None => {
             let help = "put the text in double quotes, on one line";
             (
                 rest.trim_end().len(),
-                mistaken("this text has no closing quote", help),
+                invalid_token("this text has no closing quote", help),
             )
         }
     }
 }
 
-fn label(rest: &str) -> (usize, Token) {
-    let end = rest[1..].find(|letter| !(is_letter(letter) || letter == '-'));
+fn lex_label(rest: &str) -> (usize, Token) {
+    let end = rest[1..].find(|letter| !(is_name_char(letter) || letter == '-'));
     let word = &rest[1..end.map_or(rest.len(), |end| end + 1)];
     let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '-');
 
     let token = if word.is_empty() {
-        mistaken(
+        invalid_token(
             "this label has no name",
             "write a name after the `@`, like `@adopt`",
         )
     } else if word.chars().all(is_allowed) {
         Token::Label(word.to_string())
     } else {
-        let suggestion = foreign_syntax::name(word).replace('_', "-");
+        let suggestion = foreign_syntax::to_snake_case(word).replace('_', "-");
         let help = if suggestion.chars().all(is_allowed) {
             let help = "labels consist of lower-case letters, digits and `-`";
-            Help::from(format!("{help}: `@{suggestion}`")).instead(word, suggestion)
+            Help::from(format!("{help}: `@{suggestion}`")).with_replacement(word, suggestion)
         } else {
             "labels consist of the letters a to z, digits and `-`".into()
         };
-        habit(&rest[..=word.len()], help)
+        foreign_syntax_error(&rest[..=word.len()], help)
     };
 
     (1 + word.len(), token)

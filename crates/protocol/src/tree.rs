@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// A name and its range in the source.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Named {
+pub struct Ident {
     /// The name.
     pub text: String,
     /// Its range in the source.
@@ -17,24 +17,24 @@ pub struct Named {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
     /// Its name, without the `@`. The range includes it.
-    pub name: Named,
+    pub name: Ident,
     /// Whether the protocol lacks the line, except in scenes that put it in.
     pub is_off: bool,
 }
 
 /// A whole protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Tree {
+pub struct Ast {
     /// `record entry(term, value)`.
     pub records: Vec<RecordNode>,
     /// `role proposer`, in order.
     pub roles: Vec<RoleNode>,
     /// `limit tries = 3`.
-    pub limits: Vec<(Named, i32)>,
+    pub limits: Vec<(Ident, i32)>,
     /// `invariant agreement`, `never decreases acceptor.highest`, in order.
     pub claims: Vec<ClaimNode>,
     /// `outcome learner.request`.
-    pub outcome: Option<(Named, Named)>,
+    pub outcome: Option<(Ident, Ident)>,
     /// The range of `channels keep order`, and its label.
     pub keeps_order: Option<(Range<usize>, Option<Label>)>,
     /// The range of `channels lose nothing`.
@@ -47,18 +47,18 @@ pub struct Tree {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordNode {
     /// Its name.
-    pub name: Named,
+    pub name: Ident,
     /// The names of its values.
-    pub fields: Vec<Named>,
+    pub fields: Vec<Ident>,
 }
 
 /// The registers and rules that the actors of a role have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoleNode {
     /// Its name in the singular: `acceptor`.
-    pub name: Named,
+    pub name: Ident,
     /// Its name in the plural, if the text gives it.
-    pub plural: Option<Named>,
+    pub plural: Option<Ident>,
     /// Whether its actors are outside the service.
     pub outside: bool,
     /// Its registers.
@@ -71,19 +71,19 @@ pub struct RoleNode {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegisterNode {
     /// Its name.
-    pub name: Named,
+    pub name: Ident,
     /// If it is a table: the role whose actors each have an entry in it.
-    pub each: Option<Named>,
+    pub table_role: Option<Ident>,
     /// Its initial value, or the initial value of each of its entries.
-    pub first: ExprNode,
+    pub initial: ExprNode,
     /// If it may begin with any of several values, `any of yes or no`: the set or list of these.
     pub any_of: Option<ExprNode>,
     /// The words that it may hold, if it holds words: `idle or preparing`.
-    pub words: Vec<Named>,
+    pub words: Vec<Ident>,
     /// Whether it survives a restart.
     pub durable: bool,
     /// How a picture shows it; if `None`, it is not shown.
-    pub shown: Option<Text>,
+    pub display: Option<Text>,
     /// The label of the word `durable`.
     pub label: Option<Label>,
     /// The range of its line.
@@ -111,7 +111,7 @@ pub enum Duration {
     /// `1500`
     Ms(i32),
     /// `patience`
-    Limit(Named),
+    Limit(Ident),
 }
 
 /// The event that runs a rule.
@@ -120,20 +120,20 @@ pub enum RuleHead {
     /// `on promise(s, voted, v) from a, queued`.
     Message {
         /// The message's name.
-        name: Named,
+        name: Ident,
         /// Names for the values that it carries.
-        parameters: Vec<Named>,
+        parameters: Vec<Ident>,
         /// A name for its sender.
-        from: Option<Named>,
+        from: Option<Ident>,
         /// Whether it waits until its receiver acts.
         queued: bool,
     },
     /// `action prepare`, `action help(n in others) by hand`.
     Action {
         /// The action's name.
-        name: Named,
+        name: Ident,
         /// Its parameter, and the set or list from which that is chosen.
-        parameter: Option<(Named, ExprNode)>,
+        parameter: Option<(Ident, ExprNode)>,
         /// Whether it happens only when a reader clicks the actor.
         by_hand: bool,
         /// The shortest and the longest wait.
@@ -143,7 +143,7 @@ pub enum RuleHead {
         fairly: bool,
     },
     /// `on crash of p`: a name for the actor that has crashed.
-    Crash(Named),
+    Crash(Ident),
     /// `on restart`.
     Restart,
 }
@@ -171,7 +171,7 @@ pub struct StatementNode {
 }
 
 /// The words that begin a statement, unless it begins with the name of a register.
-pub const STATEMENTS: [&str; 11] = [
+pub const STATEMENT_KEYWORDS: [&str; 11] = [
     "add", "append", "cut", "drop", "else", "for", "if", "remove", "reset", "say", "send",
 ];
 
@@ -195,7 +195,7 @@ pub enum StatementKind {
     /// `send prepare(serial) to acceptors`, and the texts for the picture, which shows the first
     /// one whose condition holds.
     Send(
-        Named,
+        Ident,
         Vec<ExprNode>,
         ExprNode,
         Vec<(Option<ExprNode>, Text)>,
@@ -203,9 +203,9 @@ pub enum StatementKind {
     /// `if …`, `else`.
     If(ExprNode, Vec<StatementNode>, Vec<StatementNode>),
     /// `for f in others`.
-    For(Named, ExprNode, Vec<StatementNode>),
+    For(Ident, ExprNode, Vec<StatementNode>),
     /// `reset timeout`.
-    Reset(Named),
+    Reset(Ident),
     /// `say "…"`.
     Say(Text),
 }
@@ -214,9 +214,9 @@ pub enum StatementKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
     /// The register.
-    pub register: Named,
+    pub register: Ident,
     /// The index or key in its list or table, if only one entry changes.
-    pub at: Option<ExprNode>,
+    pub key: Option<ExprNode>,
 }
 
 /// A string literal with interpolated values.
@@ -260,13 +260,13 @@ pub enum ExprKind {
     /// `[]`, `[1, 2]`.
     List(Vec<ExprNode>),
     /// `majority(acceptors)`, `client(v)`.
-    Call(Named, Vec<ExprNode>),
+    Call(Ident, Vec<ExprNode>),
     /// `a.request`, `log[1].term`.
-    Field(Box<ExprNode>, Named),
+    Field(Box<ExprNode>, Ident),
     /// `v if voted > 0 else none`: the condition, then the values.
-    Either(Box<ExprNode>, Box<ExprNode>, Box<ExprNode>),
+    Conditional(Box<ExprNode>, Box<ExprNode>, Box<ExprNode>),
     /// `log[2]`.
-    Item(Box<ExprNode>, Box<ExprNode>),
+    Index(Box<ExprNode>, Box<ExprNode>),
     /// `not x`.
     Not(Box<ExprNode>),
     /// `-x`.
@@ -274,34 +274,34 @@ pub enum ExprKind {
     /// `a + b`.
     Binary(Operator, Box<ExprNode>, Box<ExprNode>),
     /// `log from 2`.
-    From(Box<ExprNode>, Box<ExprNode>),
+    Suffix(Box<ExprNode>, Box<ExprNode>),
     /// `1 to 3`: only as the domain of a loop or a quantifier.
     Range(Box<ExprNode>, Box<ExprNode>),
     /// `any of 0 to 1`: a value that an action chooses, once or for each receiver of a message.
     AnyOf(Box<ExprNode>),
     /// `vote under way`, `vote(v) from a to b under way`.
-    UnderWay(Box<MessageNode>),
+    UnderWay(Box<MessagePattern>),
     /// `all a, b in learners: …`, `some c in clients, s in servers: …`, `count(a in votes: …)`,
     /// `sum(…)`, `{a in servers: …}`, `first(a in queue by …)`.
-    Each(Each, Vec<(Vec<Named>, ExprNode)>, Box<ExprNode>),
+    Each(Quantifier, Vec<(Vec<Ident>, ExprNode)>, Box<ExprNode>),
 }
 
 /// A pattern for messages in flight, which binds names to their parts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageNode {
+pub struct MessagePattern {
     /// The name of the messages.
-    pub name: Named,
+    pub name: Ident,
     /// Names for the values that they carry, if any are given.
-    pub carries: Option<Vec<Named>>,
+    pub carries: Option<Vec<Ident>>,
     /// A name for the sender.
-    pub from: Option<Named>,
+    pub from: Option<Ident>,
     /// A name for the receiver.
-    pub to: Option<Named>,
+    pub to: Option<Ident>,
 }
 
 /// The kind of a loop expression over a set, a list or the actors of a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Each {
+pub enum Quantifier {
     /// Whether something holds for all of them.
     All,
     /// Whether it holds for at least one.
@@ -344,11 +344,11 @@ pub struct ClaimNode {
     /// Its kind.
     pub kind: ClaimKind,
     /// Its name. `never decreases acceptor.highest` has none.
-    pub name: Option<Named>,
+    pub name: Option<Ident>,
     /// `eventually always`: from some point on, it holds for ever.
     pub lasts: bool,
     /// `for s in servers`: it is about each of these members.
-    pub members: Members,
+    pub bindings: Bindings,
     /// `when …`: the states that it is about.
     pub when: Option<ExprNode>,
     /// The condition that holds, may happen or must happen; after `never`, the value that is
@@ -359,7 +359,7 @@ pub struct ClaimNode {
 }
 
 /// Loop variables, and the sets or lists that they range over: `s in servers, i in 1 to 3`.
-pub type Members = Vec<(Vec<Named>, ExprNode)>;
+pub type Bindings = Vec<(Vec<Ident>, ExprNode)>;
 
 /// The runs that a search covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -378,9 +378,9 @@ pub struct SearchNode {
     /// The runs that it covers.
     pub runs: Runs<i32>,
     /// `3 acceptors`.
-    pub cast: Vec<(i32, Named)>,
+    pub cast: Vec<(i32, Ident)>,
     /// `tries 1`.
-    pub limits: Vec<(Named, i32)>,
+    pub limits: Vec<(Ident, i32)>,
     /// `crashes`: actors may crash and restart.
     pub crashes: bool,
     /// `duplicates`: messages may arrive again.

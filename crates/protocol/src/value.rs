@@ -48,10 +48,10 @@ pub enum Value {
 
 impl Value {
     /// Returns the approximate size in bytes, including everything that it contains.
-    pub fn bytes(&self) -> usize {
+    pub fn size_in_bytes(&self) -> usize {
         let heap_size = match self {
             Value::List(values) | Value::Record(values) | Value::Table(_, values) => {
-                values.iter().map(Value::bytes).sum()
+                values.iter().map(Value::size_in_bytes).sum()
             }
             Value::None
             | Value::Number(_)
@@ -72,7 +72,7 @@ pub const LIST_MAX: usize = 32;
 
 /// Iterates over the actors in a bit set, in ascending order.
 #[inline]
-pub fn members(set: u64) -> impl Iterator<Item = ActorId> {
+pub fn actors_in_set(set: u64) -> impl Iterator<Item = ActorId> {
     let mut remaining = set;
     std::iter::from_fn(move || {
         let first = (remaining != 0).then(|| remaining.trailing_zeros())?;

@@ -5,36 +5,39 @@ use crate::program::{
     BinaryFunction, Claim, Expr, Instruction, MessageId, Program, RegisterId, Role, RoleId, Rule,
     Statement, Trigger,
 };
-use crate::tree::{Each, Operator};
+use crate::tree::{Operator, Quantifier};
 
 /// Visits every statement of a block, including those below an `if` or a `for`.
-pub fn statements<'p>(block: &'p [Statement], visit: &mut dyn FnMut(&'p Statement)) {
+pub fn walk_statements<'p>(block: &'p [Statement], visit: &mut dyn FnMut(&'p Statement)) {
     for statement in block {
         visit(statement);
 
         match &statement.does {
             Instruction::If(_, then, otherwise) => {
-                statements(then, visit);
-                statements(otherwise, visit);
+                walk_statements(then, visit);
+                walk_statements(otherwise, visit);
             }
-            Instruction::For(.., block) => statements(block, visit),
+            Instruction::For(.., block) => walk_statements(block, visit),
             _ => {}
         }
     }
 }
 
 /// Returns whether a block contains a `say` statement.
-pub fn speaks(block: &[Statement]) -> bool {
+pub fn contains_say(block: &[Statement]) -> bool {
     let mut found = false;
-    statements(block, &mut |statement| {
+    walk_statements(block, &mut |statement| {
         found |= matches!(statement.does, Instruction::Say(_));
     });
     found
 }
 
 /// Visits every `send` of a block: the message, the values that it carries, and its receivers.
-pub fn sends<'p>(block: &'p [Statement], visit: &mut dyn FnMut(MessageId, &'p [Expr], &'p Expr)) {
-    statements(block, &mut |statement| {
+pub fn walk_sends<'p>(
+    block: &'p [Statement],
+    visit: &mut dyn FnMut(MessageId, &'p [Expr], &'p Expr),
+) {
+    walk_statements(block, &mut |statement| {
         if let Instruction::Send(message, carried, to, _) = &statement.does {
             visit(*message, carried, to);
         }
@@ -42,17 +45,17 @@ pub fn sends<'p>(block: &'p [Statement], visit: &mut dyn FnMut(MessageId, &'p [E
 }
 
 /// Visits an expression and then all its subexpressions.
-pub fn expressions<'p>(expr: &'p Expr, visit: &mut dyn FnMut(&'p Expr)) {
+pub fn walk_expressions<'p>(expr: &'p Expr, visit: &mut dyn FnMut(&'p Expr)) {
     visit(expr);
-    for inner in inside(expr) {
-        expressions(inner, visit);
+    for inner in child_expressions(expr) {
+        walk_expressions(inner, visit);
     }
 }
 
 /// Returns the message types that a condition asks about with `under way`, as a bit set.
-pub fn asked_of_messages(condition: &Expr) -> u64 {
+pub fn observed_message_mask(condition: &Expr) -> u64 {
     let mut mask = 0;
-    expressions(condition, &mut |expr| {
+    walk_expressions(condition, &mut |expr| {
         if let Expr::UnderWay(message) = expr {
             mask |= 1 << message.0;
         }
@@ -61,7 +64,7 @@ pub fn asked_of_messages(condition: &Expr) -> u64 {
 }
 
 /// Returns the direct subexpressions of an expression.
-pub fn inside(expr: &Expr) -> Vec<&Expr> {
+pub fn child_expressions(expr: &Expr) -> Vec<&Expr> {
     match expr {
         Expr::Function(_, a)
         | Expr::Not(a)
@@ -87,7 +90,7 @@ pub fn inside(expr: &Expr) -> Vec<&Expr> {
 
 /// Returns the expressions that decide what a statement does. Sentences and labels change no state,
 /// so they are left out.
-pub fn of_statement(statement: &Statement) -> Vec<&Expr> {
+pub fn statement_operands(statement: &Statement) -> Vec<&Expr> {
     match &statement.does {
         Instruction::Set(_, value)
         | Instruction::If(value, ..)
@@ -127,14 +130,14 @@ impl Expr {
         match self {
             Expr::Everyone(role) => Some(*role),
             Expr::BinaryFunction(BinaryFunction::Except | BinaryFunction::Minus, set, _)
-            | Expr::Each(Each::Filter, _, _, set, _) => set.role_of_members(),
+            | Expr::Each(Quantifier::Filter, _, _, set, _) => set.role_of_members(),
             _ => None,
         }
     }
 
     /// Returns whether it evaluates without error for any contents of registers and messages. Sets
     /// and lists are never `none`, so they can always be counted; everything else may be.
-    pub fn always_has_a_value(&self) -> bool {
+    pub fn is_infallible(&self) -> bool {
         match self {
             // Reading stored values cannot fail.
             Expr::Value(_)
@@ -148,14 +151,14 @@ impl Expr {
             Expr::BinaryFunction(function, a, b) => {
                 always_succeeds(function.properties().fails, &[a, b])
             }
-            Expr::Not(inner) => inner.always_has_a_value(),
+            Expr::Not(inner) => inner.is_infallible(),
             Expr::Binary(
                 Operator::Equal | Operator::Unequal | Operator::And | Operator::Or,
                 a,
                 b,
-            ) => a.always_has_a_value() && b.always_has_a_value(),
-            Expr::Record(_, values) => values.iter().all(Expr::always_has_a_value),
-            Expr::Field(inner, ..) | Expr::Carried(inner, ..) => inner.always_has_a_value(),
+            ) => a.is_infallible() && b.is_infallible(),
+            Expr::Record(_, values) => values.iter().all(Expr::is_infallible),
+            Expr::Field(inner, ..) | Expr::Carried(inner, ..) => inner.is_infallible(),
 
             // Numbers may be too large, an actor may be `none`, and so on.
             Expr::Conditional(..)
@@ -173,7 +176,7 @@ impl Expr {
 /// Returns whether a call with these arguments can never cause a runtime error.
 fn always_succeeds(fails: Fails, arguments: &[&Expr]) -> bool {
     arguments.iter().all(|argument| match fails {
-        Fails::Never => argument.always_has_a_value(),
+        Fails::Never => argument.is_infallible(),
         Fails::WithoutActor => matches!(argument, Expr::Me),
         Fails::Sometimes => false,
     })
@@ -181,20 +184,22 @@ fn always_succeeds(fails: Fails, arguments: &[&Expr]) -> bool {
 
 impl Program {
     /// Returns the message types that claims ask about with `under way`, as a bit set.
-    pub fn asked_of_messages(&self) -> u64 {
+    pub fn observed_message_mask(&self) -> u64 {
         let conditions = self.searched_claims().flat_map(Claim::conditions);
-        conditions.fold(0, |all, condition| all | asked_of_messages(&condition.body))
+        conditions.fold(0, |all, condition| {
+            all | observed_message_mask(&condition.body)
+        })
     }
 
     /// Returns the message types whose every arrival is a step, even without an effect, as a bit
     /// set: those that a claim asks about or, where channels lose nothing, all. Their losses are
     /// steps, too. Any other message that has no effect may as well stay in flight for ever, like a
     /// lost one.
-    pub fn counted_messages(&self) -> u64 {
+    pub fn tracked_message_mask(&self) -> u64 {
         if self.loses_nothing {
             !0
         } else {
-            self.asked_of_messages()
+            self.observed_message_mask()
         }
     }
 }
@@ -202,12 +207,12 @@ impl Program {
 impl Rule {
     /// Returns whether it is a rule for this message.
     #[inline]
-    pub fn is_for(&self, message_id: MessageId) -> bool {
+    pub fn handles_message(&self, message_id: MessageId) -> bool {
         matches!(self.trigger, Trigger::Message { message, .. } if message == message_id)
     }
 
     /// Returns its name, if it is an action.
-    pub fn action(&self) -> Option<&str> {
+    pub fn action_name(&self) -> Option<&str> {
         if let Trigger::Action { name, .. } = &self.trigger {
             Some(name)
         } else {
@@ -216,7 +221,7 @@ impl Rule {
     }
 
     /// Returns the set or list from which the parameter of an action is chosen, if it has one.
-    pub fn choices(&self) -> Option<&Expr> {
+    pub fn parameter_domain(&self) -> Option<&Expr> {
         if let Trigger::Action { choices, .. } = &self.trigger {
             choices.as_ref()
         } else {
@@ -226,7 +231,7 @@ impl Rule {
 
     /// Returns the register whose initial value it chooses, if that is all it does.
     #[inline]
-    pub fn begins(&self) -> Option<RegisterId> {
+    pub fn initialized_register(&self) -> Option<RegisterId> {
         if let Trigger::Action { begins, .. } = &self.trigger {
             *begins
         } else {
@@ -236,7 +241,7 @@ impl Rule {
 
     /// Returns whether it is a strongly fair action, which happens in the end even if it is enabled
     /// only intermittently.
-    pub fn is_fair(&self) -> bool {
+    pub fn is_strongly_fair(&self) -> bool {
         matches!(self.trigger, Trigger::Action { fairly: true, .. })
     }
 
@@ -249,6 +254,8 @@ impl Rule {
 impl Role {
     /// Returns the rules for a message, in the order in which they are tried.
     pub fn rules_for(&self, message: MessageId) -> impl Iterator<Item = &Rule> {
-        self.rules.iter().filter(move |rule| rule.is_for(message))
+        self.rules
+            .iter()
+            .filter(move |rule| rule.handles_message(message))
     }
 }

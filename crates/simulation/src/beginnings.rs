@@ -1,42 +1,42 @@
 //! Enumerates the initial states of a run in which registers may start with one of several values.
 
-use crate::moves::{Move, take};
+use crate::moves::{Move, apply_steps_and_settle};
 use crate::settle::Drive;
 use crate::world::{Rules, Step, World};
-use protocol::evaluate::{Choice, Computed};
+use protocol::evaluate::{ActionChoice, EvalResult};
 use protocol::value::{ActorId, Value};
 
 /// The initial states that a world allows: one for each combination of open initial values.
 #[derive(Clone, Debug)]
-pub struct Beginnings {
+pub struct InitialStates {
     /// For each open register: its actor, the rule that chooses its value, and the possible values.
     open: Vec<(ActorId, usize, Vec<Value>)>,
 }
 
 /// One initial state: the moves that choose its values, and the world after them.
-pub type Beginning = (Vec<Move>, Computed<World>);
+pub type InitialState = (Vec<Move>, EvalResult<World>);
 
-impl Beginnings {
+impl InitialStates {
     /// Collects the initial values that can still be chosen in `start`.
     ///
     /// # Errors
     ///
     /// Fails if computing them causes a runtime error.
-    pub fn of(rules: Rules<'_>, start: &World) -> Computed<Beginnings> {
+    pub fn from_world(rules: Rules<'_>, start: &World) -> EvalResult<InitialStates> {
         let mut open = Vec::new();
 
         for (actor, state) in rules.cluster.actors().zip(&start.actors) {
-            for (_, rule) in state.beginnings(rules, actor) {
-                let values = start.acting(rules, actor).parameters(rule)?;
+            for (_, rule) in state.open_initial_choices(rules, actor) {
+                let values = start.actor_context(rules, actor).action_parameters(rule)?;
                 open.push((actor, rule, values.into_iter().flatten().collect()));
             }
         }
 
-        Ok(Beginnings { open })
+        Ok(InitialStates { open })
     }
 
     /// Whether there is nothing to choose.
-    pub fn is_certain(&self) -> bool {
+    pub fn is_deterministic(&self) -> bool {
         self.open.is_empty()
     }
 
@@ -49,13 +49,13 @@ impl Beginnings {
 
     /// Builds one initial state. `pick` gets the number of values of each open register, and
     /// returns the index of one.
-    pub fn one(
+    pub fn build_state(
         &self,
         rules: Rules<'_>,
         drive: Drive,
         start: &World,
         mut pick: impl FnMut(usize) -> usize,
-    ) -> Beginning {
+    ) -> InitialState {
         let mut moves = Vec::new();
         let mut world = start.clone();
         let mut result = Ok(());
@@ -72,28 +72,28 @@ impl Beginnings {
             // Even if one choice causes an error, the moves list all choices.
             let steps = vec![Step::Do(
                 *actor,
-                Choice {
+                ActionChoice {
                     rule: *rule,
-                    nth: index,
+                    parameter_index: index,
                 },
             )];
             if result.is_ok() {
-                result = take(rules, &mut world, drive, *actor, steps).map(drop);
+                result = apply_steps_and_settle(rules, &mut world, drive, *actor, steps).map(drop);
             }
         }
         (moves, result.map(|()| world))
     }
 
     /// Iterates over all initial states.
-    pub fn all<'a>(
+    pub fn iter<'a>(
         &'a self,
         rules: Rules<'a>,
         drive: Drive,
         start: &'a World,
-    ) -> impl Iterator<Item = Beginning> + 'a {
+    ) -> impl Iterator<Item = InitialState> + 'a {
         (0..self.count()).map(move |mut remaining| {
             // Read the index as a mixed-radix number, with one digit for each open register.
-            self.one(rules, drive, start, |count| {
+            self.build_state(rules, drive, start, |count| {
                 let digit = remaining % count as u64;
                 remaining /= count as u64;
                 usize::try_from(digit).expect("it is less than the count")

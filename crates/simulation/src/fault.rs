@@ -30,7 +30,7 @@ pub enum Fault {
 
 /// The kind of thing that a fault affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum FaultTarget {
     /// An actor of the service.
     Actor,
     /// A message in flight.
@@ -39,7 +39,7 @@ pub enum Target {
 
 /// A row of the table of faults.
 #[derive(Clone, Copy, Debug)]
-pub struct Row {
+pub struct FaultInfo {
     /// The fault.
     pub fault: Fault,
     /// Its name in scenes, and the word on its button in `templates/words`.
@@ -50,7 +50,7 @@ pub struct Row {
     /// Its letter in links.
     pub letter: char,
     /// The kind of thing that it affects.
-    pub target: Target,
+    pub target: FaultTarget,
     /// The word in `templates/words` for the sentence that reports it in a run.
     pub sentence: &'static str,
     /// The fault that undoes it.
@@ -58,76 +58,76 @@ pub struct Row {
 }
 
 /// Every fault, in the order in which a page offers them.
-pub const FAULTS: [Row; 8] = [
-    Row {
+pub const FAULTS: [FaultInfo; 8] = [
+    FaultInfo {
         fault: Fault::Kill,
         name: "kill",
         synonyms: &["crash", "crashe", "stop", "fail"],
         letter: 'k',
-        target: Target::Actor,
+        target: FaultTarget::Actor,
         sentence: "crashes",
         undone_by: Some(Fault::Restart),
     },
-    Row {
+    FaultInfo {
         fault: Fault::Restart,
         name: "restart",
         synonyms: &["recover", "revive", "start", "reboot"],
         letter: 'r',
-        target: Target::Actor,
+        target: FaultTarget::Actor,
         sentence: "is_back",
         undone_by: None,
     },
-    Row {
+    FaultInfo {
         fault: Fault::Drop,
         name: "drop",
         synonyms: &["lose", "los", "losse", "discard"],
         letter: 'x',
-        target: Target::Message,
+        target: FaultTarget::Message,
         sentence: "gets_lost",
         undone_by: None,
     },
-    Row {
+    FaultInfo {
         fault: Fault::Duplicate,
         name: "duplicate",
         synonyms: &["copy", "copie", "repeat", "resend", "replay"],
         letter: 'c',
-        target: Target::Message,
+        target: FaultTarget::Message,
         sentence: "sent_twice",
         undone_by: None,
     },
-    Row {
+    FaultInfo {
         fault: Fault::Hold,
         name: "hold",
         synonyms: &["delay", "postpone", "keep", "wait"],
         letter: 'w',
-        target: Target::Message,
+        target: FaultTarget::Message,
         sentence: "is_held",
         undone_by: None,
     },
-    Row {
+    FaultInfo {
         fault: Fault::Isolate,
         name: "isolate",
         synonyms: &["disconnect", "cut"],
         letter: 'i',
-        target: Target::Actor,
+        target: FaultTarget::Actor,
         sentence: "is_isolated",
         undone_by: Some(Fault::Heal),
     },
-    Row {
+    FaultInfo {
         fault: Fault::Split,
         name: "split",
         synonyms: &["partition", "separate"],
         letter: 's',
-        target: Target::Actor,
+        target: FaultTarget::Actor,
         sentence: "is_split_off",
         undone_by: Some(Fault::Heal),
     },
-    Row {
+    FaultInfo {
         fault: Fault::Heal,
         name: "heal",
         synonyms: &["reconnect", "connect", "rejoin"],
         letter: 'h',
-        target: Target::Actor,
+        target: FaultTarget::Actor,
         sentence: "is_healed",
         undone_by: None,
     },
@@ -135,7 +135,7 @@ pub const FAULTS: [Row; 8] = [
 
 impl Fault {
     /// Returns this fault's row of the table.
-    pub fn row(self) -> &'static Row {
+    pub fn info(self) -> &'static FaultInfo {
         FAULTS
             .iter()
             .find(|row| row.fault == self)
@@ -143,12 +143,12 @@ impl Fault {
     }
 
     /// Looks up a fault by its name in scenes.
-    pub fn named(name: &str) -> Option<&'static Row> {
+    pub fn find_by_name(name: &str) -> Option<&'static FaultInfo> {
         FAULTS.iter().find(|row| row.name == name)
     }
 
     /// Looks up a fault by a synonym, to suggest the right name.
-    pub fn meant(word: &str) -> Option<&'static Row> {
+    pub fn find_by_synonym(word: &str) -> Option<&'static FaultInfo> {
         let word = word.trim_end_matches('s');
         FAULTS.iter().find(|row| row.synonyms.contains(&word))
     }
@@ -160,12 +160,12 @@ pub struct FaultSet(u16);
 
 impl FaultSet {
     /// Whether it contains a fault.
-    pub fn has(self, fault: Fault) -> bool {
+    pub fn contains(self, fault: Fault) -> bool {
         self.0 >> fault as u16 & 1 == 1
     }
 
     /// Adds a fault.
-    pub fn add(&mut self, fault: Fault) {
+    pub fn insert(&mut self, fault: Fault) {
         self.0 |= 1 << fault as u16;
     }
 }

@@ -3,17 +3,17 @@
 //!
 //! `crates/checker/src/eventually.rs` searches for such runs, and defines which ones are fair.
 
-use crate::claims::values_in;
-use crate::timeline::hash_of;
-use crate::told::is_doomed;
-use crate::world::{Envelope, Next, Rules, Step, World};
-use protocol::evaluate::{Computed, Message};
+use crate::claims::evaluate_per_binding_in_world;
+use crate::timeline::hash_world;
+use crate::told::will_be_lost;
+use crate::world::{Activity, Envelope, Rules, Step, World};
+use protocol::evaluate::{EvalResult, Message};
 use protocol::program::{Claim, Condition};
 use protocol::value::{ActorId, Value};
 
 /// A step that a fair run cannot postpone forever while it is enabled.
 #[derive(Debug, PartialEq, Eq)]
-enum Duty {
+enum FairnessObligation {
     /// A message with this sender, receiver and content arrives.
     Arrival(ActorId, ActorId, Message),
     /// An actor performs this action, which does not wait for a click.
@@ -28,51 +28,51 @@ enum Duty {
 /// # Errors
 ///
 /// Fails if a rule or the claim causes a runtime error.
-pub fn goes_on_without(
+pub fn find_lasso_start(
     claim: &Claim,
     rules: Rules<'_>,
     opening: &World,
     steps: &[Step],
-) -> Computed<Option<usize>> {
-    let worlds = worlds(rules, opening, steps.iter().copied())?;
+) -> EvalResult<Option<usize>> {
+    let worlds = replay_worlds(rules, opening, steps.iter().copied())?;
 
     // Try the shortest loop first.
     for loop_start in (0..steps.len()).rev() {
         if is_fair_loop(rules, &worlds[loop_start..], &steps[loop_start..])?
-            && missing(claim, rules, &worlds, loop_start)?.is_some()
+            && starved_binding_index(claim, rules, &worlds, loop_start)?.is_some()
         {
             return Ok(Some(loop_start));
         }
     }
 
     // There is no loop, but a run may also stop where it has no obligations.
-    let may_stop = duties(rules, &worlds[steps.len()])?.is_empty()
-        && missing(claim, rules, &worlds, steps.len())?.is_some();
+    let may_stop = enabled_obligations(rules, &worlds[steps.len()])?.is_empty()
+        && starved_binding_index(claim, rules, &worlds, steps.len())?.is_some();
     Ok(may_stop.then_some(steps.len()))
 }
 
 /// Returns the binding of the claim's quantified variables for which the goal is never reached, in
 /// a run that loops from step `loop_start` on or stops there.
-pub fn missing_for(
+pub fn find_starved_binding(
     claim: &Claim,
     rules: Rules<'_>,
     opening: &World,
     steps: impl Iterator<Item = Step>,
     loop_start: usize,
 ) -> Option<Vec<Value>> {
-    let worlds = worlds(rules, opening, steps).ok()?;
-    let index = missing(claim, rules, &worlds, loop_start).ok()??;
+    let worlds = replay_worlds(rules, opening, steps).ok()?;
+    let index = starved_binding_index(claim, rules, &worlds, loop_start).ok()??;
 
-    let mut values = values_in(rules, &claim.condition, opening);
+    let mut values = evaluate_per_binding_in_world(rules, &claim.condition, opening);
     Some(values.swap_remove(index).0)
 }
 
 /// Returns the world before the first step, and the world after each step.
-fn worlds(
+fn replay_worlds(
     rules: Rules<'_>,
     opening: &World,
     steps: impl Iterator<Item = Step>,
-) -> Computed<Vec<World>> {
+) -> EvalResult<Vec<World>> {
     let mut worlds = vec![opening.clone()];
 
     for step in steps {
@@ -87,24 +87,28 @@ fn worlds(
 /// Whether the steps lead back to the first world, and every obligation is either met or disabled
 /// somewhere along the way. Faults stop eventually and initial values are chosen only once, so a
 /// loop can contain neither.
-fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> Computed<bool> {
-    if steps.iter().any(|step| is_once(rules, *step))
-        || !are_alike(rules, &worlds[0], &worlds[steps.len()])
+fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> EvalResult<bool> {
+    if steps.iter().any(|step| is_unrepeatable(rules, *step))
+        || !is_same_state(rules, &worlds[0], &worlds[steps.len()])
     {
         return Ok(false);
     }
 
     // Weak fairness: an obligation stays unmet only if it is enabled in every world of the loop.
     // Strong fairness: one that is enabled in any world has to be met.
-    let mut unmet = duties(rules, &worlds[0])?;
+    let mut unmet = enabled_obligations(rules, &worlds[0])?;
     let mut strong = Vec::new();
     let mut all_met = Vec::new();
 
     for (step, pair) in steps.iter().zip(worlds.windows(2)) {
-        let met = duty(rules, &pair[0], *step);
-        let enabled = duties(rules, &pair[1])?;
+        let met = obligation_met_by(rules, &pair[0], *step);
+        let enabled = enabled_obligations(rules, &pair[1])?;
         unmet.retain(|duty| Some(duty) != met.as_ref() && enabled.contains(duty));
-        strong.extend(enabled.into_iter().filter(|duty| is_strong(rules, duty)));
+        strong.extend(
+            enabled
+                .into_iter()
+                .filter(|duty| is_strongly_fair(rules, duty)),
+        );
         all_met.extend(met);
     }
 
@@ -112,31 +116,33 @@ fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> Computed<
 }
 
 /// Whether a step cannot be repeated forever.
-fn is_once(rules: Rules<'_>, step: Step) -> bool {
+fn is_unrepeatable(rules: Rules<'_>, step: Step) -> bool {
     match step {
-        Step::Actor(..) => true,
-        Step::Do(actor, choice) => rules.role(actor).rules[choice.rule].begins().is_some(),
+        Step::ActorFault(..) => true,
+        Step::Do(actor, choice) => rules.role(actor).rules[choice.rule]
+            .initialized_register()
+            .is_some(),
         _ => false,
     }
 }
 
 /// Whether two worlds are in the same state, ignoring counters and message ids.
-fn are_alike(rules: Rules<'_>, a: &World, b: &World) -> bool {
-    let keeps_order = rules.program.keeps_order();
-    hash_of(a, keeps_order) == hash_of(b, keeps_order)
+fn is_same_state(rules: Rules<'_>, a: &World, b: &World) -> bool {
+    let keeps_order = rules.program.has_fifo_channels();
+    hash_world(a, keeps_order) == hash_world(b, keeps_order)
 }
 
 /// Returns the obligations that are enabled in a world and would change its state.
-fn duties(rules: Rules<'_>, world: &World) -> Computed<Vec<Duty>> {
+fn enabled_obligations(rules: Rules<'_>, world: &World) -> EvalResult<Vec<FairnessObligation>> {
     let mut obligations = Vec::new();
-    for step in next_steps(rules, world)? {
-        let Some(duty) = duty(rules, world, step) else {
+    for step in enabled_steps(rules, world)? {
+        let Some(duty) = obligation_met_by(rules, world, step) else {
             continue;
         };
 
         let mut after = world.clone();
         after.apply(rules, step)?;
-        if !are_alike(rules, world, &after) {
+        if !is_same_state(rules, world, &after) {
             obligations.push(duty);
         }
     }
@@ -144,18 +150,18 @@ fn duties(rules: Rules<'_>, world: &World) -> Computed<Vec<Duty>> {
 }
 
 /// Returns all enabled steps other than faults.
-fn next_steps(rules: Rules<'_>, world: &World) -> Computed<Vec<Step>> {
+fn enabled_steps(rules: Rules<'_>, world: &World) -> EvalResult<Vec<Step>> {
     let mut steps = Vec::new();
 
     // Where channels keep order, only the first message of each can arrive.
     let mut channels = Vec::new();
     for envelope in &world.flying {
-        if is_doomed(rules, world, envelope) {
+        if will_be_lost(rules, world, envelope) {
             continue;
         }
 
         let channel = envelope.channel(rules);
-        if !rules.program.keeps_order() || !channels.contains(&channel) {
+        if !rules.program.has_fifo_channels() || !channels.contains(&channel) {
             steps.push(Step::Deliver(envelope.id));
         }
         channels.push(channel);
@@ -165,11 +171,11 @@ fn next_steps(rules: Rules<'_>, world: &World) -> Computed<Vec<Step>> {
         if !world.actors[actor].alive {
             continue;
         }
-        if let Some(Next::Handle) = world.next(rules, actor, |_| false)? {
+        if let Some(Activity::Handle) = world.next_activity(rules, actor, |_| false)? {
             steps.push(Step::Act(actor));
         }
 
-        let choices = world.acting(rules, actor).enabled()?;
+        let choices = world.actor_context(rules, actor).enabled_actions()?;
         steps.extend(choices.into_iter().map(|choice| Step::Do(actor, choice)));
     }
     Ok(steps)
@@ -177,47 +183,47 @@ fn next_steps(rules: Rules<'_>, world: &World) -> Computed<Vec<Step>> {
 
 /// Whether an obligation is strongly fair: it must be met even if it is enabled only
 /// intermittently.
-fn is_strong(rules: Rules<'_>, obligation: &Duty) -> bool {
-    let Duty::Action(actor, rule) = obligation else {
+fn is_strongly_fair(rules: Rules<'_>, obligation: &FairnessObligation) -> bool {
+    let FairnessObligation::Action(actor, rule) = obligation else {
         return false;
     };
-    rules.role(*actor).rules[*rule].is_fair()
+    rules.role(*actor).rules[*rule].is_strongly_fair()
 }
 
 /// Returns the obligation that a step meets, if any.
-fn duty(rules: Rules<'_>, world: &World, step: Step) -> Option<Duty> {
+fn obligation_met_by(rules: Rules<'_>, world: &World, step: Step) -> Option<FairnessObligation> {
     match step {
         Step::Deliver(id) => {
             let Envelope {
                 from, to, message, ..
-            } = world.message(id)?;
-            Some(Duty::Arrival(*from, *to, message.clone()))
+            } = world.find_in_flight(id)?;
+            Some(FairnessObligation::Arrival(*from, *to, message.clone()))
         }
-        Step::Act(actor) => Some(Duty::Handling(actor)),
+        Step::Act(actor) => Some(FairnessObligation::Handling(actor)),
         Step::Do(actor, choice) => {
             let rule = &rules.role(actor).rules[choice.rule];
-            (!rule.is_by_hand()).then_some(Duty::Action(actor, choice.rule))
+            (!rule.is_click_action()).then_some(FairnessObligation::Action(actor, choice.rule))
         }
-        Step::Actor(..) | Step::Message(..) => None,
+        Step::ActorFault(..) | Step::MessageFault(..) => None,
     }
 }
 
 /// Returns the index of a binding whose goal is demanded at some point, stays false from there on,
 /// and is false throughout the loop. If the goal must last (`eventually always`), it is enough that
 /// it is false in one world of the loop.
-fn missing(
+fn starved_binding_index(
     claim: &Claim,
     rules: Rules<'_>,
     worlds: &[World],
     loop_start: usize,
-) -> Computed<Option<usize>> {
+) -> EvalResult<Option<usize>> {
     let mut pending: Vec<bool> = Vec::new();
     let mut fails_in_loop: Vec<bool> = Vec::new();
 
     for (position, world) in worlds.iter().enumerate() {
-        let goals = values(rules, &claim.condition, world)?;
+        let goals = truth_per_binding(rules, &claim.condition, world)?;
         let demanded = match &claim.when {
-            Some(when) => Some(values(rules, when, world)?),
+            Some(when) => Some(truth_per_binding(rules, when, world)?),
             None => None,
         };
         pending.resize(goals.len(), false);
@@ -243,8 +249,12 @@ fn missing(
 }
 
 /// Returns whether a condition holds, for each binding of its quantified variables.
-fn values(rules: Rules<'_>, condition: &Condition, world: &World) -> Computed<Vec<bool>> {
-    values_in(rules, condition, world)
+fn truth_per_binding(
+    rules: Rules<'_>,
+    condition: &Condition,
+    world: &World,
+) -> EvalResult<Vec<bool>> {
+    evaluate_per_binding_in_world(rules, condition, world)
         .into_iter()
         .map(|(_, value)| Ok(value? == Value::Truth(true)))
         .collect()

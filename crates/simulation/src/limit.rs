@@ -4,7 +4,7 @@
 //! the end of the run, so pages name the limit. `web/player/simulation/limit.js` does the same.
 
 use crate::settle::Drive;
-use crate::timeline::{Stage, Timeline};
+use crate::timeline::{RunConfig, Timeline};
 use crate::world::{Rules, World};
 use protocol::cluster::Cluster;
 use protocol::program::Trigger;
@@ -12,7 +12,7 @@ use protocol::value::ActorId;
 
 /// Returns the index of the limit that stops a run which has come to rest or repeats itself. `None`
 /// if the run would also end without limits.
-pub fn reached(config: Stage<'_>, run: &Timeline) -> Option<usize> {
+pub fn find_blocking_limit(config: RunConfig<'_>, run: &Timeline) -> Option<usize> {
     // Where readers deliver messages, a run rests only because it waits for them.
     if config.drive.is_network() {
         return None;
@@ -22,7 +22,7 @@ pub fn reached(config: Stage<'_>, run: &Timeline) -> Option<usize> {
     let idle: Vec<ActorId> = rules
         .cluster
         .actors()
-        .filter(|actor| is_idle(run, *actor))
+        .filter(|actor| is_actor_idle(run, *actor))
         .collect();
 
     let is_allowed = |trigger: &Trigger| {
@@ -30,10 +30,14 @@ pub fn reached(config: Stage<'_>, run: &Timeline) -> Option<usize> {
     };
     let can_continue = |cluster: &Cluster| {
         let rules = Rules { cluster, ..rules };
-        idle.iter()
-            .any(|actor| matches!(run.world.next(rules, *actor, is_allowed), Ok(Some(_))))
+        idle.iter().any(|actor| {
+            matches!(
+                run.world.next_activity(rules, *actor, is_allowed),
+                Ok(Some(_))
+            )
+        })
     };
-    if can_continue(rules.cluster) || has_all_crashed(rules, run) {
+    if can_continue(rules.cluster) || is_service_down(rules, run) {
         return None;
     }
 
@@ -47,19 +51,19 @@ pub fn reached(config: Stage<'_>, run: &Timeline) -> Option<usize> {
 }
 
 /// Whether all actors of the service are down. If so, that is why nothing happens, not a limit.
-fn has_all_crashed(rules: Rules<'_>, run: &Timeline) -> bool {
+fn is_service_down(rules: Rules<'_>, run: &Timeline) -> bool {
     let mut service = rules
         .cluster
         .actors()
-        .filter(|actor| !World::is_outside(rules, *actor))
+        .filter(|actor| !World::is_outside_service(rules, *actor))
         .peekable();
     service.peek().is_some() && service.all(|actor| !run.world.actors[actor].alive)
 }
 
 /// Whether an actor takes no further steps. If the run repeats itself, an actor that could act
 /// would do so in every cycle.
-fn is_idle(run: &Timeline, actor: ActorId) -> bool {
-    let Some(cycle_start_ms) = run.repeats_from else {
+fn is_actor_idle(run: &Timeline, actor: ActorId) -> bool {
+    let Some(cycle_start_ms) = run.cycle_start_ms else {
         return true;
     };
 
@@ -67,8 +71,8 @@ fn is_idle(run: &Timeline, actor: ActorId) -> bool {
         .events
         .iter()
         .rev()
-        .take_while(|event| event.at > cycle_start_ms);
+        .take_while(|event| event.time_ms > cycle_start_ms);
     !repeated
         .into_iter()
-        .any(|event| event.happened.actor == actor && !event.happened.lost)
+        .any(|event| event.outcome.actor == actor && !event.outcome.lost)
 }

@@ -14,9 +14,9 @@
 //! numbers are stored in `.checks` files, so the format must not change.
 
 use crate::fault::Fault;
-use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, settle};
+use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, run_until_idle};
 use crate::world::{Envelope, Rules, Step, World, is_queued};
-use protocol::evaluate::{Choice, Computed, Message, RuntimeError};
+use protocol::evaluate::{ActionChoice, EvalResult, Message, RuntimeError};
 use protocol::value::{ActorId, Value};
 
 /// One transition of a run, as the model checker sees it.
@@ -31,10 +31,10 @@ pub enum Move {
         /// The message.
         message: Message,
         /// Whether a copy stays in flight and can arrive again.
-        again: bool,
+        keeps_copy: bool,
         /// How many earlier messages on its channel are lost at that moment. Always 0 unless
         /// channels keep order.
-        past: usize,
+        n_ahead: usize,
     },
     /// A message gets lost. This is a move only where a claim observes the messages in flight.
     Lose {
@@ -45,7 +45,7 @@ pub enum Move {
         /// The message.
         message: Message,
         /// How many messages are ahead of it on its channel. Always 0 unless channels keep order.
-        past: usize,
+        n_ahead: usize,
     },
     /// An actor handles the message that has waited longest.
     Handle(ActorId),
@@ -62,11 +62,11 @@ pub enum Move {
 
 /// The error for a move that cannot be made in the current world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Impossible;
+pub struct ImpossibleMove;
 
-impl From<RuntimeError> for Impossible {
-    fn from(_: RuntimeError) -> Impossible {
-        Impossible
+impl From<RuntimeError> for ImpossibleMove {
+    fn from(_: RuntimeError) -> ImpossibleMove {
+        ImpossibleMove
     }
 }
 
@@ -84,19 +84,19 @@ impl Move {
     }
 
     /// Finds the message in flight that this move delivers or loses.
-    fn envelope<'w>(&self, rules: Rules<'_>, world: &'w World) -> Option<&'w Envelope> {
+    fn find_envelope<'w>(&self, rules: Rules<'_>, world: &'w World) -> Option<&'w Envelope> {
         let (Move::Receive {
             from,
             to,
             message,
-            past: n_ahead,
+            n_ahead,
             ..
         }
         | Move::Lose {
             from,
             to,
             message,
-            past: n_ahead,
+            n_ahead,
         }) = self
         else {
             return None;
@@ -109,7 +109,7 @@ impl Move {
             .flying
             .iter()
             .filter(|other| other.channel(rules) == channel);
-        if rules.program.keeps_order() {
+        if rules.program.has_fifo_channels() {
             on_channel.nth(*n_ahead).filter(is_same_message)
         } else {
             on_channel.find(is_same_message)
@@ -118,43 +118,44 @@ impl Move {
 
     /// Returns the steps of this move, without those that follow automatically. `None` if the move
     /// is impossible.
-    fn steps(&self, rules: Rules<'_>, world: &World) -> Option<Vec<Step>> {
+    fn to_steps(&self, rules: Rules<'_>, world: &World) -> Option<Vec<Step>> {
         Some(match self {
             Move::Receive {
                 to,
                 message,
-                again: keeps_copy,
-                past: n_ahead,
+                keeps_copy,
+                n_ahead,
                 ..
             } => {
-                let envelope = self.envelope(rules, world)?;
+                let envelope = self.find_envelope(rules, world)?;
                 let mut steps = Vec::new();
                 if *keeps_copy {
-                    steps.push(Step::Message(Fault::Duplicate, envelope.id));
+                    steps.push(Step::MessageFault(Fault::Duplicate, envelope.id));
                 }
                 if *n_ahead > 0 {
-                    let lost = before(rules, world, envelope);
-                    steps.extend(lost.map(|lost| Step::Message(Fault::Drop, lost.id)));
+                    let lost = messages_ahead(rules, world, envelope);
+                    steps.extend(lost.map(|lost| Step::MessageFault(Fault::Drop, lost.id)));
                 }
 
                 steps.push(Step::Deliver(envelope.id));
 
                 // Where channels keep order, a queued message arrives first and is handled in a
                 // later move.
-                let is_handled = is_queued(rules, *to, message) && !rules.program.keeps_order();
+                let is_handled =
+                    is_queued(rules, *to, message) && !rules.program.has_fifo_channels();
                 if is_handled && world.actors[*to].alive {
                     steps.push(Step::Act(*to));
                 }
                 steps
             }
             Move::Lose { .. } => {
-                let envelope = self.envelope(rules, world)?;
-                vec![Step::Message(Fault::Drop, envelope.id)]
+                let envelope = self.find_envelope(rules, world)?;
+                vec![Step::MessageFault(Fault::Drop, envelope.id)]
             }
             Move::Handle(actor) if world.actors[*actor].inbox.is_empty() => return None,
             Move::Handle(actor) => vec![Step::Act(*actor)],
             Move::Act(actor, rule_indices, argument) => {
-                let choice = choice(
+                let choice = find_action_choice(
                     rules,
                     world,
                     *actor,
@@ -163,18 +164,18 @@ impl Move {
                 )?;
                 vec![Step::Do(*actor, choice)]
             }
-            Move::Crash(actor) => vec![Step::Actor(Fault::Kill, *actor)],
-            Move::Restart(actor) => vec![Step::Actor(Fault::Restart, *actor)],
+            Move::Crash(actor) => vec![Step::ActorFault(Fault::Kill, *actor)],
+            Move::Restart(actor) => vec![Step::ActorFault(Fault::Restart, *actor)],
             Move::CrashAndRestart(actor) => vec![
-                Step::Actor(Fault::Kill, *actor),
-                Step::Actor(Fault::Restart, *actor),
+                Step::ActorFault(Fault::Kill, *actor),
+                Step::ActorFault(Fault::Restart, *actor),
             ],
         })
     }
 }
 
 /// Returns the messages in flight that were sent earlier on the same channel.
-pub fn before<'w>(
+pub fn messages_ahead<'w>(
     rules: Rules<'w>,
     world: &'w World,
     envelope: &Envelope,
@@ -190,7 +191,7 @@ pub fn before<'w>(
 /// # Errors
 ///
 /// Returns the index of the first move that is impossible.
-pub fn replay(
+pub fn replay_moves(
     rules: Rules<'_>,
     world: &mut World,
     moves: &[Move],
@@ -198,7 +199,7 @@ pub fn replay(
 ) -> Result<Vec<Step>, usize> {
     let mut all_steps = Vec::new();
     for (index, mv) in moves.iter().enumerate() {
-        all_steps.extend(steps(rules, world, mv, drive).map_err(|Impossible| index)?);
+        all_steps.extend(apply_move(rules, world, mv, drive).map_err(|ImpossibleMove| index)?);
     }
     Ok(all_steps)
 }
@@ -208,53 +209,57 @@ pub fn replay(
 /// # Errors
 ///
 /// Fails if one of them is impossible.
-pub fn steps(
+pub fn apply_move(
     rules: Rules<'_>,
     world: &mut World,
     mv: &Move,
     drive: Drive,
-) -> Result<Vec<Step>, Impossible> {
-    let own_steps = mv.steps(rules, world).ok_or(Impossible)?;
-    let mut all_steps = take(rules, world, drive, mv.actor(), own_steps)?.ok_or(Impossible)?;
+) -> Result<Vec<Step>, ImpossibleMove> {
+    let own_steps = mv.to_steps(rules, world).ok_or(ImpossibleMove)?;
+    let mut all_steps = apply_steps_and_settle(rules, world, drive, mv.actor(), own_steps)?
+        .ok_or(ImpossibleMove)?;
 
     // Messages that do not wait for a reader arrive instantly, in the order of sending.
     for _ in 0..ARRIVALS_MAX {
-        let is_instant = |flying: &&Envelope| drive.is_at_once(flying.message.name);
+        let is_instant = |flying: &&Envelope| drive.delivers_instantly(flying.message.name);
         let Some(next) = world.flying.iter().find(is_instant) else {
             break;
         };
 
         let delivery = vec![Step::Deliver(next.id)];
-        all_steps.extend(take(rules, world, drive, next.to, delivery)?.ok_or(Impossible)?);
+        all_steps.extend(
+            apply_steps_and_settle(rules, world, drive, next.to, delivery)?
+                .ok_or(ImpossibleMove)?,
+        );
     }
     Ok(all_steps)
 }
 
 /// Applies steps of an actor, and then those that it takes automatically. Returns all of them, or
 /// `None` if one of the given steps is impossible.
-pub(crate) fn take(
+pub(crate) fn apply_steps_and_settle(
     rules: Rules<'_>,
     world: &mut World,
     drive: Drive,
     actor: ActorId,
     mut steps: Vec<Step>,
-) -> Computed<Option<Vec<Step>>> {
+) -> EvalResult<Option<Vec<Step>>> {
     for step in &steps {
         let Some(outcome) = world.apply(rules, *step)? else {
             return Ok(None);
         };
 
-        if let Some(register) = outcome.begins(rules) {
-            world.actors[actor].settle_on(register);
+        if let Some(register) = outcome.initialized_register(rules) {
+            world.actors[actor].fix_initial_value(register);
         }
     }
 
     // An actor does not start until all its initial values have been chosen.
     if drive.is_automatic() && world.actors[actor].open.is_empty() {
-        let next = |world: &World| world.next(rules, actor, is_immediate);
-        settle(rules, actor, world, next, |world, next| {
-            steps.push(next.step_of(actor));
-            world.apply(rules, next.step_of(actor)).map(drop)
+        let next = |world: &World| world.next_activity(rules, actor, is_immediate);
+        run_until_idle(rules, actor, world, next, |world, next| {
+            steps.push(next.to_step(actor));
+            world.apply(rules, next.to_step(actor)).map(drop)
         })?;
     }
 
@@ -262,36 +267,44 @@ pub(crate) fn take(
 }
 
 /// Finds the choice that runs a rule with this argument. `None` if the rule does not offer it.
-fn choice(
+fn find_action_choice(
     rules: Rules<'_>,
     world: &World,
     actor: ActorId,
     rule: u8,
     argument: Option<&Value>,
-) -> Option<Choice> {
+) -> Option<ActionChoice> {
     let rule = usize::from(rule);
-    let arguments = world.acting(rules, actor).parameters(rule).ok()?;
+    let arguments = world
+        .actor_context(rules, actor)
+        .action_parameters(rule)
+        .ok()?;
     let index = arguments
         .iter()
         .position(|locals| locals.first() == argument)?;
-    Some(Choice { rule, nth: index })
+    Some(ActionChoice {
+        rule,
+        parameter_index: index,
+    })
 }
 
 /// Returns the same run, but with duplicates only of those messages that do arrive again. Falls
 /// back to the original run if that cannot be replayed.
-pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) -> Vec<Move> {
+pub fn remove_unused_duplicates(
+    rules: Rules<'_>,
+    start: &World,
+    drive: Drive,
+    moves: &[Move],
+) -> Vec<Move> {
     // Start without any duplicates, and restore one whenever the replay misses a message.
     let mut fewer = moves.to_vec();
     for mv in &mut fewer {
-        if let Move::Receive {
-            again: keeps_copy, ..
-        } = mv
-        {
+        if let Move::Receive { keeps_copy, .. } = mv {
             *keeps_copy = false;
         }
     }
 
-    while let Err(index) = replay(rules, &mut start.clone(), &fewer, drive) {
+    while let Err(index) = replay_moves(rules, &mut start.clone(), &fewer, drive) {
         let (before, rest) = fewer.split_at_mut(index);
         let Move::Receive {
             from, to, message, ..
@@ -306,7 +319,7 @@ pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[M
                 from: earlier_from,
                 to: earlier_to,
                 message: earlier_message,
-                again: keeps_copy,
+                keeps_copy,
                 ..
             } if (&*earlier_from, &*earlier_to, &*earlier_message) == (from, to, message)
                 && !*keeps_copy =>
@@ -325,13 +338,18 @@ pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[M
 }
 
 /// The factor of a message's fate in the operand, and so the limit for its index.
-const AGAIN: u32 = 1 << 16;
+const FATE_FACTOR: u32 = 1 << 16;
 /// The number of kinds of moves.
-const KINDS: u32 = 6;
+const MOVE_KINDS: u32 = 6;
 
 /// Encodes moves in the format described at the top of this module. Returns `None` if they cannot
 /// be replayed from `start`.
-pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) -> Option<Vec<u32>> {
+pub fn encode_moves(
+    rules: Rules<'_>,
+    start: &World,
+    drive: Drive,
+    moves: &[Move],
+) -> Option<Vec<u32>> {
     let mut world = start.clone();
     let mut numbers = Vec::new();
 
@@ -339,23 +357,25 @@ pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) ->
         let actor = mv.actor();
         let (operand, kind) = match mv {
             Move::Receive { .. } | Move::Lose { .. } => {
-                let id = mv.envelope(rules, &world)?.id;
+                let id = mv.find_envelope(rules, &world)?.id;
                 let position = world.flying.iter().position(|flying| flying.id == id)?;
                 let position = u32::try_from(position)
                     .ok()
-                    .filter(|position| *position < AGAIN)?;
+                    .filter(|position| *position < FATE_FACTOR)?;
 
                 let fate = match mv {
-                    Move::Receive { again, .. } => u32::from(*again),
+                    Move::Receive {
+                        keeps_copy: again, ..
+                    } => u32::from(*again),
                     _ => 2,
                 };
-                (position + fate * AGAIN, 0)
+                (position + fate * FATE_FACTOR, 0)
             }
 
             Move::Act(_, rule_indices, argument) => {
                 let rule = *rule_indices.first()?;
-                let choice = choice(rules, &world, actor, rule, argument.as_ref())?;
-                let argument_index = u32::try_from(choice.nth).ok()?;
+                let choice = find_action_choice(rules, &world, actor, rule, argument.as_ref())?;
+                let argument_index = u32::try_from(choice.parameter_index).ok()?;
                 (
                     (argument_index * 256 + u32::from(actor.0)) * 256 + u32::from(rule),
                     1,
@@ -367,40 +387,45 @@ pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) ->
             Move::CrashAndRestart(_) => (actor.0.into(), 4),
             Move::Handle(_) => (actor.0.into(), 5),
         };
-        numbers.push(operand * KINDS + kind);
+        numbers.push(operand * MOVE_KINDS + kind);
 
-        steps(rules, &mut world, mv, drive).ok()?;
+        apply_move(rules, &mut world, mv, drive).ok()?;
     }
     Some(numbers)
 }
 
 /// Decodes the output of [`encode_moves`]. Returns `None` if the numbers are not a run from
 /// `start`.
-pub fn read(rules: Rules<'_>, start: &World, drive: Drive, numbers: &[u32]) -> Option<Vec<Move>> {
+pub fn decode_moves(
+    rules: Rules<'_>,
+    start: &World,
+    drive: Drive,
+    numbers: &[u32],
+) -> Option<Vec<Move>> {
     let mut world = start.clone();
     let mut moves = Vec::new();
 
     for number in numbers {
-        let mv = read_one(rules, &world, number / KINDS, number % KINDS)?;
-        steps(rules, &mut world, &mv, drive).ok()?;
+        let mv = decode_move(rules, &world, number / MOVE_KINDS, number % MOVE_KINDS)?;
+        apply_move(rules, &mut world, &mv, drive).ok()?;
         moves.push(mv);
     }
     Some(moves)
 }
 
 /// Decodes one move. The numbers come from a file, so every index is checked against `world`.
-fn read_one(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Option<Move> {
+fn decode_move(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Option<Move> {
     let actor = |number: u32| {
         let number = u8::try_from(number).ok()?;
-        (number < rules.cluster.size()).then_some(ActorId(number))
+        (number < rules.cluster.actor_count()).then_some(ActorId(number))
     };
 
     Some(match kind {
         // A message: `fate * 65,536 + index`.
         0 => {
-            let envelope = world.flying.get((operand % AGAIN) as usize)?;
-            let n_ahead = if rules.program.keeps_order() {
-                before(rules, world, envelope).count()
+            let envelope = world.flying.get((operand % FATE_FACTOR) as usize)?;
+            let n_ahead = if rules.program.has_fifo_channels() {
+                messages_ahead(rules, world, envelope).count()
             } else {
                 0
             };
@@ -409,19 +434,19 @@ fn read_one(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Option<
                 from, to, message, ..
             } = envelope.clone();
 
-            match operand / AGAIN {
+            match operand / FATE_FACTOR {
                 2 => Move::Lose {
                     from,
                     to,
                     message,
-                    past: n_ahead,
+                    n_ahead,
                 },
                 fate => Move::Receive {
                     from,
                     to,
                     message,
-                    again: fate == 1,
-                    past: n_ahead,
+                    keeps_copy: fate == 1,
+                    n_ahead,
                 },
             }
         }
@@ -432,7 +457,10 @@ fn read_one(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Option<
             let rule = u8::try_from(operand % 256).ok()?;
             rules.role(actor).rules.get(usize::from(rule))?;
 
-            let arguments = world.acting(rules, actor).parameters(rule.into()).ok()?;
+            let arguments = world
+                .actor_context(rules, actor)
+                .action_parameters(rule.into())
+                .ok()?;
             let argument = arguments.get((operand / 65_536) as usize)?.first().cloned();
             Move::Act(actor, vec![rule], argument)
         }

@@ -2,7 +2,7 @@
 
 use crate::world::Rules;
 use diagnostic::with_article;
-use protocol::evaluate::{Computed, RuntimeError};
+use protocol::evaluate::{EvalResult, RuntimeError};
 use protocol::program::{MessageId, Trigger};
 use protocol::value::ActorId;
 use serde::Serialize;
@@ -11,7 +11,7 @@ use serde::Serialize;
 pub const ACTS_MAX: usize = 100;
 
 /// The error message for an actor that exceeds [`ACTS_MAX`]; it follows the name of the role.
-pub const RESTLESS: &str = "never stops acting";
+pub const ENDLESS_LOOP_MESSAGE: &str = "never stops acting";
 
 /// Determines when enabled actors act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -37,7 +37,7 @@ impl Drive {
     }
 
     /// Whether a message arrives instantly, because readers deliver only other kinds.
-    pub fn is_at_once(self, message: MessageId) -> bool {
+    pub fn delivers_instantly(self, message: MessageId) -> bool {
         matches!(self, Drive::Network(manual_mask) if manual_mask >> message.0 & 1 == 0)
     }
 }
@@ -63,20 +63,20 @@ pub fn is_immediate(trigger: &Trigger) -> bool {
 /// # Errors
 ///
 /// Fails if a rule causes a runtime error, or the actor never stops.
-pub fn settle<W, N>(
+pub fn run_until_idle<W, N>(
     rules: Rules<'_>,
     actor: ActorId,
     world: &mut W,
-    find_next: impl Fn(&W) -> Computed<Option<N>>,
-    mut perform: impl FnMut(&mut W, N) -> Computed<()>,
-) -> Computed<()> {
+    find_next: impl Fn(&W) -> EvalResult<Option<N>>,
+    mut perform: impl FnMut(&mut W, N) -> EvalResult<()>,
+) -> EvalResult<()> {
     let mut n_acts = 0;
     while let Some(activity) = find_next(world)? {
         n_acts += 1;
         if n_acts > ACTS_MAX {
             let role = rules.role(actor);
             return Err(RuntimeError {
-                message: format!("{} {RESTLESS}", with_article(&role.name)),
+                message: format!("{} {ENDLESS_LOOP_MESSAGE}", with_article(&role.name)),
                 range: role.rules[0].range.clone(),
             });
         }

@@ -5,11 +5,11 @@
 //! time.
 
 use crate::fault::Fault;
-use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, settle};
+use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, run_until_idle};
 use crate::timing::Timing;
-use crate::waits::{Wait, Waits};
-use crate::world::{Envelope, EnvelopeId, Happened, Next, Rules, Step, World};
-use protocol::evaluate::{Channel, Choice, Computed, RuntimeError};
+use crate::waits::{Timer, Timers};
+use crate::world::{Activity, Envelope, EnvelopeId, Rules, Step, StepOutcome, World};
+use protocol::evaluate::{ActionChoice, Channel, EvalResult, RuntimeError};
 use protocol::program::{Rule, Trigger};
 use protocol::value::ActorId;
 use std::collections::BTreeMap;
@@ -27,46 +27,46 @@ pub const MESSAGES_MAX: usize = 50_000;
 
 /// The schedule of a story. In each of its beats, a reader reads one sentence and sees it happen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoryTimes {
+pub struct StorySchedule {
     /// The actions and faults, in order.
     pub clicks: Vec<Click>,
     /// Message latencies in milliseconds, by sender, receiver and sequence number. Other messages
     /// do not arrive during the story.
     pub latencies: BTreeMap<(ActorId, ActorId, u32), u32>,
     /// When each beat ends, in milliseconds.
-    pub ends: Vec<u32>,
+    pub beat_ends_ms: Vec<u32>,
 }
 
 /// An input from a reader, with its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Click {
     /// The time, in milliseconds.
-    pub at: u32,
+    pub time_ms: u32,
     /// The effect of the click.
-    pub act: Act,
+    pub action: ClickAction,
 }
 
 /// The effect of a click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Act {
+pub enum ClickAction {
     /// The actor does the next thing that it can do.
     Act(ActorId),
     /// The actor performs this action of its role, even if another one would come first.
-    Do(ActorId, Choice),
+    Do(ActorId, ActionChoice),
     /// A fault happens to the actor.
-    Actor(Fault, ActorId),
+    ActorFault(Fault, ActorId),
     /// A fault happens to the message in flight with this sender, receiver and sequence number.
-    Message(Fault, ActorId, ActorId, u32),
+    MessageFault(Fault, ActorId, ActorId, u32),
     /// The reader delivers the message with this sender, receiver and sequence number.
     Deliver(ActorId, ActorId, u32),
     /// The reader leaves the story: actors act by themselves again, and messages in flight arrive
     /// soon. A page may have two stories; the number says which.
-    Leave(u8),
+    LeaveStory(u8),
 }
 
 /// The settings that all runs of a scene share.
 #[derive(Clone, Copy, Debug)]
-pub struct Stage<'a> {
+pub struct RunConfig<'a> {
     /// The protocol and the cast.
     pub rules: Rules<'a>,
     /// Whether actors wait for clicks or act by themselves.
@@ -77,23 +77,23 @@ pub struct Stage<'a> {
     pub timing: &'a Timing,
     /// Whether timed actions can happen. They are disabled before a scene opens, so that readers
     /// get to see them.
-    pub has_waits: bool,
+    pub has_timers: bool,
     /// The story with which the run begins, until the reader leaves it.
-    pub told: Option<&'a StoryTimes>,
+    pub story: Option<&'a StorySchedule>,
     /// Whether registers with several possible initial values get a random one. In the first run of
     /// a scene, each gets the first value, as in the picture.
-    pub is_varied: bool,
+    pub randomizes_initial_values: bool,
 }
 
 /// A step of a run, with its time and outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The time, in milliseconds.
-    pub at: u32,
+    pub time_ms: u32,
     /// The step.
     pub step: Step,
     /// Its outcome.
-    pub happened: Happened,
+    pub outcome: StepOutcome,
 }
 
 /// A run, played up to some time.
@@ -108,42 +108,42 @@ pub struct Timeline {
     /// When each message was sent and when it arrives, in milliseconds, by its id.
     pub flights: BTreeMap<EnvelopeId, (u32, u32)>,
     /// For each channel that keeps order, when the last message that was sent on it arrives.
-    latest: BTreeMap<Channel, u32>,
+    last_arrival_ms: BTreeMap<Channel, u32>,
     /// The indices of the clicks that had no effect.
-    pub idle: Vec<usize>,
-    queue: Queue,
+    pub ignored_clicks: Vec<usize>,
+    queue: EventQueue,
     /// For each running timer, its key in the queue and the time at which it started.
-    waits: Waits<((u32, u32), u32)>,
+    timers: Timers<((u32, u32), u32)>,
     /// When each state since the last click was first reached, by its hash.
-    seen: BTreeMap<u64, u32>,
+    first_seen_ms: BTreeMap<u64, u32>,
     /// If the run has returned to an earlier state and would repeat itself forever, the time of
     /// that earlier state in milliseconds.
-    pub repeats_from: Option<u32>,
+    pub cycle_start_ms: Option<u32>,
     /// Whether a story is playing. If so, actors do not act by themselves.
-    is_told: bool,
+    is_in_story: bool,
 }
 
 /// Pending events, ordered by time in milliseconds and then by sequence number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Queue {
-    all: BTreeMap<(u32, u32), Due>,
+struct EventQueue {
+    entries: BTreeMap<(u32, u32), PendingEvent>,
     sequence: u32,
 }
 
-impl Queue {
+impl EventQueue {
     /// Adds an event, and returns its key.
-    fn add(&mut self, time_ms: u32, event: Due) -> (u32, u32) {
+    fn schedule(&mut self, time_ms: u32, event: PendingEvent) -> (u32, u32) {
         let key = (time_ms, self.sequence);
         self.sequence += 1;
-        self.all.insert(key, event);
+        self.entries.insert(key, event);
         key
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Due {
-    Arrives(EnvelopeId),
-    Waited(ActorId, usize),
+enum PendingEvent {
+    Arrival(EnvelopeId),
+    Timeout(ActorId, usize),
 }
 
 /// The point up to which a run is played.
@@ -160,54 +160,70 @@ pub enum Until {
 /// # Errors
 ///
 /// Fails if a rule causes a runtime error, or the run exceeds its limits.
-pub fn play(config: Stage<'_>, clicks: &[Click], until: Until) -> Computed<Timeline> {
-    let mut timeline = Timeline::open(config)?;
-    timeline.play(config, clicks, until)?;
+pub fn play_run(config: RunConfig<'_>, clicks: &[Click], until: Until) -> EvalResult<Timeline> {
+    let mut timeline = Timeline::start(config)?;
+    timeline.play_clicks(config, clicks, until)?;
     Ok(timeline)
 }
 
 impl Timeline {
     /// Starts a run at time 0, before any click.
-    pub fn open(config: Stage<'_>) -> Computed<Timeline> {
+    pub fn start(config: RunConfig<'_>) -> EvalResult<Timeline> {
         let mut timeline = Timeline {
             now: 0,
             world: config.opening.clone(),
             events: Vec::new(),
             flights: BTreeMap::new(),
-            latest: BTreeMap::new(),
-            idle: Vec::new(),
-            queue: Queue::default(),
-            waits: Waits::none(),
-            seen: BTreeMap::new(),
-            repeats_from: None,
-            is_told: config.told.is_some(),
+            last_arrival_ms: BTreeMap::new(),
+            ignored_clicks: Vec::new(),
+            queue: EventQueue::default(),
+            timers: Timers::new(),
+            first_seen_ms: BTreeMap::new(),
+            cycle_start_ms: None,
+            is_in_story: config.story.is_some(),
         };
 
         // The world may open with messages in flight.
         for index in 0..config.opening.flying.len() {
-            timeline.depart(config, index);
+            timeline.schedule_flight(config, index);
         }
 
         for actor in config.rules.cluster.actors() {
-            timeline.begin(config, actor)?;
-            timeline.settle(config, actor)?;
+            timeline.randomize_initial_values(config, actor)?;
+            timeline.settle_actor(config, actor)?;
         }
-        timeline.arrive(config)?;
+        timeline.deliver_instant_messages(config)?;
         Ok(timeline)
     }
 
     /// Picks an actor's open initial values at random, if the run is configured that way.
-    fn begin(&mut self, config: Stage<'_>, actor: ActorId) -> Computed<()> {
-        if !config.is_varied || self.is_told {
+    fn randomize_initial_values(
+        &mut self,
+        config: RunConfig<'_>,
+        actor: ActorId,
+    ) -> EvalResult<()> {
+        if !config.randomizes_initial_values || self.is_in_story {
             return Ok(());
         }
 
         let state = self.world.actors[actor].clone();
-        for (_, rule) in state.beginnings(config.rules, actor) {
-            let values = self.world.acting(config.rules, actor).parameters(rule)?;
+        for (_, rule) in state.open_initial_choices(config.rules, actor) {
+            let values = self
+                .world
+                .actor_context(config.rules, actor)
+                .action_parameters(rule)?;
             let count = values.len();
-            let index = config.timing.chosen(actor, rule, 0, count);
-            self.apply(config, Step::Do(actor, Choice { rule, nth: index }))?;
+            let index = config.timing.pick_argument_index(actor, rule, 0, count);
+            self.apply_step(
+                config,
+                Step::Do(
+                    actor,
+                    ActionChoice {
+                        rule,
+                        parameter_index: index,
+                    },
+                ),
+            )?;
         }
         Ok(())
     }
@@ -215,66 +231,79 @@ impl Timeline {
     /// Plays the story's clicks and then the given ones on a run that has just started, and
     /// continues after the last. After an error, the timeline holds everything that happened before
     /// it.
-    pub fn play(&mut self, config: Stage<'_>, clicks: &[Click], until: Until) -> Computed<()> {
+    pub fn play_clicks(
+        &mut self,
+        config: RunConfig<'_>,
+        clicks: &[Click],
+        until: Until,
+    ) -> EvalResult<()> {
         // The reader's first click cuts the story short.
-        let leave_ms = clicks.first().map_or(RUN_MS_MAX, |click| click.at);
+        let leave_ms = clicks.first().map_or(RUN_MS_MAX, |click| click.time_ms);
         let story = config
-            .told
-            .map_or(&[][..], |schedule| schedule.before(leave_ms));
+            .story
+            .map_or(&[][..], |schedule| schedule.clicks_until(leave_ms));
 
         for (index, click) in story.iter().chain(clicks).enumerate() {
-            if matches!(until, Until::Time(time) if click.at > time) {
-                return self.run(config, until);
+            if matches!(until, Until::Time(time) if click.time_ms > time) {
+                return self.advance(config, until);
             }
 
-            self.run(config, Until::Time(click.at))?;
-            if !self.click(config, click.act)? && index >= story.len() {
-                self.idle.push(index - story.len());
+            self.advance(config, Until::Time(click.time_ms))?;
+            if !self.apply_click(config, click.action)? && index >= story.len() {
+                self.ignored_clicks.push(index - story.len());
             }
         }
 
-        self.run_out(config, until)
+        self.advance_until_cycle(config, until)
     }
 
     /// Processes pending events. Does not look for cycles, because a later click may break them.
-    pub fn run(&mut self, config: Stage<'_>, until: Until) -> Computed<()> {
-        self.go_on(config, until, false)
+    pub fn advance(&mut self, config: RunConfig<'_>, until: Until) -> EvalResult<()> {
+        self.process_events(config, until, false)
     }
 
     /// Processes pending events after the last click, and stops if the run returns to an earlier
     /// state.
-    pub fn run_out(&mut self, config: Stage<'_>, until: Until) -> Computed<()> {
-        self.seen.clear();
-        self.go_on(config, until, true)
+    pub fn advance_until_cycle(&mut self, config: RunConfig<'_>, until: Until) -> EvalResult<()> {
+        self.first_seen_ms.clear();
+        self.process_events(config, until, true)
     }
 
-    fn go_on(&mut self, config: Stage<'_>, until: Until, stops_at_cycle: bool) -> Computed<()> {
-        self.repeats_from = None;
+    fn process_events(
+        &mut self,
+        config: RunConfig<'_>,
+        until: Until,
+        stops_at_cycle: bool,
+    ) -> EvalResult<()> {
+        self.cycle_start_ms = None;
 
-        while let Some((&(time_ms, sequence), &event)) = self.queue.all.first_key_value() {
+        while let Some((&(time_ms, sequence), &event)) = self.queue.entries.first_key_value() {
             if stops_at_cycle {
-                self.repeats_from = self.was_here_at(config);
+                self.cycle_start_ms = self.detect_cycle(config);
             }
 
             let is_later = matches!(until, Until::Time(time) if time_ms > time);
-            if is_later || self.repeats_from.is_some() {
+            if is_later || self.cycle_start_ms.is_some() {
                 break;
             }
-            self.check_length(time_ms)?;
+            self.check_run_limits(time_ms)?;
 
-            self.queue.all.remove(&(time_ms, sequence));
+            self.queue.entries.remove(&(time_ms, sequence));
             self.now = time_ms;
             let step = match event {
-                Due::Arrives(envelope) => Step::Deliver(envelope),
-                Due::Waited(actor, rule) => {
+                PendingEvent::Arrival(envelope) => Step::Deliver(envelope),
+                PendingEvent::Timeout(actor, rule) => {
                     let timer_index = self
-                        .waits
-                        .end(actor, rule)
+                        .timers
+                        .stop(actor, rule)
                         .map_or(0, |(timer_index, _)| timer_index);
-                    Step::Do(actor, self.by_chance(config, actor, rule, timer_index)?)
+                    Step::Do(
+                        actor,
+                        self.choose_timed_action(config, actor, rule, timer_index)?,
+                    )
                 }
             };
-            self.happen(config, step)?;
+            self.apply_step_and_settle(config, step)?;
         }
 
         if let Until::Time(time) = until {
@@ -284,7 +313,7 @@ impl Timeline {
     }
 
     /// Fails if continuing the run at this time would exceed one of its limits.
-    fn check_length(&self, time_ms: u32) -> Computed<()> {
+    fn check_run_limits(&self, time_ms: u32) -> EvalResult<()> {
         let exceeded = if time_ms > RUN_MS_MAX {
             format!("{} s", RUN_MS_MAX / 1000)
         } else if self.events.len() > EVENTS_MAX {
@@ -305,18 +334,18 @@ impl Timeline {
     /// provided that all running timers started and all messages in flight were sent after it. A
     /// rule depends only on its actor's registers and on the message, so from here on the run
     /// repeats itself, except for its timing.
-    fn was_here_at(&mut self, config: Stage<'_>) -> Option<u32> {
+    fn detect_cycle(&mut self, config: RunConfig<'_>) -> Option<u32> {
         // Only runs with a running timer are checked for cycles.
-        self.waits.all().next()?;
+        self.timers.iter().next()?;
 
-        let now = self.events.last().map_or(0, |event| event.at);
-        let state_hash = hash_of(&self.world, config.rules.program.keeps_order());
-        let first_ms = *self.seen.entry(state_hash).or_insert(now);
+        let now = self.events.last().map_or(0, |event| event.time_ms);
+        let state_hash = hash_world(&self.world, config.rules.program.has_fifo_channels());
+        let first_ms = *self.first_seen_ms.entry(state_hash).or_insert(now);
 
         let mut flying = self.world.flying.iter();
         let is_all_renewed = self
-            .waits
-            .all()
+            .timers
+            .iter()
             .all(|(_, started_ms)| *started_ms > first_ms)
             && flying.all(|envelope| self.flights[&envelope.id].0 > first_ms);
         is_all_renewed.then_some(first_ms)
@@ -324,77 +353,83 @@ impl Timeline {
 
     /// Whether no message is in flight and no timer is running.
     pub fn is_at_rest(&self) -> bool {
-        self.queue.all.is_empty()
+        self.queue.entries.is_empty()
     }
 
     /// Applies a click. Returns `false` if it has no effect.
-    pub fn click(&mut self, config: Stage<'_>, action: Act) -> Computed<bool> {
+    pub fn apply_click(&mut self, config: RunConfig<'_>, action: ClickAction) -> EvalResult<bool> {
         let step = match action {
-            Act::Actor(fault, actor) => Some(Step::Actor(fault, actor)),
-            Act::Message(fault, from, to, sequence) => {
-                let id = self.under_way(from, to, sequence);
-                id.map(|id| Step::Message(fault, id))
+            ClickAction::ActorFault(fault, actor) => Some(Step::ActorFault(fault, actor)),
+            ClickAction::MessageFault(fault, from, to, sequence) => {
+                let id = self.find_in_flight(from, to, sequence);
+                id.map(|id| Step::MessageFault(fault, id))
             }
-            Act::Deliver(from, to, sequence) => {
-                let id = self.under_way(from, to, sequence);
-                id.inspect(|id| self.stop(*id)).map(Step::Deliver)
+            ClickAction::Deliver(from, to, sequence) => {
+                let id = self.find_in_flight(from, to, sequence);
+                id.inspect(|id| self.cancel_arrival(*id)).map(Step::Deliver)
             }
-            Act::Do(actor, choice) => Some(Step::Do(actor, choice)),
-            Act::Act(actor) => self.could(config, actor)?.map(|next| next.step_of(actor)),
-            Act::Leave(_) => return self.leave(config),
+            ClickAction::Do(actor, choice) => Some(Step::Do(actor, choice)),
+            ClickAction::Act(actor) => self
+                .activity_on_click(config, actor)?
+                .map(|next| next.to_step(actor)),
+            ClickAction::LeaveStory(_) => return self.leave_story(config),
         };
 
         match step {
-            Some(step) => self.happen(config, step),
+            Some(step) => self.apply_step_and_settle(config, step),
             None => Ok(false),
         }
     }
 
     /// Leaves the story. Messages in flight arrive soon, without a jump in the picture: one that
     /// the page has drawn half-way continues from there.
-    fn leave(&mut self, config: Stage<'_>) -> Computed<bool> {
-        if !std::mem::replace(&mut self.is_told, false) {
+    fn leave_story(&mut self, config: RunConfig<'_>) -> EvalResult<bool> {
+        if !std::mem::replace(&mut self.is_in_story, false) {
             return Ok(false);
         }
 
         // During a story the queue holds only arrivals, so clearing it loses no timers.
-        self.queue.all.clear();
-        self.latest.clear();
+        self.queue.entries.clear();
+        self.last_arrival_ms.clear();
         if config.drive.is_network() {
             for (_, arrival_ms) in self.flights.values_mut() {
                 *arrival_ms = RUN_MS_MAX;
             }
         } else {
-            self.arrive_soon(config.rules);
+            self.hasten_arrivals(config.rules);
         }
 
         for actor in config.rules.cluster.actors() {
-            self.settle(config, actor)?;
+            self.settle_actor(config, actor)?;
         }
-        self.arrive(config)?;
+        self.deliver_instant_messages(config)?;
         Ok(true)
     }
 
     /// Reschedules the messages in flight to arrive soon, but not before a reader has seen them.
-    fn arrive_soon(&mut self, rules: Rules<'_>) {
+    fn hasten_arrivals(&mut self, rules: Rules<'_>) {
         for envelope in self.world.flying.iter().filter(|flying| !flying.is_held) {
             let (sent_ms, planned) = self.flights[&envelope.id];
             let soon = (sent_ms + TRAVEL_MS).max(self.now + TRAVEL_MS / 2);
             let mut arrival_ms = planned.min(soon);
 
-            if rules.program.keeps_order() {
-                let latest = self.latest.entry(envelope.channel(rules)).or_default();
+            if rules.program.has_fifo_channels() {
+                let latest = self
+                    .last_arrival_ms
+                    .entry(envelope.channel(rules))
+                    .or_default();
                 arrival_ms = arrival_ms.max(*latest);
                 *latest = arrival_ms;
             }
 
             self.flights.insert(envelope.id, (sent_ms, arrival_ms));
-            self.queue.add(arrival_ms, Due::Arrives(envelope.id));
+            self.queue
+                .schedule(arrival_ms, PendingEvent::Arrival(envelope.id));
         }
     }
 
     /// Finds the message with this sender, receiver and sequence number, if it is in flight.
-    fn under_way(&self, from: ActorId, to: ActorId, sequence: u32) -> Option<EnvelopeId> {
+    fn find_in_flight(&self, from: ActorId, to: ActorId, sequence: u32) -> Option<EnvelopeId> {
         let is_match =
             |flying: &&Envelope| (flying.from, flying.to, flying.nth) == (from, to, sequence);
         self.world
@@ -406,86 +441,102 @@ impl Timeline {
 
     /// Returns what an actor would do if it were clicked now. With [`Drive::Step`], a click can
     /// also start a timed action, once no message from or to the actor is in flight.
-    pub fn could(&self, config: Stage<'_>, actor: ActorId) -> Computed<Option<Next>> {
+    pub fn activity_on_click(
+        &self,
+        config: RunConfig<'_>,
+        actor: ActorId,
+    ) -> EvalResult<Option<Activity>> {
         let concerns = |envelope: &Envelope| envelope.from == actor || envelope.to == actor;
         let inboxes = self.world.actors.iter().flat_map(|actor| &actor.inbox);
         let is_quiet = !self.world.flying.iter().chain(inboxes).any(concerns);
 
-        self.world.next(config.rules, actor, |trigger| {
+        self.world.next_activity(config.rules, actor, |trigger| {
             starts_by_click(config.drive, trigger, is_quiet)
         })
     }
 
     /// Returns the options that a reader has when clicking an actor now.
-    pub fn offers(&self, config: Stage<'_>, actor: ActorId) -> Computed<Vec<Act>> {
-        let next = self.could(config, actor)?;
-        let options = self.world.offers(config.rules, actor, next)?;
+    pub fn click_options(
+        &self,
+        config: RunConfig<'_>,
+        actor: ActorId,
+    ) -> EvalResult<Vec<ClickAction>> {
+        let next = self.activity_on_click(config, actor)?;
+        let options = self.world.reader_options(config.rules, actor, next)?;
         let is_only = options.len() == 1;
         let role = config.rules.role(actor);
 
         Ok(options
             .into_iter()
             .map(|next| match next {
-                Next::Action(choice) if !is_only || role.rules[choice.rule].begins().is_some() => {
-                    Act::Do(actor, choice)
+                Activity::Action(choice)
+                    if !is_only || role.rules[choice.rule].initialized_register().is_some() =>
+                {
+                    ClickAction::Do(actor, choice)
                 }
-                _ => Act::Act(actor),
+                _ => ClickAction::Act(actor),
             })
             .collect())
     }
 
     /// Returns the action that runs when a timer fires. If the action has a parameter, its argument
     /// is picked at random.
-    fn by_chance(
+    fn choose_timed_action(
         &self,
-        config: Stage<'_>,
+        config: RunConfig<'_>,
         actor: ActorId,
         rule: usize,
         timer_index: u32,
-    ) -> Computed<Choice> {
+    ) -> EvalResult<ActionChoice> {
         let role = config.rules.role(actor);
-        if role.rules[rule].choices().is_none() {
-            return Ok(Choice::only(rule));
+        if role.rules[rule].parameter_domain().is_none() {
+            return Ok(ActionChoice::without_parameter(rule));
         }
 
-        let mut choices = self.world.acting(config.rules, actor).enabled()?;
+        let mut choices = self
+            .world
+            .actor_context(config.rules, actor)
+            .enabled_actions()?;
         choices.retain(|choice| choice.rule == rule);
 
         let chosen = config
             .timing
-            .chosen(actor, rule, timer_index, choices.len());
-        Ok(choices.get(chosen).copied().unwrap_or(Choice::only(rule)))
+            .pick_argument_index(actor, rule, timer_index, choices.len());
+        Ok(choices
+            .get(chosen)
+            .copied()
+            .unwrap_or(ActionChoice::without_parameter(rule)))
     }
 
     /// Applies a step and its immediate consequences. Returns `false` if the step is impossible.
-    fn happen(&mut self, config: Stage<'_>, step: Step) -> Computed<bool> {
-        if !self.apply(config, step)? {
+    fn apply_step_and_settle(&mut self, config: RunConfig<'_>, step: Step) -> EvalResult<bool> {
+        if !self.apply_step(config, step)? {
             return Ok(false);
         }
 
         if let Some(event) = self.events.last() {
-            self.settle(config, event.happened.actor)?;
-            self.arrive(config)?;
+            self.settle_actor(config, event.outcome.actor)?;
+            self.deliver_instant_messages(config)?;
         }
         Ok(true)
     }
 
     /// With [`Drive::Network`], delivers the messages that do not wait for readers, in the order of
     /// sending.
-    fn arrive(&mut self, config: Stage<'_>) -> Computed<()> {
-        if self.is_told {
+    fn deliver_instant_messages(&mut self, config: RunConfig<'_>) -> EvalResult<()> {
+        if self.is_in_story {
             return Ok(());
         }
 
-        let is_instant = |flying: &&Envelope| config.drive.is_at_once(flying.message.name);
+        let is_instant = |flying: &&Envelope| config.drive.delivers_instantly(flying.message.name);
         for _ in 0..ARRIVALS_MAX {
             let Some(next) = self.world.flying.iter().find(is_instant) else {
                 return Ok(());
             };
 
             let to = next.to;
-            self.apply(config, Step::Deliver(next.id))?;
-            self.settle(config, to)?;
+            self.apply_step(config, Step::Deliver(next.id))?;
+            self.settle_actor(config, to)?;
         }
 
         let message = "messages never stop arriving: let some of them wait for readers";
@@ -497,28 +548,28 @@ impl Timeline {
 
     /// Applies one step, updates the queue and records the event. Returns `false` if the step is
     /// impossible.
-    fn apply(&mut self, config: Stage<'_>, step: Step) -> Computed<bool> {
+    fn apply_step(&mut self, config: RunConfig<'_>, step: Step) -> EvalResult<bool> {
         let Some(outcome) = self.world.apply(config.rules, step)? else {
             return Ok(false);
         };
 
         match step {
-            Step::Message(Fault::Drop, id) => self.stop(id),
+            Step::MessageFault(Fault::Drop, id) => self.cancel_arrival(id),
             // During a story, the schedule already says when a held message arrives.
-            Step::Message(Fault::Hold, id) if !self.is_told => self.stop(id),
+            Step::MessageFault(Fault::Hold, id) if !self.is_in_story => self.cancel_arrival(id),
             _ => {}
         }
 
         // An initial value that is chosen before the scene opens is final.
-        if !config.has_waits
-            && let Some(register) = outcome.begins(config.rules)
+        if !config.has_timers
+            && let Some(register) = outcome.initialized_register(config.rules)
         {
-            self.world.actors[outcome.actor].settle_on(register);
+            self.world.actors[outcome.actor].fix_initial_value(register);
         }
 
         for rule in &outcome.resets {
-            if let Some((_, (key, _))) = self.waits.end(outcome.actor, *rule) {
-                self.queue.all.remove(&key);
+            if let Some((_, (key, _))) = self.timers.stop(outcome.actor, *rule) {
+                self.queue.entries.remove(&key);
             }
         }
 
@@ -526,20 +577,22 @@ impl Timeline {
             // Messages in flight are stored in the order in which they were sent.
             let flying = &self.world.flying;
             let index = flying.binary_search_by_key(id, |envelope| envelope.id);
-            self.depart(config, index.expect("what was sent is under way"));
+            self.schedule_flight(config, index.expect("what was sent is under way"));
         }
 
         self.events.push(Event {
-            at: self.now,
+            time_ms: self.now,
             step,
-            happened: outcome,
+            outcome,
         });
         Ok(true)
     }
 
     /// Removes the arrival of a message from the queue.
-    fn stop(&mut self, id: EnvelopeId) {
-        self.queue.all.retain(|_, event| *event != Due::Arrives(id));
+    fn cancel_arrival(&mut self, id: EnvelopeId) {
+        self.queue
+            .entries
+            .retain(|_, event| *event != PendingEvent::Arrival(id));
     }
 
     /// With an automatic drive, lets an actor act after a step until it can do nothing more, and
@@ -547,72 +600,81 @@ impl Timeline {
     /// are updated too. No other actor can have become enabled, because all other rules read only
     /// their own actor's registers. Before a scene opens, an actor with open initial values does
     /// nothing.
-    fn settle(&mut self, config: Stage<'_>, actor: ActorId) -> Computed<()> {
+    fn settle_actor(&mut self, config: RunConfig<'_>, actor: ActorId) -> EvalResult<()> {
         let is_open = !self.world.actors[actor].open.is_empty();
-        if config.drive == Drive::Step || self.is_told || (is_open && !config.has_waits) {
+        if config.drive == Drive::Step || self.is_in_story || (is_open && !config.has_timers) {
             return Ok(());
         }
 
-        settle(
+        run_until_idle(
             config.rules,
             actor,
             self,
-            |timeline| timeline.world.next(config.rules, actor, is_immediate),
-            |timeline, next| timeline.apply(config, next.step_of(actor)).map(drop),
+            |timeline| {
+                timeline
+                    .world
+                    .next_activity(config.rules, actor, is_immediate)
+            },
+            |timeline, next| timeline.apply_step(config, next.to_step(actor)).map(drop),
         )?;
 
         // Settling has evaluated all its guards, so skipping this hides no error in them.
-        if config.rules.role(actor).rules.iter().any(waits_for_time) {
-            self.wait(config, actor)?;
+        if config.rules.role(actor).rules.iter().any(is_timed_action) {
+            self.update_timers(config, actor)?;
         }
 
         for other in config.rules.cluster.actors() {
-            if other != actor && config.rules.role(other).looks() {
-                self.wait(config, other)?;
+            if other != actor && config.rules.role(other).reads_other_actors() {
+                self.update_timers(config, other)?;
             }
         }
         Ok(())
     }
 
-    fn wait(&mut self, config: Stage<'_>, actor: ActorId) -> Computed<()> {
-        if !config.has_waits || config.drive.is_network() {
+    fn update_timers(&mut self, config: RunConfig<'_>, actor: ActorId) -> EvalResult<()> {
+        if !config.has_timers || config.drive.is_network() {
             return Ok(());
         }
 
         let now = self.now;
         let queue = &mut self.queue;
-        let start_timer = |timer: Wait| {
-            let (min_ms, max_ms) = timer.bounds;
-            let duration_ms = config
-                .timing
-                .wait(actor, timer.rule, timer.nth, min_ms, max_ms);
+        let start_timer = |timer: Timer| {
+            let (min_ms, max_ms) = timer.range_ms;
+            let duration_ms = config.timing.timer_duration_ms(
+                actor,
+                timer.rule,
+                timer.occurrence,
+                min_ms,
+                max_ms,
+            );
             (
-                queue.add(now + duration_ms, Due::Waited(actor, timer.rule)),
+                queue.schedule(now + duration_ms, PendingEvent::Timeout(actor, timer.rule)),
                 now,
             )
         };
-        let cancelled = self
-            .waits
-            .update(config.rules, &self.world, actor, start_timer)?;
+        let cancelled =
+            self.timers
+                .update_for_actor(config.rules, &self.world, actor, start_timer)?;
 
         for (key, _) in cancelled {
-            self.queue.all.remove(&key);
+            self.queue.entries.remove(&key);
         }
         Ok(())
     }
 
     /// Records the flight of the message at `index` among those in flight, and schedules its
     /// arrival.
-    fn depart(&mut self, config: Stage<'_>, index: usize) {
+    fn schedule_flight(&mut self, config: RunConfig<'_>, index: usize) {
         let envelope = &self.world.flying[index];
-        let arrival = self.arrival(config, envelope);
+        let arrival = self.arrival_time_ms(config, envelope);
         let arrival_ms = arrival.unwrap_or(RUN_MS_MAX);
         self.flights.insert(envelope.id, (self.now, arrival_ms));
 
         if arrival.is_some() {
-            self.queue.add(arrival_ms, Due::Arrives(envelope.id));
-            if config.rules.program.keeps_order() {
-                self.latest
+            self.queue
+                .schedule(arrival_ms, PendingEvent::Arrival(envelope.id));
+            if config.rules.program.has_fifo_channels() {
+                self.last_arrival_ms
                     .insert(envelope.channel(config.rules), arrival_ms);
             }
         }
@@ -621,11 +683,11 @@ impl Timeline {
     /// Returns the arrival time of a message that is sent now, or `None` if it waits for the
     /// reader. Where channels keep order, it arrives after its predecessor even if that one gets
     /// lost, so a loss does not change when other messages arrive.
-    fn arrival(&self, config: Stage<'_>, envelope: &Envelope) -> Option<u32> {
+    fn arrival_time_ms(&self, config: RunConfig<'_>, envelope: &Envelope) -> Option<u32> {
         let Envelope { from, to, nth, .. } = *envelope;
-        let previous_ms = self.latest.get(&envelope.channel(config.rules));
+        let previous_ms = self.last_arrival_ms.get(&envelope.channel(config.rules));
 
-        let arrival_ms = if let Some(story) = config.told.filter(|_| self.is_told) {
+        let arrival_ms = if let Some(story) = config.story.filter(|_| self.is_in_story) {
             // A story may have been written when channels did not keep order.
             let planned = self.now + story.latencies.get(&(from, to, nth))?;
             planned.max(previous_ms.copied().unwrap_or(0))
@@ -634,8 +696,8 @@ impl Timeline {
         } else {
             let latency =
                 match previous_ms.and_then(|previous_ms| previous_ms.checked_sub(self.now)) {
-                    Some(previous_ms) => config.timing.latency_behind(from, to, nth, previous_ms),
-                    None => config.timing.latency(from, to, nth),
+                    Some(previous_ms) => config.timing.fifo_latency_ms(from, to, nth, previous_ms),
+                    None => config.timing.latency_ms(from, to, nth),
                 };
             self.now + latency
         };
@@ -645,7 +707,7 @@ impl Timeline {
 }
 
 /// Whether a rule is an action `after` some time.
-fn waits_for_time(rule: &Rule) -> bool {
+fn is_timed_action(rule: &Rule) -> bool {
     matches!(rule.trigger, Trigger::Action { after: Some(_), .. })
 }
 
@@ -665,18 +727,18 @@ fn starts_by_click(drive: Drive, trigger: &Trigger, is_quiet: bool) -> bool {
 /// Hashes the state of a world: the actors, their inboxes, and the messages in flight, whose order
 /// counts only where channels keep order. Callers store only the hash, because a run may have
 /// thousands of messages in flight at as many moments.
-pub fn hash_of(world: &World, keeps_order: bool) -> u64 {
+pub fn hash_world(world: &World, keeps_order: bool) -> u64 {
     let mut hasher = DefaultHasher::new();
 
     for actor in &world.actors {
         let inbox = &actor.inbox;
         (actor.alive, actor.network, &actor.registers, inbox.len()).hash(&mut hasher);
         for envelope in inbox {
-            hash_of_message(envelope).hash(&mut hasher);
+            hash_envelope(envelope).hash(&mut hasher);
         }
     }
 
-    let flying = world.flying.iter().map(hash_of_message);
+    let flying = world.flying.iter().map(hash_envelope);
     if keeps_order {
         flying.for_each(|message| message.hash(&mut hasher));
     } else {
@@ -687,7 +749,7 @@ pub fn hash_of(world: &World, keeps_order: bool) -> u64 {
     hasher.finish()
 }
 
-fn hash_of_message(envelope: &Envelope) -> u64 {
+fn hash_envelope(envelope: &Envelope) -> u64 {
     let mut hasher = DefaultHasher::new();
     (envelope.from, envelope.to, &envelope.message).hash(&mut hasher);
     hasher.finish()

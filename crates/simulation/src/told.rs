@@ -6,51 +6,53 @@
 //! itself: see [`crate::timeline::ClickAction::LeaveStory`].
 
 use crate::fault::Fault;
-use crate::timeline::{Act, Click, StoryTimes, TRAVEL_MS};
+use crate::timeline::{Click, ClickAction, StorySchedule, TRAVEL_MS};
 use crate::world::{Envelope, EnvelopeId, Rules, Step, World};
-use protocol::evaluate::{Computed, RuntimeError};
+use protocol::evaluate::{EvalResult, RuntimeError};
 use protocol::program::Trigger;
 use protocol::value::ActorId;
 use std::collections::BTreeMap;
 
 /// The time between two arrivals, in milliseconds.
-const ARRIVAL_MS: u32 = 200;
+const ARRIVAL_GAP_MS: u32 = 200;
 /// The time between an event and an actor's next action, in milliseconds.
-const ACTION_MS: u32 = 450;
+const ACTION_GAP_MS: u32 = 450;
 /// The time between an event and a timed action, in milliseconds. It is longer because the page
 /// shows the timer as a ring that runs down.
-pub const WAIT_MS: u32 = 1_300;
+pub const TIMED_ACTION_GAP_MS: u32 = 1_300;
 /// The time between the start of a beat and its first step, in milliseconds, so that the sentence
 /// appears first.
 const LEAD_MS: u32 = 400;
 /// The minimum time between the last step of a beat and its end, in milliseconds.
 const TAIL_MS: u32 = 500;
 
-impl StoryTimes {
+impl StorySchedule {
     /// Returns the story's clicks up to and including the time at which the reader leaves it.
-    pub fn before(&self, leave_ms: u32) -> &[Click] {
-        &self.clicks[..self.clicks.partition_point(|click| click.at <= leave_ms)]
+    pub fn clicks_until(&self, leave_ms: u32) -> &[Click] {
+        &self.clicks[..self
+            .clicks
+            .partition_point(|click| click.time_ms <= leave_ms)]
     }
 }
 
 /// The real timing of the last steps of a beat that lets the run go on for some time. All other
 /// steps are spaced out at reading pace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Pace {
+pub struct RealTiming {
     /// The time of each of these steps, in milliseconds since the first one could happen.
-    pub times: Vec<u32>,
+    pub offsets_ms: Vec<u32>,
     /// The duration of this part of the run, in milliseconds.
-    pub ms: u32,
+    pub duration_ms: u32,
 }
 
 /// A beat whose steps have no times yet.
-pub struct Untold<'b> {
+pub struct UnscheduledBeat<'b> {
     /// Its steps.
     pub steps: &'b [Step],
     /// How long it takes to read its sentence, in milliseconds.
     pub reading_ms: u32,
     /// The real timing of its last steps, if they have one.
-    pub pace: Option<&'b Pace>,
+    pub real_timing: Option<&'b RealTiming>,
 }
 
 /// Schedules the beats of a story that starts in `opening`.
@@ -58,94 +60,93 @@ pub struct Untold<'b> {
 /// # Errors
 ///
 /// Fails if a step is impossible.
-pub fn tell<'b>(
+pub fn schedule_story<'b>(
     rules: Rules<'_>,
     opening: &World,
-    beats: impl IntoIterator<Item = Untold<'b>>,
-) -> Computed<StoryTimes> {
-    let mut scheduler = Teller {
+    beats: impl IntoIterator<Item = UnscheduledBeat<'b>>,
+) -> EvalResult<StorySchedule> {
+    let mut scheduler = Scheduler {
         rules,
         world: opening.clone(),
-        told: StoryTimes::default(),
-        left: BTreeMap::new(),
-        begins: 0,
-        last: 0,
-        cut: 0,
-        handles: None,
+        schedule: StorySchedule::default(),
+        sent_ms: BTreeMap::new(),
+        beat_start_ms: 0,
+        last_step_ms: 0,
+        last_fault_ms: 0,
+        last_receiver: None,
     };
 
     for beat in beats {
-        scheduler.beat(&beat)?;
+        scheduler.schedule_beat(&beat)?;
     }
 
-    Ok(scheduler.told)
+    Ok(scheduler.schedule)
 }
 
 /// Whether a message will be lost when it arrives: its receiver has crashed or cannot be reached.
-pub fn is_doomed(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
+pub fn will_be_lost(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
     let Envelope { from, to, .. } = envelope;
-    !world.actors[*to].alive || world.cut_off(rules, *from, *to).is_some()
+    !world.actors[*to].alive || world.cut_off_endpoint(rules, *from, *to).is_some()
 }
 
 /// Whether a message will reach its receiver without anybody's help.
 pub fn will_arrive(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
-    !envelope.is_held && !is_doomed(rules, world, envelope)
+    !envelope.is_held && !will_be_lost(rules, world, envelope)
 }
 
 /// Replays the steps of a story and assigns a time to each.
-struct Teller<'a> {
+struct Scheduler<'a> {
     rules: Rules<'a>,
     world: World,
-    told: StoryTimes,
+    schedule: StorySchedule,
     /// When each message was sent.
-    left: BTreeMap<EnvelopeId, u32>,
+    sent_ms: BTreeMap<EnvelopeId, u32>,
     /// When the current beat starts.
-    begins: u32,
+    beat_start_ms: u32,
     /// When the last step happened, not counting messages that got lost.
-    last: u32,
+    last_step_ms: u32,
     /// When an actor last crashed or was cut off.
-    cut: u32,
+    last_fault_ms: u32,
     /// The actor that has just received a message, and may handle it immediately.
-    handles: Option<ActorId>,
+    last_receiver: Option<ActorId>,
 }
 
-impl Teller<'_> {
+impl Scheduler<'_> {
     /// Schedules the steps of the next beat, and records when it ends.
-    fn beat(&mut self, beat: &Untold<'_>) -> Computed<()> {
-        let Untold {
-            steps,
-            pace: real_timing,
-            ..
+    fn schedule_beat(&mut self, beat: &UnscheduledBeat<'_>) -> EvalResult<()> {
+        let UnscheduledBeat {
+            steps, real_timing, ..
         } = *beat;
-        let mut end = self.begins + beat.reading_ms;
-        let n_spaced = steps.len() - real_timing.map_or(0, |real_timing| real_timing.times.len());
+        let mut end = self.beat_start_ms + beat.reading_ms;
+        let n_spaced =
+            steps.len() - real_timing.map_or(0, |real_timing| real_timing.offsets_ms.len());
 
         for step in &steps[..n_spaced] {
             let time_ms = match step {
-                Step::Deliver(id) => self.arrival(*id),
-                _ => self.act(*step),
+                Step::Deliver(id) => self.schedule_arrival(*id),
+                _ => self.schedule_action(*step),
             };
-            self.take(*step, time_ms)?;
+            self.apply_step_at(*step, time_ms)?;
             end = end.max(time_ms + TAIL_MS);
         }
 
         if let Some(real_timing) = real_timing {
-            end = end.max(self.at_their_times(&steps[n_spaced..], real_timing)?);
+            end = end.max(self.schedule_real_time_steps(&steps[n_spaced..], real_timing)?);
         }
 
         // Messages in flight must have travelled far enough for their labels to be read.
         for flying in &self.world.flying {
-            let sent_ms = self.left.get(&flying.id).copied().unwrap_or(0);
+            let sent_ms = self.sent_ms.get(&flying.id).copied().unwrap_or(0);
             end = end.max(sent_ms + TRAVEL_MS / 2);
         }
 
-        self.told.ends.push(end);
-        self.begins = end;
+        self.schedule.beat_ends_ms.push(end);
+        self.beat_start_ms = end;
         Ok(())
     }
 
     /// Applies a step at the given time.
-    fn take(&mut self, step: Step, time_ms: u32) -> Computed<()> {
+    fn apply_step_at(&mut self, step: Step, time_ms: u32) -> EvalResult<()> {
         let outcome = self
             .world
             .apply(self.rules, step)?
@@ -155,92 +156,99 @@ impl Teller<'_> {
             })?;
 
         if !outcome.lost {
-            self.last = time_ms;
+            self.last_step_ms = time_ms;
         }
-        self.handles = matches!(step, Step::Deliver(_)).then_some(outcome.actor);
-        self.left
+        self.last_receiver = matches!(step, Step::Deliver(_)).then_some(outcome.actor);
+        self.sent_ms
             .extend(outcome.sent.iter().map(|id| (*id, time_ms)));
         Ok(())
     }
 
     /// Schedules steps at their real times, and returns the time at which that period ends.
-    fn at_their_times(&mut self, steps: &[Step], real_timing: &Pace) -> Computed<u32> {
-        let start_ms = self.last.max(self.begins);
+    fn schedule_real_time_steps(
+        &mut self,
+        steps: &[Step],
+        real_timing: &RealTiming,
+    ) -> EvalResult<u32> {
+        let start_ms = self.last_step_ms.max(self.beat_start_ms);
         let mut last_ms = start_ms;
 
-        for (step, offset_ms) in steps.iter().zip(&real_timing.times) {
+        for (step, offset_ms) in steps.iter().zip(&real_timing.offsets_ms) {
             // At equal times, playback delivers messages before it applies clicks. Distinct times
             // preserve the order of the steps.
             let time_ms = (start_ms + offset_ms).max(last_ms + 1);
             last_ms = time_ms;
 
             if let Step::Deliver(id) = step {
-                self.arrives(*id, time_ms);
+                self.record_arrival(*id, time_ms);
             } else {
-                let act = self.act_of(*step);
-                self.told
-                    .clicks
-                    .extend(act.map(|act| Click { at: time_ms, act }));
+                let act = self.click_for_step(*step);
+                self.schedule.clicks.extend(act.map(|act| Click {
+                    time_ms,
+                    action: act,
+                }));
             }
-            self.take(*step, time_ms)?;
+            self.apply_step_at(*step, time_ms)?;
         }
-        Ok((start_ms + real_timing.ms).max(last_ms))
+        Ok((start_ms + real_timing.duration_ms).max(last_ms))
     }
 
     /// Records the latency that makes a message arrive at the given time.
-    fn arrives(&mut self, id: EnvelopeId, time_ms: u32) {
-        let sent_ms = self.left.get(&id).copied().unwrap_or(0);
-        if let Some(envelope) = self.world.message(id) {
+    fn record_arrival(&mut self, id: EnvelopeId, time_ms: u32) {
+        let sent_ms = self.sent_ms.get(&id).copied().unwrap_or(0);
+        if let Some(envelope) = self.world.find_in_flight(id) {
             let key = (envelope.from, envelope.to, envelope.nth);
-            self.told.latencies.insert(key, time_ms - sent_ms);
+            self.schedule.latencies.insert(key, time_ms - sent_ms);
         }
     }
 
     /// Schedules the arrival of a message, and returns its time.
-    fn arrival(&mut self, id: EnvelopeId) -> u32 {
-        let Some(envelope) = self.world.message(id) else {
-            return self.last;
+    fn schedule_arrival(&mut self, id: EnvelopeId) -> u32 {
+        let Some(envelope) = self.world.find_in_flight(id) else {
+            return self.last_step_ms;
         };
 
-        let sent_ms = self.left.get(&id).copied().unwrap_or(0);
+        let sent_ms = self.sent_ms.get(&id).copied().unwrap_or(0);
         // A message from an earlier beat is drawn waiting half-way, and has the other half to go.
-        let soonest = (sent_ms + TRAVEL_MS).max(self.begins + TRAVEL_MS / 2);
+        let soonest = (sent_ms + TRAVEL_MS).max(self.beat_start_ms + TRAVEL_MS / 2);
 
         // A lost message does not queue behind other arrivals. It only has to come after the fault
         // that dooms it.
-        let time_ms = if is_doomed(self.rules, &self.world, envelope) {
-            soonest.max(self.cut + ARRIVAL_MS)
+        let time_ms = if will_be_lost(self.rules, &self.world, envelope) {
+            soonest.max(self.last_fault_ms + ARRIVAL_GAP_MS)
         } else {
-            soonest.max(self.last + ARRIVAL_MS)
+            soonest.max(self.last_step_ms + ARRIVAL_GAP_MS)
         };
 
-        self.arrives(id, time_ms);
+        self.record_arrival(id, time_ms);
         time_ms
     }
 
     /// Schedules an action or a fault, and returns its time.
-    fn act(&mut self, step: Step) -> u32 {
-        let handles_last_arrival = matches!(step, Step::Act(actor) if self.handles == Some(actor));
+    fn schedule_action(&mut self, step: Step) -> u32 {
+        let handles_last_arrival =
+            matches!(step, Step::Act(actor) if self.last_receiver == Some(actor));
         let time_ms = if handles_last_arrival {
-            self.last
-        } else if self.is_after_a_wait(step) {
-            self.last.max(self.begins) + WAIT_MS
+            self.last_step_ms
+        } else if self.is_timed_action(step) {
+            self.last_step_ms.max(self.beat_start_ms) + TIMED_ACTION_GAP_MS
         } else {
-            (self.last + ACTION_MS).max(self.begins + LEAD_MS)
+            (self.last_step_ms + ACTION_GAP_MS).max(self.beat_start_ms + LEAD_MS)
         };
 
-        if let Step::Actor(Fault::Kill | Fault::Isolate | Fault::Split, _) = step {
-            self.cut = time_ms;
+        if let Step::ActorFault(Fault::Kill | Fault::Isolate | Fault::Split, _) = step {
+            self.last_fault_ms = time_ms;
         }
 
-        let act = self.act_of(step);
-        self.told
-            .clicks
-            .extend(act.map(|act| Click { at: time_ms, act }));
+        let act = self.click_for_step(step);
+        self.schedule.clicks.extend(act.map(|act| Click {
+            time_ms,
+            action: act,
+        }));
         time_ms
     }
 
-    fn is_after_a_wait(&self, step: Step) -> bool {
+    fn is_timed_action(&self, step: Step) -> bool {
         let Step::Do(actor, choice) = step else {
             return false;
         };
@@ -249,16 +257,16 @@ impl Teller<'_> {
     }
 
     /// Returns the click that causes a step. Deliveries need none: their latency times them.
-    fn act_of(&self, step: Step) -> Option<Act> {
+    fn click_for_step(&self, step: Step) -> Option<ClickAction> {
         Some(match step {
             Step::Deliver(_) => return None,
-            Step::Message(fault, id) => {
-                let Envelope { from, to, nth, .. } = self.world.message(id)?;
-                Act::Message(fault, *from, *to, *nth)
+            Step::MessageFault(fault, id) => {
+                let Envelope { from, to, nth, .. } = self.world.find_in_flight(id)?;
+                ClickAction::MessageFault(fault, *from, *to, *nth)
             }
-            Step::Act(actor) => Act::Act(actor),
-            Step::Do(actor, choice) => Act::Do(actor, choice),
-            Step::Actor(fault, actor) => Act::Actor(fault, actor),
+            Step::Act(actor) => ClickAction::Act(actor),
+            Step::Do(actor, choice) => ClickAction::Do(actor, choice),
+            Step::ActorFault(fault, actor) => ClickAction::ActorFault(fault, actor),
         })
     }
 }

@@ -1,7 +1,7 @@
 //! Tracks the timers of timed actions: when each one starts, fires or is cancelled.
 
 use crate::world::{Rules, World};
-use protocol::evaluate::Computed;
+use protocol::evaluate::EvalResult;
 use protocol::program::Trigger;
 use protocol::value::ActorId;
 use std::collections::BTreeMap;
@@ -10,29 +10,29 @@ use std::collections::BTreeMap;
 /// action becomes enabled, and stops when the actor performs the action, the action is disabled, or
 /// the actor crashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waits<T> {
-    waiting: BTreeMap<(ActorId, usize), (u32, T)>,
+pub struct Timers<T> {
+    running: BTreeMap<(ActorId, usize), (u32, T)>,
     /// How many timers have started so far, for each actor and action.
-    begun: BTreeMap<(ActorId, usize), u32>,
+    n_started: BTreeMap<(ActorId, usize), u32>,
 }
 
 /// A timer that is about to start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Wait {
+pub struct Timer {
     /// The index of its action among the rules of the role.
     pub rule: usize,
     /// How many timers the actor has started for this action before.
-    pub nth: u32,
+    pub occurrence: u32,
     /// The minimum and maximum duration, in milliseconds.
-    pub bounds: (u32, u32),
+    pub range_ms: (u32, u32),
 }
 
-impl<T> Waits<T> {
+impl<T> Timers<T> {
     /// Creates a set with no running timers.
-    pub fn none() -> Waits<T> {
-        Waits {
-            waiting: BTreeMap::new(),
-            begun: BTreeMap::new(),
+    pub fn new() -> Timers<T> {
+        Timers {
+            running: BTreeMap::new(),
+            n_started: BTreeMap::new(),
         }
     }
 
@@ -42,15 +42,15 @@ impl<T> Waits<T> {
     /// # Errors
     ///
     /// Fails if a guard causes a runtime error.
-    pub fn update(
+    pub fn update_for_actor(
         &mut self,
         rules: Rules<'_>,
         world: &World,
         actor: ActorId,
-        mut on_start: impl FnMut(Wait) -> T,
-    ) -> Computed<Vec<T>> {
+        mut on_start: impl FnMut(Timer) -> T,
+    ) -> EvalResult<Vec<T>> {
         let enabled = if world.actors[actor].alive {
-            world.acting(rules, actor).enabled()?
+            world.actor_context(rules, actor).enabled_actions()?
         } else {
             Vec::new()
         };
@@ -64,32 +64,33 @@ impl<T> Waits<T> {
                 continue;
             };
 
-            let [min_ms, max_ms] = after.map(|time| time.ms(&rules.cluster.limits));
+            let [min_ms, max_ms] = after.map(|time| time.to_millis(&rules.cluster.limits));
             let bounds = (min_ms, max_ms.max(min_ms));
             let key = (actor, rule);
             if !enabled.iter().any(|choice| choice.rule == rule) {
-                cancelled.extend(self.waiting.remove(&key).map(|(_, data)| data));
-            } else if !self.waiting.contains_key(&key) {
-                let n_started = self.begun.entry(key).or_default();
-                let timer = Wait {
+                cancelled.extend(self.running.remove(&key).map(|(_, data)| data));
+            } else if !self.running.contains_key(&key) {
+                let n_started = self.n_started.entry(key).or_default();
+                let timer = Timer {
                     rule,
-                    nth: *n_started,
-                    bounds,
+                    occurrence: *n_started,
+                    range_ms: bounds,
                 };
                 *n_started += 1;
-                self.waiting.insert(key, (timer.nth, on_start(timer)));
+                self.running
+                    .insert(key, (timer.occurrence, on_start(timer)));
             }
         }
         Ok(cancelled)
     }
 
     /// Iterates over the data of all running timers.
-    pub fn all(&self) -> impl Iterator<Item = &T> {
-        self.waiting.values().map(|(_, data)| data)
+    pub fn iter(&self) -> impl Iterator<Item = &T> {
+        self.running.values().map(|(_, data)| data)
     }
 
     /// Stops an actor's timer for an action. Returns its occurrence number and its data.
-    pub fn end(&mut self, actor: ActorId, rule: usize) -> Option<(u32, T)> {
-        self.waiting.remove(&(actor, rule))
+    pub fn stop(&mut self, actor: ActorId, rule: usize) -> Option<(u32, T)> {
+        self.running.remove(&(actor, rule))
     }
 }

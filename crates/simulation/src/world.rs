@@ -4,9 +4,10 @@ use crate::fault::Fault;
 use protocol::ablation;
 use protocol::cluster::Cluster;
 use protocol::evaluate::{
-    Acting, Channel, Choice, Computed, Effect, Message, Registers, Sent, first,
+    ActionChoice, Channel, Effect, EvalResult, Message, OutgoingMessage, Registers, RuleEvaluator,
+    initial_registers,
 };
-use protocol::frame::Everyone;
+use protocol::frame::RegisterLookup;
 use protocol::program::{Program, RegisterId, Role, Rule, Trigger};
 use protocol::show;
 use protocol::value::{ActorId, Value};
@@ -17,28 +18,31 @@ use serde::{Serialize, Serializer};
 pub struct Rules<'a> {
     /// The protocol. It is serialized without its texts, because they cannot affect a search, and
     /// editing one should not invalidate cached results.
-    #[serde(serialize_with = "without_texts")]
+    #[serde(serialize_with = "serialize_without_texts")]
     pub program: &'a Program,
     /// The cast.
     pub cluster: &'a Cluster,
 }
 
-fn without_texts<S: Serializer>(program: &Program, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_without_texts<S: Serializer>(
+    program: &Program,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     ablation::without_texts(program).serialize(serializer)
 }
 
 impl<'a> Rules<'a> {
     /// Returns the role of an actor.
     pub fn role(self, actor: ActorId) -> &'a Role {
-        &self.program.roles[self.cluster.role(actor)]
+        &self.program.roles[self.cluster.role_of(actor)]
     }
 
     /// Returns every actor with its name as authors write it.
-    pub fn names(self) -> impl Iterator<Item = (ActorId, String)> + use<'a> {
+    pub fn actor_names(self) -> impl Iterator<Item = (ActorId, String)> + use<'a> {
         let Rules { program, cluster } = self;
         cluster
             .actors()
-            .map(move |actor| (actor, show::written(program, cluster, actor)))
+            .map(move |actor| (actor, show::actor_source_name(program, cluster, actor)))
     }
 }
 
@@ -79,7 +83,7 @@ pub struct ActorState {
     /// Whether it is up.
     pub alive: bool,
     /// Which actors it can reach.
-    pub network: Network,
+    pub network: Connectivity,
     /// Its registers. A crashed actor keeps the values from before the crash.
     pub registers: Registers,
     /// Messages that wait until it acts, oldest first.
@@ -92,7 +96,7 @@ pub struct ActorState {
 impl ActorState {
     /// Returns the registers whose initial value can still be chosen, each with the index of the
     /// rule that chooses it.
-    pub fn beginnings<'a>(
+    pub fn open_initial_choices<'a>(
         &'a self,
         rules: Rules<'a>,
         actor: ActorId,
@@ -102,25 +106,25 @@ impl ActorState {
             .rules
             .iter()
             .enumerate()
-            .filter_map(|(index, rule)| Some((rule.begins()?, index)))
+            .filter_map(|(index, rule)| Some((rule.initialized_register()?, index)))
             .filter(|(register, _)| self.open.contains(register))
     }
 
     /// Makes the choice of a register's initial value final.
-    pub fn settle_on(&mut self, register: RegisterId) {
+    pub fn fix_initial_value(&mut self, register: RegisterId) {
         self.open.retain(|open| *open != register);
     }
 
     /// Whether it is isolated or split off.
     pub fn is_cut_off(&self) -> bool {
-        self.network != Network::Connected
+        self.network != Connectivity::Connected
     }
 }
 
 /// Which actors an actor can reach. A message is lost if its sender cannot reach its receiver when
 /// it would arrive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-pub enum Network {
+pub enum Connectivity {
     /// All others that are connected.
     #[default]
     Connected,
@@ -138,7 +142,7 @@ pub struct World {
     /// The messages in flight, in the order in which they were sent.
     pub flying: Vec<Envelope>,
     /// Message statistics. Every message sent has arrived, is lost, or is in flight.
-    pub counts: Counts,
+    pub counts: MessageCounts,
     /// How many messages each actor has sent to each other, at index `from * actors + to`.
     carried: Vec<u32>,
     /// Whether steps skip building their sentences, because nobody would read them.
@@ -149,7 +153,7 @@ pub struct World {
 /// The number of messages that were sent, arrived and got lost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[allow(missing_docs, reason = "the names say it")]
-pub struct Counts {
+pub struct MessageCounts {
     pub sent: u32,
     pub arrived: u32,
     pub lost: u32,
@@ -161,18 +165,18 @@ pub enum Step {
     /// A message arrives.
     Deliver(EnvelopeId),
     /// A fault happens to a message in flight.
-    Message(Fault, EnvelopeId),
+    MessageFault(Fault, EnvelopeId),
     /// An actor handles the message that has waited longest, or else does its first enabled action.
     Act(ActorId),
     /// An actor performs this action.
-    Do(ActorId, Choice),
+    Do(ActorId, ActionChoice),
     /// A fault happens to an actor.
-    Actor(Fault, ActorId),
+    ActorFault(Fault, ActorId),
 }
 
 /// The outcome of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Happened {
+pub struct StepOutcome {
     /// The actor that took the step, or that it affected.
     pub actor: ActorId,
     /// The message that was delivered, handled or hit by a fault.
@@ -180,9 +184,9 @@ pub struct Happened {
     /// The index of the rule that ran, among those of the actor's role.
     pub rule: Option<usize>,
     /// The argument, if that rule is an action with a parameter.
-    pub chosen: Option<Value>,
+    pub argument: Option<Value>,
     /// The sentence that describes the step.
-    pub said: String,
+    pub sentence: String,
     /// The messages that it sent.
     pub sent: Vec<EnvelopeId>,
     /// The rule indices of the timed actions whose timers restart.
@@ -190,33 +194,37 @@ pub struct Happened {
     /// Whether the message was dropped, or its receiver was down or unreachable.
     pub lost: bool,
     /// The isolated or partitioned actor that caused the loss, if any.
-    pub cut: Option<ActorId>,
+    pub cut_off_actor: Option<ActorId>,
 }
 
-impl Happened {
+impl StepOutcome {
     /// Returns the register whose initial value this step chose, if that is all it did. Step
     /// invariants ignore such steps, because the run could have started with that value.
-    pub fn begins(&self, rules: Rules<'_>) -> Option<RegisterId> {
+    pub fn initialized_register(&self, rules: Rules<'_>) -> Option<RegisterId> {
         let role = rules.role(self.actor);
-        self.rule.and_then(|rule| role.rules[rule].begins())
+        self.rule
+            .and_then(|rule| role.rules[rule].initialized_register())
     }
 }
 
 impl World {
     /// Creates the world in which every actor is up and every register has its initial value.
-    pub fn first(rules: Rules<'_>) -> Computed<World> {
+    pub fn initial(rules: Rules<'_>) -> EvalResult<World> {
         let mut actors = Vec::new();
         for actor in rules.cluster.actors() {
-            let registers = first(rules.program, rules.cluster, actor, None)?;
+            let registers = initial_registers(rules.program, rules.cluster, actor, None)?;
 
             let rules = &rules.role(actor).rules;
 
             actors.push(ActorState {
                 alive: true,
-                network: Network::Connected,
+                network: Connectivity::Connected,
                 registers,
                 inbox: Vec::new(),
-                open: rules.iter().filter_map(Rule::begins).collect(),
+                open: rules
+                    .iter()
+                    .filter_map(Rule::initialized_register)
+                    .collect(),
             });
         }
 
@@ -224,66 +232,82 @@ impl World {
             carried: vec![0; actors.len() * actors.len()],
             actors,
             flying: Vec::new(),
-            counts: Counts::default(),
+            counts: MessageCounts::default(),
             is_silent: false,
         })
     }
 
     /// Applies a step. Returns `None` if it is impossible: the message is not in flight, or the
     /// actor has crashed or has nothing to do.
-    pub fn apply(&mut self, rules: Rules<'_>, step: Step) -> Computed<Option<Happened>> {
+    pub fn apply(&mut self, rules: Rules<'_>, step: Step) -> EvalResult<Option<StepOutcome>> {
         match step {
-            Step::Deliver(envelope) => self.deliver(rules, envelope),
-            Step::Act(actor) => self.act(rules, actor),
-            Step::Do(actor, choice) => self.action(rules, actor, choice),
-            Step::Actor(Fault::Kill, actor) => Ok(self.kill(rules, actor)),
-            Step::Actor(Fault::Restart, actor) => self.restart(rules, actor),
-            Step::Actor(Fault::Isolate, actor) => Ok(self.connect(actor, Network::Isolated)),
-            Step::Actor(Fault::Split, actor) => Ok(self.connect(actor, Network::SplitOff)),
-            Step::Actor(Fault::Heal, actor) => Ok(self.connect(actor, Network::Connected)),
-            Step::Message(Fault::Drop, envelope) => Ok(self.lose(envelope)),
-            Step::Message(Fault::Duplicate, envelope) => Ok(self.copy(envelope)),
-            Step::Message(Fault::Hold, envelope) => Ok(self.hold(envelope)),
+            Step::Deliver(envelope) => self.deliver_message(rules, envelope),
+            Step::Act(actor) => self.perform_next_activity(rules, actor),
+            Step::Do(actor, choice) => self.perform_action(rules, actor, choice),
+            Step::ActorFault(Fault::Kill, actor) => Ok(self.crash_actor(rules, actor)),
+            Step::ActorFault(Fault::Restart, actor) => self.restart_actor(rules, actor),
+            Step::ActorFault(Fault::Isolate, actor) => {
+                Ok(self.set_connectivity(actor, Connectivity::Isolated))
+            }
+            Step::ActorFault(Fault::Split, actor) => {
+                Ok(self.set_connectivity(actor, Connectivity::SplitOff))
+            }
+            Step::ActorFault(Fault::Heal, actor) => {
+                Ok(self.set_connectivity(actor, Connectivity::Connected))
+            }
+            Step::MessageFault(Fault::Drop, envelope) => Ok(self.drop_message(envelope)),
+            Step::MessageFault(Fault::Duplicate, envelope) => Ok(self.duplicate_message(envelope)),
+            Step::MessageFault(Fault::Hold, envelope) => Ok(self.hold_message(envelope)),
             // The table of faults says which ones happen to actors, and which to messages.
-            Step::Actor(..) | Step::Message(..) => Ok(None),
+            Step::ActorFault(..) | Step::MessageFault(..) => Ok(None),
         }
     }
 
     /// Returns what an actor would do if it acted now: handle the message that has waited longest,
     /// or else perform its first enabled action whose trigger `is_allowed`.
-    pub fn next(
+    pub fn next_activity(
         &self,
         rules: Rules<'_>,
         actor: ActorId,
         is_allowed: impl Fn(&Trigger) -> bool,
-    ) -> Computed<Option<Next>> {
+    ) -> EvalResult<Option<Activity>> {
         if !self.actors[actor].alive {
             return Ok(None);
         }
-        if self.waiting(rules, actor)?.is_some() {
-            return Ok(Some(Next::Handle));
+        if self.oldest_ready_message(rules, actor)?.is_some() {
+            return Ok(Some(Activity::Handle));
         }
 
         let actions = &rules.role(actor).rules;
-        let mut enabled = self.acting(rules, actor).enabled()?.into_iter();
+        let mut enabled = self
+            .actor_context(rules, actor)
+            .enabled_actions()?
+            .into_iter();
         Ok(enabled
             .find(|choice| is_allowed(&actions[choice.rule].trigger))
-            .map(Next::Action))
+            .map(Activity::Action))
     }
 
     /// Returns the choices that would give an actor other initial values. Empty if it is down.
-    pub fn first_values(&self, rules: Rules<'_>, actor: ActorId) -> Computed<Vec<Choice>> {
+    pub fn alternative_initial_values(
+        &self,
+        rules: Rules<'_>,
+        actor: ActorId,
+    ) -> EvalResult<Vec<ActionChoice>> {
         let state = &self.actors[actor];
         if !state.alive {
             return Ok(Vec::new());
         }
 
         let mut choices = Vec::new();
-        for (register, rule) in state.beginnings(rules, actor) {
+        for (register, rule) in state.open_initial_choices(rules, actor) {
             let current = Some(&state.registers[register]);
-            let values = self.acting(rules, actor).parameters(rule)?;
+            let values = self.actor_context(rules, actor).action_parameters(rule)?;
             let others = (0..values.len()).filter(|index| values[*index].first() != current);
-            choices.extend(others.map(|index| Choice { rule, nth: index }));
+            choices.extend(others.map(|index| ActionChoice {
+                rule,
+                parameter_index: index,
+            }));
         }
 
         Ok(choices)
@@ -291,36 +315,40 @@ impl World {
 
     /// Returns the options that a reader has for an actor that would do `next`: `next` with every
     /// possible argument, every other manual action, and other initial values.
-    pub fn offers(
+    pub fn reader_options(
         &self,
         rules: Rules<'_>,
         actor: ActorId,
-        next: Option<Next>,
-    ) -> Computed<Vec<Next>> {
+        next: Option<Activity>,
+    ) -> EvalResult<Vec<Activity>> {
         let mut options = match next {
-            Some(next) => self.actions(rules, actor, next)?,
+            Some(next) => self.next_and_manual_actions(rules, actor, next)?,
             None => Vec::new(),
         };
 
-        let initial_values = self.first_values(rules, actor)?;
-        options.extend(initial_values.into_iter().map(Next::Action));
+        let initial_values = self.alternative_initial_values(rules, actor)?;
+        options.extend(initial_values.into_iter().map(Activity::Action));
         Ok(options)
     }
 
-    fn actions(&self, rules: Rules<'_>, actor: ActorId, next: Next) -> Computed<Vec<Next>> {
+    fn next_and_manual_actions(
+        &self,
+        rules: Rules<'_>,
+        actor: ActorId,
+        next: Activity,
+    ) -> EvalResult<Vec<Activity>> {
         let role = rules.role(actor);
-        if next != Next::Handle && !role.has_choices() {
+        if next != Activity::Handle && !role.has_choices() {
             return Ok(vec![next]);
         }
 
         // An action that comes next can be chosen with every parameter.
-        let is_next =
-            |choice: &Choice| matches!(next, Next::Action(next) if next.rule == choice.rule);
-        let mut choices = self.acting(rules, actor).enabled()?;
-        choices.retain(|choice| is_next(choice) || role.rules[choice.rule].is_by_hand());
+        let is_next = |choice: &ActionChoice| matches!(next, Activity::Action(next) if next.rule == choice.rule);
+        let mut choices = self.actor_context(rules, actor).enabled_actions()?;
+        choices.retain(|choice| is_next(choice) || role.rules[choice.rule].is_click_action());
 
-        let mut options: Vec<Next> = choices.into_iter().map(Next::Action).collect();
-        if next == Next::Handle {
+        let mut options: Vec<Activity> = choices.into_iter().map(Activity::Action).collect();
+        if next == Activity::Handle {
             options.insert(0, next);
         }
         Ok(options)
@@ -328,12 +356,12 @@ impl World {
 
     /// Returns the inbox index of the oldest message that the actor can handle. A message for which
     /// no guards hold keeps waiting, and does not block those behind it.
-    fn waiting(&self, rules: Rules<'_>, actor: ActorId) -> Computed<Option<usize>> {
-        let context = self.acting(rules, actor);
+    fn oldest_ready_message(&self, rules: Rules<'_>, actor: ActorId) -> EvalResult<Option<usize>> {
+        let context = self.actor_context(rules, actor);
         let inbox = &self.actors[actor].inbox;
 
         for (index, envelope) in inbox.iter().enumerate() {
-            if context.takes(&envelope.message, envelope.from)? {
+            if context.accepts_message(&envelope.message, envelope.from)? {
                 return Ok(Some(index));
             }
         }
@@ -342,38 +370,42 @@ impl World {
     }
 
     /// Whether an actor is outside the service, so that it neither crashes nor is isolated.
-    pub fn is_outside(rules: Rules<'_>, actor: ActorId) -> bool {
+    pub fn is_outside_service(rules: Rules<'_>, actor: ActorId) -> bool {
         rules.role(actor).outside
     }
 
     /// Returns the context in which the rules of an actor are evaluated.
-    pub fn acting<'a>(&'a self, rules: Rules<'a>, actor: ActorId) -> Acting<'a> {
-        Acting {
+    pub fn actor_context<'a>(&'a self, rules: Rules<'a>, actor: ActorId) -> RuleEvaluator<'a> {
+        RuleEvaluator {
             program: rules.program,
             cluster: rules.cluster,
             actor,
             registers: &self.actors[actor].registers,
             others: Some(self),
-            is_heard: !self.is_silent,
-            is_seen: true,
+            needs_sentences: !self.is_silent,
+            needs_labels: true,
         }
     }
 
-    fn deliver(&mut self, rules: Rules<'_>, id: EnvelopeId) -> Computed<Option<Happened>> {
-        let Some(envelope) = self.take(id) else {
+    fn deliver_message(
+        &mut self,
+        rules: Rules<'_>,
+        id: EnvelopeId,
+    ) -> EvalResult<Option<StepOutcome>> {
+        let Some(envelope) = self.remove_in_flight(id) else {
             return Ok(None);
         };
 
         let to = envelope.to;
-        let cut = self.cut_off(rules, envelope.from, to);
+        let cut = self.cut_off_endpoint(rules, envelope.from, to);
         let is_up = self.actors[to].alive;
         if !is_up || cut.is_some() {
             self.counts.lost += 1;
-            return Ok(Some(Happened {
+            return Ok(Some(StepOutcome {
                 // A crash is the better explanation if the receiver is both down and cut off.
                 lost: true,
-                cut: cut.filter(|_| is_up),
-                ..happened(to, Some(envelope))
+                cut_off_actor: cut.filter(|_| is_up),
+                ..empty_outcome(to, Some(envelope))
             }));
         }
 
@@ -381,79 +413,91 @@ impl World {
 
         if is_queued(rules, to, &envelope.message) {
             self.actors[to].inbox.push(envelope.clone());
-            return Ok(Some(happened(to, Some(envelope))));
+            return Ok(Some(empty_outcome(to, Some(envelope))));
         }
 
-        self.handle(rules, envelope).map(Some)
+        self.handle_message(rules, envelope).map(Some)
     }
 
-    fn handle(&mut self, rules: Rules<'_>, envelope: Envelope) -> Computed<Happened> {
+    fn handle_message(&mut self, rules: Rules<'_>, envelope: Envelope) -> EvalResult<StepOutcome> {
         let to = envelope.to;
         let effect = self
-            .acting(rules, to)
-            .receive(&envelope.message, envelope.from)?;
+            .actor_context(rules, to)
+            .receive_message(&envelope.message, envelope.from)?;
 
-        let base = happened(to, Some(envelope));
+        let base = empty_outcome(to, Some(envelope));
         Ok(match effect {
-            Some(effect) => self.told(rules, to, effect, base),
+            Some(effect) => self.apply_effect_with_sentence(rules, to, effect, base),
             None => base,
         })
     }
 
-    fn act(&mut self, rules: Rules<'_>, actor: ActorId) -> Computed<Option<Happened>> {
-        match self.next(rules, actor, |_| true)? {
-            None => Ok(None),
-            Some(Next::Handle) => {
-                let index = self.waiting(rules, actor)?.expect("it comes next");
-                let envelope = self.actors[actor].inbox.remove(index);
-                self.handle(rules, envelope).map(Some)
-            }
-            Some(Next::Action(choice)) => self.action(rules, actor, choice),
-        }
-    }
-
-    fn action(
+    fn perform_next_activity(
         &mut self,
         rules: Rules<'_>,
         actor: ActorId,
-        choice: Choice,
-    ) -> Computed<Option<Happened>> {
+    ) -> EvalResult<Option<StepOutcome>> {
+        match self.next_activity(rules, actor, |_| true)? {
+            None => Ok(None),
+            Some(Activity::Handle) => {
+                let index = self
+                    .oldest_ready_message(rules, actor)?
+                    .expect("it comes next");
+                let envelope = self.actors[actor].inbox.remove(index);
+                self.handle_message(rules, envelope).map(Some)
+            }
+            Some(Activity::Action(choice)) => self.perform_action(rules, actor, choice),
+        }
+    }
+
+    fn perform_action(
+        &mut self,
+        rules: Rules<'_>,
+        actor: ActorId,
+        choice: ActionChoice,
+    ) -> EvalResult<Option<StepOutcome>> {
         let state = &self.actors[actor];
-        let context = self.acting(rules, actor);
+        let context = self.actor_context(rules, actor);
         let is_possible = if state
-            .beginnings(rules, actor)
+            .open_initial_choices(rules, actor)
             .any(|(_, rule)| rule == choice.rule)
         {
-            choice.nth < context.parameters(choice.rule)?.len()
+            choice.parameter_index < context.action_parameters(choice.rule)?.len()
         } else {
-            state.alive && context.enabled()?.contains(&choice)
+            state.alive && context.enabled_actions()?.contains(&choice)
         };
         if !is_possible {
             return Ok(None);
         }
 
-        let effect = context.act(choice)?;
-        Ok(Some(self.told(rules, actor, effect, happened(actor, None))))
+        let effect = context.run_action(choice)?;
+        Ok(Some(self.apply_effect_with_sentence(
+            rules,
+            actor,
+            effect,
+            empty_outcome(actor, None),
+        )))
     }
 
     /// Applies the effect of a rule. If the rule has no sentence, describes what changed in the
     /// picture instead.
-    fn told(
+    fn apply_effect_with_sentence(
         &mut self,
         rules: Rules<'_>,
         actor: ActorId,
         mut effect: Effect,
-        base: Happened,
-    ) -> Happened {
-        if effect.said.is_empty() && !self.is_silent {
+        base: StepOutcome,
+    ) -> StepOutcome {
+        if effect.sentence.is_empty() && !self.is_silent {
             let Rules { program, cluster } = rules;
             let before = &self.actors[actor].registers;
-            effect.said = show::changes(program, cluster, actor, before, &effect.registers);
+            effect.sentence =
+                show::describe_changes(program, cluster, actor, before, &effect.registers);
         }
-        self.perform(rules, actor, effect, base)
+        self.apply_effect(rules, actor, effect, base)
     }
 
-    fn kill(&mut self, rules: Rules<'_>, actor: ActorId) -> Option<Happened> {
+    fn crash_actor(&mut self, rules: Rules<'_>, actor: ActorId) -> Option<StepOutcome> {
         let state = &mut self.actors[actor];
         if !state.alive {
             return None;
@@ -462,88 +506,112 @@ impl World {
         state.alive = false;
         state.inbox.clear();
 
-        let sent = told_of_crash(rules, actor)
+        let sent = crash_notifications(rules, actor)
             .into_iter()
-            .map(|sent| self.send(sent.to, sent))
+            .map(|sent| self.send_message(sent.to, sent))
             .collect();
-        Some(Happened {
+        Some(StepOutcome {
             sent,
-            ..happened(actor, None)
+            ..empty_outcome(actor, None)
         })
     }
 
-    fn connect(&mut self, actor: ActorId, network: Network) -> Option<Happened> {
+    fn set_connectivity(&mut self, actor: ActorId, network: Connectivity) -> Option<StepOutcome> {
         let previous = std::mem::replace(&mut self.actors[actor].network, network);
-        (previous != network).then(|| happened(actor, None))
+        (previous != network).then(|| empty_outcome(actor, None))
     }
 
     /// Returns the isolated or partitioned actor that keeps `from` from reaching `to`, if any.
-    pub fn cut_off(&self, rules: Rules<'_>, from: ActorId, to: ActorId) -> Option<ActorId> {
+    pub fn cut_off_endpoint(
+        &self,
+        rules: Rules<'_>,
+        from: ActorId,
+        to: ActorId,
+    ) -> Option<ActorId> {
         let has_connectivity = |actor: &ActorId, network| self.actors[*actor].network == network;
         let ends = [to, from];
         let isolated = ends
             .iter()
-            .find(|end| has_connectivity(end, Network::Isolated));
+            .find(|end| has_connectivity(end, Connectivity::Isolated));
         if isolated.is_some() {
             return isolated.copied();
         }
 
         // A split separates only actors of the service.
-        if ends.iter().any(|end| World::is_outside(rules, *end)) {
+        if ends
+            .iter()
+            .any(|end| World::is_outside_service(rules, *end))
+        {
             return None;
         }
-        match ends.map(|end| has_connectivity(&end, Network::SplitOff)) {
+        match ends.map(|end| has_connectivity(&end, Connectivity::SplitOff)) {
             [true, false] => Some(to),
             [false, true] => Some(from),
             _ => None,
         }
     }
 
-    fn restart(&mut self, rules: Rules<'_>, actor: ActorId) -> Computed<Option<Happened>> {
+    fn restart_actor(
+        &mut self,
+        rules: Rules<'_>,
+        actor: ActorId,
+    ) -> EvalResult<Option<StepOutcome>> {
         let state = &mut self.actors[actor];
         if state.alive {
             return Ok(None);
         }
 
         // Durable registers survive; all others return to their initial values.
-        state.registers = first(rules.program, rules.cluster, actor, Some(&state.registers))?;
+        state.registers =
+            initial_registers(rules.program, rules.cluster, actor, Some(&state.registers))?;
         state.alive = true;
 
-        let effect = self.acting(rules, actor).restart()?;
-        let base = happened(actor, None);
+        let effect = self.actor_context(rules, actor).run_restart_rule()?;
+        let base = empty_outcome(actor, None);
         Ok(Some(match effect {
-            Some(effect) => self.perform(rules, actor, effect, base),
+            Some(effect) => self.apply_effect(rules, actor, effect, base),
             None => base,
         }))
     }
 
-    fn perform(
+    fn apply_effect(
         &mut self,
         rules: Rules<'_>,
         actor: ActorId,
         effect: Effect,
-        base: Happened,
-    ) -> Happened {
+        base: StepOutcome,
+    ) -> StepOutcome {
         let state = &mut self.actors[actor];
         state.registers = effect.registers;
 
         // Once an actor has done anything else, its initial values are final.
-        if rules.role(actor).rules[effect.rule].begins().is_none() {
+        if rules.role(actor).rules[effect.rule]
+            .initialized_register()
+            .is_none()
+        {
             state.open.clear();
         }
 
         let sends = effect.sends.into_iter();
-        Happened {
+        StepOutcome {
             rule: Some(effect.rule),
-            chosen: effect.chosen,
-            said: effect.said,
-            sent: sends.map(|sent| self.send(actor, sent)).collect(),
+            argument: effect.parameter,
+            sentence: effect.sentence,
+            sent: sends.map(|sent| self.send_message(actor, sent)).collect(),
             resets: effect.resets,
             ..base
         }
     }
 
-    fn send(&mut self, from: ActorId, Sent { message, to, shown }: Sent) -> EnvelopeId {
+    fn send_message(
+        &mut self,
+        from: ActorId,
+        OutgoingMessage {
+            message,
+            to,
+            label: shown,
+        }: OutgoingMessage,
+    ) -> EnvelopeId {
         let id = EnvelopeId(self.counts.sent);
         self.counts.sent += 1;
 
@@ -564,49 +632,49 @@ impl World {
     }
 
     /// Looks up a message in flight.
-    pub fn message(&self, id: EnvelopeId) -> Option<&Envelope> {
+    pub fn find_in_flight(&self, id: EnvelopeId) -> Option<&Envelope> {
         self.flying.iter().find(|envelope| envelope.id == id)
     }
 
-    fn lose(&mut self, id: EnvelopeId) -> Option<Happened> {
-        let envelope = self.take(id)?;
+    fn drop_message(&mut self, id: EnvelopeId) -> Option<StepOutcome> {
+        let envelope = self.remove_in_flight(id)?;
         self.counts.lost += 1;
-        Some(Happened {
+        Some(StepOutcome {
             lost: true,
-            ..happened(envelope.to, Some(envelope))
+            ..empty_outcome(envelope.to, Some(envelope))
         })
     }
 
-    fn copy(&mut self, id: EnvelopeId) -> Option<Happened> {
-        let original = self.message(id)?.clone();
-        let copy = Sent {
+    fn duplicate_message(&mut self, id: EnvelopeId) -> Option<StepOutcome> {
+        let original = self.find_in_flight(id)?.clone();
+        let copy = OutgoingMessage {
             message: original.message.clone(),
             to: original.to,
-            shown: original.shown.clone(),
+            label: original.shown.clone(),
         };
 
-        Some(Happened {
-            sent: vec![self.send(original.from, copy)],
-            ..happened(original.to, Some(original))
+        Some(StepOutcome {
+            sent: vec![self.send_message(original.from, copy)],
+            ..empty_outcome(original.to, Some(original))
         })
     }
 
-    fn hold(&mut self, id: EnvelopeId) -> Option<Happened> {
+    fn hold_message(&mut self, id: EnvelopeId) -> Option<StepOutcome> {
         let held = self
             .flying
             .iter_mut()
             .find(|envelope| envelope.id == id && !envelope.is_held)?;
         held.is_held = true;
-        Some(happened(held.to, Some(held.clone())))
+        Some(empty_outcome(held.to, Some(held.clone())))
     }
 
-    fn take(&mut self, id: EnvelopeId) -> Option<Envelope> {
+    fn remove_in_flight(&mut self, id: EnvelopeId) -> Option<Envelope> {
         let index = self.flying.iter().position(|envelope| envelope.id == id)?;
         Some(self.flying.remove(index))
     }
 }
 
-impl Everyone for World {
+impl RegisterLookup for World {
     fn registers(&self, actor: ActorId) -> &[Value] {
         &self.actors[actor].registers
     }
@@ -614,39 +682,39 @@ impl Everyone for World {
 
 /// The next thing that an actor does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Next {
+pub enum Activity {
     /// It handles the message that has waited longest among those that it can handle.
     Handle,
     /// It performs this action.
-    Action(Choice),
+    Action(ActionChoice),
 }
 
-impl Next {
+impl Activity {
     /// Returns the step in which `actor` does this.
-    pub fn step_of(self, actor: ActorId) -> Step {
+    pub fn to_step(self, actor: ActorId) -> Step {
         match self {
-            Next::Handle => Step::Act(actor),
-            Next::Action(choice) => Step::Do(actor, choice),
+            Activity::Handle => Step::Act(actor),
+            Activity::Action(choice) => Step::Do(actor, choice),
         }
     }
 }
 
 /// Returns the failure detector's messages about a crash: one for every other actor that has a rule
 /// for it. Each actor receives its message from itself.
-pub fn told_of_crash(rules: Rules<'_>, crashed: ActorId) -> Vec<Sent> {
+pub fn crash_notifications(rules: Rules<'_>, crashed: ActorId) -> Vec<OutgoingMessage> {
     let Some(name) = rules.program.crash else {
         return Vec::new();
     };
 
     let has_handler =
         |to: &ActorId| *to != crashed && rules.role(*to).rules_for(name).next().is_some();
-    let notification = |to| Sent {
+    let notification = |to| OutgoingMessage {
         message: Message {
             name,
             carries: vec![Value::Actor(crashed)],
         },
         to,
-        shown: String::new(),
+        label: String::new(),
     };
     rules
         .cluster
@@ -663,16 +731,16 @@ pub fn is_queued(rules: Rules<'_>, to: ActorId, message: &Message) -> bool {
 }
 
 /// Returns the outcome of a step in which no rule has run and nothing was sent.
-fn happened(actor: ActorId, envelope: Option<Envelope>) -> Happened {
-    Happened {
+fn empty_outcome(actor: ActorId, envelope: Option<Envelope>) -> StepOutcome {
+    StepOutcome {
         actor,
         envelope,
         rule: None,
-        chosen: None,
-        said: String::new(),
+        argument: None,
+        sentence: String::new(),
         sent: Vec::new(),
         resets: Vec::new(),
         lost: false,
-        cut: None,
+        cut_off_actor: None,
     }
 }

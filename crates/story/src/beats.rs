@@ -5,14 +5,14 @@
 //! rest becomes the next beat. Actors of one role that do the same thing in a row share a beat if
 //! possible, and so do all choices of initial values.
 
-use crate::sentences::sentence;
+use crate::sentences::describe_event;
 use crate::{Beat, Beats};
-use protocol::evaluate::Computed;
+use protocol::evaluate::EvalResult;
 use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::settle::Drive;
 use simulation::timeline::Event;
-use simulation::world::{EnvelopeId, Happened, Rules, Step, World, is_queued};
+use simulation::world::{EnvelopeId, Rules, Step, StepOutcome, World, is_queued};
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 use words::Words;
@@ -26,19 +26,19 @@ const WORDS_MAX: usize = 25;
 /// # Errors
 ///
 /// If a step cannot happen.
-pub fn of(
+pub fn split_into_beats(
     words: &Words,
     rules: Rules<'_>,
     drive: Drive,
     opening: &World,
     steps: &[Step],
-) -> Computed<Beats> {
+) -> EvalResult<Beats> {
     let mut beats = Beats::new();
-    for Group {
-        told: narrated,
+    for StepGroup {
+        narrated,
         text,
         steps,
-    } in groups(words, rules, opening, steps)?
+    } in group_steps(words, rules, opening, steps)?
     {
         // Whatever happens without a click continues the previous beat.
         let is_consequence = narrated.first().is_none_or(|first| match first.step {
@@ -49,9 +49,9 @@ pub fn of(
 
         if let Some((beat, beat_steps)) = beats.last_mut()
             && is_consequence
-            && fits(&beat.text, &text)
+            && fit_in_one_beat(&beat.text, &text)
         {
-            beat.text = together(&beat.text, &text);
+            beat.text = join_sentences(&beat.text, &text);
             beat_steps.extend(steps);
             continue;
         }
@@ -65,12 +65,12 @@ pub fn of(
     Ok(beats)
 }
 
-fn together(first: &str, second: &str) -> String {
+fn join_sentences(first: &str, second: &str) -> String {
     format!("{first} {second}").trim().to_string()
 }
 
 /// Returns whether two texts together are short enough for one beat.
-fn fits(first: &str, second: &str) -> bool {
+fn fit_in_one_beat(first: &str, second: &str) -> bool {
     first
         .split_whitespace()
         .chain(second.split_whitespace())
@@ -80,55 +80,60 @@ fn fits(first: &str, second: &str) -> bool {
 
 /// Steps that are never split across beats: one event, or the same event at several actors.
 #[derive(Default)]
-struct Group {
+struct StepGroup {
     /// The events that have a sentence.
-    told: Vec<Event>,
+    narrated: Vec<Event>,
     /// Their sentences, joined.
     text: String,
     steps: Vec<Step>,
 }
 
 /// Groups the steps of a run. Events without a sentence belong to the group before them.
-fn groups(
+fn group_steps(
     words: &Words,
     rules: Rules<'_>,
     opening: &World,
     steps: &[Step],
-) -> Computed<Vec<Group>> {
-    let mut queue = Waiting {
-        handled: handled(rules, opening, steps)?,
-        hidden: Vec::new(),
+) -> EvalResult<Vec<StepGroup>> {
+    let mut queue = DeferredDeliveries {
+        handled: find_handled_messages(rules, opening, steps)?,
+        pending: Vec::new(),
     };
 
     let mut world = opening.clone();
-    let mut groups: Vec<Group> = Vec::new();
+    let mut groups: Vec<StepGroup> = Vec::new();
     for step in steps {
         let Some(happened) = world.apply(rules, *step)? else {
             continue;
         };
 
-        let visible_steps = queue.shown(rules, *step, &happened);
+        let visible_steps = queue.steps_to_display(rules, *step, &happened);
         let event = Event {
-            at: 0,
+            time_ms: 0,
             step: *step,
-            happened,
+            outcome: happened,
         };
-        let text = sentence(words, rules, &event).unwrap_or_default();
+        let text = describe_event(words, rules, &event).unwrap_or_default();
 
         let belongs = groups.last().is_some_and(|group| {
             text.is_empty()
-                || group.told.is_empty()
-                || is_alike(rules, &group.told, &event, fits(&group.text, &text))
+                || group.narrated.is_empty()
+                || belongs_to_group(
+                    rules,
+                    &group.narrated,
+                    &event,
+                    fit_in_one_beat(&group.text, &text),
+                )
         });
 
         if !belongs {
-            groups.push(Group::default());
+            groups.push(StepGroup::default());
         }
         let group = groups.last_mut().expect("there is one now");
 
-        group.text = together(&group.text, &text);
+        group.text = join_sentences(&group.text, &text);
         if !text.is_empty() {
-            group.told.push(event);
+            group.narrated.push(event);
         }
         group.steps.extend(visible_steps);
     }
@@ -137,24 +142,30 @@ fn groups(
 
 /// Returns whether `event` does the same as the events in `group`, at another actor of their role.
 /// The text must also fit, except for choices of initial values, which always stay together.
-fn is_alike(rules: Rules<'_>, group: &[Event], event: &Event, text_fits: bool) -> bool {
+fn belongs_to_group(rules: Rules<'_>, group: &[Event], event: &Event, text_fits: bool) -> bool {
     let Some(first) = group.first() else {
         return true;
     };
-    if first.happened.begins(rules).is_some() && event.happened.begins(rules).is_some() {
+    if first.outcome.initialized_register(rules).is_some()
+        && event.outcome.initialized_register(rules).is_some()
+    {
         return true;
     }
 
-    let role = |event: &Event| rules.cluster.role(event.happened.actor);
+    let role = |event: &Event| rules.cluster.role_of(event.outcome.actor);
     let is_same = discriminant(&first.step) == discriminant(&event.step)
         && role(first) == role(event)
-        && first.happened.rule == event.happened.rule;
+        && first.outcome.rule == event.outcome.rule;
     let mut others = group.iter();
-    text_fits && is_same && others.all(|other| other.happened.actor != event.happened.actor)
+    text_fits && is_same && others.all(|other| other.outcome.actor != event.outcome.actor)
 }
 
 /// Returns the queued messages that are handled at some point of the run.
-fn handled(rules: Rules<'_>, opening: &World, steps: &[Step]) -> Computed<BTreeSet<EnvelopeId>> {
+fn find_handled_messages(
+    rules: Rules<'_>,
+    opening: &World,
+    steps: &[Step],
+) -> EvalResult<BTreeSet<EnvelopeId>> {
     let mut world = opening.clone();
     let mut handled = BTreeSet::new();
 
@@ -171,18 +182,23 @@ fn handled(rules: Rules<'_>, opening: &World, steps: &[Step]) -> Computed<BTreeS
 
 /// Postpones the deliveries of messages that wait for a click, so that the page shows each one
 /// arriving just as it is handled.
-struct Waiting {
+struct DeferredDeliveries {
     /// The messages that are handled at some point of the run.
     handled: BTreeSet<EnvelopeId>,
     /// The messages whose delivery is not shown yet, with their receivers, oldest first.
-    hidden: Vec<(ActorId, EnvelopeId)>,
+    pending: Vec<(ActorId, EnvelopeId)>,
 }
 
-impl Waiting {
+impl DeferredDeliveries {
     /// Returns the steps that the page shows in place of `step`. An actor handles its oldest
     /// message first, so deliveries to one actor must stay in order.
-    fn shown(&mut self, rules: Rules<'_>, step: Step, happened: &Happened) -> Vec<Step> {
-        let Happened {
+    fn steps_to_display(
+        &mut self,
+        rules: Rules<'_>,
+        step: Step,
+        happened: &StepOutcome,
+    ) -> Vec<Step> {
+        let StepOutcome {
             actor,
             envelope,
             lost,
@@ -193,18 +209,18 @@ impl Waiting {
             (Step::Deliver(id), Some(envelope))
                 if !lost && is_queued(rules, *actor, &envelope.message) =>
             {
-                self.hidden.push((*actor, id));
-                self.arrive(*actor)
+                self.pending.push((*actor, id));
+                self.flush_unhandled_messages(*actor)
             }
             (Step::Act(_), Some(envelope)) => {
-                let index = self.hidden.iter().position(|(_, id)| *id == envelope.id);
-                let delivery = index.map(|index| Step::Deliver(self.hidden.remove(index).1));
+                let index = self.pending.iter().position(|(_, id)| *id == envelope.id);
+                let delivery = index.map(|index| Step::Deliver(self.pending.remove(index).1));
                 let steps = delivery.into_iter().chain([step]);
-                steps.chain(self.arrive(*actor)).collect()
+                steps.chain(self.flush_unhandled_messages(*actor)).collect()
             }
             // These messages have really arrived. Deliver them now, or the fault would drop them.
-            (Step::Actor(Fault::Isolate | Fault::Split, _), _) => {
-                let arrived = self.hidden.drain(..).map(|(_, id)| Step::Deliver(id));
+            (Step::ActorFault(Fault::Isolate | Fault::Split, _), _) => {
+                let arrived = self.pending.drain(..).map(|(_, id)| Step::Deliver(id));
                 arrived.chain([step]).collect()
             }
             _ => vec![step],
@@ -213,12 +229,12 @@ impl Waiting {
 
     /// Delivers an actor's oldest pending messages as long as they are never handled, since no
     /// later step would show them.
-    fn arrive(&mut self, actor: ActorId) -> Vec<Step> {
+    fn flush_unhandled_messages(&mut self, actor: ActorId) -> Vec<Step> {
         let mut steps = Vec::new();
-        while let Some(index) = self.hidden.iter().position(|(to, _)| *to == actor)
-            && !self.handled.contains(&self.hidden[index].1)
+        while let Some(index) = self.pending.iter().position(|(to, _)| *to == actor)
+            && !self.handled.contains(&self.pending[index].1)
         {
-            steps.push(Step::Deliver(self.hidden.remove(index).1));
+            steps.push(Step::Deliver(self.pending.remove(index).1));
         }
         steps
     }

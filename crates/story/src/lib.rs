@@ -17,27 +17,27 @@ pub mod record;
 pub mod sentences;
 pub mod solve;
 
-use crate::clicks::WrittenClick;
+use crate::clicks::RawClick;
 use protocol::evaluate::Message;
 use protocol::program::{Claim, ClaimId, MessageId};
 use protocol::show;
 use protocol::value::ActorId;
-use simulation::timeline::{Event, StoryTimes, Timeline};
-use simulation::told::Pace;
+use simulation::timeline::{Event, StorySchedule, Timeline};
+use simulation::told::RealTiming;
 use simulation::world::{Rules, Step};
-use table::keyed::Placed;
+use table::keyed::Spanned;
 
 /// A beat as the scene file has it, before its names are resolved.
 #[derive(Clone, Debug)]
-pub struct WrittenBeat {
+pub struct RawBeat {
     /// The sentence, in Markdown.
-    pub say: Placed<String>,
+    pub say: Spanned<String>,
     /// The interventions from outside: the key `do`.
-    pub does: Vec<Placed<String>>,
+    pub does: Vec<Spanned<String>>,
     /// The conditions to wait for.
-    pub until: Vec<Placed<String>>,
+    pub until: Vec<Spanned<String>>,
     /// The highlighted actors.
-    pub look: Vec<Placed<String>>,
+    pub look: Vec<Spanned<String>>,
 }
 
 /// A run that is divided into beats.
@@ -46,7 +46,7 @@ pub struct Story {
     /// The sentences, with what happens during them.
     pub beats: Vec<Beat>,
     /// The timing of its beats and steps.
-    pub times: StoryTimes,
+    pub times: StorySchedule,
     /// The same run, played to its end.
     pub run: Timeline,
     /// The verdict on that run, if there is one: the page stops there, and a reader may let the run
@@ -54,7 +54,7 @@ pub struct Story {
     pub verdict: Option<RunVerdict>,
     /// The verdict if the run shows that an `eventually` claim can fail. Unlike `verdict`, it is
     /// not about a single state.
-    pub endless: Option<RunVerdict>,
+    pub liveness_verdict: Option<RunVerdict>,
 }
 
 /// A beat of a run.
@@ -62,7 +62,7 @@ pub struct Story {
 pub struct Beat {
     /// The author's sentence in Markdown. Without one, the beat uses the protocol's sentences for
     /// its events.
-    pub say: Option<Placed<String>>,
+    pub say: Option<Spanned<String>>,
     /// The sentence as sanitized HTML.
     pub html: String,
     /// The sentence without markup.
@@ -72,7 +72,7 @@ pub struct Beat {
     /// The conditions that have come true at its end.
     pub until: Vec<Until>,
     /// The timing of its last steps, if it runs for a fixed duration.
-    pub pace: Option<Pace>,
+    pub pace: Option<RealTiming>,
 }
 
 /// The beats of a story, each with its steps.
@@ -82,39 +82,40 @@ pub type Beats = Vec<(Beat, Vec<Step>)>;
 #[derive(Clone, Debug)]
 pub enum Intervention {
     /// A click. Its time only counts if the beat has a fixed duration.
-    Click(WrittenClick),
+    Click(RawClick),
     /// Delivers a matching message to each of these actors, from this sender if one is named.
-    Gets(Vec<ActorId>, WrittenMessage, Option<ActorId>),
+    Deliver(Vec<ActorId>, MessagePattern, Option<ActorId>),
 }
 
 /// Selects messages by name and leading arguments: `accept`, or `accept 2, x`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WrittenMessage {
+pub struct MessagePattern {
     /// Its name.
     pub name: MessageId,
     /// The leading arguments as written. If empty, any arguments match.
-    pub carries: String,
+    pub arguments: String,
 }
 
-impl WrittenMessage {
+impl MessagePattern {
     /// Returns whether `message` matches this pattern.
-    pub fn is(&self, rules: Rules<'_>, message: &Message) -> bool {
+    pub fn matches(&self, rules: Rules<'_>, message: &Message) -> bool {
         // Only whole arguments match: `2` selects `2, x`, but not `21`.
         let starts_with_arguments = |values: &str| {
-            let rest = values.strip_prefix(&self.carries);
+            let rest = values.strip_prefix(&self.arguments);
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(", "))
         };
         self.name == message.name
-            && (self.carries.is_empty() || starts_with_arguments(&carried(rules, message)))
+            && (self.arguments.is_empty()
+                || starts_with_arguments(&format_message_arguments(rules, message)))
     }
 }
 
 /// Formats the arguments of a message as authors write them: `2, x`.
-fn carried(rules: Rules<'_>, message: &Message) -> String {
+fn format_message_arguments(rules: Rules<'_>, message: &Message) -> String {
     message
         .carries
         .iter()
-        .map(|value| show::parameter(rules.program, rules.cluster, value))
+        .map(|value| show::format_parameter(rules.program, rules.cluster, value))
         .collect::<Vec<String>>()
         .join(", ")
 }
@@ -123,7 +124,7 @@ fn carried(rules: Rules<'_>, message: &Message) -> String {
 #[derive(Clone, Debug)]
 pub enum Until {
     /// Each of these actors has handled this message, from this sender if one is named.
-    Gets(Vec<ActorId>, WrittenMessage, Option<ActorId>),
+    Gets(Vec<ActorId>, MessagePattern, Option<ActorId>),
     /// Each of these actors has performed the named action, with this parameter unless it is empty.
     Does(Vec<ActorId>, String, String),
     /// The claim's condition has this truth value.
@@ -159,14 +160,18 @@ impl Story {
     }
 
     /// Returns whether the sentences are the author's rather than the protocol's.
-    pub fn is_said(&self) -> bool {
+    pub fn has_authored_sentences(&self) -> bool {
         self.beats.iter().any(|beat| beat.say.is_some())
     }
 
     /// Returns the events of a beat. An event at the very end of a beat belongs to it.
-    pub fn events_of(&self, beat_index: usize) -> &[Event] {
-        let n_events_until = |end: u32| self.run.events.partition_point(|event| event.at <= end);
-        let ends = &self.times.ends;
+    pub fn events_of_beat(&self, beat_index: usize) -> &[Event] {
+        let n_events_until = |end: u32| {
+            self.run
+                .events
+                .partition_point(|event| event.time_ms <= end)
+        };
+        let ends = &self.times.beat_ends_ms;
         let start = beat_index
             .checked_sub(1)
             .map_or(0, |last| n_events_until(ends[last]));
@@ -174,8 +179,12 @@ impl Story {
     }
 
     /// Returns the verdict on the run, if it falls within this beat.
-    pub fn comes_to(&self, beat_index: usize) -> Option<&RunVerdict> {
-        let beat_at = |time_ms: u32| self.times.ends.partition_point(|end| *end < time_ms);
+    pub fn verdict_in_beat(&self, beat_index: usize) -> Option<&RunVerdict> {
+        let beat_at = |time_ms: u32| {
+            self.times
+                .beat_ends_ms
+                .partition_point(|end| *end < time_ms)
+        };
         let verdict = self.verdict.as_ref();
         verdict.filter(|verdict| beat_at(verdict.at) == beat_index)
     }
@@ -183,7 +192,7 @@ impl Story {
 
 /// Estimates the time to read a text, in milliseconds: a moment to find it, and about four words
 /// per second.
-pub fn reading_ms(text: &str) -> u32 {
+pub fn reading_time_ms(text: &str) -> u32 {
     let words = text.split_whitespace().count().min(1_000);
     700 + 260 * words as u32
 }

@@ -1,21 +1,21 @@
 //! Builds the diagnostics for a story or a click that cannot be played.
 
 use crate::{Intervention, Until, clicks};
-use diagnostic::{Diagnostic, Place, counted, grouped};
+use diagnostic::{Diagnostic, Span, format_count, format_thousands};
 use protocol::claim::ClaimKind;
 use protocol::evaluate::RuntimeError;
 use protocol::program::Program;
-use simulation::settle::RESTLESS;
+use simulation::settle::ENDLESS_LOOP_MESSAGE;
 use simulation::world::{Rules, World};
-use table::keyed::Placed;
+use table::keyed::Spanned;
 
 /// A condition that an earlier beat waited for, kept so that a later failure can be traced to it.
 #[derive(Clone)]
-pub(super) struct Waited {
+pub(super) struct PastWait {
     /// The 1-based number of the beat.
-    pub nth: usize,
+    pub beat_number: usize,
     /// The condition as written.
-    pub written: Placed<String>,
+    pub raw: Spanned<String>,
     /// The parsed condition.
     pub until: Until,
     /// The state before the wait.
@@ -28,37 +28,39 @@ const LINE_MAX: usize = 100;
 const CHOICES_MAX: usize = 3;
 
 /// Why a search did not reach a beat's condition.
-pub(super) enum Failure {
+pub(super) enum SearchFailure {
     /// The search ran out of states after visiting this many.
-    Never(usize),
+    Exhausted(usize),
     /// The search hit this limit on the number of states.
-    TooMany(usize),
+    TooManyStates(usize),
     /// A rule failed.
     Error(RuntimeError),
 }
 
-impl From<RuntimeError> for Failure {
-    fn from(error: RuntimeError) -> Failure {
-        Failure::Error(error)
+impl From<RuntimeError> for SearchFailure {
+    fn from(error: RuntimeError) -> SearchFailure {
+        SearchFailure::Error(error)
     }
 }
 
-impl Failure {
+impl SearchFailure {
     /// Builds the error for a beat that waited for `condition`, starting from `world`.
-    pub fn explain(
+    pub fn into_diagnostic(
         self,
         rules: Rules<'_>,
         world: &World,
         beat_number: usize,
-        condition: &Placed<String>,
+        condition: &Spanned<String>,
     ) -> Diagnostic {
         let (program, text) = (rules.program, &condition.value);
-        let claim = program.claim(text).map(|claim| &program.claims[claim]);
+        let claim = program.find_claim(text).map(|claim| &program.claims[claim]);
         let is_liveness_claim = claim.is_some_and(|claim| claim.kind == ClaimKind::Eventually);
 
         let (message, help) = match self {
-            Failure::Error(error) => return fault(program, &error, &condition.place),
-            Failure::Never(_) if is_liveness_claim => (
+            SearchFailure::Error(error) => {
+                return runtime_error_diagnostic(program, &error, &condition.span);
+            }
+            SearchFailure::Exhausted(_) if is_liveness_claim => (
                 format!(
                     "sentence {beat_number} is not true: no run goes on forever without `{text}`"
                 ),
@@ -67,17 +69,17 @@ impl Failure {
                     .to_string(),
             ),
 
-            Failure::Never(states) => {
-                let states = counted(states, "state");
-                let available = could_act(rules, world);
+            SearchFailure::Exhausted(states) => {
+                let states = format_count(states, "state");
+                let available = describe_available_actions(rules, world);
                 (
                     format!("sentence {beat_number} is not true: `{text}` is never reached"),
                     format!("everything that can follow was searched ({states}); {available}"),
                 )
             }
 
-            Failure::TooMany(states) => {
-                let states = grouped(states as u64);
+            SearchFailure::TooManyStates(states) => {
+                let states = format_thousands(states as u64);
                 (
                     format!("`{text}` was not reached in sentence {beat_number}"),
                     format!(
@@ -87,35 +89,36 @@ impl Failure {
             }
         };
 
-        Diagnostic::mistake(condition.place.clone(), message).help(help)
+        Diagnostic::error(condition.span.clone(), message).help(help)
     }
 }
 
 /// Builds the error for an item of `do` that has no effect in `world`.
-pub(super) fn does_nothing(
+pub(super) fn ineffective_intervention_error(
     rules: Rules<'_>,
     world: &World,
     intervention: &Intervention,
     beat_number: usize,
-    raw: &Placed<String>,
+    raw: &Spanned<String>,
 ) -> Diagnostic {
     let reason = match intervention {
-        Intervention::Click(click) => clicks::why_not(rules, world, &click.act),
-        Intervention::Gets(..) => String::new(),
+        Intervention::Click(click) => clicks::explain_failed_guard(rules, world, &click.act),
+        Intervention::Deliver(..) => String::new(),
     };
 
     let message = format!("`{}` does nothing in sentence {beat_number}", raw.value);
-    Diagnostic::mistake(raw.place.clone(), message).help(reason + &could_act(rules, world))
+    Diagnostic::error(raw.span.clone(), message)
+        .help(reason + &describe_available_actions(rules, world))
 }
 
 /// Builds the error for a condition that was still reachable before the `earlier` wait, but not
 /// after it.
-pub(super) fn comes_too_late(
+pub(super) fn overshot_condition_error(
     beat_number: usize,
-    condition: &Placed<String>,
-    earlier: &Waited,
+    condition: &Spanned<String>,
+    earlier: &PastWait,
 ) -> Diagnostic {
-    let (first, waited, what) = (earlier.nth, &earlier.written, &condition.value);
+    let (first, waited, what) = (earlier.beat_number, &earlier.raw, &condition.value);
     let message = format!("sentence {first} goes too far: after it, `{what}` no longer happens");
     let n_actors = match &earlier.until {
         Until::Gets(n_actors, ..) | Until::Does(n_actors, ..) => n_actors.len(),
@@ -134,16 +137,16 @@ pub(super) fn comes_too_late(
     };
 
     let label = format!("sentence {beat_number} waits for this");
-    Diagnostic::mistake(waited.place.clone(), message)
-        .also(condition.place.clone(), label)
+    Diagnostic::error(waited.span.clone(), message)
+        .with_related_span(condition.span.clone(), label)
         .help(help)
 }
 
 /// Builds the error for a condition that reached its `expected` value, but lost it again before the
 /// beat ended.
-pub(super) fn holds_no_longer(
+pub(super) fn reverted_condition_error(
     beat_number: usize,
-    condition: &Placed<String>,
+    condition: &Spanned<String>,
     expected: bool,
 ) -> Diagnostic {
     let (was, again) = if expected {
@@ -159,27 +162,27 @@ pub(super) fn holds_no_longer(
         "what happens after it makes it {again} again: tell that in the next sentence, or choose a \
          condition that still holds then"
     );
-    Diagnostic::mistake(condition.place.clone(), message).help(help)
+    Diagnostic::error(condition.span.clone(), message).help(help)
 }
 
 /// Describes which actors could act in `world`, for a help text.
-fn could_act(rules: Rules<'_>, world: &World) -> String {
+fn describe_available_actions(rules: Rules<'_>, world: &World) -> String {
     let actors = rules.cluster.actors();
     let clicks_by_actor: Vec<Vec<String>> = actors
-        .map(|actor| clicks::written(rules, world, actor))
+        .map(|actor| clicks::format_available_clicks(rules, world, actor))
         .collect();
     if clicks_by_actor.iter().all(Vec::is_empty) {
         "no actor can do anything at this point".to_string()
     } else {
         format!(
             "at this point, these actors can act:{}",
-            listed(&clicks_by_actor)
+            format_click_list(&clicks_by_actor)
         )
     }
 }
 
 /// Formats the available clicks: on one line if they fit, or else with a line per actor.
-pub(super) fn listed(clicks_by_actor: &[Vec<String>]) -> String {
+pub(super) fn format_click_list(clicks_by_actor: &[Vec<String>]) -> String {
     let in_one_line = clicks_by_actor.concat().join(", ");
     if in_one_line.chars().count() <= LINE_MAX {
         return format!(" {in_one_line}");
@@ -200,15 +203,19 @@ pub(super) fn listed(clicks_by_actor: &[Vec<String>]) -> String {
 
 /// Converts a runtime error into a diagnostic at the failing rule. An error without a source range
 /// concerns the whole run, and is reported at `run_span`.
-pub fn fault(program: &Program, error: &RuntimeError, run_span: &Place) -> Diagnostic {
+pub fn runtime_error_diagnostic(
+    program: &Program,
+    error: &RuntimeError,
+    run_span: &Span,
+) -> Diagnostic {
     let concerns_whole_run = error.range.is_empty();
     let span = if concerns_whole_run {
         run_span.clone()
     } else {
-        program.source.place(error.range.clone())
+        program.source.span(error.range.clone())
     };
 
-    let help = if error.message.ends_with(RESTLESS) {
+    let help = if error.message.ends_with(ENDLESS_LOOP_MESSAGE) {
         "let time pass before it acts again, `action NAME after 800`, or add a guard that \
              stops it: `when …`"
     } else if concerns_whole_run {
@@ -217,5 +224,5 @@ pub fn fault(program: &Program, error: &RuntimeError, run_span: &Place) -> Diagn
         "add a guard so that it only happens when it can: `when …`, `if …`"
     };
 
-    Diagnostic::mistake(span, error.message.clone()).help(help)
+    Diagnostic::error(span, error.message.clone()).help(help)
 }

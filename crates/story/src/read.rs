@@ -1,25 +1,25 @@
 //! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
-use crate::clicks::{self, WrittenAct};
-use crate::{Intervention, Until, WrittenBeat, WrittenMessage};
+use crate::clicks::{self, RawAct};
+use crate::{Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::Reader;
-use diagnostic::{Place, suggest};
+use diagnostic::{Span, suggest};
 use protocol::claim::ClaimKind;
 use protocol::program::{Claim, Expr, MessageId};
 use protocol::value::{ActorId, Value};
-use protocol::{conditions, show, visit};
+use protocol::{compile_conditions, show, visit};
 use simulation::fault::Fault;
-use simulation::timeline::{Act, RUN_MS_MAX};
+use simulation::timeline::{ClickAction, RUN_MS_MAX};
 use simulation::world::Rules;
 use std::collections::BTreeSet;
-use table::keyed::Placed;
+use table::keyed::Spanned;
 
 /// The maximum number of sentences in a story.
 const BEATS_MAX: usize = 40;
 
 /// A beat whose names are resolved.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Meaning {
+pub(super) struct ParsedBeat {
     /// The interventions from outside.
     pub does: Vec<Intervention>,
     /// The conditions to wait for, in order.
@@ -32,25 +32,25 @@ pub(super) struct Meaning {
 ///
 /// A beat with an error in `do` or `look` is `None`, so that the beats before it can still be
 /// played and checked. Any other error makes the whole result `None`.
-pub(super) fn read(
-    story: &[WrittenBeat],
+pub(super) fn parse_story(
+    story: &[RawBeat],
     rules: Rules<'_>,
     reader: &Reader,
-) -> Option<Vec<Option<Meaning>>> {
+) -> Option<Vec<Option<ParsedBeat>>> {
     if let Some(extra) = story.get(BEATS_MAX) {
         let message = format!("this story has more than {BEATS_MAX} sentences");
         let help = "tell it on two slides";
-        return reader.mistake(&extra.say.place, message, help).none();
+        return reader.error(&extra.say.span, message, help).into_none();
     }
 
     // Parse everything before giving up, so that all errors are reported in one build.
-    let until = conditions_of(story, rules, reader);
+    let until = parse_all_conditions(story, rules, reader);
     let does: Vec<Option<Vec<Intervention>>> = story
         .iter()
         .map(|beat| {
             beat.does
                 .iter()
-                .map(|raw| deed(raw, rules, reader))
+                .map(|raw| parse_intervention(raw, rules, reader))
                 .collect()
         })
         .collect();
@@ -60,7 +60,7 @@ pub(super) fn read(
         .map(|beat| {
             beat.look
                 .iter()
-                .map(|name| clicks::actor(&name.value, name, rules, reader))
+                .map(|name| clicks::resolve_actor(&name.value, name, rules, reader))
                 .collect()
         })
         .collect();
@@ -68,21 +68,21 @@ pub(super) fn read(
     let mut has_sentences = true;
     for beat in story.iter().filter(|beat| beat.say.value.trim().is_empty()) {
         let help = "say in one sentence what happens, or remove the beat";
-        reader.mistake(&beat.say.place, "this sentence is empty", help);
+        reader.error(&beat.say.span, "this sentence is empty", help);
         has_sentences = false;
     }
 
     let until = until.filter(|_| has_sentences)?;
-    report_early_ends(story, &until, reader)?;
-    report_times(story, &until, &does, reader)?;
+    check_endless_beat_is_last(story, &until, reader)?;
+    check_durations_and_click_times(story, &until, &does, reader)?;
 
     let mut parsed_beats = Vec::new();
     for ((until, does), look) in until.into_iter().zip(does).zip(looks) {
         let parsed = does.zip(look).map(|(does, mut look)| {
             if look.is_empty() {
-                look = stands_out(rules, &until, &does);
+                look = default_highlighted_actors(rules, &until, &does);
             }
-            Meaning { does, until, look }
+            ParsedBeat { does, until, look }
         });
         parsed_beats.push(parsed);
     }
@@ -92,7 +92,11 @@ pub(super) fn read(
 
 /// Reports an `eventually` claim in any beat but the last. Nothing can follow a run that repeats
 /// forever.
-fn report_early_ends(story: &[WrittenBeat], until: &[Vec<Until>], reader: &Reader) -> Option<()> {
+fn check_endless_beat_is_last(
+    story: &[RawBeat],
+    until: &[Vec<Until>],
+    reader: &Reader,
+) -> Option<()> {
     let mut is_valid = true;
     for (beat, until) in story.iter().zip(until).rev().skip(1) {
         let mut conditions = until.iter().zip(&beat.until);
@@ -101,7 +105,7 @@ fn report_early_ends(story: &[WrittenBeat], until: &[Vec<Until>], reader: &Reade
 
         let message = format!("`{}` can only end a story", raw.value);
         let help = "move it to the last sentence: what repeats forever has nothing after it";
-        reader.mistake(&raw.place, message, help);
+        reader.error(&raw.span, message, help);
         is_valid = false;
     }
     is_valid.then_some(())
@@ -109,8 +113,8 @@ fn report_early_ends(story: &[WrittenBeat], until: &[Vec<Until>], reader: &Reade
 
 /// Reports a duration that is not the last condition of its beat. Warns about click times in beats
 /// without a duration, where they have no effect.
-fn report_times(
-    story: &[WrittenBeat],
+fn check_durations_and_click_times(
+    story: &[RawBeat],
     until: &[Vec<Until>],
     does: &[Option<Vec<Intervention>>],
     reader: &Reader,
@@ -123,7 +127,7 @@ fn report_times(
         if let Some(time) = time.filter(|time| time + 1 < until.len()) {
             let raw = &beat.until[time];
             let message = format!("`{}` is not the last thing that this waits for", raw.value);
-            reader.mistake(&raw.place, message, "write it at the end of the list");
+            reader.error(&raw.span, message, "write it at the end of the list");
             is_valid = false;
         }
 
@@ -131,7 +135,7 @@ fn report_times(
         for (intervention, raw) in clicks.filter(|_| time.is_none()) {
             if matches!(intervention, Intervention::Click(click) if click.at.is_some()) {
                 let help = "remove `@ …`: the build works out when things happen";
-                reader.warning(&raw.place, "a story needs no times", help);
+                reader.warning(&raw.span, "a story needs no times", help);
             }
         }
     }
@@ -139,27 +143,31 @@ fn report_times(
 }
 
 /// Parses an item of `do`: either `ACTOR gets MESSAGE` or a click.
-fn deed(raw: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Intervention> {
+fn parse_intervention(
+    raw: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Intervention> {
     if let Some((who, message)) = raw.value.split_once(" gets ") {
-        let who = each(who.trim(), raw, rules, reader);
-        let (message, from) = message_from(message, raw, rules, reader)?;
-        return Some(Intervention::Gets(who?, message, from));
+        let who = resolve_actor_or_role(who.trim(), raw, rules, reader);
+        let (message, from) = parse_message_and_sender(message, raw, rules, reader)?;
+        return Some(Intervention::Deliver(who?, message, from));
     }
 
-    clicks::read(raw, rules, reader).map(Intervention::Click)
+    clicks::parse_click(raw, rules, reader).map(Intervention::Click)
 }
 
 /// Parses a message and its optional sender: `vote`, `vote 3`, or `vote from acceptor 2`. Errors
 /// point at `context`, the string that contains `text`.
-fn message_from(
+fn parse_message_and_sender(
     text: &str,
-    context: &Placed<String>,
+    context: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
-) -> Option<(WrittenMessage, Option<ActorId>)> {
+) -> Option<(MessagePattern, Option<ActorId>)> {
     let (message, from) = match text.split_once(" from ") {
         Some((name, from)) => {
-            let from = clicks::actor(from.trim(), context, rules, reader)?;
+            let from = clicks::resolve_actor(from.trim(), context, rules, reader)?;
             (name.trim(), Some(from))
         }
         None => (text.trim(), None),
@@ -179,36 +187,36 @@ fn message_from(
             let list = context.value.replace(" and ", "\", \"");
             format!("if you mean several things, write a list: `[\"{list}\"]`").into()
         } else {
-            suggest::remedy(name, message_names.iter().map(String::as_str))
+            suggest::unknown_name_help(name, message_names.iter().map(String::as_str))
         };
-        return reader.mistake(&context.place, message, help).none();
+        return reader.error(&context.span, message, help).into_none();
     };
 
-    let message = WrittenMessage {
+    let message = MessagePattern {
         name: MessageId(u8::try_from(message).ok()?),
-        carries: show::minus(values.trim()),
+        arguments: show::with_minus_sign(values.trim()),
     };
     Some((message, from))
 }
 
 /// Parses the `until` lists of all beats. Expressions are compiled in one batch, because each
 /// compilation needs the whole protocol.
-fn conditions_of(
-    story: &[WrittenBeat],
+fn parse_all_conditions(
+    story: &[RawBeat],
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Vec<Vec<Until>>> {
-    let mut expressions: Vec<(&str, Place)> = Vec::new();
+    let mut expressions: Vec<(&str, Span)> = Vec::new();
     let mut is_valid = true;
     let mut per_beat: Vec<Vec<Option<Until>>> = Vec::new();
 
     for beat in story {
         let mut slots = Vec::new();
         for until in &beat.until {
-            match condition(until, rules, reader) {
+            match parse_until_condition(until, rules, reader) {
                 Some(Some(known)) => slots.push(Some(known)),
                 Some(None) => {
-                    expressions.push((&until.value, until.place.clone()));
+                    expressions.push((&until.value, until.span.clone()));
                     slots.push(None);
                 }
                 None => is_valid = false,
@@ -218,7 +226,7 @@ fn conditions_of(
         per_beat.push(slots);
     }
 
-    let mut conditions = conditions(rules.program, &expressions)
+    let mut conditions = compile_conditions(rules.program, &expressions)
         .map_err(|errors| reader.report_all(errors))
         .ok()?
         .into_iter();
@@ -238,52 +246,56 @@ fn conditions_of(
 
 /// Parses an item of `until`. Returns `Some(None)` for an expression in the protocol language,
 /// which the caller compiles, and `None` after an error.
-fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Option<Until>> {
+fn parse_until_condition(
+    until: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Option<Until>> {
     let text = until.value.trim();
     if text == "rest" {
-        if rules.program.claim(text).is_some() {
+        if rules.program.find_claim(text).is_some() {
             let help = "rename the claim, and wait for its new name";
             let message = "this waits until no message is under way, not for the claim `rest`";
-            reader.warning(&until.place, message, help);
+            reader.warning(&until.span, message, help);
         }
         return Some(Some(Until::Rest));
     }
 
-    if let Some(ms) = clicks::duration(text).filter(|ms| *ms <= RUN_MS_MAX) {
+    if let Some(ms) = clicks::parse_duration_ms(text).filter(|ms| *ms <= RUN_MS_MAX) {
         return Some(Some(Until::Time(ms)));
     }
 
     if let Some((who, message)) = text.split_once(" gets ") {
-        let who = each(who.trim(), until, rules, reader);
-        let (message, from) = message_from(message, until, rules, reader)?;
+        let who = resolve_actor_or_role(who.trim(), until, rules, reader);
+        let (message, from) = parse_message_and_sender(message, until, rules, reader)?;
         let who = who?;
 
         if let Some(first) = who.first()
-            && let Some((message, help)) = goes_elsewhere(*first, message.name, rules)
+            && let Some((message, help)) = wrong_receiver_error(*first, message.name, rules)
         {
-            return reader.mistake(&until.place, message, help).none();
+            return reader.error(&until.span, message, help).into_none();
         }
         return Some(Some(Until::Gets(who, message, from)));
     }
 
     if let Some((who, action)) = text.split_once(':')
-        && is_somebody(who, rules)
+        && starts_with_role_name(who, rules)
     {
-        let who = each(who.trim(), until, rules, reader)?;
+        let who = resolve_actor_or_role(who.trim(), until, rules, reader)?;
         let mut parameter = String::new();
         for actor in &who {
-            (_, parameter) = clicks::action(*actor, action, until, rules, reader)?;
+            (_, parameter) = clicks::parse_action(*actor, action, until, rules, reader)?;
         }
 
         let name = action.trim().split(' ').next().unwrap_or_default();
         return Some(Some(Until::Does(
             who,
             name.to_string(),
-            show::minus(&parameter),
+            show::with_minus_sign(&parameter),
         )));
     }
 
-    let Some(id) = rules.program.claim(text) else {
+    let Some(id) = rules.program.find_claim(text) else {
         return Some(None);
     };
 
@@ -301,13 +313,13 @@ fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Optio
 }
 
 /// Returns an error message and a help text if only other roles have a rule for `message`.
-fn goes_elsewhere(
+fn wrong_receiver_error(
     receiver: ActorId,
     message: MessageId,
     rules: Rules<'_>,
 ) -> Option<(String, String)> {
     let roles = &rules.program.roles;
-    let role = &roles[rules.cluster.role(receiver)];
+    let role = &roles[rules.cluster.role_of(receiver)];
     if role.rules_for(message).next().is_some() {
         return None;
     }
@@ -323,55 +335,61 @@ fn goes_elsewhere(
 
 /// Returns whether `text` starts with the name of a role. This tells `node 1: help` from an
 /// expression with a colon, such as `all a in acceptors: …`.
-fn is_somebody(text: &str, rules: Rules<'_>) -> bool {
+fn starts_with_role_name(text: &str, rules: Rules<'_>) -> bool {
     let role = text.trim().split(' ').next().unwrap_or_default();
-    rules.program.role(role).is_some()
+    rules.program.find_role(role).is_some()
 }
 
 /// Resolves the name of an actor to that actor, and the name of a role to all its actors.
-fn each(
+fn resolve_actor_or_role(
     who: &str,
-    context: &Placed<String>,
+    context: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Vec<ActorId>> {
-    if let Some(role) = rules.program.role(who) {
-        return Some(rules.cluster.of(role).collect());
+    if let Some(role) = rules.program.find_role(who) {
+        return Some(rules.cluster.actors_of_role(role).collect());
     }
 
-    let known = rules.names().find(|(_, name)| name == who);
+    let known = rules.actor_names().find(|(_, name)| name == who);
     if let Some((actor, _)) = known {
         return Some(vec![actor]);
     }
 
-    let mut error = clicks::nobody(who, context, rules);
+    let mut error = clicks::unknown_actor_error(who, context, rules);
     // Roles are valid here too, so the quick fix offers them.
     if let Some(suggestion) = error.help.as_mut().and_then(|help| help.instead.as_mut()) {
         let roles = rules.program.roles.iter().map(|role| role.name.clone());
         suggestion.known.extend(roles);
     }
-    reader.report(error).none()
+    reader.report(error).into_none()
 }
 
 /// Returns the actors to highlight in a beat without `look`: those that its conditions single out,
 /// or else those that act, receive, crash or restart in its `do`.
-fn stands_out(rules: Rules<'_>, until: &[Until], does: &[Intervention]) -> Vec<ActorId> {
+fn default_highlighted_actors(
+    rules: Rules<'_>,
+    until: &[Until],
+    does: &[Intervention],
+) -> Vec<ActorId> {
     let mut actors = BTreeSet::new();
     for until in until {
         match until {
             Until::Gets(who, ..) | Until::Does(who, ..) if who.len() == 1 => actors.extend(who),
-            Until::Holds(claim, _) => actors.extend(named_in(rules, claim)),
+            Until::Holds(claim, _) => actors.extend(actors_named_in_claim(rules, claim)),
             _ => {}
         }
     }
 
     if actors.is_empty() {
         actors.extend(does.iter().filter_map(|intervention| match intervention {
-            Intervention::Gets(who, ..) => (who.len() == 1).then(|| who[0]),
+            Intervention::Deliver(who, ..) => (who.len() == 1).then(|| who[0]),
             Intervention::Click(click) => match &click.act {
-                WrittenAct::Do(who, ..)
-                | WrittenAct::Act(
-                    Act::Act(who) | Act::Actor(Fault::Kill, who) | Act::Actor(Fault::Restart, who),
+                RawAct::Do(who, ..)
+                | RawAct::Act(
+                    ClickAction::Act(who)
+                    | ClickAction::ActorFault(Fault::Kill, who)
+                    | ClickAction::ActorFault(Fault::Restart, who),
                 ) => Some(*who),
                 _ => None,
             },
@@ -381,13 +399,13 @@ fn stands_out(rules: Rules<'_>, until: &[Until], does: &[Intervention]) -> Vec<A
 }
 
 /// Returns the actors that a claim names by number, as in `proposer(1).request = 1`.
-fn named_in(rules: Rules<'_>, claim: &Claim) -> Vec<ActorId> {
+fn actors_named_in_claim(rules: Rules<'_>, claim: &Claim) -> Vec<ActorId> {
     let mut actors = Vec::new();
-    visit::expressions(&claim.condition.body, &mut |expr| {
+    visit::walk_expressions(&claim.condition.body, &mut |expr| {
         if let Expr::Actor(role, number) = expr
             && let Expr::Value(Value::Number(number)) = **number
         {
-            actors.extend(rules.cluster.actor(*role, number));
+            actors.extend(rules.cluster.find_actor(*role, number));
         }
     });
     actors

@@ -8,27 +8,27 @@
 //! Two runs are the same if each actor does the same things in the same order. They may differ only
 //! in the order of independent events.
 
-use crate::clicks::duration;
-use crate::read::{self, Meaning};
+use crate::clicks::parse_duration_ms;
+use crate::read::{self, ParsedBeat};
 use crate::solve::Solver;
-use crate::{WrittenBeat, carried};
+use crate::{RawBeat, format_message_arguments};
 use diagnostic::Source;
 use diagnostic::reader::Reader;
 use protocol::claim::ClaimKind;
 use protocol::evaluate::Message;
 use protocol::program::{Claim, Trigger};
 use protocol::show;
-use protocol::value::{ActorId, Value, members};
-use simulation::claims::holds_in;
+use protocol::value::{ActorId, Value, actors_in_set};
+use simulation::claims::condition_holds_in_world;
 use simulation::fault::Fault;
 use simulation::settle::{Drive, is_immediate};
-use simulation::timeline::{Event, Stage};
+use simulation::timeline::{Event, RunConfig};
 use simulation::told::will_arrive;
-use simulation::world::{Happened, Rules, Step, World, is_queued};
+use simulation::world::{Rules, Step, StepOutcome, World, is_queued};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display, Formatter};
 use std::slice::from_ref;
-use table::keyed::Placed;
+use table::keyed::Spanned;
 
 /// The budget of solver steps for a story. Once it is used up, we settle for a longer script.
 const STEPS_MAX: usize = 20_000;
@@ -38,11 +38,11 @@ const CONDITIONS_MAX: usize = 4;
 /// the run wins.
 const UNITS_MS: [u32; 4] = [1_000, 500, 100, 1];
 /// The number of words that `rest` counts as when conditions are ranked.
-const REST_LENGTH: usize = 5;
+const REST_WORD_COUNT: usize = 5;
 
 /// The `do` and `until` of a beat, as an author would write them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Wording {
+pub struct BeatScript {
     /// The interventions from outside: `do`.
     pub does: Vec<String>,
     /// The conditions to wait for: `until`.
@@ -51,27 +51,32 @@ pub struct Wording {
 
 /// The part of a recorded run that belongs to one sentence.
 #[derive(Clone, Debug)]
-pub struct Part {
+pub struct RecordedBeat {
     /// Its events.
     pub events: Vec<Event>,
     /// When it ends, in milliseconds.
     pub end: u32,
     /// The script that the author already has for this beat, if any.
-    pub earlier: Option<Wording>,
+    pub existing: Option<BeatScript>,
 }
 
 /// The error for a beat that no script reproduces.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unwritten {
+pub struct RecordError {
     /// The 0-based index of the beat.
-    pub nth: usize,
+    pub beat_index: usize,
     /// The reason.
-    pub why: String,
+    pub reason: String,
 }
 
-impl Display for Unwritten {
+impl Display for RecordError {
     fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
-        write!(formatter, "sentence {}: {}", self.nth + 1, self.why)
+        write!(
+            formatter,
+            "sentence {}: {}",
+            self.beat_index + 1,
+            self.reason
+        )
     }
 }
 
@@ -81,59 +86,60 @@ impl Display for Unwritten {
 /// # Errors
 ///
 /// If no script makes the build find this run.
-pub fn record(
-    config: Stage<'_>,
+pub fn write_beat_scripts(
+    config: RunConfig<'_>,
     run_continues: bool,
-    beats: &[Part],
-) -> Result<Vec<Wording>, Unwritten> {
-    let worlds = worlds(config, beats);
-    let mut writers: Vec<Writer<'_, '_>> = Vec::new();
-    let mut scripts: Vec<Wording> = Vec::new();
+    beats: &[RecordedBeat],
+) -> Result<Vec<BeatScript>, RecordError> {
+    let worlds = states_between_beats(config, beats);
+    let mut writers: Vec<ScriptWriter<'_, '_>> = Vec::new();
+    let mut scripts: Vec<BeatScript> = Vec::new();
     let mut solver = Solver::new(config);
     solver.is_draft = true;
 
     for (index, beat) in beats.iter().enumerate() {
         // Share the remaining budget evenly among the remaining beats.
-        let steps_left = STEPS_MAX.saturating_sub(solver.played);
-        let mut writer = Writer {
-            stage: config,
-            played_max: solver.played + steps_left / (beats.len() - index),
+        let steps_left = STEPS_MAX.saturating_sub(solver.n_steps_played);
+        let mut writer = ScriptWriter {
+            config,
+            steps_played_max: solver.n_steps_played + steps_left / (beats.len() - index),
             before: solver,
-            wanted: order(config.rules, &beat.events),
-            meanings: BTreeMap::new(),
+            expected: group_events_by_actor(config.rules, &beat.events),
+            parse_cache: BTreeMap::new(),
             states: [&worlds[index], &worlds[index + 1]],
             is_last: index + 1 == beats.len() && !run_continues,
         };
-        let draft = writer.write(beat);
-        let played = writer.before.played;
+        let draft = writer.find_script(beat);
+        let played = writer.before.n_steps_played;
         writers.push(writer);
 
         // Nobody wants to read a long list of conditions.
-        let is_short = |draft: &Draft<'_>| draft.conditions(beat, config.rules) <= CONDITIONS_MAX;
+        let is_short =
+            |draft: &Draft<'_>| draft.count_non_manual_items(beat, config.rules) <= CONDITIONS_MAX;
         let timed = if draft.as_ref().is_ok_and(is_short) {
             None
         } else {
-            keep(&mut writers, beats)
+            find_timed_scripts(&mut writers, beats)
         };
         solver = if let Some((timed, after)) = timed {
             scripts.truncate(index + 1 - timed.len());
             scripts.extend(timed);
             after
         } else {
-            let draft = draft.map_err(|reason| Unwritten {
-                nth: index,
-                why: reason,
+            let draft = draft.map_err(|reason| RecordError {
+                beat_index: index,
+                reason,
             })?;
-            scripts.push(draft.wording);
+            scripts.push(draft.script);
             draft.after
         };
-        solver.played = played;
+        solver.n_steps_played = played;
     }
     Ok(scripts)
 }
 
 /// Returns the recorded states before the first beat and after each beat.
-fn worlds(config: Stage<'_>, beats: &[Part]) -> Vec<World> {
+fn states_between_beats(config: RunConfig<'_>, beats: &[RecordedBeat]) -> Vec<World> {
     let mut worlds = vec![config.opening.clone()];
     for beat in beats {
         let mut world = worlds[worlds.len() - 1].clone();
@@ -148,9 +154,12 @@ fn worlds(config: Stage<'_>, beats: &[Part]) -> Vec<World> {
 
 /// Scripts the last beat with its recorded times, along with as few beats before it as necessary.
 /// Returns their scripts, and the solver after them.
-fn keep<'a>(writers: &mut [Writer<'a, '_>], beats: &[Part]) -> Option<(Vec<Wording>, Solver<'a>)> {
+fn find_timed_scripts<'a>(
+    writers: &mut [ScriptWriter<'a, '_>],
+    beats: &[RecordedBeat],
+) -> Option<(Vec<BeatScript>, Solver<'a>)> {
     // Time only drives a run if actors act by themselves.
-    if writers[0].stage.drive != Drive::Auto {
+    if writers[0].config.drive != Drive::Auto {
         return None;
     }
 
@@ -160,7 +169,7 @@ fn keep<'a>(writers: &mut [Writer<'a, '_>], beats: &[Part]) -> Option<(Vec<Wordi
             // An attempt overwrites the writers' solvers, so save them for the next one.
             let before: Vec<Solver<'_>> =
                 writers.iter().map(|other| other.before.clone()).collect();
-            let scripts = in_time(&mut writers[first..], &beats[..=last], unit);
+            let scripts = try_timed_scripts(&mut writers[first..], &beats[..=last], unit);
             if scripts.is_some() {
                 return scripts;
             }
@@ -174,11 +183,11 @@ fn keep<'a>(writers: &mut [Writer<'a, '_>], beats: &[Part]) -> Option<(Vec<Wordi
 
 /// Scripts the last `writers.len()` beats with their times rounded to `unit_ms`. Returns `None` if
 /// that changes the run.
-fn in_time<'a>(
-    writers: &mut [Writer<'a, '_>],
-    beats: &[Part],
+fn try_timed_scripts<'a>(
+    writers: &mut [ScriptWriter<'a, '_>],
+    beats: &[RecordedBeat],
     unit_ms: u32,
-) -> Option<(Vec<Wording>, Solver<'a>)> {
+) -> Option<(Vec<BeatScript>, Solver<'a>)> {
     let (earlier, beats) = beats.split_at(beats.len() - writers.len());
     let origin_ms = earlier.last().map_or(0, |beat| beat.end);
     let rounded = |time: u32| (time.saturating_sub(origin_ms) + unit_ms / 2) / unit_ms * unit_ms;
@@ -192,19 +201,20 @@ fn in_time<'a>(
             .events
             .iter()
             .filter_map(|event| {
-                let phrase = phrase(writer.stage.rules, event).filter(|phrase| phrase.is_asked)?;
+                let phrase = phrase_for_event(writer.config.rules, event)
+                    .filter(|phrase| phrase.is_manual)?;
                 let text = phrase.shorter.first().unwrap_or(&phrase.text);
-                Some(match rounded(event.at).min(end) - start {
+                Some(match rounded(event.time_ms).min(end) - start {
                     0 => text.clone(),
-                    after => format!("{text} @ {}", seconds(after)),
+                    after => format!("{text} @ {}", format_seconds(after)),
                 })
             })
             .collect();
 
         writer.before = solver;
-        writer.played_max = usize::MAX;
-        let draft = writer.draft(&clicks, &[seconds(end - start)])?;
-        scripts.push(draft.wording);
+        writer.steps_played_max = usize::MAX;
+        let draft = writer.try_script(&clicks, &[format_seconds(end - start)])?;
+        scripts.push(draft.script);
         solver = draft.after;
         start = end;
     }
@@ -212,138 +222,157 @@ fn in_time<'a>(
 }
 
 /// Formats a time as authors write it: `5 s`, `1.2 s`.
-fn seconds(ms: u32) -> String {
+fn format_seconds(ms: u32) -> String {
     let number = format!("{}.{:03}", ms / 1000, ms % 1000);
     format!("{} s", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// The ways in which an author can write an event.
-pub struct Phrase {
+pub struct EventPhrase {
     /// The usual form, `node 3 gets tell from node 1`. It is valid in `do`, and also in `until` if
     /// the event can happen by itself.
     pub text: String,
     /// The form with the message's arguments: `node 3 gets tell 2 from node 1`.
     pub exact: String,
     /// Whether the event never happens by itself, like a click or a fault.
-    pub is_asked: bool,
+    pub is_manual: bool,
     /// Shorter forms, which may be ambiguous: `node 3 gets tell`.
     pub shorter: Vec<String>,
     /// Forms that cover all actors of the role: `node gets tell`. Empty if the role has only one.
-    pub all: Vec<String>,
+    pub role_wide: Vec<String>,
 }
 
-impl Phrase {
+impl EventPhrase {
     /// Creates the phrase for an event that never happens by itself.
-    fn asked(text: String) -> Phrase {
-        Phrase {
+    fn new_manual(text: String) -> EventPhrase {
+        EventPhrase {
             exact: text.clone(),
             text,
-            is_asked: true,
+            is_manual: true,
             shorter: Vec::new(),
-            all: Vec::new(),
+            role_wide: Vec::new(),
         }
     }
 }
 
 /// Returns the ways to write an event, or `None` if stories do not mention it because it is a side
 /// effect of another.
-pub fn phrase(rules: Rules<'_>, event: &Event) -> Option<Phrase> {
-    let Event { step, happened, .. } = event;
-    let name = |actor| show::written(rules.program, rules.cluster, actor);
+pub fn phrase_for_event(rules: Rules<'_>, event: &Event) -> Option<EventPhrase> {
+    let Event {
+        step,
+        outcome: happened,
+        ..
+    } = event;
+    let name = |actor| show::actor_source_name(rules.program, rules.cluster, actor);
     let (who, role) = (name(happened.actor), rules.role(happened.actor));
 
     let mut phrase = match (step, &happened.envelope) {
-        (Step::Actor(fault, _), _) => Phrase {
-            all: vec![fault.row().name.to_string()],
-            ..Phrase::asked(format!("{} {who}", fault.row().name))
+        (Step::ActorFault(fault, _), _) => EventPhrase {
+            role_wide: vec![fault.info().name.to_string()],
+            ..EventPhrase::new_manual(format!("{} {who}", fault.info().name))
         },
-        (Step::Message(fault, _), Some(envelope)) => {
+        (Step::MessageFault(fault, _), Some(envelope)) => {
             let from = name(envelope.from);
-            Phrase::asked(format!("{} {from} > {who}", fault.row().name))
+            EventPhrase::new_manual(format!("{} {from} > {who}", fault.info().name))
         }
-        _ if is_no_event(rules, *step, happened) => return None,
+        _ if is_lost_or_queued_delivery(rules, *step, happened) => return None,
 
         (_, Some(envelope)) => {
             let message = &rules.program.messages[envelope.message.name];
             let from = name(envelope.from);
-            let values = carried(rules, &envelope.message);
-            Phrase {
+            let values = format_message_arguments(rules, &envelope.message);
+            EventPhrase {
                 text: format!("{who} gets {message} from {from}"),
                 exact: format!("{who} gets {message} {values} from {from}"),
-                is_asked: false,
+                is_manual: false,
                 shorter: vec![format!("{who} gets {message}")],
-                all: vec![
+                role_wide: vec![
                     format!("{} gets {message}", role.name),
                     format!("{} gets {message} from {from}", role.name),
                 ],
             }
         }
-        (_, None) => action(rules, happened)?,
+        (_, None) => phrase_for_action(rules, happened)?,
     };
 
-    if rules.cluster.of(rules.cluster.role(happened.actor)).count() == 1 {
-        phrase.all.clear();
+    if rules
+        .cluster
+        .actors_of_role(rules.cluster.role_of(happened.actor))
+        .count()
+        == 1
+    {
+        phrase.role_wide.clear();
     }
     Some(phrase)
 }
 
-fn action(rules: Rules<'_>, happened: &Happened) -> Option<Phrase> {
+fn phrase_for_action(rules: Rules<'_>, happened: &StepOutcome) -> Option<EventPhrase> {
     let role = rules.role(happened.actor);
     let rule = &role.rules[happened.rule?];
-    let name = rule.action()?;
-    let who = show::written(rules.program, rules.cluster, happened.actor);
+    let name = rule.action_name()?;
+    let who = show::actor_source_name(rules.program, rules.cluster, happened.actor);
     let short = format!("{who}: {name}");
-    let text = match &happened.chosen {
+    let text = match &happened.argument {
         Some(value) => {
-            let chosen = show::parameter(rules.program, rules.cluster, value);
+            let chosen = show::format_parameter(rules.program, rules.cluster, value);
             format!("{short} {chosen}")
         }
         None => short.clone(),
     };
 
-    if !rule.is_by_hand() && rule.begins().is_none() {
-        return Some(Phrase {
+    if !rule.is_click_action() && rule.initialized_register().is_none() {
+        return Some(EventPhrase {
             exact: text.clone(),
             text,
-            is_asked: false,
+            is_manual: false,
             shorter: vec![short],
-            all: vec![format!("{}: {name}", role.name)],
+            role_wide: vec![format!("{}: {name}", role.name)],
         });
     }
 
     // The actor's name is enough if it has only one manual action, without a parameter.
-    let is_clear = role.rules.iter().filter(|rule| rule.is_by_hand()).count() == 1
-        && happened.chosen.is_none();
-    Some(Phrase {
+    let is_clear = role
+        .rules
+        .iter()
+        .filter(|rule| rule.is_click_action())
+        .count()
+        == 1
+        && happened.argument.is_none();
+    Some(EventPhrase {
         shorter: if is_clear { vec![who] } else { Vec::new() },
-        ..Phrase::asked(text)
+        ..EventPhrase::new_manual(text)
     })
 }
 
 /// An event at one actor: its fault, its sender and message, its rule, and the rule's parameter.
-type Did = (
+type ActorEvent = (
     Option<Fault>,
     Option<(ActorId, Message)>,
     Option<usize>,
     Option<Value>,
 );
 /// The events of each actor, in order. Two runs are the same if these are equal.
-type Order = BTreeMap<ActorId, Vec<Did>>;
+type ActorHistories = BTreeMap<ActorId, Vec<ActorEvent>>;
 
-fn order(rules: Rules<'_>, events: &[Event]) -> Order {
-    let mut histories = Order::new();
-    for Event { step, happened, .. } in events {
-        if is_no_event(rules, *step, happened) {
+fn group_events_by_actor(rules: Rules<'_>, events: &[Event]) -> ActorHistories {
+    let mut histories = ActorHistories::new();
+    for Event {
+        step,
+        outcome: happened,
+        ..
+    } in events
+    {
+        if is_lost_or_queued_delivery(rules, *step, happened) {
             continue;
         }
 
         let fault = match step {
-            Step::Actor(fault, _) | Step::Message(fault, _) => Some(*fault),
+            Step::ActorFault(fault, _) | Step::MessageFault(fault, _) => Some(*fault),
             _ => None,
         };
         let envelope = happened.envelope.as_ref();
         let message = envelope.map(|envelope| (envelope.from, envelope.message.clone()));
-        let actor_event = (fault, message, happened.rule, happened.chosen.clone());
+        let actor_event = (fault, message, happened.rule, happened.argument.clone());
         histories
             .entry(happened.actor)
             .or_default()
@@ -353,7 +382,7 @@ fn order(rules: Rules<'_>, events: &[Event]) -> Order {
 }
 
 /// Returns whether a step is a delivery in which the message is only lost or queued.
-fn is_no_event(rules: Rules<'_>, step: Step, happened: &Happened) -> bool {
+fn is_lost_or_queued_delivery(rules: Rules<'_>, step: Step, happened: &StepOutcome) -> bool {
     let waits = |message| is_queued(rules, happened.actor, message);
     let envelope = happened.envelope.as_ref();
     matches!(step, Step::Deliver(_))
@@ -362,94 +391,98 @@ fn is_no_event(rules: Rules<'_>, step: Step, happened: &Happened) -> bool {
 
 /// A script that reproduces the recorded beat.
 struct Draft<'a> {
-    wording: Wording,
+    script: BeatScript,
     /// The solver after it.
     after: Solver<'a>,
 }
 
 impl Draft<'_> {
     /// Returns the number of items in `do` and `until`.
-    fn size(&self) -> usize {
-        self.wording.does.len() + self.wording.until.len()
+    fn item_count(&self) -> usize {
+        self.script.does.len() + self.script.until.len()
     }
 
     /// Counts the conditions, and the items of `do` that could have happened by themselves.
-    fn conditions(&self, beat: &Part, rules: Rules<'_>) -> usize {
-        let phrases = beat.events.iter().filter_map(|event| phrase(rules, event));
-        let n_manual = phrases.filter(|phrase| phrase.is_asked).count();
-        self.size().saturating_sub(n_manual)
+    fn count_non_manual_items(&self, beat: &RecordedBeat, rules: Rules<'_>) -> usize {
+        let phrases = beat
+            .events
+            .iter()
+            .filter_map(|event| phrase_for_event(rules, event));
+        let n_manual = phrases.filter(|phrase| phrase.is_manual).count();
+        self.item_count().saturating_sub(n_manual)
     }
 }
 
 /// Searches for the script of one beat.
-struct Writer<'a, 'w> {
-    stage: Stage<'a>,
+struct ScriptWriter<'a, 'w> {
+    config: RunConfig<'a>,
     /// The solver before the beat.
     before: Solver<'a>,
     /// The recorded events, which a draft must reproduce.
-    wanted: Order,
+    expected: ActorHistories,
     /// A cache of parsed `[do, until]` lists.
-    meanings: BTreeMap<[Vec<String>; 2], Option<Meaning>>,
+    parse_cache: BTreeMap<[Vec<String>; 2], Option<ParsedBeat>>,
     /// The recorded states before and after the beat.
     states: [&'w World; 2],
     /// Whether the story and the run end with it.
     is_last: bool,
     /// The solver's step count beyond which drafts with conditions are no longer tried.
-    played_max: usize,
+    steps_played_max: usize,
 }
 
-impl<'a> Writer<'a, '_> {
+impl<'a> ScriptWriter<'a, '_> {
     /// Returns a short script that reproduces `beat`, or the reason why there is none.
-    fn write(&mut self, beat: &Part) -> Result<Draft<'a>, String> {
-        let existing = beat.earlier.as_ref();
+    fn find_script(&mut self, beat: &RecordedBeat) -> Result<Draft<'a>, String> {
+        let existing = beat.existing.as_ref();
         if let Some(draft) =
-            existing.and_then(|existing| self.draft(&existing.does, &existing.until))
+            existing.and_then(|existing| self.try_script(&existing.does, &existing.until))
         {
             return Ok(draft);
         }
 
-        let phrases: Vec<(Phrase, bool)> = beat
+        let phrases: Vec<(EventPhrase, bool)> = beat
             .events
             .iter()
             .filter_map(|event| {
-                let phrase = phrase(self.stage.rules, event)?;
-                Some((phrase, self.is_at_once(event)))
+                let phrase = phrase_for_event(self.config.rules, event)?;
+                Some((phrase, self.is_immediate_event(event)))
             })
             .collect();
-        let conditions = self.conditions(&beat.events);
-        let actions: Vec<&Phrase> = phrases
+        let conditions = self.candidate_conditions(&beat.events);
+        let actions: Vec<&EventPhrase> = phrases
             .iter()
             .filter(|(_, is_at_once)| !is_at_once)
             .map(|(phrase, _)| phrase)
             .collect();
-        let manual: Vec<String> = texts(actions.iter().copied().filter(|action| action.is_asked));
+        let manual: Vec<String> =
+            phrase_texts(actions.iter().copied().filter(|action| action.is_manual));
 
         // If the story ends by breaking an invariant, prefer waiting for that.
         let broken = if self.is_last {
-            self.turned(&ClaimKind::Invariant)
+            self.flipped_claim_names(&ClaimKind::Invariant)
         } else {
             Vec::new()
         };
         let draft = broken
             .into_iter()
-            .find_map(|claim| self.draft(&manual, &[claim]))
-            .or_else(|| self.with_one(&manual, &conditions));
+            .find_map(|claim| self.try_script(&manual, &[claim]))
+            .or_else(|| self.try_with_single_condition(&manual, &conditions));
         let draft = match draft {
             Some(draft) => draft,
-            None => self.in_order(&actions, &conditions)?,
+            None => self.minimize_explicit_script(&actions, &conditions)?,
         };
-        let mut draft = self.shortened(draft, &actions);
-        draft.wording.until.extend(self.stop());
+        let mut draft = self.shorten_script(draft, &actions);
+        draft.script.until.extend(self.final_stop_condition());
         Ok(draft)
     }
 
     /// Returns whether an event follows immediately from the one before it, so that no script needs
     /// to mention it.
-    fn is_at_once(&self, event: &Event) -> bool {
-        let (rules, drive) = (self.stage.rules, self.stage.drive);
-        let happened = &event.happened;
+    fn is_immediate_event(&self, event: &Event) -> bool {
+        let (rules, drive) = (self.config.rules, self.config.drive);
+        let happened = &event.outcome;
         match (&happened.envelope, happened.rule) {
-            (Some(envelope), _) => drive.is_at_once(envelope.message.name),
+            (Some(envelope), _) => drive.delivers_instantly(envelope.message.name),
             (None, Some(rule)) => {
                 let trigger = &rules.role(happened.actor).rules[rule].trigger;
                 let begins = matches!(
@@ -467,40 +500,44 @@ impl<'a> Writer<'a, '_> {
 
     /// Tries `does` without a condition, then with each single condition. Returns the first draft
     /// that works.
-    fn with_one(&mut self, does: &[String], conditions: &[String]) -> Option<Draft<'a>> {
-        let unconditional = self.draft(does, &[]);
+    fn try_with_single_condition(
+        &mut self,
+        does: &[String],
+        conditions: &[String],
+    ) -> Option<Draft<'a>> {
+        let unconditional = self.try_script(does, &[]);
         unconditional.or_else(|| {
             conditions
                 .iter()
-                .find_map(|until| self.draft(does, from_ref(until)))
+                .find_map(|until| self.try_script(does, from_ref(until)))
         })
     }
 
     /// Starts from a draft that lists every event in order, and drops those that happen anyway.
-    fn in_order(
+    fn minimize_explicit_script(
         &mut self,
-        phrases: &[&Phrase],
+        phrases: &[&EventPhrase],
         conditions: &[String],
     ) -> Result<Draft<'a>, String> {
-        let explicit = self.everything(phrases)?;
+        let explicit = self.list_events_explicitly(phrases)?;
         let mut draft = self
-            .draft(&explicit, &[])
+            .try_script(&explicit, &[])
             .ok_or("there is too much to play")?;
 
         let untils = conditions.iter().map(from_ref);
         for until in [&[][..]].into_iter().chain(untils) {
-            let Some(mut shorter) = self.draft(&explicit, until) else {
+            let Some(mut shorter) = self.try_script(&explicit, until) else {
                 continue;
             };
             // Going backwards keeps the indices of earlier items valid after a removal.
             for index in (0..explicit.len()).rev() {
-                let mut does = shorter.wording.does.clone();
-                if !phrases[index].is_asked {
+                let mut does = shorter.script.does.clone();
+                if !phrases[index].is_manual {
                     does.remove(index);
-                    shorter = self.draft(&does, until).unwrap_or(shorter);
+                    shorter = self.try_script(&does, until).unwrap_or(shorter);
                 }
             }
-            if shorter.size() < draft.size() {
+            if shorter.item_count() < draft.item_count() {
                 draft = shorter;
             }
         }
@@ -509,19 +546,19 @@ impl<'a> Writer<'a, '_> {
 
     /// Lists all events in order, with the arguments of messages only where they are needed to tell
     /// messages apart.
-    fn everything(&mut self, phrases: &[&Phrase]) -> Result<Vec<String>, String> {
-        let plain = texts(phrases.iter().copied());
-        if self.draft(&plain, &[]).is_some() {
+    fn list_events_explicitly(&mut self, phrases: &[&EventPhrase]) -> Result<Vec<String>, String> {
+        let plain = phrase_texts(phrases.iter().copied());
+        if self.try_script(&plain, &[]).is_some() {
             return Ok(plain);
         }
 
         let mut items: Vec<String> = phrases.iter().map(|phrase| phrase.exact.clone()).collect();
-        if self.draft(&items, &[]).is_none() {
-            return Err(self.why(&items));
+        if self.try_script(&items, &[]).is_none() {
+            return Err(self.explain_failure(&items));
         }
         for (index, plain) in plain.into_iter().enumerate() {
             let exact = std::mem::replace(&mut items[index], plain);
-            if self.draft(&items, &[]).is_none() {
+            if self.try_script(&items, &[]).is_none() {
                 items[index] = exact;
             }
         }
@@ -531,31 +568,31 @@ impl<'a> Writer<'a, '_> {
     /// Returns all conditions that the beat could wait for, shortest first. Among equally short
     /// ones, claims come before registers and registers before events, because they are more likely
     /// to catch a change in the protocol.
-    fn conditions(&self, events: &[Event]) -> Vec<String> {
-        let mut candidates = self.turned(&ClaimKind::Invariant);
-        candidates.extend(self.turned(&ClaimKind::Goal));
+    fn candidate_conditions(&self, events: &[Event]) -> Vec<String> {
+        let mut candidates = self.flipped_claim_names(&ClaimKind::Invariant);
+        candidates.extend(self.flipped_claim_names(&ClaimKind::Goal));
         candidates.push("rest".to_string());
-        candidates.extend(self.changed());
+        candidates.extend(self.changed_register_conditions());
 
         // A beat ends as soon as its condition holds, so only the last event of each actor
         // qualifies. The last beat is an exception, because it also delivers the remaining
         // messages.
-        let rules = self.stage.rules;
+        let rules = self.config.rules;
         let mut actors = BTreeSet::new();
         let last = events
             .iter()
             .rev()
             .filter(|event| {
-                let is_event = !is_no_event(rules, event.step, &event.happened);
-                is_event && actors.insert(event.happened.actor) || self.is_last
+                let is_event = !is_lost_or_queued_delivery(rules, event.step, &event.outcome);
+                is_event && actors.insert(event.outcome.actor) || self.is_last
             })
-            .filter_map(|event| phrase(rules, event));
-        for phrase in last.filter(|phrase| !phrase.is_asked) {
-            candidates.extend(phrase.all.iter().chain(&phrase.shorter).cloned());
+            .filter_map(|event| phrase_for_event(rules, event));
+        for phrase in last.filter(|phrase| !phrase.is_manual) {
+            candidates.extend(phrase.role_wide.iter().chain(&phrase.shorter).cloned());
             candidates.extend([&phrase.text, &phrase.exact].map(String::clone));
         }
 
-        candidates.sort_by_key(|text| length(text));
+        candidates.sort_by_key(|text| condition_word_count(text));
         let mut seen = BTreeSet::new();
         candidates.retain(|text| seen.insert(text.clone()));
         candidates
@@ -563,12 +600,12 @@ impl<'a> Writer<'a, '_> {
 
     /// Returns the names of the goals that the beat reaches or the invariants that it breaks,
     /// depending on `kind`.
-    fn turned(&self, kind: &ClaimKind) -> Vec<String> {
-        let rules = self.stage.rules;
+    fn flipped_claim_names(&self, kind: &ClaimKind) -> Vec<String> {
+        let rules = self.config.rules;
         let flips = |claim: &&Claim| {
             let holds = self
                 .states
-                .map(|world| holds_in(rules, &claim.condition, world));
+                .map(|world| condition_holds_in_world(rules, &claim.condition, world));
             let was = *kind == ClaimKind::Invariant;
             claim.kind == *kind && holds == [Ok(was), Ok(!was)]
         };
@@ -578,14 +615,14 @@ impl<'a> Writer<'a, '_> {
 
     /// Returns a condition for each visible register that the beat changes: for single actors, and
     /// for a whole role if all its actors now agree.
-    fn changed(&self) -> Vec<String> {
-        let cluster = self.stage.rules.cluster;
+    fn changed_register_conditions(&self) -> Vec<String> {
+        let cluster = self.config.rules.cluster;
         let [before, after] = self.states;
         let mut conditions = Vec::new();
 
-        for id in self.stage.rules.program.role_ids() {
-            let role = &self.stage.rules.program.roles[id];
-            let actors: Vec<ActorId> = cluster.of(id).collect();
+        for id in self.config.rules.program.role_ids() {
+            let role = &self.config.rules.program.roles[id];
+            let actors: Vec<ActorId> = cluster.actors_of_role(id).collect();
             let registers = role.registers.iter().enumerate();
             for (index, register) in registers.filter(|(_, register)| register.shown.is_some()) {
                 let value_in =
@@ -593,15 +630,15 @@ impl<'a> Writer<'a, '_> {
                 let has_changed =
                     |actor: &&ActorId| value_in(before, **actor) != value_in(after, **actor);
                 for actor in actors.iter().filter(has_changed) {
-                    let (name, number) = (&register.name, cluster.number(*actor));
+                    let (name, number) = (&register.name, cluster.number_in_role(*actor));
                     let value = value_in(after, *actor);
                     let own = format!("{}({number}).{name}", role.name);
-                    conditions.extend(self.holds(&own, &value));
+                    conditions.extend(self.format_register_condition(&own, &value));
 
                     if actors.len() > 1
                         && actors.iter().all(|other| value_in(after, *other) == value)
                     {
-                        let each = self.holds(&format!("a.{name}"), &value);
+                        let each = self.format_register_condition(&format!("a.{name}"), &value);
                         conditions
                             .extend(each.map(|each| format!("all a in {}: {each}", role.plural)));
                     }
@@ -613,12 +650,12 @@ impl<'a> Writer<'a, '_> {
 
     /// Returns a condition that `register` has this value or, if the value has no literal, this
     /// size.
-    fn holds(&self, register: &str, value: &Value) -> Option<String> {
-        if let Some(value) = self.value(value) {
+    fn format_register_condition(&self, register: &str, value: &Value) -> Option<String> {
+        if let Some(value) = self.format_literal(value) {
             return Some(format!("{register} = {value}"));
         }
         let count = match value {
-            Value::Set(set) => members(*set).count(),
+            Value::Set(set) => actors_in_set(*set).count(),
             Value::List(items) => items.len(),
             _ => return None,
         };
@@ -626,15 +663,15 @@ impl<'a> Writer<'a, '_> {
     }
 
     /// Formats a value as a literal of the protocol language, if it has one.
-    fn value(&self, value: &Value) -> Option<String> {
-        let Rules { program, cluster } = self.stage.rules;
+    fn format_literal(&self, value: &Value) -> Option<String> {
+        let Rules { program, cluster } = self.config.rules;
         match value {
             Value::None | Value::Number(_) | Value::Word(_) => {
-                Some(show::raw(program, cluster, value))
+                Some(show::format_machine_readable(program, cluster, value))
             }
             Value::List(items) => {
                 let items: Option<Vec<String>> =
-                    items.iter().map(|item| self.value(item)).collect();
+                    items.iter().map(|item| self.format_literal(item)).collect();
                 Some(format!("[{}]", items?.join(", ")))
             }
             _ => None,
@@ -642,80 +679,89 @@ impl<'a> Writer<'a, '_> {
     }
 
     /// Plays a script. Returns `None` unless it reproduces the recorded beat.
-    fn draft(&mut self, does: &[String], until: &[String]) -> Option<Draft<'a>> {
+    fn try_script(&mut self, does: &[String], until: &[String]) -> Option<Draft<'a>> {
         // Conditions need a search. Over budget, only scripts without any are still tried.
-        if self.before.played > self.played_max && !until.is_empty() {
+        if self.before.n_steps_played > self.steps_played_max && !until.is_empty() {
             return None;
         }
-        let after = self.play(does, until)?;
-        let wording = Wording {
+        let after = self.play_script(does, until)?;
+        let wording = BeatScript {
             does: does.to_vec(),
             until: until.to_vec(),
         };
-        (self.happened(&after) == self.wanted).then_some(Draft { wording, after })
+        (self.replay_actor_histories(&after) == self.expected).then_some(Draft {
+            script: wording,
+            after,
+        })
     }
 
     /// Plays a script with the build's solver, and returns the solver after it.
-    fn play(&mut self, does: &[String], until: &[String]) -> Option<Solver<'a>> {
-        let is_timed = until.last().is_some_and(|last| duration(last).is_some());
-        let stop = self.stop().filter(|_| !is_timed);
+    fn play_script(&mut self, does: &[String], until: &[String]) -> Option<Solver<'a>> {
+        let is_timed = until
+            .last()
+            .is_some_and(|last| parse_duration_ms(last).is_some());
+        let stop = self.final_stop_condition().filter(|_| !is_timed);
         let until = [until, stop.as_slice()].concat();
-        let mut parsed = Meaning::default();
+        let mut parsed = ParsedBeat::default();
         for item in does {
-            parsed.does.extend(self.meant(from_ref(item), &[])?.does);
+            parsed
+                .does
+                .extend(self.parse_items_cached(from_ref(item), &[])?.does);
         }
         for condition in &until {
             parsed
                 .until
-                .extend(self.meant(&[], from_ref(condition))?.until);
+                .extend(self.parse_items_cached(&[], from_ref(condition))?.until);
         }
 
-        let (sentence, reader) = written(does, &until);
+        let (sentence, reader) = build_raw_beat(does, &until);
         let mut solver = self.before.clone();
-        let played = solver.beat(1, &sentence, &parsed, self.is_last, &reader);
-        self.before.played = solver.played;
+        let played = solver.play_beat(1, &sentence, &parsed, self.is_last, &reader);
+        self.before.n_steps_played = solver.n_steps_played;
         played.is_ok().then_some(solver)
     }
 
     /// Parses items of `do` and `until`. Parsing a condition takes as long as parsing the whole
     /// protocol, so results are cached.
-    fn meant(&mut self, does: &[String], until: &[String]) -> Option<Meaning> {
-        let entry = self.meanings.entry([does, until].map(<[String]>::to_vec));
+    fn parse_items_cached(&mut self, does: &[String], until: &[String]) -> Option<ParsedBeat> {
+        let entry = self
+            .parse_cache
+            .entry([does, until].map(<[String]>::to_vec));
         let parsed = entry.or_insert_with(|| {
-            let (sentence, reader) = written(does, until);
-            read::read(&[sentence], self.stage.rules, &reader)?.pop()?
+            let (sentence, reader) = build_raw_beat(does, until);
+            read::parse_story(&[sentence], self.config.rules, &reader)?.pop()?
         });
         parsed.clone()
     }
 
     /// Returns the condition `0 s` if the story ends with messages in flight. Without it, the
     /// solver would deliver them.
-    fn stop(&self) -> Option<String> {
+    fn final_stop_condition(&self) -> Option<String> {
         let [_, after] = self.states;
         let mut flying = after.flying.iter();
-        let goes_on = |envelope| will_arrive(self.stage.rules, after, envelope);
+        let goes_on = |envelope| will_arrive(self.config.rules, after, envelope);
         (self.is_last && flying.any(goes_on)).then(|| "0 s".to_string())
     }
 
     /// Replays the steps that `after` has taken in this beat, and groups their events by actor.
-    fn happened(&self, after: &Solver<'_>) -> Order {
-        let rules = self.stage.rules;
+    fn replay_actor_histories(&self, after: &Solver<'_>) -> ActorHistories {
+        let rules = self.config.rules;
         let mut world = self.before.world.clone();
         let steps = &after.steps[self.before.steps.len()..];
         let events = steps.iter().filter_map(|step| {
             let happened = world.apply(rules, *step).ok()??;
             Some(Event {
-                at: 0,
+                time_ms: 0,
                 step: *step,
-                happened,
+                outcome: happened,
             })
         });
-        order(rules, &events.collect::<Vec<Event>>())
+        group_events_by_actor(rules, &events.collect::<Vec<Event>>())
     }
 
     /// Explains why even the explicit list of all events does not reproduce the run.
-    fn why(&mut self, items: &[String]) -> String {
-        match (1..=items.len()).find(|count| self.play(&items[..*count], &[]).is_none()) {
+    fn explain_failure(&mut self, items: &[String]) -> String {
+        match (1..=items.len()).find(|count| self.play_script(&items[..*count], &[]).is_none()) {
             Some(count) => format!("`{}` cannot happen here in a story", items[count - 1]),
             None => "two messages overtake each other in a way that a story cannot tell".into(),
         }
@@ -723,20 +769,20 @@ impl<'a> Writer<'a, '_> {
 
     /// Merges items of `do` into role-wide ones and shortens others, wherever the run stays the
     /// same.
-    fn shortened(&mut self, mut draft: Draft<'a>, phrases: &[&Phrase]) -> Draft<'a> {
+    fn shorten_script(&mut self, mut draft: Draft<'a>, phrases: &[&EventPhrase]) -> Draft<'a> {
         // The run is already known, so this takes few steps and needs no budget.
-        self.played_max = usize::MAX;
+        self.steps_played_max = usize::MAX;
         for phrase in phrases {
-            let does = &draft.wording.does;
+            let does = &draft.script.does;
             let Some(index) = does.iter().position(|text| *text == phrase.text) else {
                 continue;
             };
 
             let mut shorter = Vec::new();
-            for role_wide in &phrase.all {
+            for role_wide in &phrase.role_wide {
                 let mut merged: Vec<String> = does
                     .iter()
-                    .filter(|text| !belongs(phrases, text, role_wide))
+                    .filter(|text| !is_covered_by_role_phrase(phrases, text, role_wide))
                     .cloned()
                     .collect();
                 if merged.len() + 1 < does.len() {
@@ -750,9 +796,9 @@ impl<'a> Writer<'a, '_> {
                 shorter.push(does);
             }
 
-            let until = draft.wording.until.clone();
+            let until = draft.script.until.clone();
             for does in shorter {
-                if let Some(shorter) = self.draft(&does, &until) {
+                if let Some(shorter) = self.try_script(&does, &until) {
                     draft = shorter;
                     break;
                 }
@@ -763,17 +809,17 @@ impl<'a> Writer<'a, '_> {
 }
 
 /// Returns whether `text` is one of `phrases` and can be merged into `role_wide`.
-fn belongs(phrases: &[&Phrase], text: &String, role_wide: &String) -> bool {
+fn is_covered_by_role_phrase(phrases: &[&EventPhrase], text: &String, role_wide: &String) -> bool {
     phrases
         .iter()
-        .any(|phrase| phrase.text == *text && phrase.all.contains(role_wide))
+        .any(|phrase| phrase.text == *text && phrase.role_wide.contains(role_wide))
 }
 
 /// Returns the number of words in a condition. `rest` says less than others, so it counts as
 /// several.
-fn length(text: &str) -> usize {
+fn condition_word_count(text: &str) -> usize {
     if text == "rest" {
-        REST_LENGTH
+        REST_WORD_COUNT
     } else {
         text.split([' ', '(']).count()
     }
@@ -781,13 +827,13 @@ fn length(text: &str) -> usize {
 
 /// Builds a placeholder beat for the parser and the solver, and a reader whose errors are
 /// discarded.
-fn written(does: &[String], until: &[String]) -> (WrittenBeat, Reader) {
+fn build_raw_beat(does: &[String], until: &[String]) -> (RawBeat, Reader) {
     let source = Source::new("scenes.toml", "");
-    let spanned = |text: &String| Placed {
+    let spanned = |text: &String| Spanned {
         value: text.clone(),
-        place: source.place(0..0),
+        span: source.span(0..0),
     };
-    let sentence = WrittenBeat {
+    let sentence = RawBeat {
         say: spanned(&"-".to_string()),
         does: does.iter().map(spanned).collect(),
         until: until.iter().map(spanned).collect(),
@@ -796,6 +842,6 @@ fn written(does: &[String], until: &[String]) -> (WrittenBeat, Reader) {
     (sentence, Reader::new(&source))
 }
 
-fn texts<'p>(phrases: impl Iterator<Item = &'p Phrase>) -> Vec<String> {
+fn phrase_texts<'p>(phrases: impl Iterator<Item = &'p EventPhrase>) -> Vec<String> {
     phrases.map(|phrase| phrase.text.clone()).collect()
 }

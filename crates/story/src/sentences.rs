@@ -6,7 +6,7 @@ use protocol::value::ActorId;
 use protocol::visit;
 use simulation::timeline::Event;
 use simulation::world::{Rules, Step};
-use words::{Words, capitalized};
+use words::{Words, capitalize_sentences};
 
 /// The description of what one actor does at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub struct Moment {
 
 /// Describes events in order. Consecutive events of one actor at one time are merged, and the event
 /// that leads to the verdict includes it. `web/player/simulation/story.js` must do the same.
-pub fn of_events(
+pub fn describe_events(
     words: &Words,
     rules: Rules<'_>,
     events: &[Event],
@@ -35,8 +35,9 @@ pub fn of_events(
         let verdict = verdict.filter(|verdict| verdict.event == index);
 
         let parts = [
-            repeats.then(|| words.of("repeats").to_string()),
-            sentence(words, rules, event).map(|text| unticked(&text, event.at, run_verdict)),
+            repeats.then(|| words.text("repeats").to_string()),
+            describe_event(words, rules, event)
+                .map(|text| strip_check_marks_after_violation(&text, event.time_ms, run_verdict)),
             verdict.map(|verdict| verdict.words.clone()),
         ];
         let sentence = parts.into_iter().flatten().collect::<Vec<_>>().join(" ");
@@ -44,14 +45,14 @@ pub fn of_events(
             continue;
         }
 
-        let actor = event.happened.actor;
+        let actor = event.outcome.actor;
         match moments.last_mut() {
-            Some(last) if (last.at, last.actor) == (event.at, actor) => {
+            Some(last) if (last.at, last.actor) == (event.time_ms, actor) => {
                 last.sentence.push(' ');
                 last.sentence.push_str(&sentence);
             }
             _ => moments.push(Moment {
-                at: event.at,
+                at: event.time_ms,
                 actor,
                 sentence,
             }),
@@ -62,7 +63,11 @@ pub fn of_events(
 }
 
 /// Removes the ✓ marks from `text` if a claim is already broken at `time_ms`.
-pub fn unticked(text: &str, time_ms: u32, verdict: Option<&RunVerdict>) -> String {
+pub fn strip_check_marks_after_violation(
+    text: &str,
+    time_ms: u32,
+    verdict: Option<&RunVerdict>,
+) -> String {
     match verdict {
         Some(verdict) if !verdict.is_goal && verdict.at <= time_ms => text.replace("✓ ", ""),
         _ => text.to_string(),
@@ -71,18 +76,18 @@ pub fn unticked(text: &str, time_ms: u32, verdict: Option<&RunVerdict>) -> Strin
 
 /// Returns the sentence for an event, or `None` if the picture does not change, as when a message
 /// is only queued.
-pub fn sentence(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
-    plain(words, rules, event).map(|text| capitalized(&text))
+pub fn describe_event(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
+    describe_event_uncapitalized(words, rules, event).map(|text| capitalize_sentences(&text))
 }
 
 /// Returns the protocol's own sentence for an event, or else a built-in one.
-fn plain(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
-    let happened = &event.happened;
-    if !happened.said.is_empty() {
-        return Some(happened.said.clone());
+fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
+    let happened = &event.outcome;
+    if !happened.sentence.is_empty() {
+        return Some(happened.sentence.clone());
     }
 
-    let name = |actor| show::actor(rules.program, rules.cluster, actor);
+    let name = |actor| show::actor_display_name(rules.program, rules.cluster, actor);
     let who = name(happened.actor);
 
     let mut message = String::new();
@@ -98,40 +103,48 @@ fn plain(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
 
     // A rule that never says anything gets a generic sentence, because the picture may still
     // change.
-    let role = &rules.program.roles[rules.cluster.role(happened.actor)];
+    let role = &rules.program.roles[rules.cluster.role_of(happened.actor)];
     let rule = happened.rule.map(|rule| &role.rules[rule]);
-    let silent_rule = rule.filter(|rule| !visit::speaks(&rule.body));
+    let silent_rule = rule.filter(|rule| !visit::contains_say(&rule.body));
 
     match event.step {
-        Step::Actor(fault, _) => Some(words.with(fault.row().sentence, &[("who", &who)])),
-        Step::Message(fault, _) => {
-            let what = words.with("message_between", &arguments);
-            Some(words.with(fault.row().sentence, &[("message", &what)]))
+        Step::ActorFault(fault, _) => {
+            Some(words.format_text(fault.info().sentence, &[("who", &who)]))
         }
-        Step::Deliver(_) if happened.lost => Some(match happened.cut {
+        Step::MessageFault(fault, _) => {
+            let what = words.format_text("message_between", &arguments);
+            Some(words.format_text(fault.info().sentence, &[("message", &what)]))
+        }
+        Step::Deliver(_) if happened.lost => Some(match happened.cut_off_actor {
             Some(cut) => {
-                let what = words.with("message_between", &arguments);
+                let what = words.format_text("message_between", &arguments);
                 let parts = [("who", name(cut)), ("message", what)];
                 let parts = parts
                     .each_ref()
                     .map(|(placeholder, text)| (*placeholder, text.as_str()));
-                words.with("lost_at_cut_off", &parts)
+                words.format_text("lost_at_cut_off", &parts)
             }
             None => {
-                let what = words.with("message", &arguments);
-                words.with("lost_at_crashed", &[("who", &who), ("message", &what)])
+                let what = words.format_text("message", &arguments);
+                words.format_text("lost_at_crashed", &[("who", &who), ("message", &what)])
             }
         }),
         Step::Do(..) => {
-            let action = silent_rule?.action()?.replace('_', " ");
-            let chosen = happened.chosen.as_ref().map_or_else(String::new, |value| {
-                format!(" {}", show::parameter(rules.program, rules.cluster, value))
-            });
+            let action = silent_rule?.action_name()?.replace('_', " ");
+            let chosen = happened
+                .argument
+                .as_ref()
+                .map_or_else(String::new, |value| {
+                    format!(
+                        " {}",
+                        show::format_parameter(rules.program, rules.cluster, value)
+                    )
+                });
             Some(format!("{who}: {action}{chosen}."))
         }
         Step::Deliver(_) | Step::Act(_) if silent_rule.is_some() && !happened.sent.is_empty() => {
-            let what = words.with("message", &arguments);
-            Some(words.with("gets", &[("who", &who), ("message", &what)]))
+            let what = words.format_text("message", &arguments);
+            Some(words.format_text("gets", &[("who", &who), ("message", &what)]))
         }
         _ => None,
     }

@@ -6,20 +6,20 @@
 //! to a default order is known as delay-bounded scheduling: Emmi, Qadeer and Rakamarić, 2011.) Ties
 //! are broken by position, so the same story always gives the same run.
 
-use crate::clicks::{self, WrittenAct};
-use crate::mistakes::{self, Failure, Waited};
-use crate::read::{self, Meaning};
-use crate::{Beat, Beats, Intervention, Until, WrittenBeat, WrittenMessage};
-use diagnostic::reader::{Read, Reader};
-use protocol::evaluate::{Computed, Message, RuntimeError};
+use crate::clicks::{self, RawAct};
+use crate::mistakes::{self, PastWait, SearchFailure};
+use crate::read::{self, ParsedBeat};
+use crate::{Beat, Beats, Intervention, MessagePattern, RawBeat, Until};
+use diagnostic::reader::{ReadResult, Reader};
+use protocol::evaluate::{EvalResult, Message, RuntimeError};
 use protocol::program::{ClaimId, Trigger};
 use protocol::value::{ActorId, Value};
-use simulation::claims::holds_in;
+use simulation::claims::condition_holds_in_world;
 use simulation::forever;
 use simulation::settle::{ACTS_MAX, Drive};
-use simulation::timeline::{self, Act, Event, Stage, Timeline, hash_of};
-use simulation::told::{Pace, is_doomed, will_arrive};
-use simulation::world::{Envelope, Happened, Next, Rules, Step, World, is_queued};
+use simulation::timeline::{self, ClickAction, Event, RunConfig, Timeline, hash_world};
+use simulation::told::{RealTiming, will_arrive, will_be_lost};
+use simulation::world::{Activity, Envelope, Rules, Step, StepOutcome, World, is_queued};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 /// The maximum number of states that the search for one condition may visit.
@@ -31,23 +31,23 @@ const COST_MAX: usize = 40;
 /// The cost of delivering a message that is held back. It is high, so that this is a last resort.
 const HELD_COST: usize = 10;
 /// How many earlier conditions are tried as the cause when one cannot be reached.
-const EARLIER_MAX: usize = 4;
+const PAST_WAITS_MAX: usize = 4;
 
 /// An `eventually` claim that a story refutes, and the steps before the loop. If the run simply
 /// stops, these are all its steps.
-pub type Missing = (ClaimId, Vec<Step>);
+pub type LivenessViolation = (ClaimId, Vec<Step>);
 
 /// Finds the run of a story. Returns its beats and the `eventually` claim that it refutes, if any,
 /// or `None` after reporting errors to `reader`.
 ///
 /// Unless `run_continues` after the story, the last beat also delivers the remaining messages.
-pub fn solve(
-    story: &[WrittenBeat],
-    config: Stage<'_>,
+pub fn solve_story(
+    story: &[RawBeat],
+    config: RunConfig<'_>,
     run_continues: bool,
     reader: &Reader,
-) -> Option<(Beats, Option<Missing>)> {
-    let parsed_beats = read::read(story, config.rules, reader)?;
+) -> Option<(Beats, Option<LivenessViolation>)> {
+    let parsed_beats = read::parse_story(story, config.rules, reader)?;
     let mut solver = Solver::new(config);
 
     let mut beats = Vec::new();
@@ -55,7 +55,7 @@ pub fn solve(
         let parsed = parsed?;
         let before = solver.steps.len();
         let is_last = beat_number == story.len() && !run_continues;
-        let played = solver.beat(beat_number, raw, &parsed, is_last, reader);
+        let played = solver.play_beat(beat_number, raw, &parsed, is_last, reader);
         played.ok()?;
 
         // Keep explicit deliveries as conditions too: if a line of the protocol is left out, the
@@ -64,36 +64,36 @@ pub fn solve(
             .does
             .into_iter()
             .filter_map(|intervention| match intervention {
-                Intervention::Gets(who, message, from) => Some(Until::Gets(who, message, from)),
+                Intervention::Deliver(who, message, from) => Some(Until::Gets(who, message, from)),
                 Intervention::Click(_) => None,
             });
         let beat = Beat {
             say: Some(raw.say.clone()),
             html: String::new(),
-            text: without_markup(&raw.say.value),
+            text: strip_markup(&raw.say.value),
             look: parsed.look,
             until: deliveries.chain(parsed.until).collect(),
             pace: solver.pace.take(),
         };
         beats.push((beat, solver.steps[before..].to_vec()));
     }
-    Some((beats, solver.missing))
+    Some((beats, solver.liveness_violation))
 }
 
 /// Something that an actor did in the current beat.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct ActorStep {
-    who: ActorId,
+    actor: ActorId,
     /// The message that it handled, and its sender.
-    got: Option<(Message, ActorId)>,
+    received: Option<(Message, ActorId)>,
     /// The rule that ran.
     rule: Option<usize>,
     /// Its parameter, if it has one.
-    chosen: Option<Value>,
+    parameter: Option<Value>,
 }
 
 /// Returns whether all messages that can arrive have arrived.
-fn has_arrived(rules: Rules<'_>, world: &World) -> bool {
+fn have_all_messages_arrived(rules: Rules<'_>, world: &World) -> bool {
     let mut flying = world.flying.iter();
     !flying.any(|flying| will_arrive(rules, world, flying))
 }
@@ -101,7 +101,7 @@ fn has_arrived(rules: Rules<'_>, world: &World) -> bool {
 /// Plays the beats of a story in order.
 #[derive(Clone)]
 pub(super) struct Solver<'a> {
-    stage: Stage<'a>,
+    config: RunConfig<'a>,
     rules: Rules<'a>,
     drive: Drive,
     opening: &'a World,
@@ -109,79 +109,89 @@ pub(super) struct Solver<'a> {
     /// All steps so far.
     pub(super) steps: Vec<Step>,
     /// The messages handled and rules run in the current beat.
-    done: Vec<ActorStep>,
-    pub(super) missing: Option<Missing>,
+    actor_steps: Vec<ActorStep>,
+    pub(super) liveness_violation: Option<LivenessViolation>,
     /// The conditions that have been waited for so far.
-    waited: Vec<Waited>,
+    past_waits: Vec<PastWait>,
     /// The timing of this beat's last steps, if it runs for a fixed duration.
-    pace: Option<Pace>,
+    pace: Option<RealTiming>,
     /// The timeline at the end of the last beat with a duration, so that the next one can resume
     /// it.
-    running: Option<Timeline>,
+    timed_run: Option<Timeline>,
     /// Whether this only tries a draft of the recorder. Searches then give up early, and failures
     /// are not traced to earlier beats.
     pub(super) is_draft: bool,
     /// The number of steps played so far, including those in searches. The recorder budgets by it.
-    pub(super) played: usize,
+    pub(super) n_steps_played: usize,
 }
 
 /// A state that a search has reached. Node 0 is the root, which has no step.
 struct Node {
     world: World,
     step: Option<Step>,
-    did: Option<ActorStep>,
-    before: usize,
+    actor_step: Option<ActorStep>,
+    parent: usize,
 }
 
 impl<'a> Solver<'a> {
     /// Creates a solver in the opening state of a run.
-    pub(super) fn new(config: Stage<'a>) -> Solver<'a> {
+    pub(super) fn new(config: RunConfig<'a>) -> Solver<'a> {
         Solver {
-            stage: config,
+            config,
             rules: config.rules,
             drive: config.drive,
             opening: config.opening,
             world: config.opening.clone(),
             steps: Vec::new(),
-            done: Vec::new(),
-            missing: None,
-            waited: Vec::new(),
+            actor_steps: Vec::new(),
+            liveness_violation: None,
+            past_waits: Vec::new(),
             pace: None,
-            running: None,
+            timed_run: None,
             is_draft: false,
-            played: 0,
+            n_steps_played: 0,
         }
     }
 
     /// Plays one beat. `beat_number` is 1-based, and only used in messages.
-    pub(super) fn beat(
+    pub(super) fn play_beat(
         &mut self,
         beat_number: usize,
-        raw: &WrittenBeat,
-        Meaning { does, until, .. }: &Meaning,
+        raw: &RawBeat,
+        ParsedBeat { does, until, .. }: &ParsedBeat,
         is_last: bool,
         reader: &Reader,
-    ) -> Read<()> {
+    ) -> ReadResult<()> {
         let rules = self.rules;
-        let span = &raw.say.place;
-        let report =
-            |error: RuntimeError| reader.report(mistakes::fault(rules.program, &error, span));
+        let span = &raw.say.span;
+        let report = |error: RuntimeError| {
+            reader.report(mistakes::runtime_error_diagnostic(
+                rules.program,
+                &error,
+                span,
+            ))
+        };
 
-        self.done.clear();
+        self.actor_steps.clear();
         self.pace = None;
-        self.settle().map_err(report)?;
+        self.take_immediate_steps().map_err(report)?;
 
         // If actors act by themselves, clicks can be placed at times within the beat's duration.
         let is_click = |intervention: &Intervention| matches!(intervention, Intervention::Click(_));
         let clicks_are_timed = self.drive == Drive::Auto && does.iter().all(is_click);
         let ineffective = match until[..] {
-            [Until::Time(ms)] if clicks_are_timed => self.go_on(does, ms),
-            _ => self.do_all(does),
+            [Until::Time(ms)] if clicks_are_timed => self.play_for_duration(does, ms),
+            _ => self.apply_interventions(does),
         };
         if let Some(ineffective) = ineffective.map_err(report)? {
             let (intervention, raw) = (&does[ineffective], &raw.does[ineffective]);
-            let diagnostic =
-                mistakes::does_nothing(rules, &self.world, intervention, beat_number, raw);
+            let diagnostic = mistakes::ineffective_intervention_error(
+                rules,
+                &self.world,
+                intervention,
+                beat_number,
+                raw,
+            );
             return Err(reader.report(diagnostic));
         }
         // A pace means that the duration, which is the only condition, has just been played.
@@ -189,18 +199,18 @@ impl<'a> Solver<'a> {
 
         for (until, raw) in until.iter().zip(&raw.until) {
             let before = self.world.clone();
-            if let Err(failure) = self.wait_for(until) {
-                let diagnostic = match self.too_early(&failure, until) {
-                    Some(earlier) => mistakes::comes_too_late(beat_number, raw, earlier),
-                    None => failure.explain(rules, &self.world, beat_number, raw),
+            if let Err(failure) = self.play_until(until) {
+                let diagnostic = match self.find_overshooting_wait(&failure, until) {
+                    Some(earlier) => mistakes::overshot_condition_error(beat_number, raw, earlier),
+                    None => failure.into_diagnostic(rules, &self.world, beat_number, raw),
                 };
                 return Err(reader.report(diagnostic));
             }
 
             if !self.is_draft {
-                self.waited.push(Waited {
-                    nth: beat_number,
-                    written: raw.clone(),
+                self.past_waits.push(PastWait {
+                    beat_number,
+                    raw: raw.clone(),
                     until: until.clone(),
                     before,
                 });
@@ -209,21 +219,30 @@ impl<'a> Solver<'a> {
 
         // A beat with a duration ends on time, and leaves its messages in flight.
         if self.pace.is_none() {
-            if is_last && self.missing.is_none() {
-                let arrived = self.let_arrive();
+            if is_last && self.liveness_violation.is_none() {
+                let arrived = self.deliver_remaining_messages();
                 arrived.map_err(|failure| {
-                    reader.report(failure.explain(rules, &self.world, beat_number, &raw.say))
+                    reader.report(failure.into_diagnostic(
+                        rules,
+                        &self.world,
+                        beat_number,
+                        &raw.say,
+                    ))
                 })?;
             }
-            self.lose_doomed().map_err(report)?;
+            self.drop_undeliverable_messages().map_err(report)?;
         }
 
         // Later steps of this beat may have undone an earlier condition.
         for (until, raw) in until.iter().zip(&raw.until) {
             if let Until::Holds(claim, expected) = until
-                && holds_in(rules, &claim.condition, &self.world) != Ok(*expected)
+                && condition_holds_in_world(rules, &claim.condition, &self.world) != Ok(*expected)
             {
-                return Err(reader.report(mistakes::holds_no_longer(beat_number, raw, *expected)));
+                return Err(reader.report(mistakes::reverted_condition_error(
+                    beat_number,
+                    raw,
+                    *expected,
+                )));
             }
         }
         Ok(())
@@ -231,9 +250,9 @@ impl<'a> Solver<'a> {
 
     /// Applies the interventions in order. Stops at the first that has no effect, and returns its
     /// index.
-    fn do_all(&mut self, interventions: &[Intervention]) -> Computed<Option<usize>> {
+    fn apply_interventions(&mut self, interventions: &[Intervention]) -> EvalResult<Option<usize>> {
         for (index, intervention) in interventions.iter().enumerate() {
-            if !self.does(intervention)? {
+            if !self.apply_intervention(intervention)? {
                 return Ok(Some(index));
             }
         }
@@ -241,42 +260,48 @@ impl<'a> Solver<'a> {
     }
 
     /// Applies an intervention, and returns whether it had an effect.
-    fn does(&mut self, intervention: &Intervention) -> Computed<bool> {
+    fn apply_intervention(&mut self, intervention: &Intervention) -> EvalResult<bool> {
         let step = match intervention {
-            Intervention::Gets(who, message, from) => {
+            Intervention::Deliver(who, message, from) => {
                 let mut changed = true;
                 for to in who {
-                    changed &= self.receives(*to, message, *from)?;
+                    changed &= self.deliver_matching_message(*to, message, *from)?;
                 }
                 return Ok(changed);
             }
             Intervention::Click(click) => match click.act {
-                WrittenAct::Do(actor, rule, ref parameter) => {
-                    let choice = clicks::choice(self.rules, &self.world, actor, rule, parameter);
+                RawAct::Do(actor, rule, ref parameter) => {
+                    let choice =
+                        clicks::find_choice(self.rules, &self.world, actor, rule, parameter);
                     choice.map(|choice| Step::Do(actor, choice))
                 }
-                WrittenAct::Act(Act::Act(actor)) => {
-                    let next = self.world.next(self.rules, actor, |_| true)?;
-                    next.map(|next| next.step_of(actor))
+                RawAct::Act(ClickAction::Act(actor)) => {
+                    let next = self.world.next_activity(self.rules, actor, |_| true)?;
+                    next.map(|next| next.to_step(actor))
                 }
-                WrittenAct::Act(Act::Actor(fault, actor)) => Some(Step::Actor(fault, actor)),
-                WrittenAct::Act(
-                    Act::Do(..) | Act::Message(..) | Act::Deliver(..) | Act::Leave(_),
+                RawAct::Act(ClickAction::ActorFault(fault, actor)) => {
+                    Some(Step::ActorFault(fault, actor))
+                }
+                RawAct::Act(
+                    ClickAction::Do(..)
+                    | ClickAction::MessageFault(..)
+                    | ClickAction::Deliver(..)
+                    | ClickAction::LeaveStory(_),
                 ) => None,
                 // In a story, time only passes through `until`.
-                WrittenAct::Wait(_) => None,
-                WrittenAct::Oldest(fault, from, to) => {
+                RawAct::Wait(_) => None,
+                RawAct::FaultOnOldestMessage(fault, from, to) => {
                     let oldest = self
                         .world
                         .flying
                         .iter()
                         .find(|envelope| envelope.from == from && envelope.to == to);
-                    oldest.map(|envelope| Step::Message(fault, envelope.id))
+                    oldest.map(|envelope| Step::MessageFault(fault, envelope.id))
                 }
-                WrittenAct::Each(fault, ref who) => {
+                RawAct::FaultOnActors(fault, ref who) => {
                     let mut changed = false;
-                    for actor in clicks::concerned(fault, who, self.rules, &self.world) {
-                        changed |= self.take(Step::Actor(fault, actor))?;
+                    for actor in clicks::fault_targets(fault, who, self.rules, &self.world) {
+                        changed |= self.take_step(Step::ActorFault(fault, actor))?;
                     }
                     return Ok(changed);
                 }
@@ -284,76 +309,77 @@ impl<'a> Solver<'a> {
         };
 
         let Some(step) = step else { return Ok(false) };
-        let has_effect = self.take(step)?;
-        self.settle()?;
+        let has_effect = self.take_step(step)?;
+        self.take_immediate_steps()?;
         Ok(has_effect)
     }
 
     /// Delivers the oldest matching message and lets `to` handle it. Returns `false` if there is
     /// none.
-    fn receives(
+    fn deliver_matching_message(
         &mut self,
         to: ActorId,
-        pattern: &WrittenMessage,
+        pattern: &MessagePattern,
         from: Option<ActorId>,
-    ) -> Computed<bool> {
+    ) -> EvalResult<bool> {
         let oldest = self.world.flying.iter().find(|envelope| {
             let is_from = from.is_none_or(|from| envelope.from == from);
-            envelope.to == to && is_from && pattern.is(self.rules, &envelope.message)
+            envelope.to == to && is_from && pattern.matches(self.rules, &envelope.message)
         });
         let Some(id) = oldest.map(|envelope| envelope.id) else {
             return Ok(false);
         };
 
-        let delivered = self.take(Step::Deliver(id))?;
-        if let Some(Next::Handle) = self.world.next(self.rules, to, |_| false)? {
-            self.take(Step::Act(to))?;
+        let delivered = self.take_step(Step::Deliver(id))?;
+        if let Some(Activity::Handle) = self.world.next_activity(self.rules, to, |_| false)? {
+            self.take_step(Step::Act(to))?;
         }
 
-        self.settle()?;
+        self.take_immediate_steps()?;
         Ok(delivered)
     }
 
     /// Takes all immediate steps, unless actors wait for clicks.
-    fn settle(&mut self) -> Computed<()> {
+    fn take_immediate_steps(&mut self) -> EvalResult<()> {
         if self.drive == Drive::Step {
             return Ok(());
         }
         for _ in 0..ACTS_MAX {
-            let Some(step) = immediate(self.rules, self.drive, &self.world)? else {
+            let Some(step) = next_immediate_step(self.rules, self.drive, &self.world)? else {
                 break;
             };
-            self.take(step)?;
+            self.take_step(step)?;
         }
         Ok(())
     }
 
     /// Takes a step. Returns `false` if it is impossible.
-    fn take(&mut self, step: Step) -> Computed<bool> {
-        let Some((world, actor_step)) = stepped(self.rules, &self.world, step)? else {
+    fn take_step(&mut self, step: Step) -> EvalResult<bool> {
+        let Some((world, actor_step)) = successor_state(self.rules, &self.world, step)? else {
             return Ok(false);
         };
         self.world = world;
         self.steps.push(step);
-        self.done.extend(actor_step);
-        self.played += 1;
+        self.actor_steps.extend(actor_step);
+        self.n_steps_played += 1;
         Ok(true)
     }
 
     /// Looks for the cause of an unreachable condition: the latest earlier wait before which it was
     /// still reachable.
-    fn too_early(&self, failure: &Failure, until: &Until) -> Option<&Waited> {
-        let may_be_late = matches!(failure, Failure::Never(_)) && !matches!(until, Until::Never(_));
-        let earlier = self.waited.iter().rev().take(EARLIER_MAX);
+    fn find_overshooting_wait(&self, failure: &SearchFailure, until: &Until) -> Option<&PastWait> {
+        let may_be_late =
+            matches!(failure, SearchFailure::Exhausted(_)) && !matches!(until, Until::Never(_));
+        let earlier = self.past_waits.iter().rev().take(PAST_WAITS_MAX);
         earlier.filter(|_| may_be_late).find(|wait| {
-            let mut solver = Solver::new(self.stage);
+            let mut solver = Solver::new(self.config);
             solver.world = wait.before.clone();
-            solver.wait_for(until).is_ok()
+            solver.play_until(until).is_ok()
         })
     }
 
     /// Finds the calmest run to a condition, and plays it.
-    fn wait_for(&mut self, until: &Until) -> Result<(), Failure> {
+    fn play_until(&mut self, until: &Until) -> Result<(), SearchFailure> {
         let (rules, drive) = (self.rules, self.drive);
         match until {
             Until::Gets(who, ..) | Until::Does(who, ..) => {
@@ -361,19 +387,19 @@ impl<'a> Solver<'a> {
                 let mut remaining: Vec<ActorId> = who.clone();
                 remaining.retain(|who| {
                     !self
-                        .done
+                        .actor_steps
                         .iter()
-                        .any(|actor_step| is_such(rules, until, *who, actor_step))
+                        .any(|actor_step| step_satisfies_condition(rules, until, *who, actor_step))
                 });
 
                 // Search for one actor at a time, in whichever order is calmest.
                 while !remaining.is_empty() {
                     let satisfies = |actor_step: &ActorStep, who: &ActorId| {
-                        is_such(rules, until, *who, actor_step)
+                        step_satisfies_condition(rules, until, *who, actor_step)
                     };
 
-                    self.search(|nodes, index| {
-                        let actor_step = nodes[index].did.as_ref();
+                    self.search_and_advance(|nodes, index| {
+                        let actor_step = nodes[index].actor_step.as_ref();
                         Ok(actor_step.is_some_and(|actor_step| {
                             remaining.iter().any(|who| satisfies(actor_step, who))
                         }))
@@ -381,7 +407,7 @@ impl<'a> Solver<'a> {
 
                     remaining.retain(|who| {
                         !self
-                            .done
+                            .actor_steps
                             .last()
                             .is_some_and(|actor_step| satisfies(actor_step, who))
                     });
@@ -390,42 +416,50 @@ impl<'a> Solver<'a> {
             }
             Until::Holds(claim, expected) => {
                 let condition = &claim.condition;
-                self.search(|tree, index| {
-                    Ok(holds_in(rules, condition, &tree[index].world) == Ok(*expected))
+                self.search_and_advance(|tree, index| {
+                    Ok(
+                        condition_holds_in_world(rules, condition, &tree[index].world)
+                            == Ok(*expected),
+                    )
                 })
             }
-            Until::Rest => self.search(|nodes, index| {
+            Until::Rest => self.search_and_advance(|nodes, index| {
                 let world = &nodes[index].world;
-                Ok(has_arrived(rules, world) && immediate(rules, drive, world)?.is_none())
+                Ok(have_all_messages_arrived(rules, world)
+                    && next_immediate_step(rules, drive, world)?.is_none())
             }),
-            Until::Never(claim) => self.go_on_without(*claim),
-            Until::Time(ms) => Ok(self.go_on(&[], *ms).map(drop)?),
+            Until::Never(claim) => self.find_liveness_violation(*claim),
+            Until::Time(ms) => Ok(self.play_for_duration(&[], *ms).map(drop)?),
         }
     }
 
     /// Runs the simulation for `duration_ms`, as if a reader were watching: actors act by
     /// themselves, and many messages travel at once. Clicks come at their times. Returns the index
     /// of the first click that has no effect.
-    fn go_on(&mut self, clicks: &[Intervention], duration_ms: u32) -> Computed<Option<usize>> {
-        self.pace = Some(Pace::default());
+    fn play_for_duration(
+        &mut self,
+        clicks: &[Intervention],
+        duration_ms: u32,
+    ) -> EvalResult<Option<usize>> {
+        self.pace = Some(RealTiming::default());
         if duration_ms == 0 && clicks.is_empty() {
             return Ok(None);
         }
 
         let opening = self.world.clone();
-        let config = Stage {
+        let config = RunConfig {
             drive: Drive::Auto,
             opening: &opening,
-            ..self.stage
+            ..self.config
         };
 
         // If nothing has happened since the last beat with a duration, resume its timeline, so that
         // messages in flight keep their arrival times.
-        let before = self.running.take().filter(|run| run.world == self.world);
+        let before = self.timed_run.take().filter(|run| run.world == self.world);
         let first = before.as_ref().map_or(0, |run| run.events.len());
         let mut run = match before {
             Some(run) => run,
-            None => Timeline::open(config)?,
+            None => Timeline::start(config)?,
         };
         let start_ms = run.now;
 
@@ -433,69 +467,72 @@ impl<'a> Solver<'a> {
             let Intervention::Click(click) = intervention else {
                 continue;
             };
-            run.run(
+            run.advance(
                 config,
                 timeline::Until::Time(start_ms + click.at.unwrap_or(0)),
             )?;
 
             let mut does_something = false;
-            for act in clicks::resolve(&click.act, self.rules, &run) {
-                does_something |= run.click(config, act)?;
+            for act in clicks::resolve_click(&click.act, self.rules, &run) {
+                does_something |= run.apply_click(config, act)?;
             }
             if !does_something {
                 return Ok(Some(index));
             }
         }
 
-        run.run(config, timeline::Until::Time(start_ms + duration_ms))?;
-        self.take_all(&run.events[first..], start_ms, duration_ms);
+        run.advance(config, timeline::Until::Time(start_ms + duration_ms))?;
+        self.append_timed_events(&run.events[first..], start_ms, duration_ms);
         self.world = run.world.clone();
-        self.running = Some(run);
+        self.timed_run = Some(run);
         Ok(None)
     }
 
     /// Records the events of a timed run that began at `start_ms`.
-    fn take_all(&mut self, events: &[Event], start_ms: u32, duration_ms: u32) {
-        self.pace = Some(Pace {
-            times: events.iter().map(|event| event.at - start_ms).collect(),
-            ms: duration_ms,
+    fn append_timed_events(&mut self, events: &[Event], start_ms: u32, duration_ms: u32) {
+        self.pace = Some(RealTiming {
+            offsets_ms: events
+                .iter()
+                .map(|event| event.time_ms - start_ms)
+                .collect(),
+            duration_ms,
         });
-        self.played += events.len();
+        self.n_steps_played += events.len();
         self.steps.extend(events.iter().map(|event| event.step));
 
         let rules = self.rules;
         let done = events
             .iter()
-            .filter_map(|event| did(rules, event.step, &event.happened));
-        self.done.extend(done);
+            .filter_map(|event| actor_step_from_outcome(rules, event.step, &event.outcome));
+        self.actor_steps.extend(done);
     }
 
     /// Finds the calmest run that can go on forever without fulfilling an `eventually` claim.
-    fn go_on_without(&mut self, claim: ClaimId) -> Result<(), Failure> {
+    fn find_liveness_violation(&mut self, claim: ClaimId) -> Result<(), SearchFailure> {
         let (rules, opening) = (self.rules, self.opening);
         let earlier = self.steps.clone();
         let definition = &rules.program.claims[claim];
         let loop_start =
-            |steps: &[Step]| forever::goes_on_without(definition, rules, opening, steps);
+            |steps: &[Step]| forever::find_lasso_start(definition, rules, opening, steps);
 
-        self.search(|nodes, index| {
-            let steps = [&earlier[..], &way(nodes, index)].concat();
+        self.search_and_advance(|nodes, index| {
+            let steps = [&earlier[..], &path_to_node(nodes, index)].concat();
             Ok(loop_start(&steps)?.is_some())
         })?;
         let loop_start = loop_start(&self.steps)?.expect("the search has found it");
 
-        self.missing = Some((claim, self.steps[..loop_start].to_vec()));
+        self.liveness_violation = Some((claim, self.steps[..loop_start].to_vec()));
         Ok(())
     }
 
     /// Ends a story: plays until no message is in flight and no actor acts by itself. If actors
     /// need clicks, delivered messages may stay queued.
-    fn let_arrive(&mut self) -> Result<(), Failure> {
+    fn deliver_remaining_messages(&mut self) -> Result<(), SearchFailure> {
         let (rules, drive) = (self.rules, self.drive);
-        self.search(|nodes, index| {
+        self.search_and_advance(|nodes, index| {
             let world = &nodes[index].world;
-            let acts = drive.is_automatic() && immediate(rules, drive, world)?.is_some();
-            Ok(has_arrived(rules, world) && !acts)
+            let acts = drive.is_automatic() && next_immediate_step(rules, drive, world)?.is_some();
+            Ok(have_all_messages_arrived(rules, world) && !acts)
         })
     }
 
@@ -503,16 +540,16 @@ impl<'a> Solver<'a> {
     ///
     /// This is Dijkstra's algorithm with a bucket queue. The cost of a path is its number of
     /// exceptions, and each bucket is first in, first out, which makes ties deterministic.
-    fn search(
+    fn search_and_advance(
         &mut self,
-        is_goal: impl Fn(&[Node], usize) -> Computed<bool>,
-    ) -> Result<(), Failure> {
-        let keeps_order = self.rules.program.keeps_order();
+        is_goal: impl Fn(&[Node], usize) -> EvalResult<bool>,
+    ) -> Result<(), SearchFailure> {
+        let keeps_order = self.rules.program.has_fifo_channels();
         let first = Node {
             world: self.world.clone(),
             step: None,
-            did: None,
-            before: 0,
+            actor_step: None,
+            parent: 0,
         };
 
         let states_max = if self.is_draft {
@@ -534,28 +571,31 @@ impl<'a> Solver<'a> {
                 // Test before deduplicating: a goal may depend on the step that led to a state, and
                 // not only on the state.
                 if is_goal(&nodes, index)? {
-                    self.go(nodes, index);
+                    self.advance_to_node(nodes, index);
                     return Ok(());
                 }
 
-                if !seen.insert(hash_of(&nodes[index].world, keeps_order)) {
+                if !seen.insert(hash_world(&nodes[index].world, keeps_order)) {
                     continue;
                 }
                 if seen.len() > states_max {
-                    return Err(Failure::TooMany(states_max));
+                    return Err(SearchFailure::TooManyStates(states_max));
                 }
 
-                for (step, step_cost) in moves(self.rules, self.drive, &nodes[index].world)? {
-                    self.played += 1;
-                    let Some((world, actor_step)) = stepped(self.rules, &nodes[index].world, step)?
+                for (step, step_cost) in
+                    enabled_steps_with_costs(self.rules, self.drive, &nodes[index].world)?
+                {
+                    self.n_steps_played += 1;
+                    let Some((world, actor_step)) =
+                        successor_state(self.rules, &nodes[index].world, step)?
                     else {
                         continue;
                     };
                     nodes.push(Node {
                         world,
                         step: Some(step),
-                        did: actor_step,
-                        before: index,
+                        actor_step,
+                        parent: index,
                     });
 
                     // A free step extends the current bucket; any other goes into a later one.
@@ -568,28 +608,28 @@ impl<'a> Solver<'a> {
                 }
             }
         }
-        Err(Failure::Never(seen.len()))
+        Err(SearchFailure::Exhausted(seen.len()))
     }
 
     /// Appends the path to `nodes[index]` to the run, and continues from that state.
-    fn go(&mut self, mut nodes: Vec<Node>, mut index: usize) {
-        self.steps.extend(way(&nodes, index));
+    fn advance_to_node(&mut self, mut nodes: Vec<Node>, mut index: usize) {
+        self.steps.extend(path_to_node(&nodes, index));
         self.world = nodes[index].world.clone();
 
         let mut done = Vec::new();
         while index > 0 {
-            done.extend(nodes[index].did.take());
-            index = nodes[index].before;
+            done.extend(nodes[index].actor_step.take());
+            index = nodes[index].parent;
         }
-        self.done.extend(done.into_iter().rev());
+        self.actor_steps.extend(done.into_iter().rev());
     }
 
     /// Lets the messages that cannot arrive get lost before the beat ends. Delivering such a
     /// message drops it.
-    fn lose_doomed(&mut self) -> Computed<()> {
+    fn drop_undeliverable_messages(&mut self) -> EvalResult<()> {
         let flying = self.world.flying.iter();
         let doomed: Vec<Step> = flying
-            .filter(|flying| is_doomed(self.rules, &self.world, flying))
+            .filter(|flying| will_be_lost(self.rules, &self.world, flying))
             .map(|flying| Step::Deliver(flying.id))
             .collect();
 
@@ -602,11 +642,11 @@ impl<'a> Solver<'a> {
 }
 
 /// Returns the steps from the root to `nodes[index]`.
-fn way(nodes: &[Node], mut index: usize) -> Vec<Step> {
+fn path_to_node(nodes: &[Node], mut index: usize) -> Vec<Step> {
     let mut path = Vec::new();
     while let Some(step) = nodes[index].step {
         path.push(step);
-        index = nodes[index].before;
+        index = nodes[index].parent;
     }
     path.reverse();
     path
@@ -614,30 +654,34 @@ fn way(nodes: &[Node], mut index: usize) -> Vec<Step> {
 
 /// Applies a step to a copy of `world`. Returns the new state and what an actor did, or `None` if
 /// the step is impossible.
-fn stepped(
+fn successor_state(
     rules: Rules<'_>,
     world: &World,
     step: Step,
-) -> Computed<Option<(World, Option<ActorStep>)>> {
+) -> EvalResult<Option<(World, Option<ActorStep>)>> {
     let mut world = world.clone();
     let happened = world.apply(rules, step)?;
     Ok(happened.map(|happened| {
-        let did = did(rules, step, &happened);
+        let did = actor_step_from_outcome(rules, step, &happened);
         (world, did)
     }))
 }
 
 /// Returns what an actor did in a step, or `None` if it neither handled a message nor ran a rule.
-fn did(rules: Rules<'_>, step: Step, happened: &Happened) -> Option<ActorStep> {
-    let Happened {
+fn actor_step_from_outcome(
+    rules: Rules<'_>,
+    step: Step,
+    happened: &StepOutcome,
+) -> Option<ActorStep> {
+    let StepOutcome {
         actor,
         rule,
-        chosen,
+        argument: chosen,
         envelope,
         lost,
         ..
     } = happened;
-    if let Step::Message(..) = step {
+    if let Step::MessageFault(..) = step {
         return None;
     }
 
@@ -653,29 +697,34 @@ fn did(rules: Rules<'_>, step: Step, happened: &Happened) -> Option<ActorStep> {
         return None;
     }
     Some(ActorStep {
-        who: *actor,
-        got: received,
+        actor: *actor,
+        received,
         rule: *rule,
-        chosen: chosen.clone(),
+        parameter: chosen.clone(),
     })
 }
 
 /// Returns whether `actor_step` is what `until` expects of `actor`.
-fn is_such(rules: Rules<'_>, until: &Until, actor: ActorId, actor_step: &ActorStep) -> bool {
-    if actor_step.who != actor {
+fn step_satisfies_condition(
+    rules: Rules<'_>,
+    until: &Until,
+    actor: ActorId,
+    actor_step: &ActorStep,
+) -> bool {
+    if actor_step.actor != actor {
         return false;
     }
-    match (until, &actor_step.got, actor_step.rule) {
+    match (until, &actor_step.received, actor_step.rule) {
         (Until::Gets(_, message, from), Some((received, sender)), _) => {
-            message.is(rules, received) && from.is_none_or(|from| from == *sender)
+            message.matches(rules, received) && from.is_none_or(|from| from == *sender)
         }
         (Until::Does(_, action, parameter), None, Some(rule)) => {
-            let rule = &rules.program.roles[rules.cluster.role(actor_step.who)].rules[rule];
+            let rule = &rules.program.roles[rules.cluster.role_of(actor_step.actor)].rules[rule];
             let parameter_matches = actor_step
-                .chosen
+                .parameter
                 .as_ref()
-                .is_some_and(|value| clicks::is_written(rules, value, parameter));
-            rule.action() == Some(action) && (parameter.is_empty() || parameter_matches)
+                .is_some_and(|value| clicks::parameter_matches_text(rules, value, parameter));
+            rule.action_name() == Some(action) && (parameter.is_empty() || parameter_matches)
         }
         _ => false,
     }
@@ -683,13 +732,13 @@ fn is_such(rules: Rules<'_>, until: &Until, actor: ActorId, actor_step: &ActorSt
 
 /// Returns the step that takes priority over all others, if any: a delivered message is handled at
 /// once, and automatic actions run as soon as their guards hold.
-fn immediate(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Option<Step>> {
+fn next_immediate_step(rules: Rules<'_>, drive: Drive, world: &World) -> EvalResult<Option<Step>> {
     for actor in rules.cluster.actors() {
-        let next = world.next(rules, actor, |trigger| {
-            drive.is_automatic() && !waits(trigger)
+        let next = world.next_activity(rules, actor, |trigger| {
+            drive.is_automatic() && !is_waiting_trigger(trigger)
         })?;
         if let Some(next) = next {
-            return Ok(Some(next.step_of(actor)));
+            return Ok(Some(next.to_step(actor)));
         }
     }
 
@@ -697,12 +746,12 @@ fn immediate(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Option<S
     let next = world
         .flying
         .iter()
-        .find(|flying| drive.is_at_once(flying.message.name));
+        .find(|flying| drive.delivers_instantly(flying.message.name));
     Ok(next.map(|flying| Step::Deliver(flying.id)))
 }
 
 /// Returns whether a trigger needs a message, a timeout or a click.
-fn waits(trigger: &Trigger) -> bool {
+fn is_waiting_trigger(trigger: &Trigger) -> bool {
     !matches!(
         trigger,
         Trigger::Action {
@@ -715,8 +764,12 @@ fn waits(trigger: &Trigger) -> bool {
 
 /// Returns the steps that can happen by themselves, each with its cost: the number of exceptions to
 /// the rules of a calm run.
-fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, usize)>> {
-    if let Some(step) = immediate(rules, drive, world)? {
+fn enabled_steps_with_costs(
+    rules: Rules<'_>,
+    drive: Drive,
+    world: &World,
+) -> EvalResult<Vec<(Step, usize)>> {
+    if let Some(step) = next_immediate_step(rules, drive, world)? {
         return Ok(vec![(step, 0)]);
     }
 
@@ -731,7 +784,7 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
     let mut channels = BTreeSet::new();
     for flying in &arriving {
         let is_first = channels.insert(flying.channel(rules));
-        if is_first || !rules.program.keeps_order() {
+        if is_first || !rules.program.has_fifo_channels() {
             moves.push((Step::Deliver(flying.id), usize::from(!moves.is_empty())));
         }
     }
@@ -750,8 +803,8 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
             .iter()
             .any(|flying| flying.from == actor || flying.to == actor);
 
-        for choice in world.acting(rules, actor).enabled()? {
-            let role = &rules.program.roles[rules.cluster.role(actor)];
+        for choice in world.actor_context(rules, actor).enabled_actions()? {
+            let role = &rules.program.roles[rules.cluster.role_of(actor)];
             let trigger = &role.rules[choice.rule].trigger;
             // A timeout is one exception, and acting while messages are in flight is another.
             let cost = match trigger {
@@ -767,7 +820,7 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
 }
 
 /// Removes HTML tags, emphasis and code marks, for counting and comparing words.
-fn without_markup(text: &str) -> String {
+fn strip_markup(text: &str) -> String {
     let mut plain = String::new();
     let mut is_tag = false;
 

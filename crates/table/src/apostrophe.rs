@@ -6,11 +6,11 @@
 use std::borrow::Cow;
 
 /// The characters that start a formula.
-const SIGNS: [char; 4] = ['=', '+', '-', '@'];
+const FORMULA_PREFIXES: [char; 4] = ['=', '+', '-', '@'];
 
 /// Adds an apostrophe if a spreadsheet would read `text` from a CSV or TSV file as a formula.
-pub fn protect(text: &str) -> Cow<'_, str> {
-    if text.trim_start_matches('\'').starts_with(SIGNS) {
+pub fn escape_formula(text: &str) -> Cow<'_, str> {
+    if text.trim_start_matches('\'').starts_with(FORMULA_PREFIXES) {
         Cow::Owned(format!("'{text}"))
     } else {
         Cow::Borrowed(text)
@@ -18,15 +18,15 @@ pub fn protect(text: &str) -> Cow<'_, str> {
 }
 
 /// Removes the apostrophe that [`escape_formula`] adds. Any other apostrophe stays.
-pub fn strip(cell: &str) -> &str {
+pub fn unescape_formula(cell: &str) -> &str {
     let rest = cell.strip_prefix('\'');
-    rest.filter(|rest| rest.trim_start_matches('\'').starts_with(SIGNS))
+    rest.filter(|rest| rest.trim_start_matches('\'').starts_with(FORMULA_PREFIXES))
         .unwrap_or(cell)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{protect, strip};
+    use super::{escape_formula, unescape_formula};
 
     #[test]
     fn only_a_formula_sign_gets_an_apostrophe_and_loses_it_again() {
@@ -42,8 +42,8 @@ mod tests {
             ("a = b", "a = b"),
             ("", ""),
         ] {
-            assert_eq!(protect(text), cell);
-            assert_eq!(strip(cell), text);
+            assert_eq!(escape_formula(text), cell);
+            assert_eq!(unescape_formula(cell), text);
         }
     }
 }

@@ -15,50 +15,50 @@ use std::sync::Arc;
 pub const NO_BREAK_SPACE: char = '\u{a0}';
 /// A text with at least this many no-break spaces, and fewer ordinary ones, is assumed to come from
 /// a program that replaced all spaces.
-const REPLACED_MIN: usize = 3;
+const NO_BREAK_SPACES_MIN: usize = 3;
 
 /// A cell as a range of the source, before it is assigned to a column.
 #[derive(Clone, Debug)]
-pub struct WrittenCell {
+pub struct RawCell {
     /// Its range in the source, including any quotes around it.
     pub range: Range<usize>,
     /// Its text, if that differs from the source, for example because quotes were removed.
-    read: Option<String>,
+    decoded: Option<String>,
 }
 
-impl WrittenCell {
+impl RawCell {
     /// Creates an empty cell at `offset`.
-    pub fn empty(offset: usize) -> WrittenCell {
-        WrittenCell {
+    pub fn empty(offset: usize) -> RawCell {
+        RawCell {
             range: offset..offset,
-            read: None,
+            decoded: None,
         }
     }
 
     /// Returns its text, without the quotes around it.
     pub fn text<'a>(&'a self, source_text: &'a str) -> &'a str {
-        self.read
+        self.decoded
             .as_deref()
             .unwrap_or(&source_text[self.range.clone()])
     }
 
     /// Replaces its text with the number that the spreadsheet stores, if any: `0.5` for `50%`.
-    pub fn as_number(self, source: &Arc<Source>) -> WrittenCell {
-        let cell = source.place(self.range.clone());
+    pub fn with_stored_number(self, source: &Arc<Source>) -> RawCell {
+        let cell = source.span(self.range.clone());
         let number = cell.cell().and_then(|cell| cell.number.clone());
-        WrittenCell {
-            read: number.or(self.read),
+        RawCell {
+            decoded: number.or(self.decoded),
             ..self
         }
     }
 
     /// Creates a cell from unquoted text at offset `start`.
-    fn plain(text: &str, start: usize) -> WrittenCell {
-        let decoded = breakable(apostrophe::strip(text));
-        WrittenCell {
+    fn from_unquoted(text: &str, start: usize) -> RawCell {
+        let decoded = normalize_no_break_spaces(apostrophe::unescape_formula(text));
+        RawCell {
             range: start..start + text.len(),
             // Both steps can only shorten the text, so the same length means that nothing changed.
-            read: (decoded.len() != text.len()).then(|| decoded.into_owned()),
+            decoded: (decoded.len() != text.len()).then(|| decoded.into_owned()),
         }
     }
 
@@ -70,30 +70,30 @@ impl WrittenCell {
 
 /// Splits the row at offset `start`, which may span lines if it has quotes. Returns at least one
 /// cell.
-pub fn row(source_text: &str, start: usize, separator: char) -> Vec<WrittenCell> {
+pub fn split_row(source_text: &str, start: usize, separator: char) -> Vec<RawCell> {
     let line = source_text[start..].split('\n').next().unwrap_or_default();
     if line.contains('"')
-        && let Some(cells) = quoted(source_text, start, separator)
+        && let Some(cells) = split_quoted_row(source_text, start, separator)
     {
         return cells;
     }
-    unquoted(source_text, start, separator)
+    split_ignoring_quotes(source_text, start, separator)
 }
 
 /// Splits the line at offset `start`, treating quotes as ordinary characters.
-pub fn unquoted(source_text: &str, start: usize, separator: char) -> Vec<WrittenCell> {
+pub fn split_ignoring_quotes(source_text: &str, start: usize, separator: char) -> Vec<RawCell> {
     let line = source_text[start..].split('\n').next().unwrap_or_default();
     let mut offset = start;
     let mut cells = Vec::new();
     for text in line.split(separator) {
-        cells.push(WrittenCell::plain(text, offset));
+        cells.push(RawCell::from_unquoted(text, offset));
         offset += text.len() + separator.len_utf8();
     }
     cells
 }
 
 /// Returns the cells of the spreadsheet row at offset `start`.
-pub fn row_of_sheet(source: &Source, start: usize) -> Vec<WrittenCell> {
+pub fn split_sheet_row(source: &Source, start: usize) -> Vec<RawCell> {
     let Source { text, cells, .. } = source;
     let first = cells.partition_point(|cell| cell.start < start);
 
@@ -104,14 +104,14 @@ pub fn row_of_sheet(source: &Source, start: usize) -> Vec<WrittenCell> {
         }
         // Each cell ends with a line break that does not belong to it.
         let end = cells.get(index + 1).map_or(text.len(), |next| next.start) - 1;
-        row.push(WrittenCell::plain(&text[cell.start..end], cell.start));
+        row.push(RawCell::from_unquoted(&text[cell.start..end], cell.start));
     }
     row
 }
 
 /// Splits the row at offset `start` as CSV. Returns `None` if serializing the cells does not
 /// reproduce the source, which means that somebody typed the quotes as part of the text.
-fn quoted(source_text: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>> {
+fn split_quoted_row(source_text: &str, start: usize, separator: char) -> Option<Vec<RawCell>> {
     let mut reader = csv::ReaderBuilder::new()
         .delimiter(u8::try_from(separator).expect("separators are ASCII"))
         .flexible(true)
@@ -139,10 +139,10 @@ fn quoted(source_text: &str, start: usize, separator: char) -> Option<Vec<Writte
             return None;
         }
 
-        let decoded = breakable(apostrophe::strip(text));
-        cells.push(WrittenCell {
+        let decoded = normalize_no_break_spaces(apostrophe::unescape_formula(text));
+        cells.push(RawCell {
             range: offset..offset + serialized.len(),
-            read: (decoded.len() != serialized.len()).then(|| decoded.into_owned()),
+            decoded: (decoded.len() != serialized.len()).then(|| decoded.into_owned()),
         });
         offset += serialized.len() + 1;
     }
@@ -152,9 +152,9 @@ fn quoted(source_text: &str, start: usize, separator: char) -> Option<Vec<Writte
 /// Turns no-break spaces into ordinary ones if a program seems to have replaced them all; otherwise
 /// a title would wrap in the middle of words. An occasional one, as in `10 km`, is deliberate and
 /// stays.
-pub fn breakable(text: &str) -> Cow<'_, str> {
+pub fn normalize_no_break_spaces(text: &str) -> Cow<'_, str> {
     let n_no_break = text.matches(NO_BREAK_SPACE).count();
-    if n_no_break >= REPLACED_MIN && n_no_break > text.matches(' ').count() {
+    if n_no_break >= NO_BREAK_SPACES_MIN && n_no_break > text.matches(' ').count() {
         Cow::Owned(text.replace(NO_BREAK_SPACE, " "))
     } else {
         Cow::Borrowed(text)
@@ -163,7 +163,7 @@ pub fn breakable(text: &str) -> Cow<'_, str> {
 
 #[cfg(test)]
 mod tests {
-    use super::row;
+    use super::split_row;
 
     #[test]
     fn quotes_of_a_spreadsheet_are_removed_and_those_of_people_stay() {
@@ -185,7 +185,7 @@ mod tests {
             ("\"a\tb\nc", vec!["\"a", "b"]),
             ("'=a\t\"'- b\"\t'c\n", vec!["=a", "- b", "'c"]),
         ] {
-            let cells = row(source_text, 0, '\t');
+            let cells = split_row(source_text, 0, '\t');
             let texts: Vec<&str> = cells.iter().map(|cell| cell.text(source_text)).collect();
             assert_eq!(texts, expected, "{source_text:?}");
         }
@@ -194,7 +194,7 @@ mod tests {
     #[test]
     fn a_cell_of_a_spreadsheet_may_have_tabs_and_line_breaks() {
         let source_text = "a\t\"one\ttwo\nthree\tfour\nfive\tsix\"\nb\tc\n";
-        let cells = row(source_text, 0, '\t');
+        let cells = split_row(source_text, 0, '\t');
         assert_eq!(cells.len(), 2);
         assert_eq!(
             cells[1].text(source_text),
@@ -218,7 +218,7 @@ mod tests {
                 vec!["say \"no\"", " or \"yes\""],
             ),
         ] {
-            let cells = row(source_text, 0, separator);
+            let cells = split_row(source_text, 0, separator);
             let texts: Vec<&str> = cells.iter().map(|cell| cell.text(source_text)).collect();
             assert_eq!(texts, expected, "{source_text:?}");
         }
@@ -234,7 +234,10 @@ mod tests {
             ),
             ("10\u{a0}km", "10\u{a0}km"),
         ] {
-            assert_eq!(row(source_text, 0, '\t')[0].text(source_text), expected);
+            assert_eq!(
+                split_row(source_text, 0, '\t')[0].text(source_text),
+                expected
+            );
         }
     }
 }

@@ -4,10 +4,13 @@
 //! apply the formats here. Dates are numbers too: days since the workbook's epoch. `calamine` reads
 //! values and styles; hidden rows and rich text come from the XML directly.
 
-use crate::package::{Package, ReadError, parse};
-use crate::shown::{Sheet, ShownCell, link_note, marks_note, merged_note, no_result};
+use crate::package::{Package, ReadError, parse_xml};
+use crate::shown::{
+    DisplayedCell, Sheet, lost_link_warning, merged_cell_warning, text_style_warning,
+    uncalculated_formula_warning,
+};
 use calamine::{CellType, Data, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
-use diagnostic::Note;
+use diagnostic::CellWarning;
 use num_format::Locale;
 use roxmltree::{Document, Node};
 use ssfmt::ast::{DatePart, FormatPart};
@@ -16,26 +19,26 @@ use std::collections::BTreeSet;
 use std::io::Cursor;
 
 /// The format that replaces date formats which depend on the computer's locale.
-const DATE: &str = "yyyy-mm-dd";
+const ISO_DATE_FORMAT: &str = "yyyy-mm-dd";
 /// A format can name a Windows locale ID, as in `[$-409]`. Its low ten bits are the language, and 9
 /// is English.
 const LANGUAGE_BITS: u32 = 0x3ff;
 const ENGLISH: u32 = 9;
 
 /// Reads all sheets in order, with numbers formatted for `language`.
-pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
+pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
     let mut package = Package::open(bytes)?;
     let workbook = Xlsx::new(Cursor::new(bytes));
     let has_sheets = workbook
         .as_ref()
         .is_ok_and(|it| !it.sheet_names().is_empty());
-    if !has_sheets && package.find("xl/workbook.xml").is_none() {
+    if !has_sheets && package.find_part("xl/workbook.xml").is_none() {
         return Err(ReadError::OtherFormat);
     }
 
     // `calamine` silently skips much that is malformed, so we also parse the XML ourselves.
-    let paths = package.sheets()?;
-    let styled_texts = marked_in_shared_files(&mut package)?;
+    let paths = package.sheet_names_and_paths()?;
+    let styled_texts = read_styled_shared_strings(&mut package)?;
     let mut workbook = workbook.map_err(|error| ReadError::Damaged(error.to_string()))?;
 
     // Workbooks from older versions of Excel for Mac count days from 1904 instead of 1900.
@@ -44,7 +47,7 @@ pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
     } else {
         DateSystem::Date1900
     };
-    let locale = Country::of(language, date_system);
+    let locale = NumberLocale::new(language, date_system);
 
     let mut sheets = Vec::new();
     for (index, metadata) in workbook.sheets_metadata().to_vec().into_iter().enumerate() {
@@ -60,13 +63,13 @@ pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
             let (_, path) = paths
                 .get(index)
                 .ok_or_else(|| damaged("is missing".into()))?;
-            let text = package.text(path)?;
-            let document = parse(path, &text)?;
+            let text = package.read_part(path)?;
+            let document = parse_xml(path, &text)?;
 
-            fill(&mut sheet, &mut workbook, &locale)
+            read_cells(&mut sheet, &mut workbook, &locale)
                 .map_err(|error| damaged(format!("is damaged ({error})")))?;
-            add_hidden(&mut sheet, &document);
-            add_mark_notes(&mut sheet, &document, &styled_texts);
+            read_hidden_ranges(&mut sheet, &document);
+            add_text_style_warnings(&mut sheet, &document, &styled_texts);
         }
         sheets.push(sheet);
     }
@@ -74,10 +77,10 @@ pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
 }
 
 /// Fills `sheet` with its cells and their warnings.
-fn fill(
+fn read_cells(
     sheet: &mut Sheet,
     workbook: &mut Xlsx<Cursor<&[u8]>>,
-    locale: &Country,
+    locale: &NumberLocale,
 ) -> Result<(), XlsxError> {
     let values = workbook.worksheet_range(&sheet.name)?;
     let styles = workbook.worksheet_style(&sheet.name)?;
@@ -87,13 +90,15 @@ fn fill(
         .hyperlinks_by_sheet_name(&sheet.name)
         .unwrap_or_default();
 
-    for (position, value) in placed(&values) {
-        let mut cell = shown(value, styles.get(position), locale);
+    for (position, value) in cells_with_positions(&values) {
+        let mut cell = format_cell(value, styles.get(position), locale);
         let link = links
             .iter()
             .find(|link| link.contains(position.0, position.1));
         if let Some(address) = link.and_then(|link| link.target.as_ref()) {
-            cell.note = cell.note.or_else(|| link_note(&cell.text, address));
+            cell.warning = cell
+                .warning
+                .or_else(|| lost_link_warning(&cell.text, address));
         }
         sheet.cells.insert(position, cell);
     }
@@ -105,29 +110,34 @@ fn fill(
         if merged.start.0 < merged.end.0
             && let Some(cell) = sheet.cells.get_mut(&merged.start)
         {
-            cell.note = Some(merged_note());
+            cell.warning = Some(merged_cell_warning());
         }
     }
 
     // A formula whose cell has no value was saved by a program that does not calculate.
-    for (position, _) in placed(&formulas) {
-        sheet.cells.entry(position).or_insert_with(|| ShownCell {
-            note: Some(no_result()),
-            ..ShownCell::default()
-        });
+    for (position, _) in cells_with_positions(&formulas) {
+        sheet
+            .cells
+            .entry(position)
+            .or_insert_with(|| DisplayedCell {
+                warning: Some(uncalculated_formula_warning()),
+                ..DisplayedCell::default()
+            });
     }
     Ok(())
 }
 
 /// Returns the non-empty cells of a range with their absolute rows and columns.
-fn placed<T: CellType>(range: &calamine::Range<T>) -> impl Iterator<Item = ((u32, u32), &T)> {
+fn cells_with_positions<T: CellType>(
+    range: &calamine::Range<T>,
+) -> impl Iterator<Item = ((u32, u32), &T)> {
     let (top, left) = range.start().unwrap_or_default();
     let cells = range.used_cells();
     cells.map(move |(row, column, value)| ((top + row as u32, left + column as u32), value))
 }
 
 /// Formats a value as Excel displays it.
-fn shown(value: &Data, style: Option<&Style>, locale: &Country) -> ShownCell {
+fn format_cell(value: &Data, style: Option<&Style>, locale: &NumberLocale) -> DisplayedCell {
     let format = style.and_then(|style| style.number_format.as_ref());
     let (code, id) = match format {
         // The standard lists this built-in format without its colon, and `calamine` follows it.
@@ -142,17 +152,20 @@ fn shown(value: &Data, style: Option<&Style>, locale: &Country) -> ShownCell {
         Data::Float(number) => *number,
         Data::DateTime(time) => time.as_f64(),
         value => {
-            return ShownCell {
-                text: text_in(format.as_ref(), value),
-                ..ShownCell::default()
+            return DisplayedCell {
+                text: format_text_value(format.as_ref(), value),
+                ..DisplayedCell::default()
             };
         }
     };
 
-    let regional = id.and_then(|id| regional(id, code, number));
-    let is_regional = regional.is_some() || format.as_ref().is_some_and(|it| locale.renames(it));
+    let regional = id.and_then(|id| locale_independent_format(id, code, number));
+    let is_regional = regional.is_some()
+        || format
+            .as_ref()
+            .is_some_and(|it| locale.needs_translated_date_names(it));
     let format = if is_regional {
-        NumberFormat::parse(regional.unwrap_or(DATE)).ok()
+        NumberFormat::parse(regional.unwrap_or(ISO_DATE_FORMAT)).ok()
     } else {
         format
     };
@@ -160,26 +173,31 @@ fn shown(value: &Data, style: Option<&Style>, locale: &Country) -> ShownCell {
     let text = match format {
         Some(format) if format.is_date_format() => format.format(number, &locale.options),
         Some(format) if code == "General" => {
-            locale.separated(&format.format(number, &locale.options))
+            locale.localize_separators(&format.format(number, &locale.options))
         }
-        Some(format) => locale.separated(&format.format(past_tie(number), &locale.options)),
+        Some(format) => locale
+            .localize_separators(&format.format(nudge_past_rounding_tie(number), &locale.options)),
         None => number.to_string(),
     };
     // A format may add spaces, to align numbers below each other.
     let text = text.trim().to_string();
 
-    ShownCell {
+    DisplayedCell {
         number: Some(number.to_string()),
-        note: is_regional.then(|| date_note(&text)),
+        warning: is_regional.then(|| date_warning(&text)),
         text,
     }
 }
 
 /// Returns a fixed ISO format to use instead of a built-in format that depends on the locale. The
 /// IDs are those of ECMA-376, part 1, `numFmt`.
-fn regional(format_id: u32, format_code: &str, number: f64) -> Option<&'static str> {
+fn locale_independent_format(
+    format_id: u32,
+    format_code: &str,
+    number: f64,
+) -> Option<&'static str> {
     Some(match format_id {
-        14..=16 => DATE,
+        14..=16 => ISO_DATE_FORMAT,
         17 => "yyyy-mm",
         22 => "yyyy-mm-dd hh:mm",
         // The remaining IDs are East Asian and Thai formats. They have the code `General` here,
@@ -189,14 +207,14 @@ fn regional(format_id: u32, format_code: &str, number: f64) -> Option<&'static s
         33 | 76 => "hh:mm:ss",
         // These are times in China, but dates in Japan and Korea. A value below one day is a time.
         34 | 35 | 52 | 53 | 55 | 56 if number < 1.0 => "hh:mm:ss",
-        27..=36 | 50..=58 | 71..=74 | 81 => DATE,
+        27..=36 | 50..=58 | 71..=74 | 81 => ISO_DATE_FORMAT,
         _ => return None,
     })
 }
 
 /// Nudges a number that ends in 5 away from zero, so that it rounds as its decimal digits do. In
 /// binary, 1.005 is slightly less than that, but spreadsheets round it to 1.01.
-fn past_tie(number: f64) -> f64 {
+fn nudge_past_rounding_tie(number: f64) -> f64 {
     if number.fract() != 0.0 && number.to_string().ends_with('5') {
         number * (1.0 + 2.0 * f64::EPSILON)
     } else {
@@ -206,7 +224,7 @@ fn past_tie(number: f64) -> f64 {
 
 /// Formats a value that is not a number. Formats apply to text too: `"Dr. "@` adds a prefix, and
 /// `;;;` hides it.
-fn text_in(format: Option<&NumberFormat>, value: &Data) -> String {
+fn format_text_value(format: Option<&NumberFormat>, value: &Data) -> String {
     let text = match value {
         Data::Bool(is_true) => return is_true.to_string().to_uppercase(),
         value => value.to_string(),
@@ -236,8 +254,8 @@ fn text_in(format: Option<&NumberFormat>, value: &Data) -> String {
     formatted
 }
 
-fn date_note(text: &str) -> Note {
-    Note {
+fn date_warning(text: &str) -> CellWarning {
+    CellWarning {
         message: format!("a spreadsheet has taken this text for a date, `{text}`"),
         help: "every computer shows it in another way, so write it as a text, with an apostrophe \
                before it: `'7 May`"
@@ -246,35 +264,35 @@ fn date_note(text: &str) -> Note {
 }
 
 /// The conventions for numbers and dates in the deck's language.
-struct Country {
+struct NumberLocale {
     options: FormatOptions,
     is_english: bool,
-    decimal: &'static str,
-    thousands: &'static str,
+    decimal_separator: &'static str,
+    thousands_separator: &'static str,
 }
 
-impl Country {
-    fn of(language: &str, date_system: DateSystem) -> Country {
+impl NumberLocale {
+    fn new(language: &str, date_system: DateSystem) -> NumberLocale {
         let primary_tag = language.split('-').next().unwrap_or_default();
         let locale = [language, primary_tag]
             .into_iter()
             .find_map(|tag| Locale::from_name(tag).ok())
             .unwrap_or(Locale::en);
 
-        Country {
+        NumberLocale {
             options: FormatOptions {
                 date_system,
                 ..FormatOptions::default()
             },
             is_english: primary_tag.eq_ignore_ascii_case("en"),
-            decimal: locale.decimal(),
-            thousands: locale.separator(),
+            decimal_separator: locale.decimal(),
+            thousands_separator: locale.separator(),
         }
     }
 
     /// Returns whether a format spells out months or weekdays in a language other than English. We
     /// only have the English names.
-    fn renames(&self, format: &NumberFormat) -> bool {
+    fn needs_translated_date_names(&self, format: &NumberFormat) -> bool {
         let parts = || format.sections().iter().flat_map(|section| &section.parts);
         let language = parts().find_map(|part| match part {
             FormatPart::Locale(locale) => locale.lcid,
@@ -283,18 +301,18 @@ impl Country {
 
         // The format may name its language; otherwise, it is the one of the deck.
         let is_english = language.map_or(self.is_english, |lcid| lcid & LANGUAGE_BITS == ENGLISH);
-        !is_english && parts().any(is_name)
+        !is_english && parts().any(is_month_or_day_name)
     }
 
     /// Replaces the English decimal and thousands separators in a formatted number.
-    fn separated(&self, number: &str) -> String {
+    fn localize_separators(&self, number: &str) -> String {
         let mut chars = number.chars().peekable();
         let mut text = String::with_capacity(number.len());
         while let Some(ch) = chars.next() {
             let is_in_number = chars.peek().is_some_and(char::is_ascii_digit);
             match ch {
-                '.' if is_in_number => text.push_str(self.decimal),
-                ',' if is_in_number => text.push_str(self.thousands),
+                '.' if is_in_number => text.push_str(self.decimal_separator),
+                ',' if is_in_number => text.push_str(self.thousands_separator),
                 ch => text.push(ch),
             }
         }
@@ -303,7 +321,7 @@ impl Country {
 }
 
 /// Returns whether a part of a format is the name of a month or a weekday.
-fn is_name(part: &FormatPart) -> bool {
+fn is_month_or_day_name(part: &FormatPart) -> bool {
     use DatePart::{DayAbbr, DayFull, MonthAbbr, MonthFull, MonthLetter};
     let FormatPart::DatePart(part) = part else {
         return false;
@@ -315,9 +333,9 @@ fn is_name(part: &FormatPart) -> bool {
 }
 
 /// Records which rows and columns are hidden, which `calamine` does not expose.
-fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
-    for (number, row) in rows(document) {
-        if is_hidden(row, "ht", "customHeight") {
+fn read_hidden_ranges(sheet: &mut Sheet, document: &Document<'_>) {
+    for (number, row) in row_elements(document) {
+        if is_row_or_column_hidden(row, "ht", "customHeight") {
             sheet.hidden_rows.push(number.saturating_sub(1)..number);
         }
     }
@@ -325,27 +343,32 @@ fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
     // A `<col>` covers the columns `min..=max`, which are 1-based.
     let nodes = document.descendants();
     for column in nodes.filter(|node| node.tag_name().name() == "col") {
-        if is_hidden(column, "width", "customWidth") {
+        if is_row_or_column_hidden(column, "width", "customWidth") {
             let [first, last] =
-                ["min", "max"].map(|name| number::<u32>(column, name).unwrap_or_default());
+                ["min", "max"].map(|name| parse_attribute::<u32>(column, name).unwrap_or_default());
             sheet.hidden_columns.push(first.saturating_sub(1)..last);
         }
     }
 }
 
 /// Returns whether a `<row>` or `<col>` is hidden, or was resized to 0.
-fn is_hidden(node: Node<'_, '_>, size_attribute: &str, custom_size_attribute: &str) -> bool {
+fn is_row_or_column_hidden(
+    node: Node<'_, '_>,
+    size_attribute: &str,
+    custom_size_attribute: &str,
+) -> bool {
     let is_set = |name| matches!(node.attribute(name).map(str::trim), Some("1" | "true"));
-    is_set("hidden") || is_set(custom_size_attribute) && number(node, size_attribute) == Some(0.0)
+    is_set("hidden")
+        || is_set(custom_size_attribute) && parse_attribute(node, size_attribute) == Some(0.0)
 }
 
-fn number<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
+fn parse_attribute<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
     node.attribute(name)?.trim().parse().ok()
 }
 
 /// Returns the `<row>` elements of a sheet with their 1-based numbers. The attribute `r` is
 /// optional; a row without it follows the previous one.
-pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
+pub fn row_elements<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
     let parts = document.root_element().children();
     let data = parts.filter(|node| node.tag_name().name() == "sheetData");
 
@@ -353,7 +376,7 @@ pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
     let mut last = 0_u32;
     for row in data.flat_map(|data| data.children()) {
         if row.tag_name().name() == "row" {
-            last = number(row, "r").unwrap_or(last.saturating_add(1));
+            last = parse_attribute(row, "r").unwrap_or(last.saturating_add(1));
             rows.push((last, row));
         }
     }
@@ -364,38 +387,41 @@ pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
 /// styles, so that a damaged file is reported.
 ///
 /// Most programs store each distinct text once in `sharedStrings.xml`, and only its index in cells.
-fn marked_in_shared_files(package: &mut Package<'_>) -> Result<BTreeSet<String>, ReadError> {
+fn read_styled_shared_strings(package: &mut Package<'_>) -> Result<BTreeSet<String>, ReadError> {
     let is_shared = |path: &String| {
         let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
         ["sharedstrings.xml", "styles.xml"].contains(&name.to_lowercase().as_str())
     };
-    let paths: Vec<String> = package.paths().filter(is_shared).collect();
+    let paths: Vec<String> = package.part_paths().filter(is_shared).collect();
 
     let mut texts = BTreeSet::new();
     for path in paths {
-        texts.extend(marked(&parse(&path, &package.text(&path)?)?));
+        texts.extend(find_styled_strings(&parse_xml(
+            &path,
+            &package.read_part(&path)?,
+        )?));
     }
     Ok(texts)
 }
 
 /// Adds a warning to cells with superscript, subscript or strikethrough, which a slide would lose.
 /// Cells are matched by their text.
-fn add_mark_notes(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<String>) {
-    let inline: BTreeSet<String> = marked(document).collect();
+fn add_text_style_warnings(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<String>) {
+    let inline: BTreeSet<String> = find_styled_strings(document).collect();
     for cell in sheet.cells.values_mut() {
         if shared.contains(&cell.text) || inline.contains(&cell.text) {
-            cell.note = Some(marks_note());
+            cell.warning = Some(text_style_warning());
         }
     }
 }
 
 /// Returns the shared (`<si>`) and inline (`<is>`) strings that have superscript, subscript or
 /// strikethrough. A rich text is a list of runs, each with its text in a `<t>`.
-fn marked<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
+fn find_styled_strings<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
     let texts = document
         .descendants()
         .filter(|node| matches!(node.tag_name().name(), "si" | "is"));
-    let styled = texts.filter(|text| text.descendants().any(is_mark));
+    let styled = texts.filter(|text| text.descendants().any(is_vert_align_or_strike));
 
     styled.map(|text| {
         let parts = text
@@ -405,6 +431,6 @@ fn marked<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
     })
 }
 
-fn is_mark(node: Node<'_, '_>) -> bool {
+fn is_vert_align_or_strike(node: Node<'_, '_>) -> bool {
     matches!(node.tag_name().name(), "vertAlign" | "strike")
 }

@@ -1,8 +1,8 @@
 //! Finds and parses the header of a table, and detects the separator.
 
-use crate::cells::{self, WrittenCell};
+use crate::cells::{self, RawCell};
 use diagnostic::reader::Reader;
-use diagnostic::{Diagnostic, Place, Source, short, suggest};
+use diagnostic::{Diagnostic, Source, Span, suggest, truncate_for_message};
 
 /// A column that the caller wants to read.
 #[derive(Clone, Copy, Debug)]
@@ -24,12 +24,12 @@ pub struct Header {
     /// The position of each requested column.
     pub positions: Vec<Option<usize>>,
     /// Whether all required columns are present.
-    pub readable: bool,
+    pub has_required_columns: bool,
 }
 
 impl Header {
     /// Returns the requested column, if any, at each position of the header.
-    pub fn layout(&self, columns: &[Column]) -> Vec<Option<Column>> {
+    pub fn columns_by_position(&self, columns: &[Column]) -> Vec<Option<Column>> {
         let mut layout = vec![None; self.names.len()];
         for (column, position) in columns.iter().zip(&self.positions) {
             if let Some(position) = position {
@@ -41,7 +41,7 @@ impl Header {
 }
 
 /// Formats a header with all required columns, for help texts.
-pub fn line(columns: &[Column]) -> String {
+pub fn example_header(columns: &[Column]) -> String {
     let names: Vec<String> = columns
         .iter()
         .filter(|column| !column.optional)
@@ -51,18 +51,18 @@ pub fn line(columns: &[Column]) -> String {
 }
 
 /// The separators besides a tab.
-const OTHERS: [char; 3] = [',', ';', '|'];
+const OTHER_SEPARATORS: [char; 3] = [',', ';', '|'];
 /// The maximum number of rows above the header, such as a title.
-const ABOVE_MAX: usize = 9;
+const TITLE_ROWS_MAX: usize = 9;
 
 /// Returns the separator of a text table, and the offset at which to start parsing.
 ///
 /// The separator is a tab, unless the header has none and another separator splits it into several
 /// column names. A first line such as `sep=;`, which Excel understands, overrides this. A title
 /// above the header is skipped.
-pub fn separator(source_text: &str, columns: &[Column]) -> (char, usize) {
+pub fn detect_separator_and_start(source_text: &str, columns: &[Column]) -> (char, usize) {
     let first_line = source_text.split('\n').next().unwrap_or_default();
-    for candidate in OTHERS {
+    for candidate in OTHER_SEPARATORS {
         if first_line.trim_end() == format!("sep={candidate}") {
             return (candidate, first_line.len() + 1);
         }
@@ -71,13 +71,14 @@ pub fn separator(source_text: &str, columns: &[Column]) -> (char, usize) {
     let mut rows = source_text
         .lines()
         .filter(|line| !line.trim().is_empty())
-        .take(1 + ABOVE_MAX);
+        .take(1 + TITLE_ROWS_MAX);
     let mut header = rows.next().unwrap_or_default();
     let mut start = 0;
 
     // A first row without column names is a title if a later row has several.
-    if n_names_max(header, columns) == 0
-        && let Some(below) = rows.find(|line| n_names_max(line, columns) > 1)
+    if count_column_names_with_best_separator(header, columns) == 0
+        && let Some(below) =
+            rows.find(|line| count_column_names_with_best_separator(line, columns) > 1)
     {
         header = below;
         start = below.as_ptr() as usize - source_text.as_ptr() as usize;
@@ -86,37 +87,37 @@ pub fn separator(source_text: &str, columns: &[Column]) -> (char, usize) {
     if header.contains('\t') {
         return ('\t', start);
     }
-    let plausible = OTHERS
+    let plausible = OTHER_SEPARATORS
         .into_iter()
-        .filter(|candidate| n_names(header, *candidate, columns) > 1);
-    let best = plausible.max_by_key(|candidate| n_names(header, *candidate, columns));
+        .filter(|candidate| count_column_names(header, *candidate, columns) > 1);
+    let best = plausible.max_by_key(|candidate| count_column_names(header, *candidate, columns));
     (best.unwrap_or('\t'), start)
 }
 
 /// Counts the cells of `line` that are column names when it is split at `separator`.
-fn n_names(line: &str, separator: char, columns: &[Column]) -> usize {
+fn count_column_names(line: &str, separator: char, columns: &[Column]) -> usize {
     let cells = line.split(separator);
-    cells.filter(|cell| is_name(cell, columns)).count()
+    cells.filter(|cell| is_column_name(cell, columns)).count()
 }
 
 /// Returns the highest [`count_column_names`] over all separators.
-fn n_names_max(line: &str, columns: &[Column]) -> usize {
-    let separators = OTHERS.into_iter().chain(['\t']);
+fn count_column_names_with_best_separator(line: &str, columns: &[Column]) -> usize {
+    let separators = OTHER_SEPARATORS.into_iter().chain(['\t']);
     separators
-        .map(|candidate| n_names(line, candidate, columns))
+        .map(|candidate| count_column_names(line, candidate, columns))
         .max()
         .unwrap_or_default()
 }
 
 /// Returns the offset of a spreadsheet's header, skipping any title above it.
-pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
+pub fn find_header_in_sheet(source: &Source, columns: &[Column]) -> usize {
     let mut start = 0;
-    for n_skipped in 0..=ABOVE_MAX {
-        let row = cells::row_of_sheet(source, start);
+    for n_skipped in 0..=TITLE_ROWS_MAX {
+        let row = cells::split_sheet_row(source, start);
         let Some(last) = row.last() else { break };
         let names = row
             .iter()
-            .filter(|cell| is_name(cell.text(&source.text), columns))
+            .filter(|cell| is_column_name(cell.text(&source.text), columns))
             .count();
 
         // The first row is the header unless it names no column. A later row needs two names,
@@ -131,14 +132,14 @@ pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
 }
 
 /// Returns whether a cell names one of `columns`, ignoring case, quotes and the type.
-fn is_name(cell: &str, columns: &[Column]) -> bool {
+fn is_column_name(cell: &str, columns: &[Column]) -> bool {
     let cell = cell.trim().trim_matches('"').to_lowercase();
     let name = cell.split(':').next().unwrap_or_default().trim();
     columns.iter().any(|column| column.name == name)
 }
 
 /// Returns the name of a separator, for messages.
-pub fn called(separator: char) -> &'static str {
+pub fn separator_name(separator: char) -> &'static str {
     match separator {
         ',' => "comma",
         ';' => "semicolon",
@@ -148,25 +149,25 @@ pub fn called(separator: char) -> &'static str {
 }
 
 /// Returns a help text on how to write the separator inside a cell.
-pub fn inside(separator: char) -> String {
+pub fn separator_in_cell_help(separator: char) -> String {
     match separator {
         '\t' => "a tab always starts a new cell; inside a cell, use a space".to_string(),
         other => format!(
             "put quotes around a text with a {}: `\"one{other} two\"`",
-            called(other)
+            separator_name(other)
         ),
     }
 }
 
 /// Parses a header row. Reports an error and returns `None` if the row names no columns or lacks
 /// separators.
-pub fn read(
+pub fn parse(
     reader: &Reader,
-    cells: &[WrittenCell],
+    cells: &[RawCell],
     separator: char,
     columns: &[Column],
 ) -> Option<Header> {
-    if !is_separated(reader, cells, columns) {
+    if !check_columns_are_separated(reader, cells, columns) {
         return None;
     }
 
@@ -179,7 +180,7 @@ pub fn read(
         .iter()
         .any(|name| columns.iter().any(|column| name.starts_with(column.name)))
     {
-        tell_no_header(reader, cells, columns);
+        report_missing_header(reader, cells, columns);
         return None;
     }
 
@@ -187,60 +188,66 @@ pub fn read(
         separator,
         names,
         positions: vec![None; columns.len()],
-        readable: true,
+        has_required_columns: true,
     };
     for (position, text) in header.names.iter().enumerate() {
         if text.is_empty() {
             continue;
         }
 
-        let span = reader.place(cells[position].range.clone());
+        let span = reader.span(cells[position].range.clone());
         let (name, kind) = match text.split_once(':') {
             Some((name, kind)) => (name.trim(), Some(kind.trim())),
             None => (text.trim(), None),
         };
         let Some(column_index) = columns.iter().position(|column| column.name == name) else {
-            let help = suggest::remedy(name, columns.iter().map(|column| column.name));
-            let warning = Diagnostic::warning(span, format!("unknown column `{}`", short(name)));
+            let help = suggest::unknown_name_help(name, columns.iter().map(|column| column.name));
+            let warning = Diagnostic::warning(
+                span,
+                format!("unknown column `{}`", truncate_for_message(name)),
+            );
             reader.report(warning.label("not read").help(help));
             continue;
         };
 
-        check_kind(reader, &columns[column_index], kind, &span);
+        check_column_type(reader, &columns[column_index], kind, &span);
         let Some(first) = header.positions[column_index] else {
             header.positions[column_index] = Some(position);
             continue;
         };
         let message = format!("column `{name}` appears twice in the header");
-        let error = Diagnostic::mistake(span, message)
-            .also(reader.place(cells[first].range.clone()), "first here");
+        let error = Diagnostic::error(span, message)
+            .with_related_span(reader.span(cells[first].range.clone()), "first here");
         reader.report(error.help("keep one of them"));
     }
 
     for (column_index, column) in columns.iter().enumerate() {
         if header.positions[column_index].is_none() && !column.optional {
-            tell_missing(reader, cells, &header, columns, column_index);
-            header.readable = false;
+            report_missing_column(reader, cells, &header, columns, column_index);
+            header.has_required_columns = false;
         }
     }
     Some(header)
 }
 
 /// Reports that the first row is not a header.
-fn tell_no_header(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) {
+fn report_missing_header(reader: &Reader, cells: &[RawCell], columns: &[Column]) {
     // A snippet can only show one cell of a spreadsheet, so point at the first.
     let is_sheet = !reader.source.cells.is_empty();
     let last = if is_sheet { 0 } else { cells.len() - 1 };
-    let span = reader.place(cells[0].range.start..cells[last].range.end);
-    let help = format!("start the table with its header: {}", line(columns));
-    reader.mistake(&span, "this row names no columns", help);
+    let span = reader.span(cells[0].range.start..cells[last].range.end);
+    let help = format!(
+        "start the table with its header: {}",
+        example_header(columns)
+    );
+    reader.error(&span, "this row names no columns", help);
 }
 
 /// Reports that `columns[column_index]` is missing. Points at where it belongs: before the next
 /// required column, or at the end.
-fn tell_missing(
+fn report_missing_column(
     reader: &Reader,
-    cells: &[WrittenCell],
+    cells: &[RawCell],
     header: &Header,
     columns: &[Column],
     column_index: usize,
@@ -261,11 +268,11 @@ fn tell_missing(
         "add `{name}:{kind}` {side}, or wherever the rows have it: cells are in the order of the \
          header"
     );
-    reader.mistake(&reader.place(position..position), message, help);
+    reader.error(&reader.span(position..position), message, help);
 }
 
 /// Reports an error if the header gives a column the wrong type.
-fn check_kind(reader: &Reader, column: &Column, kind: Option<&str>, span: &Place) {
+fn check_column_type(reader: &Reader, column: &Column, kind: Option<&str>, span: &Span) {
     let Column {
         name,
         kind: expected,
@@ -274,32 +281,35 @@ fn check_kind(reader: &Reader, column: &Column, kind: Option<&str>, span: &Place
     let Some(kind) = kind.filter(|kind| kind != expected) else {
         return;
     };
-    let message = format!("column `{name}` is `{expected}`, not `{}`", short(kind));
-    reader.mistake(span, message, format!("write `{name}:{expected}`"));
+    let message = format!(
+        "column `{name}` is `{expected}`, not `{}`",
+        truncate_for_message(kind)
+    );
+    reader.error(span, message, format!("write `{name}:{expected}`"));
 }
 
 /// Reports the first header cell that seems to hold several columns, and returns whether there is
 /// none.
-fn is_separated(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) -> bool {
+fn check_columns_are_separated(reader: &Reader, cells: &[RawCell], columns: &[Column]) -> bool {
     let merged = cells.iter().find(|cell| {
         let words = || cell.text(&reader.source.text).split([' ', ',', ';']);
         let n_typed = words().filter(|word| word.contains(':')).count();
-        let n_named = words().filter(|word| is_name(word, columns)).count();
+        let n_named = words().filter(|word| is_column_name(word, columns)).count();
         n_typed > 1 || cells.len() == 1 && n_named > 1
     });
     let Some(cell) = merged else {
         return true;
     };
 
-    let span = reader.place(cell.range.clone());
+    let span = reader.span(cell.range.clone());
     if span.cell().is_some() {
         let help = "split them in the spreadsheet; in Excel: Data, Text to Columns";
-        reader.mistake(&span, "several columns are in one cell", help);
+        reader.error(&span, "several columns are in one cell", help);
         return false;
     }
 
     let help = "separate cells with tabs, here and in every row; some editors insert spaces \
                 instead";
-    reader.mistake(&span, "there are no tabs between these columns", help);
+    reader.error(&span, "there are no tabs between these columns", help);
     false
 }

@@ -7,58 +7,58 @@
 //! A `take_*` method returns `None` or an empty list if its key is missing. It does the same, after
 //! reporting an error, if the value has the wrong type.
 
-use crate::cells::{NO_BREAK_SPACE, breakable};
+use crate::cells::{NO_BREAK_SPACE, normalize_no_break_spaces};
 use diagnostic::reader::{self, Reader};
 use diagnostic::{
-    Diagnostic, Diagnostics, Place, Source, is_control, no_text, short, suggest, with_article,
+    Diagnostic, Diagnostics, Source, Span, control_character_error, is_forbidden_control, suggest,
+    truncate_for_message, with_article,
 };
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
-use toml::Spanned;
 use toml::de::{DeString, DeTable, DeValue};
 
 /// A value with its span in the source.
 #[derive(Clone, Debug)]
-pub struct Placed<T> {
+pub struct Spanned<T> {
     /// The value.
     pub value: T,
     /// Its span.
-    pub place: Place,
+    pub span: Span,
 }
 
 /// The strings of a list, which have no keys, or of a table, with their keys.
-pub type NamedStrings = Vec<(Option<Placed<String>>, Placed<String>)>;
+pub type NamedStrings = Vec<(Option<Spanned<String>>, Spanned<String>)>;
 
 /// A TOML table whose keys are removed as they are read.
-pub struct Keys<'a> {
+pub struct TableReader<'a> {
     /// The reader of the file, for reporting errors in values.
     pub reader: &'a Reader,
-    place: Place,
+    span: Span,
     entries: Vec<Entry<'a>>,
-    asked: Vec<&'static str>,
+    requested: Vec<&'static str>,
 }
 
 /// A key with its value, or with one of the values in its list.
 #[derive(Clone, Copy)]
 struct Entry<'a> {
     reader: &'a Reader,
-    name: &'a Spanned<DeString<'a>>,
-    value: &'a Spanned<DeValue<'a>>,
+    name: &'a toml::Spanned<DeString<'a>>,
+    value: &'a toml::Spanned<DeValue<'a>>,
 }
 
 /// Parses TOML and passes its root table to `read_root`. Reports syntax errors and returns `None`
 /// if there are any.
-pub fn read<T>(
+pub fn parse<T>(
     source: &Arc<Source>,
     diagnostics: &mut Diagnostics,
-    read_root: impl FnOnce(Keys<'_>) -> T,
+    read_root: impl FnOnce(TableReader<'_>) -> T,
 ) -> Option<T> {
     let normalized;
     let (mut table, mut errors) = DeTable::parse_recoverable(&source.text);
     // No-break spaces are invisible, so accept a file in which they are the only problem.
     if !errors.is_empty() {
-        normalized = with_spaces(&source.text);
+        normalized = replace_unquoted_no_break_spaces(&source.text);
         let corrected = DeTable::parse_recoverable(&normalized);
         if corrected.1.is_empty() {
             (table, errors) = corrected;
@@ -69,32 +69,32 @@ pub fn read<T>(
     // useful.
     let mut lines = BTreeSet::new();
     for error in &errors {
-        let range = character_range(&source.text, error.span().unwrap_or(0..0));
+        let range = clamp_to_char_boundaries(&source.text, error.span().unwrap_or(0..0));
         let message = error.message().trim().replace('\n', ", ").to_lowercase();
-        if lines.insert(source.place(range.clone()).line_and_column().0) {
-            diagnostics.push(syntax(source, range, message));
+        if lines.insert(source.span(range.clone()).line_and_column().0) {
+            diagnostics.push(syntax_error(source, range, message));
         }
     }
 
     errors.is_empty().then(|| {
-        reader::read(source, diagnostics, |reader| {
-            read_root(Keys::of(reader, table.get_ref(), source.place(0..0)))
+        reader::with_reader(source, diagnostics, |reader| {
+            read_root(TableReader::new(reader, table.get_ref(), source.span(0..0)))
         })
     })
 }
 
 /// Serializes `text` as a TOML string. Prefers single quotes if they avoid escapes.
-pub fn quoted(text: &str) -> String {
+pub fn quote_string(text: &str) -> String {
     let is_plain = |ch: char| !ch.is_control() && ch != '\'';
     if text.contains(['"', '\\']) && text.chars().all(is_plain) {
         return format!("'{text}'");
     }
-    format!("\"{}\"", escaped(text, false))
+    format!("\"{}\"", escape_string(text, false))
 }
 
 /// Escapes `text` for a double-quoted TOML string. With `is_multiline`, line feeds stay as they
 /// are.
-pub(crate) fn escaped(text: &str, is_multiline: bool) -> String {
+pub(crate) fn escape_string(text: &str, is_multiline: bool) -> String {
     let mut escaped = String::with_capacity(text.len());
     for ch in text.chars() {
         match ch {
@@ -112,7 +112,7 @@ pub(crate) fn escaped(text: &str, is_multiline: bool) -> String {
 
 /// Replaces the no-break spaces outside strings, which are easy to type by accident on a Mac. Each
 /// takes two bytes and becomes two spaces, so all offsets stay valid.
-fn with_spaces(text: &str) -> String {
+fn replace_unquoted_no_break_spaces(text: &str) -> String {
     let (mut normalized, mut is_quoted) = (String::with_capacity(text.len()), false);
     for ch in text.chars() {
         is_quoted = ch != '\n' && is_quoted != (ch == '"');
@@ -125,13 +125,13 @@ fn with_spaces(text: &str) -> String {
 }
 
 /// The help text for a backslash that was not meant as an escape.
-const BACKSLASH: &str = "put a text with a backslash in single quotes, `'` `'`; in double quotes, \
+const BACKSLASH_HELP: &str = "put a text with a backslash in single quotes, `'` `'`; in double quotes, \
                          it changes the next letter";
 
 /// Builds the diagnostic for a syntax error. The parser often fails some way after the real cause,
 /// so this looks for the usual ones: curly quotes, a missing quote, and a missing comma at the end
 /// of a line.
-fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnostic {
+fn syntax_error(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnostic {
     let (before, after) = source.text.split_at(range.start);
     let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
     let line_end = after
@@ -140,27 +140,27 @@ fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnos
     let line = source.text[line_start..line_end].trim_end();
 
     if after.starts_with(['“', '”', '„', '‘', '’']) {
-        return Diagnostic::mistake(source.place(range), "this text has curly quotes")
+        return Diagnostic::error(source.span(range), "this text has curly quotes")
             .help("put it in straight quotes, `\"`; some editors replace them as you type");
     }
 
     // An odd number of quotes proves nothing if the file has multi-line strings.
     let quotes = line.replace("\\\"", "").matches('"').count();
     if quotes % 2 == 1 && !source.text.contains("\"\"\"") {
-        let span = source.place(line_start..line_start + line.len());
-        return Diagnostic::mistake(span, "a quote `\"` is missing on this line")
+        let span = source.span(line_start..line_start + line.len());
+        return Diagnostic::error(span, "a quote `\"` is missing on this line")
             .help("put `\"` before and after each text; inside a text, write `\\\"`");
     }
 
     // The parser points at the next value, but the comma belongs at the end of an earlier line.
     let last = before.trim_end();
     if message.starts_with("missing comma") && last.len() < line_start {
-        return Diagnostic::mistake(source.place(last.len()..last.len()), message)
+        return Diagnostic::error(source.span(last.len()..last.len()), message)
             .help("add `,` here, or close the list or table before it");
     }
 
     let help = match message.as_str() {
-        message if message.starts_with("missing escaped value") => BACKSLASH,
+        message if message.starts_with("missing escaped value") => BACKSLASH_HELP,
         message if message.starts_with("invalid unquoted key") => {
             "use the letters a to z; to show readers another name for a role, set `name` in \
              deck.toml"
@@ -170,11 +170,11 @@ fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnos
         }
         _ => "write `key = value`, with texts in `\"` `\"`, lists in `[` `]`, tables in `{` `}`",
     };
-    Diagnostic::mistake(source.place(range), message).help(help)
+    Diagnostic::error(source.span(range), message).help(help)
 }
 
-impl<'a> Keys<'a> {
-    fn of(reader: &'a Reader, table: &'a DeTable<'a>, span: Place) -> Keys<'a> {
+impl<'a> TableReader<'a> {
+    fn new(reader: &'a Reader, table: &'a DeTable<'a>, span: Span) -> TableReader<'a> {
         let mut entries: Vec<Entry<'a>> = table
             .iter()
             .map(|(name, value)| Entry {
@@ -186,176 +186,189 @@ impl<'a> Keys<'a> {
         // TOML tables are unordered, but a cast is drawn in the order in which its author wrote it.
         entries.sort_by_key(|entry| entry.name.span().start);
 
-        Keys {
+        TableReader {
             reader,
-            place: span,
+            span,
             entries,
-            asked: Vec::new(),
+            requested: Vec::new(),
         }
     }
 
     /// Returns the span of this table.
-    pub fn place(&self) -> &Place {
-        &self.place
+    pub fn span(&self) -> &Span {
+        &self.span
     }
 
     /// Returns each unread key with the span of its whole `key = value`, in source order. Skips
     /// tables that have a `[header]` of their own.
-    pub fn written(&self) -> Vec<(String, Place)> {
+    pub fn unread_entry_spans(&self) -> Vec<(String, Span)> {
         let entries = self.entries.iter().filter(|entry| !entry.has_header());
         entries
             .map(|entry| {
-                let range = entry.name.span().start..entry.end();
-                (entry.name.get_ref().to_string(), self.reader.place(range))
+                let range = entry.name.span().start..entry.end_offset();
+                (entry.name.get_ref().to_string(), self.reader.span(range))
             })
             .collect()
     }
 
     /// Returns the unread keys, except those with an empty list or table.
-    pub fn unread(&self) -> Vec<Placed<String>> {
+    pub fn unread_keys(&self) -> Vec<Spanned<String>> {
         let entries = self.entries.iter();
         let filled = entries.filter(|entry| match entry.value.get_ref() {
             DeValue::Array(items) => !items.is_empty(),
             DeValue::Table(table) => !table.is_empty(),
             _ => true,
         });
-        let key = |entry: &Entry<'_>| Placed {
+        let key = |entry: &Entry<'_>| Spanned {
             value: entry.name.get_ref().to_string(),
-            place: self.reader.place(entry.name.span()),
+            span: self.reader.span(entry.name.span()),
         };
         filled.map(key).collect()
     }
 
     /// Returns whether the key `name` is present and unread.
-    pub fn has(&self, name: &str) -> bool {
+    pub fn contains_key(&self, name: &str) -> bool {
         self.entries
             .iter()
             .any(|entry| entry.name.get_ref() == name)
     }
 
     /// Takes a string.
-    pub fn string(&mut self, name: &'static str) -> Option<Placed<String>> {
-        self.take(name)?.string()
+    pub fn take_string(&mut self, name: &'static str) -> Option<Spanned<String>> {
+        self.take_entry(name)?.read_string()
     }
 
     /// Takes a value of any type, and returns only its span.
-    pub fn ignore(&mut self, name: &'static str) -> Option<Place> {
-        Some(self.take(name)?.place())
+    pub fn skip_key(&mut self, name: &'static str) -> Option<Span> {
+        Some(self.take_entry(name)?.value_span())
     }
 
     /// Takes either `true`, for which it returns the span, or a list of strings.
-    pub fn true_or_strings(&mut self, name: &'static str) -> (Option<Place>, Vec<Placed<String>>) {
-        let Some(entry) = self.take(name) else {
+    pub fn take_true_or_strings(
+        &mut self,
+        name: &'static str,
+    ) -> (Option<Span>, Vec<Spanned<String>>) {
+        let Some(entry) = self.take_entry(name) else {
             return (None, Vec::new());
         };
 
         if entry.value.get_ref().as_bool() == Some(true) {
-            return (Some(entry.place()), Vec::new());
+            return (Some(entry.value_span()), Vec::new());
         }
 
-        let texts = entry.list("`true`, or a list in `[` `]`");
-        (None, texts.filter_map(Entry::string).collect())
+        let texts = entry.read_list("`true`, or a list in `[` `]`");
+        (None, texts.filter_map(Entry::read_string).collect())
     }
 
     /// Takes a boolean that defaults to `false`.
-    pub fn is_true(&mut self, name: &'static str) -> bool {
-        let value = self.take(name).and_then(|entry| {
+    pub fn take_bool(&mut self, name: &'static str) -> bool {
+        let value = self.take_entry(name).and_then(|entry| {
             let value = entry.value.get_ref().as_bool();
-            value.or_else(|| entry.wrong_type("`true` or `false`"))
+            value.or_else(|| entry.report_wrong_type("`true` or `false`"))
         });
         value.unwrap_or_default()
     }
 
     /// Takes a non-negative integer.
-    pub fn integer(&mut self, name: &'static str) -> Option<Placed<u32>> {
-        self.take(name)?.integer()
+    pub fn take_integer(&mut self, name: &'static str) -> Option<Spanned<u32>> {
+        self.take_entry(name)?.read_integer()
     }
 
     /// Takes a table.
-    pub fn table(&mut self, name: &'static str) -> Option<Keys<'a>> {
-        self.take(name)?.table()
+    pub fn take_table(&mut self, name: &'static str) -> Option<TableReader<'a>> {
+        self.take_entry(name)?.read_table()
     }
 
     /// Takes a table. A value of another type is an error with this `help`.
-    pub fn table_with_help(&mut self, name: &'static str, help: &str) -> Option<Keys<'a>> {
-        let entry = self.take(name)?;
+    pub fn take_table_with_help(
+        &mut self,
+        name: &'static str,
+        help: &str,
+    ) -> Option<TableReader<'a>> {
+        let entry = self.take_entry(name)?;
         match entry.value.get_ref().as_table() {
-            Some(_) => entry.table(),
-            None => entry.mistaken(TABLE, help),
+            Some(_) => entry.read_table(),
+            None => entry.report_wrong_type_with_help(EXPECTED_TABLE, help),
         }
     }
 
     /// Takes a list of strings.
-    pub fn strings(&mut self, name: &'static str) -> Vec<Placed<String>> {
-        self.take(name).map(Entry::strings).unwrap_or_default()
+    pub fn take_strings(&mut self, name: &'static str) -> Vec<Spanned<String>> {
+        self.take_entry(name)
+            .map(Entry::read_strings)
+            .unwrap_or_default()
     }
 
     /// Takes a single string or a list of strings.
-    pub fn string_or_strings(&mut self, name: &'static str) -> Vec<Placed<String>> {
-        match self.take(name) {
-            Some(entry) if entry.value.get_ref().is_str() => entry.string().into_iter().collect(),
-            entry => entry.map(Entry::strings).unwrap_or_default(),
+    pub fn take_string_or_strings(&mut self, name: &'static str) -> Vec<Spanned<String>> {
+        match self.take_entry(name) {
+            Some(entry) if entry.value.get_ref().is_str() => {
+                entry.read_string().into_iter().collect()
+            }
+            entry => entry.map(Entry::read_strings).unwrap_or_default(),
         }
     }
 
     /// Takes a list of tables.
-    pub fn tables(&mut self, name: &'static str) -> Vec<Keys<'a>> {
-        let entry = self.take(name).into_iter();
-        let items = entry.flat_map(|entry| entry.list(LIST));
-        items.filter_map(Entry::table).collect()
+    pub fn take_tables(&mut self, name: &'static str) -> Vec<TableReader<'a>> {
+        let entry = self.take_entry(name).into_iter();
+        let items = entry.flat_map(|entry| entry.read_list(EXPECTED_LIST));
+        items.filter_map(Entry::read_table).collect()
     }
 
     /// Takes a list of non-negative integers.
-    pub fn integers(&mut self, name: &'static str) -> Vec<Placed<u32>> {
-        self.take(name).map(Entry::integers).unwrap_or_default()
+    pub fn take_integers(&mut self, name: &'static str) -> Vec<Spanned<u32>> {
+        self.take_entry(name)
+            .map(Entry::read_integers)
+            .unwrap_or_default()
     }
 
     /// Reads all remaining keys as integers, in source order.
-    pub fn all_integers(self) -> Vec<(Placed<String>, u32)> {
-        self.rest(|entry| Some(entry.integer()?.value))
+    pub fn into_integer_entries(self) -> Vec<(Spanned<String>, u32)> {
+        self.read_remaining_entries(|entry| Some(entry.read_integer()?.value))
     }
 
     /// Reads all remaining keys as lists of integers, in source order.
-    pub fn all_lists_of_integers(self) -> Vec<(Placed<String>, Vec<Placed<u32>>)> {
-        self.rest(|entry| Some(entry.integers()))
+    pub fn into_integer_list_entries(self) -> Vec<(Spanned<String>, Vec<Spanned<u32>>)> {
+        self.read_remaining_entries(|entry| Some(entry.read_integers()))
     }
 
     /// Reads all remaining keys as strings, in source order.
-    pub fn all_strings(self) -> Vec<(Placed<String>, Placed<String>)> {
-        self.rest(Entry::string)
+    pub fn into_string_entries(self) -> Vec<(Spanned<String>, Spanned<String>)> {
+        self.read_remaining_entries(Entry::read_string)
     }
 
     /// Reads each remaining key as either a list or a table of strings, in source order.
-    pub fn all_lists_or_tables(self) -> Vec<(Placed<String>, NamedStrings)> {
-        self.rest(|entry| {
+    pub fn into_list_or_table_entries(self) -> Vec<(Spanned<String>, NamedStrings)> {
+        self.read_remaining_entries(|entry| {
             if entry.value.get_ref().as_table().is_none() {
-                let texts = entry.strings().into_iter();
+                let texts = entry.read_strings().into_iter();
                 return Some(texts.map(|text| (None, text)).collect());
             }
 
-            let named = entry.table()?.all_strings().into_iter();
+            let named = entry.read_table()?.into_string_entries().into_iter();
             Some(named.map(|(name, text)| (Some(name), text)).collect())
         })
     }
 
     /// Reads all remaining keys as tables, in source order.
-    pub fn all_tables(self) -> Vec<(Placed<String>, Keys<'a>)> {
-        self.rest(Entry::table)
+    pub fn into_table_entries(self) -> Vec<(Spanned<String>, TableReader<'a>)> {
+        self.read_remaining_entries(Entry::read_table)
     }
 
     /// Reports every key that was not taken.
-    pub fn finish(self) {
+    pub fn report_unknown_keys(self) {
         for Entry { name, .. } in self.entries {
-            let help = suggest::remedy(name.get_ref(), self.asked.iter().copied());
-            let message = format!("unknown key `{}`", short(name.get_ref()));
+            let help = suggest::unknown_name_help(name.get_ref(), self.requested.iter().copied());
+            let message = format!("unknown key `{}`", truncate_for_message(name.get_ref()));
             self.reader
-                .mistake(&self.reader.place(name.span()), message, help);
+                .error(&self.reader.span(name.span()), message, help);
         }
     }
 
     /// Removes the entry `name`, and remembers the name as a suggestion for unknown keys.
-    fn take(&mut self, name: &'static str) -> Option<Entry<'a>> {
-        self.asked.push(name);
+    fn take_entry(&mut self, name: &'static str) -> Option<Entry<'a>> {
+        self.requested.push(name);
         let index = self
             .entries
             .iter()
@@ -363,10 +376,13 @@ impl<'a> Keys<'a> {
         Some(self.entries.remove(index))
     }
 
-    fn rest<T>(self, read_value: impl Fn(Entry<'a>) -> Option<T>) -> Vec<(Placed<String>, T)> {
+    fn read_remaining_entries<T>(
+        self,
+        read_value: impl Fn(Entry<'a>) -> Option<T>,
+    ) -> Vec<(Spanned<String>, T)> {
         let mut entries = Vec::new();
         for entry in self.entries {
-            let key = entry.key();
+            let key = entry.read_key();
             if let Some(value) = read_value(entry) {
                 entries.push((key, value));
             }
@@ -376,22 +392,23 @@ impl<'a> Keys<'a> {
 }
 
 /// How error messages describe a list and a table.
-const LIST: &str = "a list in `[` `]`";
-const TABLE: &str = "a table in `{` `}`";
+const EXPECTED_LIST: &str = "a list in `[` `]`";
+const EXPECTED_TABLE: &str = "a table in `{` `}`";
 
 impl<'a> Entry<'a> {
-    fn place(self) -> Place {
-        self.reader.place(self.value.span())
+    fn value_span(self) -> Span {
+        self.reader.span(self.value.span())
     }
 
     /// Returns the key. Reports control characters, which a quoted key can contain as escapes.
-    fn key(self) -> Placed<String> {
-        let key = Placed {
+    fn read_key(self) -> Spanned<String> {
+        let key = Spanned {
             value: self.name.get_ref().to_string(),
-            place: self.reader.place(self.name.span()),
+            span: self.reader.span(self.name.span()),
         };
-        if let Some(control) = key.value.chars().find(|ch| is_control(*ch)) {
-            self.reader.report(no_text(key.place.clone(), control));
+        if let Some(control) = key.value.chars().find(|ch| is_forbidden_control(*ch)) {
+            self.reader
+                .report(control_character_error(key.span.clone(), control));
         }
         key
     }
@@ -404,7 +421,7 @@ impl<'a> Entry<'a> {
 
     /// Returns the offset at which the value ends. For a dotted key such as `limits.tries = 2`, the
     /// implicit table has the span of its key, so the end is that of its last value.
-    fn end(self) -> usize {
+    fn end_offset(self) -> usize {
         let (name, value) = (self.name.span(), self.value.span());
         let table = self.value.get_ref().as_table().filter(|_| name == value);
         let children = table.into_iter().flat_map(DeTable::iter);
@@ -415,89 +432,93 @@ impl<'a> Entry<'a> {
                     value,
                     ..self
                 }
-                .end()
+                .end_offset()
             })
             .max()
             .unwrap_or(value.end)
     }
 
-    fn string(self) -> Option<Placed<String>> {
+    fn read_string(self) -> Option<Spanned<String>> {
         let Some(text) = self.value.get_ref().as_str() else {
-            return self.wrong_type("a string");
+            return self.report_wrong_type("a string");
         };
 
         // A string can contain a control character as an escape such as `\u0007`. Usually it is an
         // accident: in the TeX commands `\frac` and `\binom`, TOML sees a form feed and a
         // backspace.
-        if let Some(control) = text.chars().find(|ch| is_control(*ch)) {
-            let error = no_text(self.place(), control);
+        if let Some(control) = text.chars().find(|ch| is_forbidden_control(*ch)) {
+            let error = control_character_error(self.value_span(), control);
             let is_formula = matches!(control, '\u{8}' | '\u{c}');
             self.reader.report(if is_formula {
-                error.help(BACKSLASH)
+                error.help(BACKSLASH_HELP)
             } else {
                 error
             });
         }
 
-        Some(Placed {
-            value: breakable(text).into_owned(),
-            place: self.place(),
+        Some(Spanned {
+            value: normalize_no_break_spaces(text).into_owned(),
+            span: self.value_span(),
         })
     }
 
-    fn integer(self) -> Option<Placed<u32>> {
+    fn read_integer(self) -> Option<Spanned<u32>> {
         let number = self.value.get_ref().as_integer();
         match number.and_then(|number| u32::from_str_radix(number.as_str(), number.radix()).ok()) {
-            Some(value) => Some(Placed {
+            Some(value) => Some(Spanned {
                 value,
-                place: self.place(),
+                span: self.value_span(),
             }),
-            None => self.wrong_type("a whole number, 0 or more"),
+            None => self.report_wrong_type("a whole number, 0 or more"),
         }
     }
 
     /// Returns the items of a list. For any other value, reports that it must be `expected`.
-    fn list(self, expected: &str) -> impl Iterator<Item = Entry<'a>> + use<'a> {
+    fn read_list(self, expected: &str) -> impl Iterator<Item = Entry<'a>> + use<'a> {
         let items = self
             .value
             .get_ref()
             .as_array()
-            .or_else(|| self.wrong_type(expected));
+            .or_else(|| self.report_wrong_type(expected));
         items
             .into_iter()
             .flat_map(|items| items.iter())
             .map(move |value| Entry { value, ..self })
     }
 
-    fn integers(self) -> Vec<Placed<u32>> {
-        self.list(LIST).filter_map(Entry::integer).collect()
+    fn read_integers(self) -> Vec<Spanned<u32>> {
+        self.read_list(EXPECTED_LIST)
+            .filter_map(Entry::read_integer)
+            .collect()
     }
 
-    fn strings(self) -> Vec<Placed<String>> {
-        self.list(LIST).filter_map(Entry::string).collect()
+    fn read_strings(self) -> Vec<Spanned<String>> {
+        self.read_list(EXPECTED_LIST)
+            .filter_map(Entry::read_string)
+            .collect()
     }
 
-    fn table(self) -> Option<Keys<'a>> {
+    fn read_table(self) -> Option<TableReader<'a>> {
         match self.value.get_ref().as_table() {
-            Some(table) => Some(Keys::of(self.reader, table, self.place())),
-            None => self.wrong_type(TABLE),
+            Some(table) => Some(TableReader::new(self.reader, table, self.value_span())),
+            None => self.report_wrong_type(EXPECTED_TABLE),
         }
     }
 
-    fn wrong_type<T>(self, expected: &str) -> Option<T> {
-        self.mistaken(expected, &format!("write {expected}"))
+    fn report_wrong_type<T>(self, expected: &str) -> Option<T> {
+        self.report_wrong_type_with_help(expected, &format!("write {expected}"))
     }
 
-    fn mistaken<T>(self, expected: &str, help: &str) -> Option<T> {
+    fn report_wrong_type_with_help<T>(self, expected: &str, help: &str) -> Option<T> {
         let actual = with_article(self.value.get_ref().type_str());
         let message = format!("`{}` must be {expected}, not {actual}", self.name.get_ref());
-        self.reader.mistake(&self.place(), message, help);
+        self.reader.error(&self.value_span(), message, help);
         None
     }
 }
 
 /// Clamps `range` to the text, and widens it to character boundaries.
-fn character_range(text: &str, range: Range<usize>) -> Range<usize> {
+fn clamp_to_char_boundaries(text: &str, range: Range<usize>) -> Range<usize> {
     let start = text.floor_char_boundary(range.start.min(text.len()));
     start..text.ceil_char_boundary(range.end.clamp(start, text.len()))
 }

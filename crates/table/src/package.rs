@@ -51,21 +51,21 @@ impl<'b> Package<'b> {
     }
 
     /// Returns the paths of all parts.
-    pub fn paths(&self) -> impl Iterator<Item = String> {
+    pub fn part_paths(&self) -> impl Iterator<Item = String> {
         self.archive.file_names().flatten().map(String::from)
     }
 
     /// Returns the path of a part as the archive spells it. Like Excel, ignores case and accepts
     /// backslashes.
-    pub fn find(&self, path: &str) -> Option<String> {
+    pub fn find_part(&self, path: &str) -> Option<String> {
         let is_same = |stored: &String| stored.replace('\\', "/").eq_ignore_ascii_case(path);
-        self.paths().find(is_same)
+        self.part_paths().find(is_same)
     }
 
     /// Reads a part as UTF-8 text.
-    pub fn text(&mut self, path: &str) -> Result<String, ReadError> {
+    pub fn read_part(&mut self, path: &str) -> Result<String, ReadError> {
         let damaged = |problem| ReadError::Damaged(format!("its part `{path}` {problem}"));
-        let stored = self.find(path).ok_or_else(|| damaged("is missing"))?;
+        let stored = self.find_part(path).ok_or_else(|| damaged("is missing"))?;
 
         let mut text = String::new();
         let file = self.archive.by_name(&stored).ok();
@@ -75,38 +75,38 @@ impl<'b> Package<'b> {
     }
 
     /// Reads the relationships of the part at `path`, or those of the package if `path` is empty.
-    pub fn relationships(&mut self, path: &str) -> Result<Vec<Relationship>, ReadError> {
+    pub fn read_relationships(&mut self, path: &str) -> Result<Vec<Relationship>, ReadError> {
         let path = path.replace('\\', "/");
         let (folder, file) = path.split_at(path.rfind('/').map_or(0, |end| end + 1));
-        let Some(rels_path) = self.find(&format!("{folder}_rels/{file}.rels")) else {
+        let Some(rels_path) = self.find_part(&format!("{folder}_rels/{file}.rels")) else {
             return Ok(Vec::new());
         };
 
-        let text = self.text(&rels_path)?;
-        let document = parse(&rels_path, &text)?;
+        let text = self.read_part(&rels_path)?;
+        let document = parse_xml(&rels_path, &text)?;
         let links = document.descendants().filter_map(|link| {
-            let path = resolve(folder, link.attribute("Target")?);
+            let path = resolve_target_path(folder, link.attribute("Target")?);
             Some(Relationship {
                 id: link.attribute("Id")?.to_string(),
                 kind: link.attribute("Type")?.rsplit('/').next()?.to_string(),
-                path: self.find(&path).unwrap_or(path),
+                path: self.find_part(&path).unwrap_or(path),
             })
         });
         Ok(links.collect())
     }
 
     /// Returns the path of the workbook part, which lists the sheets.
-    pub fn workbook(&mut self) -> Result<String, ReadError> {
-        let mut links = self.relationships("")?.into_iter();
+    pub fn workbook_path(&mut self) -> Result<String, ReadError> {
+        let mut links = self.read_relationships("")?.into_iter();
         let main = links.find(|link| link.kind == "officeDocument");
         Ok(main.map_or("xl/workbook.xml".to_string(), |link| link.path))
     }
 
     /// Returns the name and the part's path of each sheet of an Excel workbook.
-    pub fn sheets(&mut self) -> Result<Vec<(String, String)>, ReadError> {
-        let path = self.workbook()?;
-        let (text, links) = (self.text(&path)?, self.relationships(&path)?);
-        let document = parse(&path, &text)?;
+    pub fn sheet_names_and_paths(&mut self) -> Result<Vec<(String, String)>, ReadError> {
+        let path = self.workbook_path()?;
+        let (text, links) = (self.read_part(&path)?, self.read_relationships(&path)?);
+        let document = parse_xml(&path, &text)?;
 
         let nodes = document.descendants();
         let sheets = nodes.filter(|node| node.tag_name().name() == "sheet");
@@ -123,10 +123,10 @@ impl<'b> Package<'b> {
 }
 
 /// Parses the XML of a part. `path` is only used in errors.
-pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
+pub fn parse_xml<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
     Document::parse(text).map_err(|error| {
         // A position in the XML is of no use to an author, so quote the text before the character.
-        let forbidden = text.char_indices().find(|(_, it)| is_forbidden(*it));
+        let forbidden = text.char_indices().find(|(_, it)| is_forbidden_in_xml(*it));
         ReadError::Damaged(match forbidden {
             Some((offset, ch)) => {
                 let before = text[..offset].rsplit('>').next().unwrap_or_default();
@@ -144,12 +144,12 @@ pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
 }
 
 /// Returns whether XML 1.0 forbids this character, even as a character reference.
-pub fn is_forbidden(ch: char) -> bool {
+pub fn is_forbidden_in_xml(ch: char) -> bool {
     matches!(ch, '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}') && !"\t\n\r".contains(ch)
 }
 
 /// Resolves a relationship's target, which is relative to `folder` unless it starts with `/`.
-fn resolve(folder: &str, target: &str) -> String {
+fn resolve_target_path(folder: &str, target: &str) -> String {
     let folder = if target.starts_with('/') { "" } else { folder };
     let mut parts = Vec::new();
     for part in folder.split('/').chain(target.split(['/', '\\'])) {

@@ -8,10 +8,10 @@
 use crate::header::Column;
 
 /// The words that people type for a boolean in a numeric column.
-const FLAGS: [&str; 5] = ["x", "yes", "no", "true", "false"];
+const BOOLEAN_WORDS: [&str; 5] = ["x", "yes", "no", "true", "false"];
 
 /// Returns whether a row has several lines, each with as many tabs as a whole row.
-pub fn is_ambiguous(row: &str, n_columns: usize) -> bool {
+pub fn is_ambiguous_row(row: &str, n_columns: usize) -> bool {
     let is_whole = |line: &str| line.matches('\t').count() + 1 == n_columns;
     row.contains('\n') && row.split('\n').all(is_whole)
 }
@@ -29,8 +29,8 @@ pub fn is_several_rows(row: &str, layout: &[Option<Column>]) -> bool {
     let mut has_evidence = false;
     for (position, column) in layout.iter().enumerate() {
         let fits: fn(&str) -> bool = match column {
-            Some(column) if column.kind != "string" => is_number,
-            Some(column) if column.name == "scene" => is_name,
+            Some(column) if column.kind != "string" => is_number_or_boolean,
+            Some(column) if column.name == "scene" => is_scene_name,
             Some(column) if !column.optional => continue,
             _ => {
                 has_evidence |= cells(position).all(str::is_empty);
@@ -45,11 +45,12 @@ pub fn is_several_rows(row: &str, layout: &[Option<Column>]) -> bool {
     has_evidence
 }
 
-fn is_number(text: &str) -> bool {
-    text.replace(',', ".").parse::<f64>().is_ok() || FLAGS.contains(&text.to_lowercase().as_str())
+fn is_number_or_boolean(text: &str) -> bool {
+    text.replace(',', ".").parse::<f64>().is_ok()
+        || BOOLEAN_WORDS.contains(&text.to_lowercase().as_str())
 }
 
-fn is_name(text: &str) -> bool {
+fn is_scene_name(text: &str) -> bool {
     let mut chars = text.chars();
     chars.all(|ch| ch.is_lowercase() || ch.is_numeric() || "-_".contains(ch))
 }

@@ -11,41 +11,41 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// The file extensions of spreadsheets.
-pub const ENDINGS: [&str; 3] = [".xlsx", ".xlsm", ".ods"];
+pub const EXTENSIONS: [&str; 3] = [".xlsx", ".xlsm", ".ods"];
 /// The name of the sheet to read. If there is none, the first one is read.
-const SHEET: &str = "slides";
+const SLIDES_SHEET_NAME: &str = "slides";
 /// The signature of an OLE compound file, the container of both `.xls` files and encrypted `.xlsx`
 /// files.
-const OLD: &[u8] = b"\xD0\xCF\x11\xE0";
+const OLE_SIGNATURE: &[u8] = b"\xD0\xCF\x11\xE0";
 
 /// Reads the sheet with the slides, with numbers formatted for `language`. Reports an error and
 /// returns `None` if any part of the file is unreadable.
-pub fn read(
+pub fn read_spreadsheet(
     path: &str,
     bytes: &[u8],
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
-    let sheets = match open_document::sheets(bytes) {
-        Err(ReadError::OtherFormat) => excel::sheets(bytes, language),
+    let sheets = match open_document::read_sheets(bytes) {
+        Err(ReadError::OtherFormat) => excel::read_sheets(bytes, language),
         sheets => sheets,
     };
     let sheets = sheets
-        .map_err(|error| diagnostics.push(unreadable(path, bytes, &error)))
+        .map_err(|error| diagnostics.push(unreadable_file_error(path, bytes, &error)))
         .ok()?;
 
-    let sheet = chosen(&sheets);
-    let source = Arc::new(text(path, sheet));
+    let sheet = find_slides_sheet(&sheets);
+    let source = Arc::new(sheet_to_source(path, sheet));
 
     let (hidden, visible): (Vec<&Sheet>, Vec<&Sheet>) = sheets
         .iter()
         .filter(|sheet| !sheet.cells.is_empty())
         .partition(|sheet| sheet.is_hidden);
 
-    let named = sheet.filter(|sheet| is_for_slides(sheet));
+    let named = sheet.filter(|sheet| is_named_slides(sheet));
     let others = visible.len().saturating_sub(1);
     let first = sheet.map_or("", |sheet| &sheet.name);
-    let warning = if let Some(hidden) = hidden.iter().find(|sheet| is_for_slides(sheet)) {
+    let warning = if let Some(hidden) = hidden.iter().find(|sheet| is_named_slides(sheet)) {
         let message = format!("the sheet `{}` is hidden, so it is not read", hidden.name);
         Some((message, "show it in the spreadsheet, or remove it"))
     } else if others > 0 && named.is_none() {
@@ -59,35 +59,35 @@ pub fn read(
     };
 
     if let Some((message, help)) = warning {
-        diagnostics.push(Diagnostic::warning(source.place(0..0), message).help(help));
+        diagnostics.push(Diagnostic::warning(source.span(0..0), message).help(help));
     }
 
-    source.check(diagnostics);
+    source.check_characters(diagnostics);
     Some(source)
 }
 
 /// Picks the sheet to read among the visible, non-empty ones: `slides`, or else the first.
-pub fn chosen(sheets: &[Sheet]) -> Option<&Sheet> {
+pub fn find_slides_sheet(sheets: &[Sheet]) -> Option<&Sheet> {
     let mut visible = sheets
         .iter()
         .filter(|sheet| !sheet.is_hidden && !sheet.cells.is_empty());
     let first = visible.clone().next();
-    visible.find(|sheet| is_for_slides(sheet)).or(first)
+    visible.find(|sheet| is_named_slides(sheet)).or(first)
 }
 
-fn is_for_slides(sheet: &Sheet) -> bool {
-    sheet.name.trim().eq_ignore_ascii_case(SHEET)
+fn is_named_slides(sheet: &Sheet) -> bool {
+    sheet.name.trim().eq_ignore_ascii_case(SLIDES_SHEET_NAME)
 }
 
 /// Builds the error for a file that cannot be read as a spreadsheet.
-fn unreadable(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
+fn unreadable_file_error(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
     let (message, help) = match error {
         ReadError::Damaged(reason) => (
             format!("cannot be read completely: {reason}"),
             "restore an earlier copy; or save it again with Excel or LibreOffice, and check that \
              no rows have got lost",
         ),
-        ReadError::OtherFormat if bytes.starts_with(OLD) => (
+        ReadError::OtherFormat if bytes.starts_with(OLE_SIGNATURE) => (
             "has a password, or is in an old format".to_string(),
             "save it without a password, as an Excel workbook (.xlsx)",
         ),
@@ -97,13 +97,13 @@ fn unreadable(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
              semicolons is called `slides.csv`",
         ),
     };
-    let span = Source::new(path, "").place(0..0);
-    Diagnostic::mistake(span, format!("`{path}` {message}")).help(help)
+    let span = Source::new(path, "").span(0..0);
+    Diagnostic::error(span, format!("`{path}` {message}")).help(help)
 }
 
 /// Flattens a sheet into text in which a line feed follows each cell. Skips empty rows, and empty
 /// columns on the left.
-fn text(path: &str, sheet: Option<&Sheet>) -> Source {
+fn sheet_to_source(path: &str, sheet: Option<&Sheet>) -> Source {
     let mut source = Source {
         path: path.to_string(),
         text: String::new(),
@@ -120,7 +120,7 @@ fn text(path: &str, sheet: Option<&Sheet>) -> Source {
     }
 
     for (row, last) in rows {
-        let is_row_hidden = is_among(&sheet.hidden_rows, row);
+        let is_row_hidden = ranges_contain(&sheet.hidden_rows, row);
         for column in left.unwrap_or_default()..=last {
             let cell = sheet.cells.get(&(row, column)).cloned().unwrap_or_default();
             source.cells.push(SheetCell {
@@ -128,9 +128,9 @@ fn text(path: &str, sheet: Option<&Sheet>) -> Source {
                 row,
                 column,
                 number: cell.number,
-                note: cell.note,
+                note: cell.warning,
                 is_row_hidden,
-                is_column_hidden: is_among(&sheet.hidden_columns, column),
+                is_column_hidden: ranges_contain(&sheet.hidden_columns, column),
             });
 
             source.text.push_str(&cell.text);
@@ -140,6 +140,6 @@ fn text(path: &str, sheet: Option<&Sheet>) -> Source {
     source
 }
 
-fn is_among(ranges: &[Range<u32>], index: u32) -> bool {
+fn ranges_contain(ranges: &[Range<u32>], index: u32) -> bool {
     ranges.iter().any(|range| range.contains(&index))
 }

@@ -1,7 +1,7 @@
 //! Sheets and cells as a spreadsheet displays them, independent of the file format, and warnings
 //! about what a slide cannot reproduce.
 
-use diagnostic::Note;
+use diagnostic::CellWarning;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -13,7 +13,7 @@ pub struct Sheet {
     /// Whether the whole sheet is hidden.
     pub is_hidden: bool,
     /// The cells that have a text or a warning, by row and column.
-    pub cells: BTreeMap<(u32, u32), ShownCell>,
+    pub cells: BTreeMap<(u32, u32), DisplayedCell>,
     /// The rows that are hidden or filtered.
     pub hidden_rows: Vec<Range<u32>>,
     /// The columns that are hidden.
@@ -22,19 +22,19 @@ pub struct Sheet {
 
 /// A cell as it is displayed.
 #[derive(Clone, Debug, Default)]
-pub struct ShownCell {
+pub struct DisplayedCell {
     /// The formatted text.
     pub text: String,
     /// The stored number, if it has one: `0.5` for `50%`.
     pub number: Option<String>,
     /// A warning for the author.
-    pub note: Option<Note>,
+    pub warning: Option<CellWarning>,
 }
 
 /// Returns a warning that a hyperlink is lost, unless the text already contains the address.
-pub fn link_note(text: &str, address: &str) -> Option<Note> {
+pub fn lost_link_warning(text: &str, address: &str) -> Option<CellWarning> {
     let is_in_text = text.contains(address.trim_end_matches('/'));
-    (!is_in_text).then(|| Note {
+    (!is_in_text).then(|| CellWarning {
         message: "the link of this cell is not on the slide".to_string(),
         help: format!(
             "write it into the text: `[{}]({address})`",
@@ -44,16 +44,16 @@ pub fn link_note(text: &str, address: &str) -> Option<Note> {
 }
 
 /// Returns the warning for a cell that is merged across rows.
-pub fn merged_note() -> Note {
-    Note {
+pub fn merged_cell_warning() -> CellWarning {
+    CellWarning {
         message: "this cell covers several rows, but only the first one has its text".to_string(),
         help: "split the cell, and write the text into each row".to_string(),
     }
 }
 
 /// Returns the warning for superscript, subscript or strikethrough.
-pub fn marks_note() -> Note {
-    Note {
+pub fn text_style_warning() -> CellWarning {
+    CellWarning {
         message: "raised, lowered and crossed-out letters are ordinary ones on the slide"
             .to_string(),
         help: "write a formula, `$n^2$`, or the letter itself, `n²`".to_string(),
@@ -61,8 +61,8 @@ pub fn marks_note() -> Note {
 }
 
 /// Returns the warning for a formula without a cached result.
-pub fn no_result() -> Note {
-    Note {
+pub fn uncalculated_formula_warning() -> CellWarning {
+    CellWarning {
         message: "the formula in this cell has no result yet".to_string(),
         help: "open the file in Excel or LibreOffice and save it, or write the text itself"
             .to_string(),

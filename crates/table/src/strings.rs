@@ -2,12 +2,11 @@
 //!
 //! The edits preserve everything else: comments, key order and whitespace.
 
-use crate::keyed::{Placed, escaped};
-use diagnostic::{Place, Source};
+use crate::keyed::{Spanned, escape_string};
+use diagnostic::{Source, Span};
 use serde::Deserialize;
 use std::ops::Range;
 use std::sync::Arc;
-use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 use toml_edit::{Array, DocumentMut, InlineTable, Item, Table};
 
@@ -17,24 +16,24 @@ pub struct KeyedString {
     /// The key path, such as `scene`, `one`, `story`, `0`, `say`.
     pub keys: Vec<String>,
     /// The string.
-    pub text: Placed<String>,
+    pub text: Spanned<String>,
 }
 
 /// A byte range and the text that replaces it.
 pub type Edit = (Range<usize>, String);
 
 /// Returns all strings of a file in source order, or none if it is not valid TOML.
-pub fn strings(source: &Arc<Source>) -> Vec<KeyedString> {
+pub fn find_strings(source: &Arc<Source>) -> Vec<KeyedString> {
     let (table, errors) = DeTable::parse_recoverable(&source.text);
     let mut found = Vec::new();
     if errors.is_empty() {
-        in_table(source, table.get_ref(), &mut Vec::new(), &mut found);
+        collect_table_strings(source, table.get_ref(), &mut Vec::new(), &mut found);
     }
-    found.sort_by_key(|string| string.text.place.range.start);
+    found.sort_by_key(|string| string.text.span.range.start);
     found
 }
 
-fn in_table(
+fn collect_table_strings(
     source: &Arc<Source>,
     table: &DeTable<'_>,
     keys: &mut Vec<String>,
@@ -42,40 +41,40 @@ fn in_table(
 ) {
     for (key, value) in table {
         keys.push(key.get_ref().to_string());
-        in_value(source, value, keys, found);
+        collect_value_strings(source, value, keys, found);
         keys.pop();
     }
 }
 
-fn in_value(
+fn collect_value_strings(
     source: &Arc<Source>,
-    value: &Spanned<DeValue<'_>>,
+    value: &toml::Spanned<DeValue<'_>>,
     keys: &mut Vec<String>,
     found: &mut Vec<KeyedString>,
 ) {
     match value.get_ref() {
         DeValue::String(text) => found.push(KeyedString {
             keys: keys.clone(),
-            text: Placed {
+            text: Spanned {
                 value: text.to_string(),
-                place: source.place(value.span()),
+                span: source.span(value.span()),
             },
         }),
         DeValue::Array(items) => {
             for (index, item) in items.iter().enumerate() {
                 keys.push(index.to_string());
-                in_value(source, item, keys, found);
+                collect_value_strings(source, item, keys, found);
                 keys.pop();
             }
         }
-        DeValue::Table(table) => in_table(source, table, keys, found),
+        DeValue::Table(table) => collect_table_strings(source, table, keys, found),
         _ => {}
     }
 }
 
 /// Serializes `text` as a replacement for the string at `original`, in the same quoting style if
 /// possible.
-pub fn quoted(text: &str, original: &Place) -> String {
+pub fn quote_like(text: &str, original: &Span) -> String {
     let old_literal = &original.source.text[original.range.clone()];
     // Single-quoted strings have no escapes, so they cannot hold every text.
     let fits_literal_string = |delimiter: &str| {
@@ -91,17 +90,17 @@ pub fn quoted(text: &str, original: &Place) -> String {
         if old_literal.starts_with('\'') && fits_literal_string("'''") {
             return format!("'''{start}{text}'''");
         }
-        return format!("\"\"\"{start}{}\"\"\"", escaped(text, true));
+        return format!("\"\"\"{start}{}\"\"\"", escape_string(text, true));
     }
     if old_literal.starts_with('\'') && fits_literal_string("'") && !text.contains('\n') {
         return format!("'{text}'");
     }
-    format!("\"{}\"", escaped(text, false))
+    format!("\"{}\"", escape_string(text, false))
 }
 
 /// Returns the edit that sets or removes the value at `key_path`, creating parent tables as needed.
 /// Returns `None` if the file is invalid or a parent is not a table.
-pub fn with_key(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
+pub fn set_key_edit(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
     let mut document: DocumentMut = source.text.parse().ok()?;
     let (last, tables) = key_path.split_last()?;
 
@@ -116,9 +115,9 @@ pub fn with_key(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<
         table = item.as_table_like_mut()?;
     }
 
-    let Some(mut new) = value.written() else {
+    let Some(mut new) = value.to_toml() else {
         table.remove(last);
-        return Some(difference(&source.text, &document.to_string()));
+        return Some(minimal_edit(&source.text, &document.to_string()));
     };
     // Keep the comments and whitespace around the old value.
     if let Some(Item::Value(old)) = table.get_mut(last) {
@@ -127,38 +126,38 @@ pub fn with_key(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<
     } else {
         table.insert(last, Item::Value(new));
     }
-    Some(difference(&source.text, &document.to_string()))
+    Some(minimal_edit(&source.text, &document.to_string()))
 }
 
 /// Describes which table to copy, and under which name.
-pub struct CopiedTable<'a> {
+pub struct TableCopy<'a> {
     /// The file to copy from.
     pub source: &'a Source,
     /// The key of its parent table, such as `scene`.
-    pub kind: &'a str,
+    pub parent: &'a str,
     /// The name of the original.
     pub name: &'a str,
     /// The name of the copy.
-    pub new: &'a str,
+    pub new_name: &'a str,
     /// The keys to leave out of the copy.
-    pub without: &'a [&'a str],
+    pub omitted_keys: &'a [&'a str],
 }
 
 /// Returns the edit that appends a copy of a table to `source`, or `None` if there is no such
 /// table.
-pub fn with_copy(source: &Source, spec: &CopiedTable<'_>) -> Option<Edit> {
+pub fn append_table_copy_edit(source: &Source, spec: &TableCopy<'_>) -> Option<Edit> {
     let from: DocumentMut = spec.source.text.parse().ok()?;
-    let table = from.get(spec.kind)?.get(spec.name)?;
+    let table = from.get(spec.parent)?.get(spec.name)?;
 
     let mut copy = DocumentMut::new();
     let mut parent_table = Table::new();
     parent_table.set_implicit(true);
     let mut table = table.clone().into_table().ok()?;
-    for key in spec.without {
+    for key in spec.omitted_keys {
         table.remove(key);
     }
-    parent_table.insert(spec.new, Item::Table(table));
-    copy.insert(spec.kind, Item::Table(parent_table));
+    parent_table.insert(spec.new_name, Item::Table(table));
+    copy.insert(spec.parent, Item::Table(parent_table));
 
     let end = source.text.len();
     let gap = match source.text.as_str() {
@@ -189,7 +188,7 @@ pub enum KeyValue {
 }
 
 impl KeyValue {
-    fn written(&self) -> Option<toml_edit::Value> {
+    fn to_toml(&self) -> Option<toml_edit::Value> {
         Some(match self {
             KeyValue::Truth(flag) => (*flag).into(),
             KeyValue::Number(number) => (*number).into(),
@@ -200,7 +199,7 @@ impl KeyValue {
                 for table in tables {
                     let table: InlineTable = table
                         .iter()
-                        .filter_map(|(key, value)| Some((key.as_str(), value.written()?)))
+                        .filter_map(|(key, value)| Some((key.as_str(), value.to_toml()?)))
                         .collect();
                     list.push_formatted(toml_edit::Value::from(table).decorated("\n  ", ""));
                 }
@@ -214,7 +213,7 @@ impl KeyValue {
 }
 
 /// Returns one edit that turns `before` into `after`, leaving out their common prefix and suffix.
-pub fn difference(before: &str, after: &str) -> Edit {
+pub fn minimal_edit(before: &str, after: &str) -> Edit {
     let prefix_len: usize = before
         .char_indices()
         .zip(after.char_indices())
@@ -239,15 +238,15 @@ pub fn difference(before: &str, after: &str) -> Edit {
 
 #[cfg(test)]
 mod tests {
-    use super::{KeyValue, quoted, strings, with_key};
+    use super::{KeyValue, find_strings, quote_like, set_key_edit};
     use diagnostic::Source;
 
     /// Returns `file` with its first string replaced by `text`.
-    fn rewritten(file: &str, text: &str) -> String {
+    fn replace_first_string(file: &str, text: &str) -> String {
         let source = Source::new("a.toml", file);
-        let span = strings(&source).remove(0).text.place;
+        let span = find_strings(&source).remove(0).text.span;
         let mut file = file.to_string();
-        file.replace_range(span.range.clone(), &quoted(text, &span));
+        file.replace_range(span.range.clone(), &quote_like(text, &span));
         file
     }
 
@@ -269,12 +268,12 @@ mod tests {
             ),
             ("a = '''x'''", "\n1", "a = '''\n\n1'''"),
         ] {
-            assert_eq!(rewritten(file, text), expected);
+            assert_eq!(replace_first_string(file, text), expected);
         }
     }
 
     #[test]
-    fn whatever_is_written_is_read_again() {
+    fn quoted_strings_round_trip() {
         let texts = [
             "",
             "a",
@@ -289,9 +288,9 @@ mod tests {
         ];
         for file in ["a = \"\"", "a = ''", "a = \"\"\"\"\"\"", "a = '''\n'''"] {
             for text in texts {
-                let file = rewritten(file, text);
+                let file = replace_first_string(file, text);
                 let source = Source::new("a.toml", file.as_str());
-                assert_eq!(strings(&source)[0].text.value, text, "{file}");
+                assert_eq!(find_strings(&source)[0].text.value, text, "{file}");
             }
         }
     }
@@ -315,13 +314,13 @@ mod tests {
             ),
         ] {
             let source = Source::new("a.toml", file);
-            let edit = with_key(&source, &["role", "client", "name"], &text("x"));
+            let edit = set_key_edit(&source, &["role", "client", "name"], &text("x"));
             let (range, new) = edit.expect("there is room for it");
             let mut after = file.to_string();
             after.replace_range(range, &new);
             assert_eq!(after, expected);
         }
         let source = Source::new("a.toml", "role = 1\n");
-        assert!(with_key(&source, &["role", "client"], &text("x")).is_none());
+        assert!(set_key_edit(&source, &["role", "client"], &text("x")).is_none());
     }
 }

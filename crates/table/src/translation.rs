@@ -5,11 +5,11 @@
 
 use crate::change::Change;
 use crate::header::Column;
-use crate::keyed::Placed;
+use crate::keyed::Spanned;
 use crate::tsv::{self, Cell};
 use crate::{apostrophe, cells};
-use diagnostic::report::DRAWN_MAX;
-use diagnostic::{Diagnostic, Diagnostics, Place, Source, short, suggest};
+use diagnostic::report::RENDERED_MAX;
+use diagnostic::{Diagnostic, Diagnostics, Source, Span, suggest, truncate_for_message};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -35,11 +35,11 @@ pub const COLUMNS: &[Column] = &[
 
 /// A text without a translation.
 #[derive(Clone, Debug)]
-pub struct Untranslated {
+pub struct MissingTranslation {
     /// The text.
     pub text: String,
     /// Its span in the deck, or `None` for a text that belongs to the deck as a whole.
-    pub place: Option<Place>,
+    pub span: Option<Span>,
     /// Whether the table has a row for it, with an empty translation.
     pub is_listed: bool,
 }
@@ -55,24 +55,24 @@ pub struct Translation {
     /// The separator for new rows.
     separator: char,
     /// Each text and its translation, which may be empty, by [`lookup_key`].
-    texts: BTreeMap<String, (Placed<String>, Placed<String>)>,
+    texts: BTreeMap<String, (Spanned<String>, Spanned<String>)>,
     /// The keys that have been looked up.
-    asked: RefCell<BTreeSet<String>>,
+    used_keys: RefCell<BTreeSet<String>>,
     /// Every failed lookup. A text may occur more than once.
-    missing: RefCell<Vec<Untranslated>>,
+    missing: RefCell<Vec<MissingTranslation>>,
 }
 
 impl Translation {
     /// Parses a translation table.
-    pub fn read(language: &str, source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Self {
-        let table = tsv::read(source, COLUMNS, diagnostics);
+    pub fn parse(language: &str, source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Self {
+        let table = tsv::parse(source, COLUMNS, diagnostics);
         let mut texts = BTreeMap::new();
         for row in &table.rows {
             let [text, translation] = [1, 2].map(|column_index| {
                 let cell = table.cell(row, column_index);
-                cell.map(|Cell { text, place: span }| Placed {
+                cell.map(|Cell { text, span }| Spanned {
                     value: text.to_string(),
-                    place: span,
+                    span,
                 })
             });
             let Some((text, translation)) = text.zip(translation) else {
@@ -82,7 +82,7 @@ impl Translation {
             // Earlier versions of Synod appended the same text repeatedly, so duplicates are
             // allowed. The last non-empty translation wins.
             let known = texts
-                .entry(key(&text.value))
+                .entry(lookup_key(&text.value))
                 .or_insert_with(|| (text.clone(), translation.clone()));
             if !translation.value.trim().is_empty() {
                 *known = (text, translation);
@@ -113,51 +113,51 @@ impl Translation {
                 .collect(),
             separator: '\t',
             texts: BTreeMap::new(),
-            asked: RefCell::default(),
+            used_keys: RefCell::default(),
             missing: RefCell::default(),
         }
     }
 
     /// Looks up a translation, and records the text as used and, if need be, as missing.
-    fn of(&self, text: &str, span: Option<&Place>) -> Option<&Placed<String>> {
-        let key = key(text);
+    fn lookup(&self, text: &str, span: Option<&Span>) -> Option<&Spanned<String>> {
+        let key = lookup_key(text);
 
         let listed = self.texts.get(&key);
         let translation = listed
             .map(|(_, translation)| translation)
             .filter(|entry| !entry.value.trim().is_empty());
 
-        if translation.is_none() && has_words(&key) {
-            self.missing.borrow_mut().push(Untranslated {
+        if translation.is_none() && has_translatable_text(&key) {
+            self.missing.borrow_mut().push(MissingTranslation {
                 text: text.to_string(),
-                place: span.cloned(),
+                span: span.cloned(),
                 is_listed: listed.is_some(),
             });
         }
 
-        self.asked.borrow_mut().insert(key);
+        self.used_keys.borrow_mut().insert(key);
         translation
     }
 
     /// Translates a text that belongs to the deck as a whole. Falls back on the text itself.
-    pub fn text(&self, text: &str) -> String {
-        self.of(text, None)
+    pub fn translate(&self, text: &str) -> String {
+        self.lookup(text, None)
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
 
     /// Like [`Translation::translate`], for a text at `span` in the deck.
-    pub fn text_at(&self, text: &str, span: &Place) -> String {
-        self.of(text, Some(span))
+    pub fn translate_at(&self, text: &str, span: &Span) -> String {
+        self.lookup(text, Some(span))
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
 
     /// Translates a name. Names may stay as they are, so a missing translation is not recorded.
-    pub fn name(&self, name: &str) -> String {
-        let key = key(name);
+    pub fn translate_name(&self, name: &str) -> String {
+        let key = lookup_key(name);
         let listed = self.texts.get(&key);
-        self.asked.borrow_mut().insert(key);
+        self.used_keys.borrow_mut().insert(key);
 
         let translation = listed
             .map(|(_, translation)| translation.value.as_str())
@@ -167,45 +167,48 @@ impl Translation {
 
     /// Translates a cell. The result's span is in the translation table, so that errors in its
     /// markup point there.
-    pub fn cell<'a>(&'a self, cell: &Cell<'a>) -> Cell<'a> {
-        match self.of(cell.text, Some(&cell.place)) {
-            Some(Placed { value, place: span }) => Cell {
+    pub fn translate_cell<'a>(&'a self, cell: &Cell<'a>) -> Cell<'a> {
+        match self.lookup(cell.text, Some(&cell.span)) {
+            Some(Spanned { value, span }) => Cell {
                 text: value,
-                place: span.clone(),
+                span: span.clone(),
             },
             None => cell.clone(),
         }
     }
 
     /// Returns the table's translation of `text`, which may be empty, without recording the lookup.
-    pub fn known(&self, text: &str) -> Option<&str> {
-        let listed = self.texts.get(&key(text));
+    pub fn peek_translation(&self, text: &str) -> Option<&str> {
+        let listed = self.texts.get(&lookup_key(text));
         listed.map(|(_, translation)| translation.value.as_str())
     }
 
     /// Returns the distinct texts that were looked up and have no translation, sorted by
     /// `sort_key`.
-    pub fn missing<T: Ord>(&self, sort_key: impl Fn(&Untranslated) -> T) -> Vec<Untranslated> {
+    pub fn missing_translations<T: Ord>(
+        &self,
+        sort_key: impl Fn(&MissingTranslation) -> T,
+    ) -> Vec<MissingTranslation> {
         let mut missing = self.missing.borrow().clone();
         missing.sort_by_cached_key(sort_key);
 
         let mut seen = BTreeSet::new();
-        missing.retain(|entry| seen.insert(key(&entry.text)));
+        missing.retain(|entry| seen.insert(lookup_key(&entry.text)));
         missing
     }
 
     /// Warns about missing translations, and about translations of texts that the deck no longer
     /// has.
-    pub fn advise(&self, diagnostics: &mut Diagnostics) {
-        let missing = self.missing(|_| ());
-        let used = self.asked.borrow();
+    pub fn report_missing_and_unused(&self, diagnostics: &mut Diagnostics) {
+        let missing = self.missing_translations(|_| ());
+        let used = self.used_keys.borrow();
 
         if let Some(first) = missing.first() {
             let message = match missing.len() - 1 {
-                0 => format!("`{}` has no translation", short(&first.text)),
+                0 => format!("`{}` has no translation", truncate_for_message(&first.text)),
                 more => format!(
                     "`{}` has no translation, and {more} more texts",
-                    short(&first.text)
+                    truncate_for_message(&first.text)
                 ),
             };
             let help = if missing.iter().all(|entry| entry.is_listed) {
@@ -215,8 +218,8 @@ impl Translation {
                 format!("`synod translate {}` adds them to the table", self.language)
             };
 
-            let listed = self.texts.get(&key(&first.text));
-            let span = listed.map_or(self.source.place(0..0), |(text, _)| text.place.clone());
+            let listed = self.texts.get(&lookup_key(&first.text));
+            let span = listed.map_or(self.source.span(0..0), |(text, _)| text.span.clone());
             diagnostics.push(Diagnostic::warning(span, message).help(help));
         }
 
@@ -227,29 +230,29 @@ impl Translation {
                 !used.contains(*key) && !translation.value.trim().is_empty()
             })
             .collect();
-        unused.sort_by_key(|(_, (text, _))| text.place.range.start);
+        unused.sort_by_key(|(_, (text, _))| text.span.range.start);
 
         for (index, (key, (text, _))) in unused.into_iter().enumerate() {
             // Comparing every pair of texts is slow, so only suggest for the warnings that get
             // printed.
-            let others = missing.iter().filter(|_| index < DRAWN_MAX);
-            let help = match suggest::nearest(key, others.map(|entry| entry.text.as_str())) {
-                Some(similar) => format!("it is now `{}`", short(similar)),
+            let others = missing.iter().filter(|_| index < RENDERED_MAX);
+            let help = match suggest::closest_match(key, others.map(|entry| entry.text.as_str())) {
+                Some(similar) => format!("it is now `{}`", truncate_for_message(similar)),
                 None => "correct the text, or remove the row".to_string(),
             };
             let message = "the deck no longer has this text";
-            diagnostics.push(Diagnostic::warning(text.place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::warning(text.span.clone(), message).help(help));
         }
     }
 
     /// Returns the header line, tab-separated.
-    pub fn header(&self) -> String {
+    pub fn header_line(&self) -> String {
         self.columns.join("\t") + "\n"
     }
 
     /// Formats a new row for `text` with an empty translation. `slide` says where the text occurs.
-    pub fn row(&self, text: &str, slide: &str) -> String {
-        let text = apostrophe::protect(text);
+    pub fn format_untranslated_row(&self, text: &str, slide: &str) -> String {
+        let text = apostrophe::escape_formula(text);
         let cell = |column: &String| match column.split(':').next().unwrap_or_default().trim() {
             "text" if text.contains([self.separator, '\n', '"']) => {
                 format!("\"{}\"", text.replace('"', "\"\""))
@@ -264,25 +267,27 @@ impl Translation {
 }
 
 /// Returns the change that sets the translation of `text`, in its row or in a new last row.
-pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
-    let table = tsv::read(source, COLUMNS, &mut Diagnostics::new());
+pub fn set_translation_change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
+    let table = tsv::parse(source, COLUMNS, &mut Diagnostics::new());
     let cell = |index: usize, column| {
         let cell = table.cell(&table.rows[index], column);
-        cell.map_or(String::new(), |cell| key(cell.text))
+        cell.map_or(String::new(), |cell| lookup_key(cell.text))
     };
 
     let rows = 0..table.rows.len();
-    let rows: Vec<usize> = rows.filter(|index| cell(*index, 1) == key(text)).collect();
+    let rows: Vec<usize> = rows
+        .filter(|index| cell(*index, 1) == lookup_key(text))
+        .collect();
     // Among duplicates, edit the row that `Translation::parse` uses.
     let filled = rows.iter().rfind(|index| !cell(**index, 2).is_empty());
     match filled.or(rows.first()) {
-        Some(row) => Change::Cell {
+        Some(row) => Change::SetCell {
             row: *row,
             column: "translation".to_string(),
             text: translation.to_string(),
         },
-        None => Change::Insert {
-            at: table.rows.len(),
+        None => Change::InsertRow {
+            index: table.rows.len(),
             cells: vec![
                 ("text".to_string(), text.to_string()),
                 ("translation".to_string(), translation.to_string()),
@@ -293,14 +298,14 @@ pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
 
 /// Normalizes a text for lookup. Ignores whitespace around it and at line ends, and the different
 /// ways in which tables store line breaks, tabs and spaces.
-fn key(text: &str) -> String {
-    let text = cells::breakable(text).replace("<br>", "\n");
+fn lookup_key(text: &str) -> String {
+    let text = cells::normalize_no_break_spaces(text).replace("<br>", "\n");
     let lines: Vec<&str> = text.trim().lines().map(str::trim_end).collect();
     lines.join("\n").replace('\t', " ")
 }
 
 /// Returns whether a text has any letters outside `{placeholders}`.
-fn has_words(text: &str) -> bool {
+fn has_translatable_text(text: &str) -> bool {
     let mut parts = text
         .split('{')
         .enumerate()
@@ -327,24 +332,26 @@ mod tests {
         ] {
             let source = Source::new("de.tsv", table.as_str());
             let mut found = Vec::new();
-            let translation = Translation::read("de", &source, &mut found);
+            let translation = Translation::parse("de", &source, &mut found);
             assert_eq!(found, []);
-            assert_eq!(translation.text(texts[0]), "Eins");
-            texts.iter().for_each(|text| drop(translation.text(text)));
+            assert_eq!(translation.translate(texts[0]), "Eins");
+            texts
+                .iter()
+                .for_each(|text| drop(translation.translate(text)));
 
-            let missing = translation.missing(|_| ());
+            let missing = translation.missing_translations(|_| ());
             let found: Vec<&str> = missing.iter().map(|entry| entry.text.as_str()).collect();
             assert_eq!(found, expected);
             assert!(missing.iter().all(|entry| entry.is_listed == are_listed));
 
             let mut warnings = Vec::new();
-            translation.advise(&mut warnings);
+            translation.report_missing_and_unused(&mut warnings);
             assert_eq!(warnings.len(), 1 + usize::from(!expected.is_empty()));
             if are_listed {
                 table = table.replace("\t\n", "\tX\n");
             }
             let new = missing.iter().filter(|entry| !entry.is_listed);
-            table.extend(new.map(|entry| translation.row(&entry.text, "")));
+            table.extend(new.map(|entry| translation.format_untranslated_row(&entry.text, "")));
         }
     }
 }

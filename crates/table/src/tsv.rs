@@ -4,11 +4,11 @@
 //! commas, semicolons or `|`, or come from a spreadsheet. Empty rows and unnamed columns are
 //! skipped.
 
-use crate::cells::{self, WrittenCell};
+use crate::cells::{self, RawCell};
 use crate::header::{self, Column, Header};
 use crate::quotation;
 use diagnostic::reader::{self, Reader};
-use diagnostic::{Diagnostic, Diagnostics, Place, Source, counted};
+use diagnostic::{Diagnostic, Diagnostics, Source, Span, format_count};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ pub struct Table {
     /// The cell separator. Meaningless for a spreadsheet.
     pub(crate) separator: char,
     /// The offset of the header in the source.
-    pub(crate) start: usize,
+    pub(crate) header_start: usize,
     /// The requested column at each position of the header.
     pub(crate) layout: Vec<Option<Column>>,
 }
@@ -38,7 +38,7 @@ pub struct Table {
 #[derive(Debug)]
 pub struct Row {
     /// One cell per requested column, in that order; `None` if an optional column is missing.
-    cells: Vec<Option<WrittenCell>>,
+    cells: Vec<Option<RawCell>>,
     /// Its offset in the source.
     pub(crate) start: usize,
     /// Whether a spreadsheet hides it.
@@ -51,18 +51,18 @@ pub struct Cell<'a> {
     /// The text, without quotes around it.
     pub text: &'a str,
     /// The span of the whole cell, including any quotes.
-    pub place: Place,
+    pub span: Span,
 }
 
 impl Cell<'_> {
     /// Maps a range of [`Cell::text`] to a span in the source.
-    pub fn place_of(&self, range: Range<usize>) -> Place {
-        let Place {
+    pub fn subspan(&self, range: Range<usize>) -> Span {
+        let Span {
             source,
             range: cell_range,
-        } = &self.place;
+        } = &self.span;
         if self.text.len() == cell_range.len() {
-            return source.place(cell_range.start + range.start..cell_range.start + range.end);
+            return source.span(cell_range.start + range.start..cell_range.start + range.end);
         }
 
         // The source has quotes or escape sequences that the text lacks, so offsets differ. Align
@@ -72,9 +72,7 @@ impl Cell<'_> {
         let mut cursor = cell_range.start;
         let mut span = cell_range.end..cell_range.end;
         for (offset, ch) in self.text[..range.end].char_indices() {
-            let mut nearby = source_text[cursor..]
-                .char_indices()
-                .take(BETWEEN_LETTERS_MAX);
+            let mut nearby = source_text[cursor..].char_indices().take(LOOKAHEAD_MAX);
             cursor += nearby
                 .find(|(_, other)| *other == ch)
                 .map_or(0, |(skipped, _)| skipped);
@@ -86,48 +84,48 @@ impl Cell<'_> {
             span.end = cursor;
         }
 
-        source.place(span.start.min(span.end)..span.end)
+        source.span(span.start.min(span.end)..span.end)
     }
 }
 
 /// How far [`Cell::subspan`] looks ahead in the source for the next character of the text.
-const BETWEEN_LETTERS_MAX: usize = 8;
+const LOOKAHEAD_MAX: usize = 8;
 
 impl Table {
     /// Returns the span of a column's header cell, if the table has that column.
-    pub fn heading(&self, column: &str) -> Option<Place> {
+    pub fn header_span(&self, column: &str) -> Option<Span> {
         let is_named = |name: &String| name.split(':').next().map(str::trim) == Some(column);
         let index = self.columns.iter().position(is_named)?;
-        let cells = self.written(self.start);
-        Some(self.source.place(cells.get(index)?.range.clone()))
+        let cells = self.raw_cells_at(self.header_start);
+        Some(self.source.span(cells.get(index)?.range.clone()))
     }
 
     /// Splits the row at offset `start` into cells, including those of columns that were not
     /// requested.
-    pub(crate) fn written(&self, start: usize) -> Vec<WrittenCell> {
+    pub(crate) fn raw_cells_at(&self, start: usize) -> Vec<RawCell> {
         if !self.source.cells.is_empty() {
-            return cells::row_of_sheet(&self.source, start);
+            return cells::split_sheet_row(&self.source, start);
         }
 
         let source_text = &self.source.text;
-        let cells = cells::row(source_text, start, self.separator);
+        let cells = cells::split_row(source_text, start, self.separator);
         // Quotes that span lines may be a quotation across several slides rather than one cell. If
         // so, only the first line is this row.
-        let is_several_rows = self.ambiguous(&cells).is_some_and(|row| {
+        let is_several_rows = self.ambiguous_row_text(&cells).is_some_and(|row| {
             cells.len() != self.layout.len() || quotation::is_several_rows(row, &self.layout)
         });
-        if is_several_rows && start != self.start {
-            cells::unquoted(source_text, start, self.separator)
+        if is_several_rows && start != self.header_start {
+            cells::split_ignoring_quotes(source_text, start, self.separator)
         } else {
             cells
         }
     }
 
     /// Returns the source text of a multi-line row if each of its lines could also be a whole row.
-    fn ambiguous(&self, cells: &[WrittenCell]) -> Option<&str> {
+    fn ambiguous_row_text(&self, cells: &[RawCell]) -> Option<&str> {
         let row = &self.source.text[cells[0].range.start..cells[cells.len() - 1].range.end];
         let has_tabs = self.separator == '\t' && self.source.cells.is_empty();
-        (has_tabs && quotation::is_ambiguous(row, self.layout.len())).then_some(row)
+        (has_tabs && quotation::is_ambiguous_row(row, self.layout.len())).then_some(row)
     }
 
     /// Returns the cell of `row` in the requested column at `column_index`, or `None` if the table
@@ -137,24 +135,24 @@ impl Table {
         let text = cell.text(&self.source.text);
         Some(Cell {
             text,
-            place: self.source.place(cell.range.clone()),
+            span: self.source.span(cell.range.clone()),
         })
     }
 }
 
 /// Parses a table. Rows that do not match the header are reported and skipped.
-pub fn read(source: &Arc<Source>, columns: &[Column], diagnostics: &mut Diagnostics) -> Table {
-    reader::read(source, diagnostics, |reader| table(reader, columns))
+pub fn parse(source: &Arc<Source>, columns: &[Column], diagnostics: &mut Diagnostics) -> Table {
+    reader::with_reader(source, diagnostics, |reader| parse_table(reader, columns))
 }
 
 /// Parses the header and the rows, and reports errors to `reader`.
-fn table(reader: &Reader, columns: &[Column]) -> Table {
+fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
     let source_text = &reader.source.text;
     let is_sheet = !reader.source.cells.is_empty();
     let (separator, mut offset) = if is_sheet {
-        ('\t', header::start_in_sheet(&reader.source, columns))
+        ('\t', header::find_header_in_sheet(&reader.source, columns))
     } else {
-        header::separator(source_text, columns)
+        header::detect_separator_and_start(source_text, columns)
     };
 
     let mut n_rows = 0;
@@ -166,96 +164,101 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
         columns: Vec::new(),
         rows: Vec::new(),
         separator,
-        start: offset,
+        header_start: offset,
         layout: Vec::new(),
     };
 
     while offset < source_text.len() {
-        let cells = table.written(offset);
+        let cells = table.raw_cells_at(offset);
         offset = cells[cells.len() - 1].range.end + 1;
 
         if let Some(header) = &header {
-            tell_changed(reader, header, &cells);
+            warn_about_mangled_cells(reader, header, &cells);
         }
-        if is_left_out(reader, separator, &cells) {
+        if should_skip_row(reader, separator, &cells) {
             continue;
         }
 
         let Some(header) = &header else {
-            header = header::read(reader, &cells, separator, columns);
+            header = header::parse(reader, &cells, separator, columns);
             let Some(header) = &header else { return table };
             table.columns.clone_from(&header.names);
-            table.layout = header.layout(columns);
-            table.start = cells[0].range.start;
+            table.layout = header.columns_by_position(columns);
+            table.header_start = cells[0].range.start;
             continue;
         };
 
         n_rows += 1;
-        if n_rows > ROWS_MAX || reader.has_enough() {
+        if n_rows > ROWS_MAX || reader.has_too_many_diagnostics() {
             let message = if n_rows > ROWS_MAX {
                 format!("more than {ROWS_MAX} rows")
             } else {
                 "too many mistakes; the rest of the file was not read".to_string()
             };
-            let span = reader.place(cells[0].range.start..cells[0].range.start);
-            reader.mistake(&span, message, "split the table into several decks");
+            let span = reader.span(cells[0].range.start..cells[0].range.start);
+            reader.error(&span, message, "split the table into several decks");
             break;
         }
 
         warn_if_ambiguous(reader, &table, &cells);
-        first_unnamed = first_unnamed.or_else(|| unnamed(source_text, header, &cells));
-        if !is_sheet && has_no_tabs(source_text, header, &cells) {
+        first_unnamed =
+            first_unnamed.or_else(|| find_cell_in_unnamed_column(source_text, header, &cells));
+        if !is_sheet && is_space_separated(source_text, header, &cells) {
             space_separated.push(cells[0].range.clone());
         } else {
-            table.rows.extend(read_row(reader, header, columns, &cells));
+            table
+                .rows
+                .extend(parse_row(reader, header, columns, &cells));
         }
     }
-    tell_untabbed(reader, &space_separated);
+    report_space_separated_rows(reader, &space_separated);
 
     // Only the first cell in an unnamed column is reported, because the fix is the same for all.
     if let Some(range) = first_unnamed {
-        let warning = Diagnostic::warning(reader.place(range), "this column has no name");
+        let warning = Diagnostic::warning(reader.span(range), "this column has no name");
         let help = "name it in the first row, like `notes:string`, or remove it";
         reader.report(warning.label("not read").help(help));
     }
 
     if n_rows == 0 {
-        tell_empty(reader, header.as_ref(), columns);
+        report_empty_table(reader, header.as_ref(), columns);
     }
     table
 }
 
 /// Returns whether a row has no content: it is blank, a Markdown delimiter row, or a code fence.
 /// Warns about a fence, which gets copied along with a table from a chat or a Markdown file.
-fn is_left_out(reader: &Reader, separator: char, cells: &[WrittenCell]) -> bool {
+fn should_skip_row(reader: &Reader, separator: char, cells: &[RawCell]) -> bool {
     let source_text = &reader.source.text;
     let mut filled = cells.iter().filter(|cell| !cell.is_blank(source_text));
     let Some(first) = filled.next() else {
         return true;
     };
 
-    if is_fence(first.text(source_text)) && filled.next().is_none() && cells[0].range == first.range
+    if is_code_fence(first.text(source_text))
+        && filled.next().is_none()
+        && cells[0].range == first.range
     {
         let message = "this code fence is not a row of the table, so it is left out";
-        let span = reader.place(first.range.clone());
+        let span = reader.span(first.range.clone());
         reader.warning(&span, message, "remove the fences around the table");
         return true;
     }
-    separator == '|' && is_line(source_text, cells)
+    separator == '|' && is_markdown_delimiter_row(source_text, cells)
 }
 
 /// Returns whether `text` is a Markdown code fence: three or more backticks or tildes, and an
 /// optional language.
-fn is_fence(text: &str) -> bool {
+fn is_code_fence(text: &str) -> bool {
     let text = text.trim();
     let language = text.trim_start_matches(['`', '~']);
     text.len() - language.len() >= 3 && language.bytes().all(|byte| byte.is_ascii_lowercase())
 }
 
 /// Warns about a quoted cell whose lines could also be rows.
-fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[WrittenCell]) {
+fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[RawCell]) {
     let source_text = &reader.source.text;
-    if table.ambiguous(cells).is_some()
+    if table.ambiguous_row_text(cells).is_some()
         && let Some(cell) = cells
             .iter()
             .find(|cell| cell.text(source_text).contains('\n'))
@@ -263,25 +266,28 @@ fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[WrittenCell]) {
         let message = "the lines between these quotes look like rows, but are read as one cell";
         let help = "if they are one cell, replace its tabs with spaces; if they are rows, write \
                     the quotes as “ and ”";
-        let quote = reader.place(cell.range.start..cell.range.start + 1);
+        let quote = reader.span(cell.range.start..cell.range.start + 1);
         reader.warning(&quote, message, help);
     }
 }
 
 /// Returns whether a row is the `|---|:-:|` line below the header of a Markdown table.
-fn is_line(source_text: &str, cells: &[WrittenCell]) -> bool {
+fn is_markdown_delimiter_row(source_text: &str, cells: &[RawCell]) -> bool {
     let mut texts = cells.iter().map(|cell| cell.text(source_text).trim());
     texts.all(|text| text.trim_matches(['-', ':']).is_empty())
 }
 
 /// Reports a table without rows.
-fn tell_empty(reader: &Reader, header: Option<&Header>, columns: &[Column]) {
-    let start = reader.place(0..0);
+fn report_empty_table(reader: &Reader, header: Option<&Header>, columns: &[Column]) {
+    let start = reader.span(0..0);
     if header.is_none() {
-        let help = format!("start it with a header: {}", header::line(columns));
-        reader.mistake(&start, "the table is empty", help);
-    } else if header.is_some_and(|header| header.readable) {
-        reader.mistake(
+        let help = format!(
+            "start it with a header: {}",
+            header::example_header(columns)
+        );
+        reader.error(&start, "the table is empty", help);
+    } else if header.is_some_and(|header| header.has_required_columns) {
+        reader.error(
             &start,
             "the table has a header but no rows",
             "add one row per slide",
@@ -291,7 +297,7 @@ fn tell_empty(reader: &Reader, header: Option<&Header>, columns: &[Column]) {
 
 /// Guesses whether a row of a tab-separated table uses spaces instead: it is a single cell of
 /// several words, or it has too few cells and a run of three spaces.
-fn has_no_tabs(source_text: &str, header: &Header, cells: &[WrittenCell]) -> bool {
+fn is_space_separated(source_text: &str, header: &Header, cells: &[RawCell]) -> bool {
     let words = || cells[0].text(source_text).split_whitespace();
     let is_single_cell = cells.len() == 1 && header.names.len() > 1 && words().nth(1).is_some();
 
@@ -301,7 +307,7 @@ fn has_no_tabs(source_text: &str, header: &Header, cells: &[WrittenCell]) -> boo
 }
 
 /// Reports all space-separated rows as one error.
-fn tell_untabbed(reader: &Reader, rows: &[Range<usize>]) {
+fn report_space_separated_rows(reader: &Reader, rows: &[Range<usize>]) {
     let Some(first) = rows.first() else { return };
     let label = match rows.len() - 1 {
         0 => String::new(),
@@ -309,13 +315,17 @@ fn tell_untabbed(reader: &Reader, rows: &[Range<usize>]) {
     };
 
     let message = "there are spaces instead of tabs in this row";
-    let error = Diagnostic::mistake(reader.place(first.clone()), message).label(label);
+    let error = Diagnostic::error(reader.span(first.clone()), message).label(label);
     let help = "separate cells with tabs; some editors insert spaces instead";
     reader.report(error.help(help));
 }
 
 /// Returns the range of the first non-blank cell that is in an unnamed column.
-fn unnamed(source_text: &str, header: &Header, cells: &[WrittenCell]) -> Option<Range<usize>> {
+fn find_cell_in_unnamed_column(
+    source_text: &str,
+    header: &Header,
+    cells: &[RawCell],
+) -> Option<Range<usize>> {
     let mut cells = cells.iter().zip(&header.names);
     let unnamed = cells.find(|(cell, name)| name.is_empty() && !cell.is_blank(source_text));
     unnamed.map(|(cell, _)| cell.range.clone())
@@ -323,15 +333,15 @@ fn unnamed(source_text: &str, header: &Header, cells: &[WrittenCell]) -> Option<
 
 /// Maps the cells of a row to the requested columns. Returns `None` if the row does not match the
 /// header.
-fn read_row(
+fn parse_row(
     reader: &Reader,
     header: &Header,
     columns: &[Column],
-    cells: &[WrittenCell],
+    cells: &[RawCell],
 ) -> Option<Row> {
     // The header error is already reported. The rows may well have a cell for the missing column,
     // so checking them would only add noise.
-    if !header.readable {
+    if !header.has_required_columns {
         return None;
     }
 
@@ -352,23 +362,23 @@ fn read_row(
         let help = format!(
             "separate cells with one {} each, even if a cell is empty; for a new line inside a \
              cell, write `<br>`",
-            header::called(header.separator)
+            header::separator_name(header.separator)
         );
-        let error = Diagnostic::mistake(reader.place(end..end), wrong_count(header, cells))
+        let error = Diagnostic::error(reader.span(end..end), cell_count_message(header, cells))
             .label(format!("the row ends before `{first}`"));
-        return reader.report(error.help(help)).none();
+        return reader.report(error.help(help)).into_none();
     }
 
     let mut extra = cells.iter().skip(header.names.len());
     if let Some(extra) = extra.find(|cell| !cell.is_blank(source_text)) {
-        let span = reader.place(extra.range.start..end);
-        let error = Diagnostic::mistake(span, wrong_count(header, cells))
+        let span = reader.span(extra.range.start..end);
+        let error = Diagnostic::error(span, cell_count_message(header, cells))
             .label("the header has no columns for this");
-        let help = header::inside(header.separator);
-        return reader.report(error.help(help)).none();
+        let help = header::separator_in_cell_help(header.separator);
+        return reader.report(error.help(help)).into_none();
     }
 
-    if !are_short(reader, cells) {
+    if !check_cell_lengths(reader, cells) {
         return None;
     }
 
@@ -377,13 +387,13 @@ fn read_row(
         row.push(position.map(|position| match cells.get(position).cloned() {
             // An omitted cell gets the offset where the last cell ends. Looking up a stored number
             // there would find that of the last cell.
-            None => WrittenCell::empty(end),
+            None => RawCell::empty(end),
             Some(cell) if column.kind == "string" => cell,
-            Some(cell) => cell.as_number(&reader.source),
+            Some(cell) => cell.with_stored_number(&reader.source),
         }));
     }
 
-    let first = reader.place(cells[0].range.clone());
+    let first = reader.span(cells[0].range.clone());
     Some(Row {
         cells: row,
         start: cells[0].range.start,
@@ -391,20 +401,20 @@ fn read_row(
     })
 }
 
-fn wrong_count(header: &Header, cells: &[WrittenCell]) -> String {
-    let expected = counted(header.names.len(), "cell");
+fn cell_count_message(header: &Header, cells: &[RawCell]) -> String {
+    let expected = format_count(header.names.len(), "cell");
     format!("expected {expected} but found {}", cells.len())
 }
 
 /// Reports cells over [`CELL_BYTES_MAX`], and returns whether there are none.
-fn are_short(reader: &Reader, cells: &[WrittenCell]) -> bool {
+fn check_cell_lengths(reader: &Reader, cells: &[RawCell]) -> bool {
     let mut are_short = true;
     for cell in cells {
         let bytes = cell.range.len();
         if bytes > CELL_BYTES_MAX {
-            let start = reader.place(cell.range.start..cell.range.start);
+            let start = reader.span(cell.range.start..cell.range.start);
             let message = format!("this cell has {bytes} bytes; the maximum is {CELL_BYTES_MAX}");
-            reader.mistake(&start, message, "shorten it, or split the slide");
+            reader.error(&start, message, "shorten it, or split the slide");
             are_short = false;
         }
     }
@@ -413,15 +423,15 @@ fn are_short(reader: &Reader, cells: &[WrittenCell]) -> bool {
 
 /// Warns about cells that a spreadsheet has mangled, or that will look different on the slide. Only
 /// requested columns are checked.
-fn tell_changed(reader: &Reader, header: &Header, cells: &[WrittenCell]) {
+fn warn_about_mangled_cells(reader: &Reader, header: &Header, cells: &[RawCell]) {
     for position in header.positions.iter().flatten() {
         let Some(cell) = cells.get(*position) else {
             continue;
         };
 
         let text = cell.text(&reader.source.text).trim();
-        let span = reader.place(cell.range.clone());
-        if is_failed_formula(text) {
+        let span = reader.span(cell.range.clone());
+        if is_formula_error(text) {
             let message =
                 format!("a spreadsheet has taken this text for a formula and made it `{text}`");
             let help = "correct the formula, or write the text again, with an apostrophe before \
@@ -438,11 +448,11 @@ fn tell_changed(reader: &Reader, header: &Header, cells: &[WrittenCell]) {
 
 /// The "not available" error of spreadsheets, in the languages that Synod ships with. Unlike the
 /// other errors, it does not end in `?` or `!`.
-const NOT_FOUND: [&str; 3] = ["#N/A", "#NV", "#N/D"];
+const NOT_AVAILABLE_ERRORS: [&str; 3] = ["#N/A", "#NV", "#N/D"];
 
 /// Returns whether `text` is the error value of a formula, in any language: `#NAME?`, `#WERT!`,
 /// `#¿NOMBRE?`, or LibreOffice's `Err:502`.
-fn is_failed_formula(text: &str) -> bool {
+fn is_formula_error(text: &str) -> bool {
     let text = text.trim();
     let inner = text
         .strip_prefix('#')
@@ -454,15 +464,15 @@ fn is_failed_formula(text: &str) -> bool {
     let number = text.strip_prefix("Err:");
     let is_number = number.is_some_and(|it| it.len() == 3 && it.parse::<u16>().is_ok());
 
-    is_name || is_number || NOT_FOUND.contains(&text)
+    is_name || is_number || NOT_AVAILABLE_ERRORS.contains(&text)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Cell, is_failed_formula};
+    use super::{Cell, is_formula_error};
 
     #[test]
-    fn a_failed_formula_is_known_in_every_language() {
+    fn formula_errors_are_recognized_in_every_language() {
         for text in [
             "#NAME?",
             " #WERT! ",
@@ -472,10 +482,10 @@ mod tests {
             "#NV",
             "Err:502",
         ] {
-            assert!(is_failed_formula(text), "{text}");
+            assert!(is_formula_error(text), "{text}");
         }
         for text in ["", "#", "#?", "#1!", "#Paxos!", "Who is #ONE?", "#GO WEST!"] {
-            assert!(!is_failed_formula(text), "{text}");
+            assert!(!is_formula_error(text), "{text}");
         }
     }
     use diagnostic::Source;
@@ -495,13 +505,13 @@ mod tests {
             (r"\u00e9\n<b>\t", "é\n<b>\t", "<b>"),
             ("\"\"\nA\\\\\n   <b>\"\"", "A\\\n   <b>", "<b>"),
         ] {
-            let source = Source::read("a", raw.as_bytes(), &mut Vec::new());
+            let source = Source::from_bytes("a", raw.as_bytes(), &mut Vec::new());
             let cell = Cell {
                 text,
-                place: source.place(0..raw.len()),
+                span: source.span(0..raw.len()),
             };
             let start = text.find("<b>").expect("it is there");
-            let span = cell.place_of(start..start + 3);
+            let span = cell.subspan(start..start + 3);
             assert_eq!(&source.text[span.range], expected, "{raw}");
         }
     }

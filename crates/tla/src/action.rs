@@ -1,9 +1,9 @@
 //! Turns the rules of a role into TLA+ actions: when each may happen, and what it does.
 
-use crate::effect::Around;
+use crate::effect::BlockContext;
 use crate::kinds::KindsInScope;
-use crate::step::{Exception, exceptions};
-use crate::term::{Term, TermScope, Terms, commas, mentions};
+use crate::step::{ExceptClause, render_except_clauses};
+use crate::term::{Term, TermScope, Translator, contains_identifier, join_with_commas};
 use protocol::program::{Expr, LabelId, MessageId, Rule, Trigger};
 
 /// An action, or the reason why there is none.
@@ -12,72 +12,72 @@ pub struct Action {
     /// The definition, below a comment that says which rule it is.
     pub text: String,
     /// The call in the next-state relation; `None` if the rule is not a step.
-    pub called: Option<Called>,
+    pub call: Option<ActionCall>,
 }
 
 /// The arguments with which an action is called.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Called {
+pub enum ActionCall {
     /// With the actor.
-    Alone(String),
+    Plain(String),
     /// With the actor and a parameter: the whole call.
-    Chosen(String),
+    WithParameter(String),
     /// With the actor and a message to it: the name of the action, and that of the message.
-    With(String, String),
+    WithMessage(String, String),
 }
 
 /// The name of an action, and the comment above it.
-struct Title<'a> {
+struct ActionHeading<'a> {
     /// Which rule it is, for the comment above it.
     header: &'a str,
     /// The rest of the comment.
-    and: &'a str,
+    remark: &'a str,
     /// The name of the action.
     name: String,
 }
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Translates the rules of a role, and its crashes and restarts.
-    pub fn actions(&mut self, role: usize) -> Vec<Action> {
+    pub fn translate_role_actions(&mut self, role: usize) -> Vec<Action> {
         let program = self.program;
         let rules = &program.roles[role].rules;
         let mut translated = Vec::new();
 
         for (index, rule) in rules.iter().enumerate() {
-            if rule.trigger != Trigger::Restart && rule.begins().is_none() {
-                translated.push(self.rule(role, index, rule));
+            if rule.trigger != Trigger::Restart && rule.initialized_register().is_none() {
+                translated.push(self.translate_rule(role, index, rule));
             }
         }
-        translated.extend(self.ignored(role));
+        translated.extend(self.ignored_message_actions(role));
 
         if !program.roles[role].outside {
             for (index, rule) in rules.iter().enumerate() {
                 if rule.trigger == Trigger::Restart {
-                    translated.push(self.rule(role, index, rule));
+                    translated.push(self.translate_rule(role, index, rule));
                 }
             }
-            translated.extend(self.crash(role));
-            translated.extend(self.restart(role));
+            translated.extend(self.crash_action(role));
+            translated.extend(self.default_restart_action(role));
         }
 
         translated
     }
 
-    fn rule(&mut self, role: usize, rule_index: usize, rule: &Rule) -> Action {
-        let title = Title {
+    fn translate_rule(&mut self, role: usize, rule_index: usize, rule: &Rule) -> Action {
+        let title = ActionHeading {
             header: &self.program.source.text[rule.range.clone()],
-            and: match rule.trigger {
-                Trigger::Restart if !self.is_up => " after a crash, both in one step",
+            remark: match rule.trigger {
+                Trigger::Restart if !self.tracks_crashes => " after a crash, both in one step",
                 _ => "",
             },
             name: self.names.roles[role].rules[rule_index].clone(),
         };
 
-        self.action(role, rule_index, rule, title)
+        self.build_action(role, rule_index, rule, title)
     }
 
     /// Generates actions for arrivals that are steps although no rule applies.
-    fn ignored(&mut self, role: usize) -> Vec<Action> {
+    fn ignored_message_actions(&mut self, role: usize) -> Vec<Action> {
         let program = self.program;
         let mut actions = Vec::new();
 
@@ -85,45 +85,48 @@ impl Terms<'_> {
             let rules: Vec<&Rule> = program.roles[role].rules_for(message).collect();
             let always = |rule: &&Rule| rule.guards.is_empty() || rule.is_queued();
 
-            let Some(first) = rules.first().filter(|rule| self.is_counted(rule)) else {
+            let Some(first) = rules
+                .first()
+                .filter(|rule| self.handles_tracked_message(rule))
+            else {
                 continue;
             };
             if rules.iter().any(always) {
                 continue;
             }
 
-            let no_op = does_nothing(first.trigger.clone(), first.locals.clone());
-            let title = Title {
+            let no_op = no_op_rule(first.trigger.clone(), first.locals.clone());
+            let title = ActionHeading {
                 header: &format!("on {message_name}, if no other rule applies"),
-                and: ": nothing happens",
+                remark: ": nothing happens",
                 name: self.names.roles[role].ignores[usize::from(message.0)].clone(),
             };
 
             let count = program.roles[role].rules.len();
-            actions.push(self.action(role, count, &no_op, title));
+            actions.push(self.build_action(role, count, &no_op, title));
         }
         actions
     }
 
     /// Returns whether a rule is for a message whose arrival is always a step, because it is then
     /// no longer in flight.
-    fn is_counted(&self, rule: &Rule) -> bool {
+    fn handles_tracked_message(&self, rule: &Rule) -> bool {
         let Trigger::Message { message, .. } = rule.trigger else {
             return false;
         };
-        self.program.counted_messages() >> message.0 & 1 == 1
+        self.program.tracked_message_mask() >> message.0 & 1 == 1
     }
 
     /// Generates the action for a crash, if that is a step of its own.
-    fn crash(&self, role: usize) -> Option<Action> {
-        if !self.is_up {
+    fn crash_action(&self, role: usize) -> Option<Action> {
+        if !self.tracks_crashes {
             return None;
         }
 
         let names = &self.names;
-        let mut unchanged: Vec<&String> = names.roles.iter().map(|names| &names.holds).collect();
+        let mut unchanged: Vec<&String> = names.roles.iter().map(|names| &names.variable).collect();
 
-        let notification = match self.told_of_crash() {
+        let notification = match self.render_crash_notification() {
             Some(notification) => format!("    /\\ {notification}\n"),
             None => {
                 unchanged.push(&names.network);
@@ -131,7 +134,7 @@ impl Terms<'_> {
             }
         };
 
-        if self.program.counts_clicks() {
+        if self.program.has_click_limit() {
             unchanged.push(&names.clicks[0]);
         }
 
@@ -141,24 +144,24 @@ impl Terms<'_> {
             name = names.roles[role].crash,
             crashes = names.crashes,
             alive = names.alive,
-            unchanged = commas(unchanged),
+            unchanged = join_with_commas(unchanged),
         );
 
-        let call = Some(Called::Alone(names.roles[role].crash.clone()));
-        Some(Action { text, called: call })
+        let call = Some(ActionCall::Plain(names.roles[role].crash.clone()));
+        Some(Action { text, call })
     }
 
     /// Renders the conjunct that notifies all others of a crash, if they have a rule for that.
-    fn told_of_crash(&self) -> Option<String> {
+    fn render_crash_notification(&self) -> Option<String> {
         let name = self.program.crash?;
         let roles = self.program.roles.iter().zip(&self.names.roles);
         let listeners: Vec<&str> = roles
             .filter(|(role, _)| role.rules_for(name).next().is_some())
-            .map(|(_, names)| names.all.as_str())
+            .map(|(_, names)| names.actor_set.as_str())
             .collect();
         let all = listeners.join(" \\cup ");
 
-        let field = &self.fields(name, 1)[0];
+        let field = &self.message_field_names(name, 1)[0];
         let name = &self.program.messages[name];
         let message = format!("type |-> \"{name}\", from |-> a, to |-> a, {field} |-> self");
         Some(format!(
@@ -167,55 +170,65 @@ impl Terms<'_> {
     }
 
     /// Generates the action for a restart to which no rule applies.
-    fn restart(&mut self, role: usize) -> Option<Action> {
+    fn default_restart_action(&mut self, role: usize) -> Option<Action> {
         let program = self.program;
         let rules = &program.roles[role].rules;
 
         let mut restarts = rules.iter().filter(|rule| rule.trigger == Trigger::Restart);
-        let changes = self.is_up || self.forgets(role);
+        let changes = self.tracks_crashes || self.has_volatile_registers(role);
         let has_rule = restarts.any(|rule| rule.guards.is_empty());
-        if !changes || has_rule || program.stays_down() {
+        if !changes || has_rule || program.is_crash_stop() {
             return None;
         }
 
-        let no_op = does_nothing(Trigger::Restart, Vec::new());
+        let no_op = no_op_rule(Trigger::Restart, Vec::new());
         let names = &self.names.roles[role];
 
-        let title = if self.is_up {
-            Title {
+        let title = if self.tracks_crashes {
+            ActionHeading {
                 header: "restart",
-                and: "",
+                remark: "",
                 name: names.restart.clone(),
             }
         } else {
-            Title {
+            ActionHeading {
                 header: "crash",
-                and: " and restart, both in one step",
+                remark: " and restart, both in one step",
                 name: names.crash.clone(),
             }
         };
-        Some(self.action(role, rules.len(), &no_op, title))
+        Some(self.build_action(role, rules.len(), &no_op, title))
     }
 
     /// Builds the action of a rule. Rules for the same event before `rule_index` take precedence.
-    fn action(&mut self, role: usize, rule_index: usize, rule: &Rule, title: Title<'_>) -> Action {
-        let Title { header, and, name } = title;
-        let mut effect = self.beginning(role, rule);
-        let mut conjuncts = self.guards(role, rule_index, rule, &mut effect.scope);
-        self.block(&rule.body, Around::default(), &mut effect);
+    fn build_action(
+        &mut self,
+        role: usize,
+        rule_index: usize,
+        rule: &Rule,
+        title: ActionHeading<'_>,
+    ) -> Action {
+        let ActionHeading {
+            header,
+            remark: and,
+            name,
+        } = title;
+        let mut effect = self.initial_effect(role, rule);
+        let mut conjuncts = self.translate_guards(role, rule_index, rule, &mut effect.scope);
+        self.translate_block(&rule.body, BlockContext::default(), &mut effect);
 
         let is_restart = rule.trigger == Trigger::Restart;
-        let is_reset = is_restart && self.forgets(role);
-        let comes_up = is_restart && self.is_up;
-        let has_effect = !effect.set.is_empty() || !effect.sends.is_empty();
-        let is_counted = self.is_counted(rule);
+        let is_reset = is_restart && self.has_volatile_registers(role);
+        let comes_up = is_restart && self.tracks_crashes;
+        let has_effect = !effect.assigned.is_empty() || !effect.sends.is_empty();
+        let is_counted = self.handles_tracked_message(rule);
 
         if !has_effect && !is_reset && !comes_up && !is_counted {
             let text = format!("\\* {header}: no step, as it changes nothing and sends nothing.\n");
-            return Action { text, called: None };
+            return Action { text, call: None };
         }
 
-        conjuncts.extend(self.change(role, &effect, is_reset));
+        conjuncts.extend(self.render_register_update(role, &effect, is_reset));
         if comes_up {
             let alive = &self.names.alive;
             conjuncts.push(format!("{alive}' = {alive} \\cup {{self}}"));
@@ -224,60 +237,69 @@ impl Terms<'_> {
         let (call, parameters) = match &rule.trigger {
             Trigger::Message { message, .. } => {
                 if !is_counted {
-                    conjuncts.extend(self.is_a_step(role, &effect));
+                    conjuncts.extend(self.render_has_effect_condition(role, &effect));
                 }
                 let message = self.program.messages[*message].clone();
-                (Called::With(name.clone(), message), "self, m".to_string())
+                (
+                    ActionCall::WithMessage(name.clone(), message),
+                    "self, m".to_string(),
+                )
             }
 
-            _ => match rule.choices() {
+            _ => match rule.parameter_domain() {
                 Some(choices) => {
-                    let call = self.with_each(role, rule, choices, &name);
+                    let call = self.call_with_each_parameter(role, rule, choices, &name);
                     (call, format!("self, {}", effect.scope.locals[0].text))
                 }
-                None => (Called::Alone(name.clone()), "self".to_string()),
+                None => (ActionCall::Plain(name.clone()), "self".to_string()),
             },
         };
 
-        if self.program.counts_clicks() && rule.is_by_hand() {
+        if self.program.has_click_limit() && rule.is_click_action() {
             conjuncts.push("Click".to_string());
         }
-        conjuncts.extend(self.network(rule, &effect));
-        conjuncts.extend(self.unchanged(role, rule, &effect, is_reset));
+        conjuncts.extend(self.render_network_update(rule, &effect));
+        conjuncts.extend(self.render_unchanged(role, rule, &effect, is_reset));
 
-        let lets = self.let_in(role, is_reset, &effect.scope, &conjuncts);
-        let conjuncts = list(&conjuncts);
+        let lets = self.render_let_block(role, is_reset, &effect.scope, &conjuncts);
+        let conjuncts = render_conjunct_list(&conjuncts);
         Action {
             text: format!("\\* {header}{and}\n{name}({parameters}) ==\n{lets}{conjuncts}"),
-            called: Some(call),
+            call: Some(call),
         }
     }
 
     /// Builds the call of an action for each parameter that may be chosen.
-    fn with_each(&mut self, role: usize, rule: &Rule, choices: &Expr, name: &str) -> Called {
-        let variable = &self.names.roles[role].holds;
+    fn call_with_each_parameter(
+        &mut self,
+        role: usize,
+        rule: &Rule,
+        choices: &Expr,
+        name: &str,
+    ) -> ActionCall {
+        let variable = &self.names.roles[role].variable;
         let registers = self.program.roles[role].registers.iter();
         let mut scope = TermScope {
             registers: registers
-                .map(|register| Term::whole(format!("{variable}[self].{}", register.name)))
+                .map(|register| Term::atom(format!("{variable}[self].{}", register.name)))
                 .collect(),
             kinds: KindsInScope {
                 locals: Vec::new(),
-                ..self.kinds.in_scope(role, rule)
+                ..self.kinds.scope_for_rule(role, rule)
             },
             bound: vec!["self".to_string()],
             ..TermScope::default()
         };
 
-        let (bound, set) = self.quantify(&rule.locals[..1], choices, &mut scope);
+        let (bound, set) = self.enter_quantifier(&rule.locals[..1], choices, &mut scope);
         let bound = &bound[0];
         let chosen = &scope.locals[0].text;
-        Called::Chosen(format!("\\E {bound} \\in {set} : {name}(self, {chosen})"))
+        ActionCall::WithParameter(format!("\\E {bound} \\in {set} : {name}(self, {chosen})"))
     }
 
     /// Translates the enabling conditions: no earlier rule for the same trigger applies, and the
     /// rule's own guards hold.
-    fn guards(
+    fn translate_guards(
         &mut self,
         role: usize,
         rule_index: usize,
@@ -290,7 +312,7 @@ impl Terms<'_> {
             enabling.push(self.names.crashes.clone());
         }
 
-        if self.is_up && !self.program.roles[role].outside {
+        if self.tracks_crashes && !self.program.roles[role].outside {
             let membership = if is_restart { "\\notin" } else { "\\in" };
             enabling.push(format!("self {membership} {}", self.names.alive));
         }
@@ -316,13 +338,13 @@ impl Terms<'_> {
 
             let conditions: Vec<&Expr> =
                 other.guards.iter().map(|guard| &guard.condition).collect();
-            enabling.push(self.negation(&conditions, scope));
+            enabling.push(self.translate_negated_conjunction(&conditions, scope));
         }
 
         for guard in &rule.guards {
-            let mut conjuncts = self.conjuncts(&guard.condition, scope);
+            let mut conjuncts = self.translate_conjuncts(&guard.condition, scope);
             if let Some(last) = conjuncts.last_mut() {
-                last.push_str(&self.comment(guard.label));
+                last.push_str(&self.render_label_comment(guard.label));
             }
             enabling.extend(conjuncts);
         }
@@ -330,7 +352,7 @@ impl Terms<'_> {
     }
 
     /// Returns whether a crash resets any register of a role.
-    fn forgets(&self, role: usize) -> bool {
+    fn has_volatile_registers(&self, role: usize) -> bool {
         self.program.roles[role]
             .registers
             .iter()
@@ -339,7 +361,7 @@ impl Terms<'_> {
 
     /// Renders the `LET` of an action. If it is used, `me` is the actor's registers, or what they
     /// hold after a crash.
-    fn let_in(
+    fn render_let_block(
         &self,
         role: usize,
         is_reset: bool,
@@ -349,8 +371,11 @@ impl Terms<'_> {
         let mut texts = scope.lets.iter().map(|(_, text)| text).chain(conjuncts);
 
         let mut definitions = Vec::new();
-        if texts.any(|text| mentions(text, "me")) {
-            definitions.push(format!("me == {}", self.me(role, is_reset)));
+        if texts.any(|text| contains_identifier(text, "me")) {
+            definitions.push(format!(
+                "me == {}",
+                self.render_own_registers(role, is_reset)
+            ));
         }
         for (name, value) in &scope.lets {
             definitions.push(format!("{name} == {value}"));
@@ -367,22 +392,22 @@ impl Terms<'_> {
 
     /// Renders the actor's registers; right after a crash, the initial values and whatever is
     /// durable.
-    fn me(&self, role: usize, is_reset: bool) -> String {
+    fn render_own_registers(&self, role: usize, is_reset: bool) -> String {
         let names = &self.names.roles[role];
-        let current = format!("{}[self]", names.holds);
+        let current = format!("{}[self]", names.variable);
         if !is_reset {
             return current;
         }
 
-        let first = format!("{}(self)", names.first);
+        let first = format!("{}(self)", names.initial);
 
         let mut durable = Vec::new();
         for register in &self.program.roles[role].registers {
             if register.durable {
-                durable.push(Exception {
+                durable.push(ExceptClause {
                     name: register.name.clone(),
                     value: format!("{current}.{}", register.name),
-                    comment: self.comment(register.label),
+                    comment: self.render_label_comment(register.label),
                 });
             }
         }
@@ -390,12 +415,15 @@ impl Terms<'_> {
         if durable.is_empty() {
             first
         } else {
-            format!("[{first} EXCEPT{}", exceptions("!", &durable, 18, "]"))
+            format!(
+                "[{first} EXCEPT{}",
+                render_except_clauses("!", &durable, 18, "]")
+            )
         }
     }
 
     /// Renders a label as a comment at the end of its line.
-    pub fn comment(&self, label: Option<LabelId>) -> String {
+    pub fn render_label_comment(&self, label: Option<LabelId>) -> String {
         match label {
             Some(label) => format!(r"  \* @{}", self.program.labels[usize::from(label)]),
             None => String::new(),
@@ -404,7 +432,7 @@ impl Terms<'_> {
 }
 
 /// Returns a rule that always applies and does nothing.
-fn does_nothing(trigger: Trigger, locals: Vec<String>) -> Rule {
+fn no_op_rule(trigger: Trigger, locals: Vec<String>) -> Rule {
     Rule {
         trigger,
         locals,
@@ -416,7 +444,7 @@ fn does_nothing(trigger: Trigger, locals: Vec<String>) -> Rule {
     }
 }
 
-fn list(conjuncts: &[String]) -> String {
+fn render_conjunct_list(conjuncts: &[String]) -> String {
     conjuncts
         .iter()
         .map(|conjunct| format!("    /\\ {conjunct}\n"))

@@ -1,13 +1,13 @@
 //! Turns the claims of a protocol into invariants, properties of steps, and goals.
 
 use crate::names::{ClaimNames, ModuleNames, RoleNames};
-use crate::term::{TermScope, Terms, commas};
+use crate::term::{TermScope, Translator, join_with_commas};
 use protocol::claim::{ClaimKind, Never};
 use protocol::program::{Claim, ClaimId, Condition, Expr};
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Renders all claims, sorted by kind.
-    pub fn claims(&mut self) -> String {
+    pub fn render_claims(&mut self) -> String {
         let mut sections = [
             ("\\* In every state.", Vec::new()),
             ("\\* On every step.", Vec::new()),
@@ -19,16 +19,19 @@ impl Terms<'_> {
         ];
 
         let mut possibles = Vec::new();
-        for (id, claim) in self.program.numbered_claims() {
+        for (id, claim) in self.program.claims_with_ids() {
             let (section, text) = match claim.kind {
-                ClaimKind::Invariant => (0, self.state_claim(id, claim)),
-                ClaimKind::Never(never) => (1, self.step_claim(id, claim, never)),
-                ClaimKind::Eventually => (2, self.eventually(id, claim)),
+                ClaimKind::Invariant => (0, self.render_state_claim(id, claim)),
+                ClaimKind::Never(never) => (1, self.render_never_claim(id, claim, never)),
+                ClaimKind::Eventually => (2, self.render_eventually_claim(id, claim)),
 
                 ClaimKind::Goal => {
-                    let goal = self.state_claim(id, claim);
+                    let goal = self.render_state_claim(id, claim);
                     let names = &self.names.claims[id.0];
-                    (3, format!("{goal}{} == ~{}\n", names.other, names.claim))
+                    (
+                        3,
+                        format!("{goal}{} == ~{}\n", names.auxiliary, names.claim),
+                    )
                 }
 
                 ClaimKind::Possible => {
@@ -52,29 +55,29 @@ impl Terms<'_> {
             parts.push(format!(
                 "\\* Not in this module is what must stay possible ({}): no formula of TLA+ is\n\
                  \\* about what else could happen.\n",
-                commas(possibles)
+                join_with_commas(possibles)
             ));
         }
         parts.join("\n")
     }
 
-    fn state_claim(&mut self, id: ClaimId, claim: &Claim) -> String {
+    fn render_state_claim(&mut self, id: ClaimId, claim: &Claim) -> String {
         let mut scope = TermScope {
-            kinds: self.kinds.in_claim(),
+            kinds: self.kinds.scope_for_claim(),
             ..TermScope::default()
         };
-        let body = self.formula(&claim.condition.body, 4, &mut scope);
+        let body = self.translate_wrapped(&claim.condition.body, 4, &mut scope);
         format!("{} ==\n    {body}\n", self.names.claims[id.0].claim)
     }
 
-    fn step_claim(&mut self, id: ClaimId, claim: &Claim, never: Never) -> String {
+    fn render_never_claim(&mut self, id: ClaimId, claim: &Claim, never: Never) -> String {
         let Some((role, register)) = claim.register else {
-            return self.followed(id, never, &claim.condition);
+            return self.render_never_value_claim(id, never, &claim.condition);
         };
 
         let RoleNames {
-            holds: variable,
-            all,
+            variable,
+            actor_set: all,
             ..
         } = self.names.role(role);
         let register = &self.program.roles[role].registers[register].name;
@@ -93,18 +96,20 @@ impl Terms<'_> {
     }
 
     /// Renders an `eventually` claim.
-    fn eventually(&mut self, id: ClaimId, claim: &Claim) -> String {
-        let Members {
+    fn render_eventually_claim(&mut self, id: ClaimId, claim: &Claim) -> String {
+        let ForClause {
             mut scope,
             quantifiers,
             ..
-        } = self.members(&claim.condition);
-        let goal = self.term(inside(&claim.condition), &mut scope).text;
+        } = self.translate_for_clause(&claim.condition);
+        let goal = self
+            .translate_expr(strip_for_clause(&claim.condition), &mut scope)
+            .text;
         let always = if claim.lasts { "[]" } else { "" };
 
         let happens = match &claim.when {
             Some(when) => {
-                let when = self.term(inside(when), &mut scope).text;
+                let when = self.translate_expr(strip_for_clause(when), &mut scope).text;
                 format!("({when}) ~> {always}({goal})")
             }
             None => format!("<>{always}({goal})"),
@@ -121,10 +126,10 @@ impl Terms<'_> {
     }
 
     /// Translates the `for` clause of a claim to universal quantifiers.
-    fn members(&mut self, condition: &Condition) -> Members {
-        let mut clause = Members {
+    fn translate_for_clause(&mut self, condition: &Condition) -> ForClause {
+        let mut clause = ForClause {
             scope: TermScope {
-                kinds: self.kinds.in_claim(),
+                kinds: self.kinds.scope_for_claim(),
                 ..TermScope::default()
             },
             quantifiers: String::new(),
@@ -137,8 +142,8 @@ impl Terms<'_> {
                 break;
             };
 
-            let (bound, domain) = self.quantify(names, domain, &mut clause.scope);
-            let quantifier = format!("\\A {} \\in {domain} : ", commas(&bound));
+            let (bound, domain) = self.enter_quantifier(names, domain, &mut clause.scope);
+            let quantifier = format!("\\A {} \\in {domain} : ", join_with_commas(&bound));
             clause.quantifiers.push_str(&quantifier);
             clause.names.extend(bound);
             body = inner;
@@ -147,24 +152,24 @@ impl Terms<'_> {
     }
 
     /// Renders a `never` claim about a computed value: an operator for the value, and the property.
-    fn followed(&mut self, id: ClaimId, never: Never, value: &Condition) -> String {
-        let Members {
+    fn render_never_value_claim(&mut self, id: ClaimId, never: Never, value: &Condition) -> String {
+        let ForClause {
             mut scope,
             quantifiers: all,
             names: parameters,
-        } = self.members(value);
-        let formula = self.formula(inside(value), 4, &mut scope);
+        } = self.translate_for_clause(value);
+        let formula = self.translate_wrapped(strip_for_clause(value), 4, &mut scope);
 
         let ModuleNames { none, vars, .. } = &self.names;
         let ClaimNames {
             claim: name,
-            other: watched,
+            auxiliary: watched,
         } = &self.names.claims[id.0];
 
         let current = if parameters.is_empty() {
             watched.clone()
         } else {
-            format!("{watched}({})", commas(parameters))
+            format!("{watched}({})", join_with_commas(parameters))
         };
 
         let condition = match never {
@@ -182,7 +187,7 @@ impl Terms<'_> {
 }
 
 /// The translated `for` clause of a claim.
-struct Members {
+struct ForClause {
     /// The scope inside the quantifiers.
     scope: TermScope,
     /// `\A a, b \in servers : `.
@@ -191,7 +196,7 @@ struct Members {
 }
 
 /// Returns a condition or a value without the loops of its `for` clause.
-fn inside(condition: &Condition) -> &Expr {
+fn strip_for_clause(condition: &Condition) -> &Expr {
     let mut body = &condition.body;
     for _ in 0..condition.depth {
         if let Expr::Each(.., inner) = body {

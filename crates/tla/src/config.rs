@@ -1,15 +1,15 @@
 //! Turns a search of a protocol into a configuration for TLC.
 
-use crate::term::Terms;
+use crate::term::Translator;
 use protocol::claim::ClaimKind;
 use protocol::program::Search;
 
 /// Renders the configuration of a search.
-pub fn config(translator: &Terms<'_>, search: &Search) -> String {
+pub fn render_config(translator: &Translator<'_>, search: &Search) -> String {
     let program = translator.program;
     let names = &translator.names;
     let truth = |truth: bool| if truth { "TRUE" } else { "FALSE" };
-    let line = &program.source.text[search.place.range.clone()];
+    let line = &program.source.text[search.span.range.clone()];
 
     let spec = if search.fair_losses {
         "FairSpec"
@@ -36,22 +36,25 @@ pub fn config(translator: &Terms<'_>, search: &Search) -> String {
     constant(&names.crashes, truth(search.crashes).to_string());
     constant(&names.duplicates, truth(search.duplicates).to_string());
 
-    if program.counted_messages() != 0 {
+    if program.tracked_message_mask() != 0 {
         constant(&names.losses, truth(search.losses).to_string());
     }
 
-    if program.counts_clicks() {
+    if program.has_click_limit() {
         constant(&names.clicks[1], search.clicks.unwrap_or(0).to_string());
     }
 
-    if translator.has_room() {
+    if translator.has_channel_limit() {
         let maximum = search.per_channel.unwrap_or(0);
         constant(&names.per_channel, maximum.to_string());
     }
 
     // A configuration cannot contain a negative number, so the module defines a name for it.
     for (limit, number) in limits.filter(|(_, number)| **number < 0) {
-        text.push_str(&format!("    {limit} <- {}\n", names.below_zero[number]));
+        text.push_str(&format!(
+            "    {limit} <- {}\n",
+            names.negative_limits[number]
+        ));
     }
 
     let mut invariants = Vec::new();
@@ -63,7 +66,7 @@ pub fn config(translator: &Terms<'_>, search: &Search) -> String {
             ClaimKind::Invariant => invariants.push(&names.claim),
             ClaimKind::Never(_) => properties.push(&names.claim),
             ClaimKind::Eventually if !search.duplicates => properties.push(&names.claim),
-            ClaimKind::Goal => goals.push(&names.other),
+            ClaimKind::Goal => goals.push(&names.auxiliary),
             _ => {}
         }
     }

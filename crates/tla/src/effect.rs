@@ -5,9 +5,9 @@
 //! once. So a rule is run with expressions instead of values: each register holds the expression
 //! for its current value, and an `if` leaves `IF … THEN … ELSE …` in those that it changes.
 
-use crate::formula::not;
-use crate::kinds::{ValueKind, kind};
-use crate::term::{Binds, LocalTerm, Term, TermScope, Terms};
+use crate::formula::negate_term;
+use crate::kinds::{ValueKind, expr_kind};
+use crate::term::{LocalTerm, Precedence, Term, TermScope, Translator};
 use protocol::program::{
     Expr, Instruction, LabelId, MessageId, RegisterId, Rule, Statement, Trigger,
 };
@@ -15,64 +15,64 @@ use protocol::visit;
 use std::collections::BTreeSet;
 
 /// An expression with more characters than this is not repeated, but gets a name.
-const LONG: usize = 60;
+const INLINE_LENGTH_MAX: usize = 60;
 
 /// The effect of a rule.
-pub struct EffectTerms {
+pub struct SymbolicEffect {
     /// The values of the registers after its last line.
     pub scope: TermScope,
     /// The registers that it sets, in the order of its lines.
-    pub set: Vec<RegisterId>,
+    pub assigned: Vec<RegisterId>,
     /// The labels of the lines that set them.
     pub labels: Vec<(RegisterId, LabelId)>,
     /// The messages that it sends, in order.
-    pub sends: Vec<SendTerms>,
+    pub sends: Vec<SymbolicSend>,
 }
 
 /// A message that a rule sends.
 #[derive(Clone, Debug)]
-pub struct SendTerms {
+pub struct SymbolicSend {
     /// The type of the message.
     pub message: MessageId,
     /// The values that it carries.
     pub carries: Vec<String>,
     /// The receivers.
-    pub whom: Whom,
+    pub receivers: Receivers,
     /// The conditions for sending it; empty if it is always sent.
-    pub when: Vec<String>,
+    pub conditions: Vec<String>,
     /// The loops around it, each as a name for the member and the set: it is sent for each member.
-    pub each: Vec<(String, String)>,
+    pub loops: Vec<(String, String)>,
     /// The labels of its line and of the statements around it.
     pub labels: Vec<LabelId>,
 }
 
 /// The statements that enclose a block.
 #[derive(Clone, Copy, Default)]
-pub struct Around<'a> {
+pub struct BlockContext<'a> {
     /// Their labels.
     labels: &'a [LabelId],
     /// The conditions under which the block runs.
-    when: &'a [String],
+    conditions: &'a [String],
 }
 
 /// The receivers of a message.
 #[derive(Clone, Debug)]
-pub enum Whom {
+pub enum Receivers {
     /// An actor.
     One(String),
     /// Each member of a set.
     All(String),
 }
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Returns the effect of a rule before its first line.
-    pub fn beginning(&self, role: usize, rule: &Rule) -> EffectTerms {
+    pub fn initial_effect(&self, role: usize, rule: &Rule) -> SymbolicEffect {
         let register_names: Vec<String> = self.program.roles[role]
             .registers
             .iter()
             .map(|register| register.name.clone())
             .collect();
-        let register = |name: &String| Term::whole(format!("me.{name}"));
+        let register = |name: &String| Term::atom(format!("me.{name}"));
         let mut locals = Vec::new();
 
         let mut add = |text: String, is_actor| locals.push(LocalTerm { text, is_actor });
@@ -80,38 +80,41 @@ impl Terms<'_> {
             message, carries, ..
         } = rule.trigger
         {
-            for field in self.fields(message, carries) {
+            for field in self.message_field_names(message, carries) {
                 add(format!("m.{field}"), false);
             }
             add("m.from".to_string(), true);
         }
 
         let mut bound = ["self", "m", "me", "a"].map(str::to_string).to_vec();
-        let kinds = self.kinds.in_scope(role, rule);
-        if let Some(choices) = rule.choices() {
-            let parameter = self.names.bound(&rule.locals[0], &bound);
+        let kinds = self.kinds.scope_for_rule(role, rule);
+        if let Some(choices) = rule.parameter_domain() {
+            let parameter = self.names.fresh_variable(&rule.locals[0], &bound);
             bound.push(parameter.clone());
-            add(parameter, kind(choices, &kinds) == ValueKind::Set);
+            add(parameter, expr_kind(choices, &kinds) == ValueKind::Set);
         }
 
-        EffectTerms {
+        SymbolicEffect {
             scope: TermScope {
                 registers: register_names.iter().map(register).collect(),
-                called: register_names,
+                register_names,
                 locals,
                 kinds,
                 bound,
                 ..TermScope::default()
             },
-            set: Vec::new(),
+            assigned: Vec::new(),
             labels: Vec::new(),
             sends: Vec::new(),
         }
     }
 
     /// Returns the field names for a message's values, from the first rule for it, if there is one.
-    pub fn fields(&self, message: MessageId, value_count: u8) -> Vec<String> {
-        let first = self.program.rules().find(|rule| rule.is_for(message));
+    pub fn message_field_names(&self, message: MessageId, value_count: u8) -> Vec<String> {
+        let first = self
+            .program
+            .rules()
+            .find(|rule| rule.handles_message(message));
         let name = |index: u8| first.map(|rule| rule.locals[usize::from(index)].as_str());
         (0..value_count)
             .map(|index| match name(index) {
@@ -124,30 +127,35 @@ impl Terms<'_> {
     }
 
     /// Runs a block symbolically, and adds the result to `effect`.
-    pub fn block(&mut self, block: &[Statement], context: Around<'_>, effect: &mut EffectTerms) {
+    pub fn translate_block(
+        &mut self,
+        block: &[Statement],
+        context: BlockContext<'_>,
+        effect: &mut SymbolicEffect,
+    ) {
         for Statement { does, label, .. } in block {
             let mut labels = context.labels.to_vec();
             labels.extend(label.filter(|label| !labels.contains(label)));
-            let context = Around {
+            let context = BlockContext {
                 labels: &labels,
                 ..context
             };
 
             match does {
                 Instruction::Set(register, value) => {
-                    let value = self.term(value, &mut effect.scope);
+                    let value = self.translate_expr(value, &mut effect.scope);
                     effect.scope.registers[usize::from(register.0)] = value;
-                    effect.note(*register, &labels);
+                    effect.record_assignment(*register, &labels);
                 }
                 Instruction::Send(message, carried, to, _) => {
-                    self.send(*message, carried, to, context, effect);
+                    self.translate_send(*message, carried, to, context, effect);
                 }
 
                 Instruction::If(condition, then, otherwise) => {
-                    self.branch(condition, then, otherwise, context, effect);
+                    self.translate_if(condition, then, otherwise, context, effect);
                 }
                 Instruction::For(_, name, domain, block) => {
-                    self.go_through(name, domain, block, context, effect);
+                    self.translate_for_loop(name, domain, block, context, effect);
                 }
                 // There is no time in the module, so there is nothing to reset.
                 Instruction::Reset(_) | Instruction::Say(_) => {}
@@ -158,24 +166,25 @@ impl Terms<'_> {
     /// Adds the effect of a loop. Each iteration changes its member's entry in a table or adds to a
     /// set, and none reads what another has changed. So in the end, each entry holds what its own
     /// iteration has put there.
-    fn go_through(
+    fn translate_for_loop(
         &mut self,
         name: &String,
         domain: &Expr,
         block: &[Statement],
-        context: Around<'_>,
-        effect: &mut EffectTerms,
+        context: BlockContext<'_>,
+        effect: &mut SymbolicEffect,
     ) {
-        let changed = self.shorten(&[block], &mut effect.scope);
-        let (bound, set) = self.quantify(std::slice::from_ref(name), domain, &mut effect.scope);
+        let changed = self.name_long_register_values(&[block], &mut effect.scope);
+        let (bound, set) =
+            self.enter_quantifier(std::slice::from_ref(name), domain, &mut effect.scope);
         let before = effect.scope.registers.clone();
         let n_sends = effect.sends.len();
-        self.block(block, context, effect);
-        self.forget(1, &mut effect.scope);
+        self.translate_block(block, context, effect);
+        self.leave_quantifier(1, &mut effect.scope);
 
         let bound = &bound[0];
         for sending in &mut effect.sends[n_sends..] {
-            sending.each.insert(0, (bound.clone(), set.clone()));
+            sending.loops.insert(0, (bound.clone(), set.clone()));
         }
 
         for index in changed {
@@ -183,17 +192,17 @@ impl Terms<'_> {
             let after = effect.scope.registers[index].clone();
             let text = match effect.scope.kinds.registers[index] {
                 ValueKind::Set => {
-                    let before = before.within(Binds::Join);
+                    let before = before.parenthesize_for(Precedence::Union);
                     let union = format!("UNION {{{} : {bound} \\in {set}}}", after.text);
-                    Term::new(format!("{before} \\cup {union}"), Binds::Join)
+                    Term::new(format!("{before} \\cup {union}"), Precedence::Union)
                 }
 
                 _ => {
-                    let a = after.within(Binds::Whole);
-                    let b = before.within(Binds::Whole);
+                    let a = after.parenthesize_for(Precedence::Atom);
+                    let b = before.parenthesize_for(Precedence::Atom);
                     let is_visited = format!("{bound} \\in {set}");
                     let entry = format!("IF {is_visited} THEN {a}[{bound}] ELSE {b}[{bound}]");
-                    Term::whole(format!("[{bound} \\in DOMAIN {b} |-> {entry}]"))
+                    Term::atom(format!("[{bound} \\in DOMAIN {b} |-> {entry}]"))
                 }
             };
 
@@ -204,10 +213,14 @@ impl Terms<'_> {
     /// Gives names to the values of the registers that these blocks change, if the values are long:
     /// they are written several times, and would grow each time. Returns the indices of these
     /// registers.
-    fn shorten(&self, blocks: &[&[Statement]], scope: &mut TermScope) -> BTreeSet<usize> {
+    fn name_long_register_values(
+        &self,
+        blocks: &[&[Statement]],
+        scope: &mut TermScope,
+    ) -> BTreeSet<usize> {
         let mut changed = BTreeSet::new();
         for block in blocks {
-            visit::statements(block, &mut |statement| {
+            visit::walk_statements(block, &mut |statement| {
                 if let Instruction::Set(register, _) = statement.does {
                     changed.insert(usize::from(register.0));
                 }
@@ -215,86 +228,93 @@ impl Terms<'_> {
         }
 
         for index in &changed {
-            if scope.registers[*index].text.len() > LONG {
-                let name = scope.called[*index].clone();
+            if scope.registers[*index].text.len() > INLINE_LENGTH_MAX {
+                let name = scope.register_names[*index].clone();
                 let current = scope.registers[*index].clone();
-                scope.registers[*index] = self.named(&name, &current, scope);
+                scope.registers[*index] = self.bind_with_let(&name, &current, scope);
             }
         }
         changed
     }
 
     /// Adds the effect of an `if`.
-    fn branch(
+    fn translate_if(
         &mut self,
         condition: &Expr,
         then: &[Statement],
         otherwise: &[Statement],
-        context: Around<'_>,
-        effect: &mut EffectTerms,
+        context: BlockContext<'_>,
+        effect: &mut SymbolicEffect,
     ) {
-        let mut condition = self.term(condition, &mut effect.scope);
+        let mut condition = self.translate_expr(condition, &mut effect.scope);
         // The condition is repeated for each change, so it gets a name if there are several.
-        if changes(then) + changes(otherwise) > 1 {
-            condition = self.named("holds", &condition, &mut effect.scope);
+        if count_effects(then) + count_effects(otherwise) > 1 {
+            condition = self.bind_with_let("holds", &condition, &mut effect.scope);
         }
-        self.shorten(&[then, otherwise], &mut effect.scope);
+        self.name_long_register_values(&[then, otherwise], &mut effect.scope);
 
         let before = effect.scope.registers.clone();
 
-        let mut run = |block, condition: String, effect: &mut EffectTerms| {
-            let when = &[context.when, &[condition]].concat();
-            self.block(block, Around { when, ..context }, effect);
+        let mut run = |block, condition: String, effect: &mut SymbolicEffect| {
+            let when = &[context.conditions, &[condition]].concat();
+            self.translate_block(
+                block,
+                BlockContext {
+                    conditions: when,
+                    ..context
+                },
+                effect,
+            );
         };
-        run(then, condition.within(Binds::Not), effect);
+        run(then, condition.parenthesize_for(Precedence::Not), effect);
         let then_value = std::mem::replace(&mut effect.scope.registers, before);
-        run(otherwise, not(&condition), effect);
+        run(otherwise, negate_term(&condition), effect);
 
         for (merged, then_value) in effect.scope.registers.iter_mut().zip(then_value) {
             if *merged != then_value {
-                let a = then_value.within(Binds::Or);
-                let b = merged.within(Binds::Or);
+                let a = then_value.parenthesize_for(Precedence::Or);
+                let b = merged.parenthesize_for(Precedence::Or);
                 let text = format!("IF {} THEN {a} ELSE {b}", condition.text);
-                *merged = Term::new(text, Binds::Openly);
+                *merged = Term::new(text, Precedence::Lowest);
             }
         }
     }
 
-    fn send(
+    fn translate_send(
         &mut self,
         message: MessageId,
         carried: &[Expr],
         to: &Expr,
-        context: Around<'_>,
-        effect: &mut EffectTerms,
+        context: BlockContext<'_>,
+        effect: &mut SymbolicEffect,
     ) {
         let scope = &mut effect.scope;
         let mut carries = Vec::new();
 
         for value in carried {
-            carries.push(self.term(value, scope).text);
+            carries.push(self.translate_expr(value, scope).text);
         }
 
-        let whom = match kind(to, &scope.kinds) {
-            ValueKind::Set => Whom::All(self.term(to, scope).text),
-            _ => Whom::One(self.actor(to, scope)),
+        let whom = match expr_kind(to, &scope.kinds) {
+            ValueKind::Set => Receivers::All(self.translate_expr(to, scope).text),
+            _ => Receivers::One(self.translate_actor(to, scope)),
         };
 
-        effect.sends.push(SendTerms {
+        effect.sends.push(SymbolicSend {
             message,
             carries,
-            whom,
-            when: context.when.to_vec(),
+            receivers: whom,
+            conditions: context.conditions.to_vec(),
             labels: context.labels.to_vec(),
-            each: Vec::new(),
+            loops: Vec::new(),
         });
     }
 }
 
-impl EffectTerms {
-    fn note(&mut self, register: RegisterId, labels: &[LabelId]) {
-        if !self.set.contains(&register) {
-            self.set.push(register);
+impl SymbolicEffect {
+    fn record_assignment(&mut self, register: RegisterId, labels: &[LabelId]) {
+        if !self.assigned.contains(&register) {
+            self.assigned.push(register);
         }
 
         for label in labels {
@@ -306,9 +326,9 @@ impl EffectTerms {
 }
 
 /// Counts the statements of a block that change a register or send a message.
-fn changes(block: &[Statement]) -> usize {
+fn count_effects(block: &[Statement]) -> usize {
     let mut count = 0;
-    visit::statements(block, &mut |statement| {
+    visit::walk_statements(block, &mut |statement| {
         let is_change = matches!(statement.does, Instruction::Set(..) | Instruction::Send(..));
         count += usize::from(is_change);
     });

@@ -1,21 +1,26 @@
 //! Turns a condition of a protocol into a TLA+ formula, laid out in lists if it is long.
 
-use crate::term::{Binds, Term, TermScope, Terms, commas};
+use crate::term::{Precedence, Term, TermScope, Translator, join_with_commas};
 use protocol::program::{Expr, Function};
-use protocol::tree::{Each, Operator};
+use protocol::tree::{Operator, Quantifier};
 use protocol::value::Value;
 
 /// The maximum length of a line, in characters, before a formula is split.
 const WIDTH: usize = 88;
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Translates a condition whose first line begins at this column, and wraps it if it is too
     /// long.
-    pub fn formula(&mut self, expr: &Expr, column: usize, scope: &mut TermScope) -> String {
+    pub fn translate_wrapped(
+        &mut self,
+        expr: &Expr,
+        column: usize,
+        scope: &mut TermScope,
+    ) -> String {
         // The attempt on one line may add `LET` names, which must be undone before a second
         // attempt.
         let saved_scope = scope.clone();
-        let line = self.term(expr, scope).text;
+        let line = self.translate_expr(expr, scope).text;
         if column + line.chars().count() <= WIDTH {
             return line;
         }
@@ -30,24 +35,28 @@ impl Terms<'_> {
                 };
 
                 let mut lines = Vec::new();
-                for part in parts(expr, *operator) {
+                for part in flatten_operands(expr, *operator) {
                     // The bullet `/\ ` is three columns wide, and TLA+ reads lists by their
                     // alignment.
-                    let part = self.formula(part, column + 3, scope);
+                    let part = self.translate_wrapped(part, column + 3, scope);
                     lines.push(format!("{sign} {part}"));
                 }
                 lines.join(&format!("\n{}", " ".repeat(column)))
             }
 
-            Expr::Each(each @ (Each::All | Each::Some), _, names, domain, body) => {
+            Expr::Each(each @ (Quantifier::All | Quantifier::Some), _, names, domain, body) => {
                 *scope = saved_scope;
                 let column = column + 4;
-                let (bound, set) = self.quantify(names, domain, scope);
-                let body = self.formula(body, column, scope);
-                self.forget(names.len(), scope);
+                let (bound, set) = self.enter_quantifier(names, domain, scope);
+                let body = self.translate_wrapped(body, column, scope);
+                self.leave_quantifier(names.len(), scope);
 
-                let sign = if *each == Each::All { r"\A" } else { r"\E" };
-                let bound = commas(bound);
+                let sign = if *each == Quantifier::All {
+                    r"\A"
+                } else {
+                    r"\E"
+                };
+                let bound = join_with_commas(bound);
                 format!("{sign} {bound} \\in {set} :\n{}{body}", " ".repeat(column))
             }
             _ => line,
@@ -59,32 +68,43 @@ impl Terms<'_> {
     /// TLC treats a disjunction in an action as a choice between two steps and tries both sides,
     /// even if the first one holds. If the second side may then cause an error, the disjunction
     /// must be kept together: `(A \/ B) = TRUE` is one value.
-    pub fn conjuncts(&mut self, condition: &Expr, scope: &mut TermScope) -> Vec<String> {
+    pub fn translate_conjuncts(&mut self, condition: &Expr, scope: &mut TermScope) -> Vec<String> {
         let mut translated = Vec::new();
-        for part in parts(condition, Operator::And) {
-            translated.push(self.conjunct(part, scope));
+        for part in flatten_operands(condition, Operator::And) {
+            translated.push(self.translate_conjunct(part, scope));
         }
         translated
     }
 
     /// Translates the negation of the conjunction of these conditions.
-    pub fn negation(&mut self, conditions: &[&Expr], scope: &mut TermScope) -> String {
+    pub fn translate_negated_conjunction(
+        &mut self,
+        conditions: &[&Expr],
+        scope: &mut TermScope,
+    ) -> String {
         let mut terms = Vec::new();
         for condition in conditions {
-            let parts = parts(condition, Operator::And);
-            terms.extend(parts.into_iter().map(|part| self.term(part, scope)));
+            let parts = flatten_operands(condition, Operator::And);
+            terms.extend(
+                parts
+                    .into_iter()
+                    .map(|part| self.translate_expr(part, scope)),
+            );
         }
 
         if let [only] = &terms[..] {
-            return not(only);
+            return negate_term(only);
         }
-        let terms: Vec<String> = terms.iter().map(|term| term.within(Binds::Not)).collect();
+        let terms: Vec<String> = terms
+            .iter()
+            .map(|term| term.parenthesize_for(Precedence::Not))
+            .collect();
         format!("~({})", terms.join(r" /\ "))
     }
 
-    fn conjunct(&mut self, condition: &Expr, scope: &mut TermScope) -> String {
-        let disjuncts = parts(condition, Operator::Or);
-        let term = self.term(condition, scope);
+    fn translate_conjunct(&mut self, condition: &Expr, scope: &mut TermScope) -> String {
+        let disjuncts = flatten_operands(condition, Operator::Or);
+        let term = self.translate_expr(condition, scope);
         if disjuncts[1..].iter().any(|disjunct| may_fail(disjunct)) {
             format!("({}) = TRUE", term.text)
         } else {
@@ -94,16 +114,16 @@ impl Terms<'_> {
 }
 
 /// Returns the negation of a condition.
-pub fn not(term: &Term) -> String {
-    format!("~{}", term.within(Binds::Whole))
+pub fn negate_term(term: &Term) -> String {
+    format!("~{}", term.parenthesize_for(Precedence::Atom))
 }
 
 /// Returns the operands of a chain of one operator.
-fn parts(expr: &Expr, operator: Operator) -> Vec<&Expr> {
+fn flatten_operands(expr: &Expr, operator: Operator) -> Vec<&Expr> {
     match expr {
         Expr::Binary(this, a, b) if *this == operator => {
-            let mut operands = parts(a, operator);
-            operands.extend(parts(b, operator));
+            let mut operands = flatten_operands(a, operator);
+            operands.extend(flatten_operands(b, operator));
             operands
         }
         _ => vec![expr],
@@ -131,13 +151,13 @@ fn may_fail(expr: &Expr) -> bool {
             Operator::Less | Operator::LessOrEqual | Operator::Greater | Operator::GreaterOrEqual,
             a,
             b,
-        ) => !is_number(a) || !is_number(b),
+        ) => !is_known_number(a) || !is_known_number(b),
         _ => true,
     }
 }
 
 /// Returns whether an expression is certainly a number, and never `none`.
-fn is_number(expr: &Expr) -> bool {
+fn is_known_number(expr: &Expr) -> bool {
     match expr {
         Expr::Value(Value::Number(_)) | Expr::Limit(_) => true,
         Expr::Function(Function::Count | Function::Majority | Function::Number, _) => {

@@ -3,7 +3,7 @@
 
 use protocol::builtin::ResultKind;
 use protocol::program::{BinaryFunction, Expr, Program, Register, Role, Rule, Trigger};
-use protocol::tree::Each;
+use protocol::tree::Quantifier;
 use protocol::value::Value;
 use protocol::visit;
 
@@ -45,9 +45,9 @@ pub struct Kinds {
 impl Kinds {
     /// Infers the kinds of a program's registers from their initial values, and those of the values
     /// in messages from what is sent.
-    pub fn of(program: &Program) -> Kinds {
+    pub fn infer(program: &Program) -> Kinds {
         let nothing = KindsInScope::default();
-        let kind = |register: &Register| kind(&register.first, &nothing);
+        let kind = |register: &Register| expr_kind(&register.first, &nothing);
         let kinds = |role: &Role| role.registers.iter().map(kind).collect();
         let mut kinds = Kinds {
             roles: program.roles.iter().map(kinds).collect(),
@@ -56,12 +56,12 @@ impl Kinds {
 
         // A message may pass on a value from another one, so repeat this until nothing new is
         // found.
-        while kinds.learn(program) {}
+        while kinds.propagate_message_kinds(program) {}
         kinds
     }
 
     /// Returns the kinds that a claim can use.
-    pub fn in_claim(&self) -> KindsInScope {
+    pub fn scope_for_claim(&self) -> KindsInScope {
         KindsInScope {
             roles: self.roles.clone(),
             messages: self.messages.clone(),
@@ -70,7 +70,7 @@ impl Kinds {
     }
 
     /// Returns the kinds of the registers and locals of a rule.
-    pub fn in_scope(&self, role: usize, rule: &Rule) -> KindsInScope {
+    pub fn scope_for_rule(&self, role: usize, rule: &Rule) -> KindsInScope {
         let locals = match rule.trigger {
             Trigger::Message {
                 message, carries, ..
@@ -80,7 +80,11 @@ impl Kinds {
                     .map(|index| known.get(index).copied().unwrap_or(ValueKind::Single))
                     .collect()
             }
-            _ => rule.choices().iter().map(|_| ValueKind::Single).collect(),
+            _ => rule
+                .parameter_domain()
+                .iter()
+                .map(|_| ValueKind::Single)
+                .collect(),
         };
 
         KindsInScope {
@@ -92,18 +96,18 @@ impl Kinds {
     }
 
     /// Infers the kinds in messages from every `send`. Returns whether any has changed.
-    fn learn(&mut self, program: &Program) -> bool {
+    fn propagate_message_kinds(&mut self, program: &Program) -> bool {
         let mut has_changed = false;
 
         for (index, role) in program.roles.iter().enumerate() {
             for rule in &role.rules {
-                let kinds = self.in_scope(index, rule);
-                visit::sends(&rule.body, &mut |message, carried, _| {
+                let kinds = self.scope_for_rule(index, rule);
+                visit::walk_sends(&rule.body, &mut |message, carried, _| {
                     let known = &mut self.messages[usize::from(message.0)];
                     known.resize(carried.len(), ValueKind::Single);
 
                     for (known, value) in known.iter_mut().zip(carried) {
-                        let kind = kind(value, &kinds);
+                        let kind = expr_kind(value, &kinds);
                         if kind != ValueKind::Single && kind != *known {
                             *known = kind;
                             has_changed = true;
@@ -118,14 +122,14 @@ impl Kinds {
 }
 
 /// Returns the kind of an expression.
-pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
+pub fn expr_kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
     let known = |all: &[ValueKind], index: u8| {
         let known = all.get(usize::from(index)).copied();
         known.unwrap_or(ValueKind::Single)
     };
 
     match expr {
-        Expr::Everyone(_) | Expr::Value(Value::Set(_)) | Expr::Each(Each::Filter, ..) => {
+        Expr::Everyone(_) | Expr::Value(Value::Set(_)) | Expr::Each(Quantifier::Filter, ..) => {
             ValueKind::Set
         }
         Expr::Value(Value::List(_)) => ValueKind::List,
@@ -135,17 +139,17 @@ pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
         Expr::Function(function, a) => call_kind(function.properties().result, a, kinds),
         Expr::BinaryFunction(function, a, _) => call_kind(function.properties().result, a, kinds),
 
-        Expr::Conditional(_, a, b) => match kind(a, kinds) {
-            ValueKind::Single => kind(b, kinds),
+        Expr::Conditional(_, a, b) => match expr_kind(a, kinds) {
+            ValueKind::Single => expr_kind(b, kinds),
             known => known,
         },
-        Expr::Table(_, value) => ValueKind::Table(match kind(value, kinds) {
+        Expr::Table(_, value) => ValueKind::Table(match expr_kind(value, kinds) {
             ValueKind::Set => &ValueKind::Set,
             ValueKind::List => &ValueKind::List,
             _ => &ValueKind::Single,
         }),
 
-        Expr::Put(whole, ..) => kind(whole, kinds),
+        Expr::Put(whole, ..) => expr_kind(whole, kinds),
 
         Expr::Register(index) => known(&kinds.registers, index.0),
         Expr::Local(index) => known(&kinds.locals, *index),
@@ -167,7 +171,7 @@ fn call_kind(result: ResultKind, first_argument: &Expr, kinds: &KindsInScope) ->
         ResultKind::Single => ValueKind::Single,
         ResultKind::Set => ValueKind::Set,
         ResultKind::List => ValueKind::List,
-        ResultKind::Entry => match kind(first_argument, kinds) {
+        ResultKind::Entry => match expr_kind(first_argument, kinds) {
             ValueKind::Table(entry) => *entry,
             // A list cannot contain sets or lists.
             _ => ValueKind::Single,

@@ -42,11 +42,11 @@ mod scope;
 mod step;
 mod term;
 
-use crate::term::Terms;
+use crate::term::Translator;
 use diagnostic::{Diagnostic, Diagnostics};
 use protocol::ablation;
 use protocol::claim::ClaimKind;
-use protocol::order::is_each_its_own;
+use protocol::order::are_iterations_independent;
 use protocol::program::{Instruction, Program};
 use protocol::tree::Runs;
 use protocol::visit;
@@ -55,7 +55,7 @@ use protocol::visit;
 pub type ModuleFiles = Vec<(String, String)>;
 
 /// Modules that come with TLC, whose names ours cannot have.
-const STANDARD: [&str; 12] = [
+const STANDARD_MODULES: [&str; 12] = [
     "Bags",
     "FiniteSets",
     "Integers",
@@ -72,13 +72,13 @@ const STANDARD: [&str; 12] = [
 
 /// Turns a program into a TLA+ module, named after the protocol, and a configuration for each of
 /// its searches of every order.
-pub fn export(protocol_name: &str, program: &Program) -> ModuleFiles {
+pub fn export_module(protocol_name: &str, program: &Program) -> ModuleFiles {
     // `eventually` and the capacity of a channel depend on exactly which messages are in flight.
     // `loses_nothing` makes every arrival and every loss a step of the module, so it is set for
     // both.
-    let is_reliable = program.loses_nothing || program.has(&ClaimKind::Eventually);
+    let is_reliable = program.loses_nothing || program.has_claim_of_kind(&ClaimKind::Eventually);
 
-    let mut program = ablation::own(program).into_owned();
+    let mut program = ablation::without_off_lines(program).into_owned();
     for search in &mut program.searches {
         program.loses_nothing |= search.per_channel.is_some();
         search.losses |= search.per_channel.is_some() && !is_reliable;
@@ -89,9 +89,9 @@ pub fn export(protocol_name: &str, program: &Program) -> ModuleFiles {
         ..program
     };
 
-    let module = module_name(protocol_name);
-    let mut translator = Terms::new(program);
-    let text = module::module(&module, protocol_name, &mut translator);
+    let module = to_module_name(protocol_name);
+    let mut translator = Translator::new(program);
+    let text = module::render_module(&module, protocol_name, &mut translator);
     let mut files = vec![(format!("{module}.tla"), text)];
 
     let searches = program
@@ -99,34 +99,34 @@ pub fn export(protocol_name: &str, program: &Program) -> ModuleFiles {
         .iter()
         .filter(|search| search.runs == Runs::Every);
     for (number, search) in (1..).zip(searches) {
-        let config = config::config(&translator, search);
+        let config = config::render_config(&translator, search);
         files.push((format!("{module}-{number}.cfg"), config));
     }
     files
 }
 
 /// Reports everything that cannot be written in TLA+, with help.
-pub fn refused(program: &Program) -> Diagnostics {
-    let program = &*ablation::own(program);
+pub fn check_exportable(program: &Program) -> Diagnostics {
+    let program = &*ablation::without_off_lines(program);
     let mut diagnostics = Diagnostics::new();
 
     if let Some(span) = &program.order {
         let message = "channels that keep order are not exported";
         let help = "in the module messages under way are a bag: leave this line out, or number \
                     what is sent and let a guard take the next one";
-        diagnostics.push(Diagnostic::mistake(span.clone(), message).help(help));
+        diagnostics.push(Diagnostic::error(span.clone(), message).help(help));
     }
 
     for rule in program.rules() {
-        visit::statements(&rule.body, &mut |statement| {
+        visit::walk_statements(&rule.body, &mut |statement| {
             if let Instruction::For(member, _, _, block) = &statement.does
-                && !is_each_its_own(*member, block)
+                && !are_iterations_independent(*member, block)
             {
-                let span = program.source.place(statement.range.clone());
+                let span = program.source.span(statement.range.clone());
                 let message = "TLA+ has no lines that are done one after the other";
                 let help = "a `for` can be exported if each member only sends, changes its own \
                             place in a table or becomes a member of a set";
-                diagnostics.push(Diagnostic::mistake(span, message).help(help));
+                diagnostics.push(Diagnostic::error(span, message).help(help));
             }
         });
     }
@@ -135,14 +135,14 @@ pub fn refused(program: &Program) -> Diagnostics {
 
 /// Turns the name of a protocol into that of a module: letters, digits and `_`, at least one
 /// letter.
-fn module_name(protocol_name: &str) -> String {
+fn to_module_name(protocol_name: &str) -> String {
     let letter = |c: char| if c.is_ascii_alphanumeric() { c } else { '_' };
     let mut name: String = protocol_name.chars().map(letter).collect();
 
     if !name.contains(|c: char| c.is_ascii_alphabetic()) {
         name.insert_str(0, "protocol_");
     }
-    if STANDARD.contains(&name.as_str()) {
+    if STANDARD_MODULES.contains(&name.as_str()) {
         name.push('_');
     }
     name
@@ -150,11 +150,11 @@ fn module_name(protocol_name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{export, module_name};
+    use super::{export_module, to_module_name};
     use diagnostic::{Diagnostics, Source};
 
     /// Exports a role whose action has this guard and body, and returns the lines of the module.
-    fn lines(guard: &str, body: &str) -> Vec<String> {
+    fn exported_lines(guard: &str, body: &str) -> Vec<String> {
         let text = format!(
             "limit most = 3\n\nrole server\n    got = none\n    log = []\n    seen = {{}}\n\
              \x20   n = 0\n\n\
@@ -164,10 +164,10 @@ mod tests {
              goal reached\n    some a in servers: a.n = 9\n"
         );
         let mut diagnostics = Diagnostics::new();
-        let source = Source::read("x.protocol", text.as_bytes(), &mut diagnostics);
-        let program = protocol::read(&source);
+        let source = Source::from_bytes("x.protocol", text.as_bytes(), &mut diagnostics);
+        let program = protocol::compile(&source);
         let program = program.unwrap_or_else(|diagnostics| panic!("{text}\n{diagnostics:#?}"));
-        export("x", &program)[0]
+        export_module("x", &program)[0]
             .1
             .lines()
             .map(str::to_string)
@@ -213,7 +213,7 @@ mod tests {
             ),
             ("n = 1 or most < 3", r"me.n = 1 \/ most < 3"),
         ] {
-            let lines = lines(guard, own);
+            let lines = exported_lines(guard, own);
             let expected = format!("    /\\ {expected}");
             assert!(
                 lines.contains(&expected),
@@ -221,7 +221,7 @@ mod tests {
                 lines.join("\n")
             );
         }
-        let both = lines("n = 1 and (n = 2 or n = 3)", own);
+        let both = exported_lines("n = 1 and (n = 2 or n = 3)", own);
         assert!(
             both.contains(&r"    /\ me.n = 2 \/ me.n = 3".to_string()),
             "{}",
@@ -264,7 +264,7 @@ mod tests {
                 ],
             ),
         ] {
-            let text = lines("n < 9", does).join("\n");
+            let text = exported_lines("n < 9", does).join("\n");
             for expected in expected {
                 assert!(text.contains(expected), "{does}: {expected}\n{text}");
             }
@@ -279,7 +279,7 @@ mod tests {
             ("42", "protocol_42"),
             ("Bags", "Bags_"),
         ] {
-            assert_eq!(module_name(protocol), module);
+            assert_eq!(to_module_name(protocol), module);
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Renders a program as a module: constants, variables, initial values, actions and claims.
 
-use crate::action::{Action, Called};
+use crate::action::{Action, ActionCall};
 use crate::names::RoleNames;
-use crate::term::{TermScope, Terms, commas};
+use crate::term::{TermScope, Translator, join_with_commas};
 use protocol::claim::ClaimKind;
 use protocol::program::{RegisterId, Role, Rule, Trigger};
 
@@ -10,12 +10,14 @@ use protocol::program::{RegisterId, Role, Rule, Trigger};
 const WIDTH: usize = 77;
 
 /// Renders the module of a program.
-pub fn module(name: &str, protocol_name: &str, translator: &mut Terms<'_>) -> String {
+pub fn render_module(name: &str, protocol_name: &str, translator: &mut Translator<'_>) -> String {
     // These parts are translated first, because they decide which definitions the module needs.
-    let initial_state = translator.first_values();
+    let initial_state = translator.render_initial_state();
     let roles = translator.program.roles.len();
-    let actions: Vec<Vec<Action>> = (0..roles).map(|role| translator.actions(role)).collect();
-    let claims = translator.claims();
+    let actions: Vec<Vec<Action>> = (0..roles)
+        .map(|role| translator.translate_role_actions(role))
+        .collect();
+    let claims = translator.render_claims();
 
     let title = format!(" MODULE {name} ");
     // TLA+ requires at least four dashes on each side of the title.
@@ -25,12 +27,12 @@ pub fn module(name: &str, protocol_name: &str, translator: &mut Terms<'_>) -> St
     let mut parts = vec![
         format!(
             "{dashes}{title}{dashes}\n{}",
-            translator.header(protocol_name, name)
+            translator.render_header_comment(protocol_name, name)
         ),
-        translator.declarations(),
-        translator.definitions(),
+        translator.render_declarations(),
+        translator.render_definitions(),
         initial_state,
-        format!("{line}\n{}", translator.messages()),
+        format!("{line}\n{}", translator.render_helper_operators()),
     ];
 
     for (role, actions) in translator.program.roles.iter().zip(&actions) {
@@ -39,7 +41,10 @@ pub fn module(name: &str, protocol_name: &str, translator: &mut Terms<'_>) -> St
         parts.push(format!("{line}\n\\* role {}\n\n{texts}", role.name));
     }
 
-    parts.push(format!("{line}\n{}", translator.next(&actions)));
+    parts.push(format!(
+        "{line}\n{}",
+        translator.render_next_and_spec(&actions)
+    ));
     if !claims.is_empty() {
         parts.push(format!("{line}\n{claims}"));
     }
@@ -47,9 +52,9 @@ pub fn module(name: &str, protocol_name: &str, translator: &mut Terms<'_>) -> St
     format!("{}{}\n", parts.join("\n"), "=".repeat(WIDTH))
 }
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Renders the comment at the beginning of the protocol, and the command that runs TLC.
-    fn header(&self, protocol_name: &str, module_name: &str) -> String {
+    fn render_header_comment(&self, protocol_name: &str, module_name: &str) -> String {
         let mut text = String::new();
         for line in self.program.source.text.lines() {
             let Some(comment) = line.strip_prefix('#') else {
@@ -72,13 +77,13 @@ impl Terms<'_> {
         text
     }
 
-    fn declarations(&self) -> String {
-        let constants = self.constants();
-        let variables = self.variables();
+    fn render_declarations(&self) -> String {
+        let constants = self.render_constants();
+        let variables = self.render_variables();
         format!("EXTENDS Integers, Sequences, FiniteSets, Bags\n\n{constants}\n{variables}")
     }
 
-    fn constants(&self) -> String {
+    fn render_constants(&self) -> String {
         let program = self.program;
         let names = &self.names;
         let mut declarations = vec![(&names.none, "nothing yet: a model value".to_string())];
@@ -98,70 +103,78 @@ impl Terms<'_> {
         );
         add(&names.duplicates, "whether messages may arrive again");
 
-        if program.counted_messages() != 0 {
+        if program.tracked_message_mask() != 0 {
             add(&names.losses, "whether messages get lost");
         }
-        if program.counts_clicks() {
+        if program.has_click_limit() {
             let comment = "how often somebody may click; 0 is any number";
             add(&names.clicks[1], comment);
         }
-        if self.has_room() {
+        if self.has_channel_limit() {
             let comment = "how many messages a channel holds; 0 is any number";
             add(&names.per_channel, comment);
         }
 
-        declared("CONSTANTS", &declarations)
+        render_declaration_list("CONSTANTS", &declarations)
     }
 
-    fn variables(&self) -> String {
+    fn render_variables(&self) -> String {
         let names = &self.names;
         let mut declarations = Vec::new();
         for (role, role_names) in self.program.roles.iter().zip(&names.roles) {
             declarations.push((
-                &role_names.holds,
+                &role_names.variable,
                 format!("what each {} remembers", role.name),
             ));
         }
 
         let mut add = |name, comment: &str| declarations.push((name, comment.to_string()));
-        if self.is_up {
+        if self.tracks_crashes {
             add(&names.alive, "who has not crashed");
         }
-        if self.program.counts_clicks() {
+        if self.program.has_click_limit() {
             add(&names.clicks[0], "how often somebody has clicked");
         }
         add(&names.network, "the messages under way: of each type a bag");
 
-        let tuple = commas(declarations.iter().map(|(name, _)| name));
-        let declared = declared("VARIABLES", &declarations);
+        let tuple = join_with_commas(declarations.iter().map(|(name, _)| name));
+        let declared = render_declaration_list("VARIABLES", &declarations);
         format!("{declared}\n{} == <<{tuple}>>\n", names.vars)
     }
 
-    fn definitions(&self) -> String {
+    fn render_definitions(&self) -> String {
         let roles = self.program.roles.iter().zip(&self.names.roles);
         let mut text = String::from("\\* An actor is its role and its number.\n");
-        let width = width(self.names.roles.iter().map(|names| &names.all));
+        let width = max_name_length(self.names.roles.iter().map(|names| &names.actor_set));
 
-        for (role, RoleNames { all, count, .. }) in roles {
+        for (
+            role,
+            RoleNames {
+                actor_set: all,
+                count,
+                ..
+            },
+        ) in roles
+        {
             text.push_str(&format!(
                 "{all:width$} == {{<<\"{}\", n>> : n \\in 1 .. {count}}}\n",
                 role.name
             ));
         }
 
-        for (number, name) in &self.names.below_zero {
+        for (number, name) in &self.names.negative_limits {
             text.push_str(&format!("\n{name} == {number}\n"));
         }
 
         let roles = self.program.roles.iter();
-        let roles = commas(roles.map(|role| format!("\"{}\"", role.name)));
+        let roles = join_with_commas(roles.map(|role| format!("\"{}\"", role.name)));
 
-        for definition in &self.needs {
+        for definition in &self.used_definitions {
             let source = definition
                 .source()
                 .replace("NONE", &self.names.none)
                 .replace("ROLES", &format!("<<{roles}>>"))
-                .replace("EVERYBODY", &self.names.everybody());
+                .replace("EVERYBODY", &self.names.all_actors_expr());
             text.push_str(&source);
         }
 
@@ -169,26 +182,29 @@ impl Terms<'_> {
     }
 
     /// Renders the initial values of every role, and the initial state.
-    fn first_values(&mut self) -> String {
+    fn render_initial_state(&mut self) -> String {
         let mut text = String::new();
         for role in 0..self.program.roles.len() {
-            text.push_str(&self.first_value(role));
-            text.push_str(&self.open_values(role));
+            text.push_str(&self.render_initial_registers(role));
+            text.push_str(&self.render_initial_choices(role));
         }
-        text + &self.init()
+        text + &self.render_init_predicate()
     }
 
     /// Renders the operator for the initial registers of an actor. Those that are chosen are
     /// `none`.
-    fn first_value(&mut self, role: usize) -> String {
+    fn render_initial_registers(&mut self, role: usize) -> String {
         let Role {
             registers, rules, ..
         } = &self.program.roles[role];
-        let chosen: Vec<RegisterId> = rules.iter().filter_map(Rule::begins).collect();
+        let chosen: Vec<RegisterId> = rules
+            .iter()
+            .filter_map(Rule::initialized_register)
+            .collect();
 
         let is_multiline = registers.len() > 1;
         let width = if is_multiline {
-            width(registers.iter().map(|register| &register.name))
+            max_name_length(registers.iter().map(|register| &register.name))
         } else {
             0
         };
@@ -200,7 +216,7 @@ impl Terms<'_> {
             let value = if chosen.contains(&id) {
                 self.names.none.clone()
             } else {
-                self.term(&register.first, &mut scope).text
+                self.translate_expr(&register.first, &mut scope).text
             };
             fields.push(format!("{:width$} |-> {value}", register.name));
         }
@@ -211,24 +227,27 @@ impl Terms<'_> {
             format!("[{}]", fields.join(",\n     "))
         };
 
-        let first = &self.names.roles[role].first;
+        let first = &self.names.roles[role].initial;
         let break_ = if is_multiline { "\n    " } else { " " };
         format!("{first}(self) =={break_}{fields}\n\n")
     }
 
     /// Renders `Init`.
-    fn init(&self) -> String {
+    fn render_init_predicate(&self) -> String {
         let mut text = String::from("Init ==\n");
         for (role, names) in self.program.roles.iter().zip(&self.names.roles) {
             let RoleNames {
-                holds: variable,
-                all,
-                first,
-                firsts,
+                variable,
+                actor_set: all,
+                initial: first,
+                initial_set: firsts,
                 ..
             } = names;
 
-            let has_choices = role.rules.iter().any(|rule| rule.begins().is_some());
+            let has_choices = role
+                .rules
+                .iter()
+                .any(|rule| rule.initialized_register().is_some());
 
             text.push_str(&if has_choices {
                 format!(
@@ -241,19 +260,19 @@ impl Terms<'_> {
             });
         }
 
-        if self.is_up {
+        if self.tracks_crashes {
             let alive = &self.names.alive;
-            let everybody = self.names.everybody();
+            let everybody = self.names.all_actors_expr();
             text.push_str(&format!("    /\\ {alive} = {everybody}\n"));
         }
-        if self.program.counts_clicks() {
+        if self.program.has_click_limit() {
             text.push_str(&format!("    /\\ {} = 0\n", self.names.clicks[0]));
         }
 
         // Six names fit on a line, and further lines are aligned after `[type \in {`.
         let messages = self.program.messages.chunks(6);
         let lines: Vec<String> = messages
-            .map(|some| commas(some.iter().map(|name| format!("\"{name}\""))))
+            .map(|some| join_with_commas(some.iter().map(|name| format!("\"{name}\""))))
             .collect();
         let types = lines.join(&format!(",\n{}", " ".repeat(22)));
         let network = &self.names.network;
@@ -265,7 +284,7 @@ impl Terms<'_> {
     }
 
     /// Renders the set of all initial values of an actor, if some can be chosen.
-    fn open_values(&mut self, role: usize) -> String {
+    fn render_initial_choices(&mut self, role: usize) -> String {
         let program = self.program;
         let mut scope = TermScope {
             bound: vec!["self".to_string()],
@@ -275,11 +294,12 @@ impl Terms<'_> {
         let mut values = Vec::new();
         let mut sets = Vec::new();
         for rule in &program.roles[role].rules {
-            let (Some(_), Some(choices)) = (rule.begins(), rule.choices()) else {
+            let (Some(_), Some(choices)) = (rule.initialized_register(), rule.parameter_domain())
+            else {
                 continue;
             };
 
-            let (bound, domain) = self.quantify(&rule.locals, choices, &mut scope);
+            let (bound, domain) = self.enter_quantifier(&rule.locals, choices, &mut scope);
             let value = &scope.locals[scope.locals.len() - 1].text;
             values.push(format!("!.{} = {value}", rule.locals[0]));
             sets.push(format!("{} \\in {domain}", bound[0]));
@@ -288,20 +308,24 @@ impl Terms<'_> {
         if values.is_empty() {
             return String::new();
         }
-        let RoleNames { first, firsts, .. } = &self.names.roles[role];
-        let values = commas(values);
-        let sets = commas(sets);
+        let RoleNames {
+            initial: first,
+            initial_set: firsts,
+            ..
+        } = &self.names.roles[role];
+        let values = join_with_commas(values);
+        let sets = join_with_commas(sets);
         format!("{firsts}(self) ==\n    {{[{first}(self) EXCEPT {values}] :\n        {sets}}}\n\n")
     }
 
     /// Renders the operators for sending and receiving messages, and for clicks.
-    fn messages(&self) -> String {
-        self.network_operators() + &self.click()
+    fn render_helper_operators(&self) -> String {
+        self.render_network_operators() + &self.render_click_operator()
     }
 
     /// Renders `Click`, which counts the actions by hand if their number is limited.
-    fn click(&self) -> String {
-        if !self.program.counts_clicks() {
+    fn render_click_operator(&self) -> String {
+        if !self.program.has_click_limit() {
             return String::new();
         }
 
@@ -313,10 +337,10 @@ impl Terms<'_> {
         )
     }
 
-    fn network_operators(&self) -> String {
+    fn render_network_operators(&self) -> String {
         let network = &self.names.network;
         let duplicates = &self.names.duplicates;
-        let variable = &self.names.roles[0].holds;
+        let variable = &self.names.roles[0].variable;
 
         let comment = if self.program.loses_nothing {
             r"\* A message under way arrives at any moment.".to_string()
@@ -353,27 +377,34 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 
     /// Renders the next-state relation and the specification.
-    fn next(&self, actions: &[Vec<Action>]) -> String {
-        let name = if self.has_room() { "Step" } else { "Next" };
+    fn render_next_and_spec(&self, actions: &[Vec<Action>]) -> String {
+        let name = if self.has_channel_limit() {
+            "Step"
+        } else {
+            "Next"
+        };
         let mut text = format!("{name} ==\n");
 
         for (names, actions) in self.names.roles.iter().zip(actions) {
-            let action_calls = actions.iter().filter_map(|action| action.called.as_ref());
-            let lines = choices(&action_calls.collect::<Vec<_>>());
+            let action_calls = actions.iter().filter_map(|action| action.call.as_ref());
+            let lines = render_step_disjuncts(&action_calls.collect::<Vec<_>>());
 
             match lines.as_slice() {
                 [] => {}
                 [line] => {
-                    text.push_str(&format!("    \\/ \\E self \\in {} : {line}\n", names.all));
+                    text.push_str(&format!(
+                        "    \\/ \\E self \\in {} : {line}\n",
+                        names.actor_set
+                    ));
                 }
                 _ => {
-                    text.push_str(&format!("    \\/ \\E self \\in {} :\n", names.all));
+                    text.push_str(&format!("    \\/ \\E self \\in {} :\n", names.actor_set));
                     text.extend(lines.iter().map(|line| format!("        \\/ {line}\n")));
                 }
             }
         }
 
-        let counted = self.program.counted_messages();
+        let counted = self.program.tracked_message_mask();
         let messages = (0..).zip(&self.program.messages);
         let counted: Vec<String> = messages
             .filter(|(index, _)| counted >> index & 1 == 1)
@@ -382,13 +413,13 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
 
         let mut lose = String::new();
         if !counted.is_empty() {
-            lose = self.lose();
+            lose = self.render_lose_action();
             let network = &self.names.network;
 
             let types = if counted.len() == self.program.messages.len() {
                 format!("DOMAIN {network}")
             } else {
-                format!("{{{}}}", commas(counted))
+                format!("{{{}}}", join_with_commas(counted))
             };
             text.push_str(&format!(
                 "    \\/ \\E type \\in {types} : \\E m \\in BagToSet({network}[type]) : Lose(m)\n"
@@ -399,28 +430,28 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             text.push_str("    FALSE\n");
         }
 
-        let text = lose + &text + &self.with_room();
+        let text = lose + &text + &self.render_channel_limit();
         let vars = &self.names.vars;
-        if !self.program.has(&ClaimKind::Eventually) {
+        if !self.program.has_claim_of_kind(&ClaimKind::Eventually) {
             return format!("{text}\nSpec == Init /\\ [][Next]_{vars}\n");
         }
 
         format!(
             "{text}\n{}\nSpec == Init /\\ [][Next]_{vars} /\\ ActorsAct /\\ MessagesArrive\n{}",
-            self.fairness(actions),
-            self.fair_losses(actions)
+            self.render_fairness_conditions(actions),
+            self.render_fair_loss_spec(actions)
         )
     }
 
     /// Renders a `Next` that allows only steps after which no channel is over its capacity.
-    fn with_room(&self) -> String {
-        if !self.has_room() {
+    fn render_channel_limit(&self) -> String {
+        if !self.has_channel_limit() {
             return String::new();
         }
 
         let network = &self.names.network;
         let maximum = &self.names.per_channel;
-        let everybody = self.names.everybody();
+        let everybody = self.names.all_actors_expr();
 
         format!(
             "\n\\* No channel holds too many messages after a step.\n\
@@ -435,14 +466,14 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 
     /// Renders the loss of a message, which is a step if its arrival always is.
-    fn lose(&self) -> String {
+    fn render_lose_action(&self) -> String {
         let names = &self.names;
-        let mut unchanged: Vec<&String> = names.roles.iter().map(|role| &role.holds).collect();
+        let mut unchanged: Vec<&String> = names.roles.iter().map(|role| &role.variable).collect();
         unchanged.push(&names.alive);
-        if self.program.counts_clicks() {
+        if self.program.has_click_limit() {
             unchanged.push(&names.clicks[0]);
         }
-        let unchanged = commas(unchanged);
+        let unchanged = join_with_commas(unchanged);
 
         let losses = &names.losses;
         let alive = &names.alive;
@@ -454,13 +485,13 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 
     /// Returns, for each role and message, the actions that receive it.
-    fn arrivals(&self, actions: &[Vec<Action>]) -> Vec<Arrival<'_>> {
+    fn collect_arrivals(&self, actions: &[Vec<Action>]) -> Vec<Arrival<'_>> {
         let mut arrivals = Vec::new();
         for (names, actions) in self.names.roles.iter().zip(actions) {
             for message in &self.program.messages {
                 let mut calls = Vec::new();
                 for action in actions {
-                    if let Some(Called::With(name, received)) = &action.called
+                    if let Some(ActionCall::WithMessage(name, received)) = &action.call
                         && received == message
                     {
                         calls.push(format!("{name}(self, m)"));
@@ -469,7 +500,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
 
                 if !calls.is_empty() {
                     arrivals.push(Arrival {
-                        all: &names.all,
+                        actor_set: &names.actor_set,
                         message,
                         calls,
                     });
@@ -480,17 +511,21 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 
     /// Renders the fairness of an arrival for each receiver and sender. `fairness` is `WF` or `SF`.
-    fn arrive(&self, fairness: &str, arrival: &Arrival<'_>) -> String {
+    fn render_arrival_fairness(&self, fairness: &str, arrival: &Arrival<'_>) -> String {
         let Arrival {
-            all,
+            actor_set: all,
             message,
             calls,
         } = arrival;
 
         let calls = calls.join(" \\/ ");
-        let everybody = self.names.everybody();
+        let everybody = self.names.all_actors_expr();
         let vars = &self.names.vars;
-        let room = if self.has_room() { " /\\ HasRoom" } else { "" };
+        let room = if self.has_channel_limit() {
+            " /\\ HasRoom"
+        } else {
+            ""
+        };
 
         format!(
             "\\A self \\in {all}, a \\in {everybody} : {fairness}_{vars}(\n           \
@@ -499,7 +534,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 
     /// Renders `FairSpec`, which adds strong fairness of arrivals for searches with `fair losses`.
-    fn fair_losses(&self, actions: &[Vec<Action>]) -> String {
+    fn render_fair_loss_spec(&self, actions: &[Vec<Action>]) -> String {
         let mut searches = self.program.searches.iter();
         if !searches.any(|search| search.fair_losses) {
             return String::new();
@@ -509,59 +544,69 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             "\n\\* Of the messages that are sent again and again, some arrive.\nLossesAreFair ==\n",
         );
 
-        for arrival in self.arrivals(actions) {
-            text.push_str(&format!("    /\\ {}\n", self.arrive("SF", &arrival)));
+        for arrival in self.collect_arrivals(actions) {
+            text.push_str(&format!(
+                "    /\\ {}\n",
+                self.render_arrival_fairness("SF", &arrival)
+            ));
         }
         text.push_str("\nFairSpec == Spec /\\ LossesAreFair\n");
         text
     }
 
     /// Renders the fairness conditions for actions, crashes and messages.
-    fn fairness(&self, actions: &[Vec<Action>]) -> String {
+    fn render_fairness_conditions(&self, actions: &[Vec<Action>]) -> String {
         let roles = &self.names.roles;
         let vars = &self.names.vars;
-        let room = if self.has_room() { " /\\ HasRoom" } else { "" };
+        let room = if self.has_channel_limit() {
+            " /\\ HasRoom"
+        } else {
+            ""
+        };
 
         let mut acts = Vec::new();
         for ((role, names), actions) in self.program.roles.iter().zip(roles).zip(actions) {
-            let all = &names.all;
+            let all = &names.actor_set;
             // The same filter as in `translate_role_actions`, so that rules and actions line up.
-            let is_step =
-                |rule: &&Rule| rule.trigger != Trigger::Restart && rule.begins().is_none();
+            let is_step = |rule: &&Rule| {
+                rule.trigger != Trigger::Restart && rule.initialized_register().is_none()
+            };
 
             for (rule, action) in role.rules.iter().filter(is_step).zip(actions) {
-                if rule.is_by_hand() {
+                if rule.is_click_action() {
                     continue;
                 }
 
-                let call = match &action.called {
-                    Some(action_call @ (Called::Alone(_) | Called::Chosen(_))) => call(action_call),
-                    Some(Called::With(..)) | None => continue,
+                let call = match &action.call {
+                    Some(action_call @ (ActionCall::Plain(_) | ActionCall::WithParameter(_))) => {
+                        render_action_call(action_call)
+                    }
+                    Some(ActionCall::WithMessage(..)) | None => continue,
                 };
 
-                let fairness = if rule.is_fair() { "SF" } else { "WF" };
+                let fairness = if rule.is_strongly_fair() { "SF" } else { "WF" };
                 let act = format!("{fairness}_{vars}({call}{room})");
                 acts.push(format!("\\A self \\in {all} : {act}"));
             }
 
-            if self.is_up && !role.outside {
+            if self.tracks_crashes && !role.outside {
                 let crash = &names.crash;
                 acts.push(format!("<>[][\\A self \\in {all} : ~{crash}(self)]_{vars}"));
             }
         }
 
         let mut arrivals = Vec::new();
-        for mut arrival in self.arrivals(actions) {
+        for mut arrival in self.collect_arrivals(actions) {
             arrival.calls.push("Lose(m)".to_string());
-            arrivals.push(self.arrive("WF", &arrival));
+            arrivals.push(self.render_arrival_fairness("WF", &arrival));
         }
 
         format!(
             "\\* An action that stays possible happens in the end, unless it waits for a click,\n\
              \\* and crashes stop at some point.\nActorsAct ==\n{}\n\
              \\* Messages arrive or get lost.\nMessagesArrive ==\n{}",
-            conjunction(&acts),
-            conjunction(&arrivals)
+            render_conjunction(&acts),
+            render_conjunction(&arrivals)
         )
     }
 }
@@ -569,14 +614,14 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
 /// The actions with which a role receives a message.
 struct Arrival<'a> {
     /// The set of all actors of the role.
-    all: &'a str,
+    actor_set: &'a str,
     message: &'a str,
     /// The calls of these actions.
     calls: Vec<String>,
 }
 
 /// Renders a conjunction, one condition per line.
-fn conjunction(conditions: &[String]) -> String {
+fn render_conjunction(conditions: &[String]) -> String {
     if conditions.is_empty() {
         return "    TRUE\n".to_string();
     }
@@ -587,26 +632,29 @@ fn conjunction(conditions: &[String]) -> String {
 }
 
 /// Renders the call of an action.
-fn call(action_call: &Called) -> String {
+fn render_action_call(action_call: &ActionCall) -> String {
     match action_call {
-        Called::Alone(name) => format!("{name}(self)"),
-        Called::Chosen(call) => call.clone(),
-        Called::With(name, _) => format!("{name}(self, m)"),
+        ActionCall::Plain(name) => format!("{name}(self)"),
+        ActionCall::WithParameter(call) => call.clone(),
+        ActionCall::WithMessage(name, _) => format!("{name}(self, m)"),
     }
 }
 
 /// Renders the steps that an actor may take. Actions for the same type of message are combined.
-fn choices(actions: &[&Called]) -> Vec<String> {
-    let is_same = |a: &&Called, b: &&Called| match (a, b) {
-        (Called::With(_, a), Called::With(_, b)) => a == b,
+fn render_step_disjuncts(actions: &[&ActionCall]) -> Vec<String> {
+    let is_same = |a: &&ActionCall, b: &&ActionCall| match (a, b) {
+        (ActionCall::WithMessage(_, a), ActionCall::WithMessage(_, b)) => a == b,
         _ => false,
     };
 
     let mut lines = Vec::new();
     for same in actions.chunk_by(is_same) {
-        let calls: Vec<String> = same.iter().map(|action_call| call(action_call)).collect();
+        let calls: Vec<String> = same
+            .iter()
+            .map(|action_call| render_action_call(action_call))
+            .collect();
 
-        let Called::With(_, message) = same[0] else {
+        let ActionCall::WithMessage(_, message) = same[0] else {
             lines.extend(calls);
             continue;
         };
@@ -624,8 +672,8 @@ fn choices(actions: &[&Called]) -> Vec<String> {
 }
 
 /// Renders a declaration of names, separated by commas, each with a comment.
-fn declared(keyword: &str, names: &[(&String, String)]) -> String {
-    let width = width(names.iter().map(|(name, _)| *name)) + 1;
+fn render_declaration_list(keyword: &str, names: &[(&String, String)]) -> String {
+    let width = max_name_length(names.iter().map(|(name, _)| *name)) + 1;
     let mut text = format!("{keyword}\n");
 
     for (index, (name, comment)) in names.iter().enumerate() {
@@ -637,6 +685,6 @@ fn declared(keyword: &str, names: &[(&String, String)]) -> String {
 }
 
 /// Returns the length of the longest name.
-fn width<'n>(names: impl Iterator<Item = &'n String>) -> usize {
+fn max_name_length<'n>(names: impl Iterator<Item = &'n String>) -> usize {
     names.map(String::len).max().unwrap_or(0)
 }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The definitions of the modules that ours extends, as far as one of our names could clash with
 /// them, and those that ours has for every protocol.
-const DEFINED: [&str; 49] = [
+const PREDEFINED_NAMES: [&str; 49] = [
     "Click",
     "Step",
     "HasRoom",
@@ -62,7 +62,7 @@ const DEFINED: [&str; 49] = [
     "one",
 ];
 /// The bound names of the definitions that every module has.
-const BOUND: [&str; 10] = [
+const PREDEFINED_VARIABLES: [&str; 10] = [
     "self", "me", "m", "msgs", "net", "new", "type", "a", "b", "n",
 ];
 
@@ -70,15 +70,15 @@ const BOUND: [&str; 10] = [
 #[derive(Clone, Debug)]
 pub struct RoleNames {
     /// The variable with the registers of its actors: `proposer`.
-    pub holds: String,
+    pub variable: String,
     /// The set of its actors: `proposers`.
-    pub all: String,
+    pub actor_set: String,
     /// The constant with the number of its actors: `ProposerCount`.
     pub count: String,
     /// The operator for the initial values of an actor: `ProposerFirst`.
-    pub first: String,
+    pub initial: String,
     /// The set of all its initial values, if some can be chosen: `ProposerFirsts`.
-    pub firsts: String,
+    pub initial_set: String,
     /// The action of each rule, by its position: `ProposerPrepare`, `ProposerOnPromise1`.
     pub rules: Vec<String>,
     /// For each message, the action of an actor that ignores it.
@@ -97,7 +97,7 @@ pub struct ClaimNames {
     pub claim: String,
     /// The name of a goal's negation, `no_election`, or of the value that a `never` claim watches;
     /// otherwise empty.
-    pub other: String,
+    pub auxiliary: String,
 }
 
 /// The names that a module defines.
@@ -110,7 +110,7 @@ pub struct ModuleNames {
     /// Those of the claims, by position.
     pub claims: Vec<ClaimNames>,
     /// Names for negative limits, which a configuration cannot contain: `minus_3`.
-    pub below_zero: BTreeMap<i32, String>,
+    pub negative_limits: BTreeMap<i32, String>,
     /// The model value for `none`.
     pub none: String,
     /// The constant that says whether actors crash.
@@ -129,7 +129,7 @@ pub struct ModuleNames {
     pub network: String,
     /// The tuple of all variables.
     pub vars: String,
-    taken: Taken,
+    taken: UsedNames,
 }
 
 impl ModuleNames {
@@ -139,23 +139,32 @@ impl ModuleNames {
     }
 
     /// Chooses names for everything that the module of a program defines.
-    pub fn of(program: &Program) -> ModuleNames {
-        let defined = DEFINED.iter().chain(Definition::NAMES).chain(&BOUND);
-        let mut taken = Taken(defined.map(|name| (*name).to_string()).collect());
+    pub fn from_program(program: &Program) -> ModuleNames {
+        let defined = PREDEFINED_NAMES
+            .iter()
+            .chain(Definition::NAMES)
+            .chain(&PREDEFINED_VARIABLES);
+        let mut taken = UsedNames(defined.map(|name| (*name).to_string()).collect());
 
         // Of two names that clash, the first one stays as it is. So what authors have named comes
         // first.
 
         let roles = program.roles.iter();
-        let variable: Vec<String> = roles.clone().map(|role| taken.take(&role.name)).collect();
-        let all: Vec<String> = roles.clone().map(|role| taken.take(&role.plural)).collect();
+        let variable: Vec<String> = roles
+            .clone()
+            .map(|role| taken.reserve_unique(&role.name))
+            .collect();
+        let all: Vec<String> = roles
+            .clone()
+            .map(|role| taken.reserve_unique(&role.plural))
+            .collect();
         let limits = program
             .limits
             .iter()
-            .map(|(name, _)| taken.take(name))
+            .map(|(name, _)| taken.reserve_unique(name))
             .collect();
-        let claims = claims(program, &mut taken);
-        let below_zero = below_zero(program, &mut taken);
+        let claims = reserve_claim_names(program, &mut taken);
+        let below_zero = reserve_negative_limit_names(program, &mut taken);
 
         let [none, crashes, duplicates, losses, alive, network, vars] = [
             "none",
@@ -166,23 +175,29 @@ impl ModuleNames {
             "network",
             "vars",
         ]
-        .map(|name| taken.take(name));
+        .map(|name| taken.reserve_unique(name));
 
-        let clicks = ["clicks", "clicks_max"].map(|name| taken.take(name));
-        let per_channel = taken.take("per_channel");
+        let clicks = ["clicks", "clicks_max"].map(|name| taken.reserve_unique(name));
+        let per_channel = taken.reserve_unique("per_channel");
 
         let names = roles.zip(variable).zip(all).map(|((role, variable), all)| {
-            let name = capitals(&role.name);
-            let mut take = |suffix: &str| taken.take(&format!("{name}{suffix}"));
+            let name = to_pascal_case(&role.name);
+            let mut take = |suffix: &str| taken.reserve_unique(&format!("{name}{suffix}"));
 
             RoleNames {
-                holds: variable,
-                all,
+                variable,
+                actor_set: all,
                 count: take("Count"),
-                first: take("First"),
-                firsts: take("Firsts"),
-                rules: rules(program, role).iter().map(|it| take(it)).collect(),
-                ignores: ignores(program).iter().map(|it| take(it)).collect(),
+                initial: take("First"),
+                initial_set: take("Firsts"),
+                rules: rule_action_suffixes(program, role)
+                    .iter()
+                    .map(|it| take(it))
+                    .collect(),
+                ignores: ignore_action_suffixes(program)
+                    .iter()
+                    .map(|it| take(it))
+                    .collect(),
                 crash: take("Crash"),
                 restart: take("Restart"),
             }
@@ -195,7 +210,7 @@ impl ModuleNames {
             per_channel,
             limits,
             claims,
-            below_zero,
+            negative_limits: below_zero,
             none,
             crashes,
             duplicates,
@@ -207,14 +222,18 @@ impl ModuleNames {
     }
 
     /// Returns the TLA+ expression for the set of all actors.
-    pub fn everybody(&self) -> String {
-        let all: Vec<&str> = self.roles.iter().map(|role| role.all.as_str()).collect();
+    pub fn all_actors_expr(&self) -> String {
+        let all: Vec<&str> = self
+            .roles
+            .iter()
+            .map(|role| role.actor_set.as_str())
+            .collect();
         all.join(" \\cup ")
     }
 
     /// Returns a name for a bound variable that is used neither in the module nor in `in_use`.
-    pub fn bound(&self, preferred: &str, in_use: &[String]) -> String {
-        let is_bound = |name: &str| BOUND.contains(&name);
+    pub fn fresh_variable(&self, preferred: &str, in_use: &[String]) -> String {
+        let is_bound = |name: &str| PREDEFINED_VARIABLES.contains(&name);
         let numbered = (2..).map(|n| format!("{preferred}{n}"));
         let mut candidates = std::iter::once(preferred.to_string()).chain(numbered);
         candidates
@@ -225,11 +244,11 @@ impl ModuleNames {
 
 /// All names that a module defines or binds.
 #[derive(Clone, Debug)]
-struct Taken(BTreeSet<String>);
+struct UsedNames(BTreeSet<String>);
 
-impl Taken {
+impl UsedNames {
     /// Reserves this name, with as many `_` appended as make it unique.
-    fn take(&mut self, preferred: &str) -> String {
+    fn reserve_unique(&mut self, preferred: &str) -> String {
         let mut name = preferred.to_string();
         while self.0.contains(&name) {
             name.push('_');
@@ -239,26 +258,26 @@ impl Taken {
     }
 }
 
-fn claims(program: &Program, taken: &mut Taken) -> Vec<ClaimNames> {
+fn reserve_claim_names(program: &Program, taken: &mut UsedNames) -> Vec<ClaimNames> {
     let mut reserved = Vec::new();
     for claim in &program.claims {
         reserved.push(ClaimNames {
-            claim: taken.take(&claim_name(claim)),
-            other: String::new(),
+            claim: taken.reserve_unique(&preferred_claim_name(claim)),
+            auxiliary: String::new(),
         });
     }
 
     for (claim, names) in program.claims.iter().zip(&mut reserved) {
         if claim.kind == ClaimKind::Goal {
-            names.other = taken.take(&format!("no_{}", claim.name));
-        } else if claim.is_followed() {
-            names.other = taken.take(&claim.name);
+            names.auxiliary = taken.reserve_unique(&format!("no_{}", claim.name));
+        } else if claim.watches_computed_value() {
+            names.auxiliary = taken.reserve_unique(&claim.name);
         }
     }
     reserved
 }
 
-fn below_zero(program: &Program, taken: &mut Taken) -> BTreeMap<i32, String> {
+fn reserve_negative_limit_names(program: &Program, taken: &mut UsedNames) -> BTreeMap<i32, String> {
     let negative: BTreeSet<i32> = program
         .searches
         .iter()
@@ -266,30 +285,30 @@ fn below_zero(program: &Program, taken: &mut Taken) -> BTreeMap<i32, String> {
         .copied()
         .filter(|limit| *limit < 0)
         .collect();
-    let name = |limit: i32| taken.take(&format!("minus_{}", limit.unsigned_abs()));
+    let name = |limit: i32| taken.reserve_unique(&format!("minus_{}", limit.unsigned_abs()));
     let names: Vec<String> = negative.iter().copied().map(name).collect();
     negative.into_iter().zip(names).collect()
 }
 
 /// Returns the preferred name for a claim: `acceptor_voted_never_decreases`.
-fn claim_name(claim: &Claim) -> String {
+fn preferred_claim_name(claim: &Claim) -> String {
     let name = claim.name.replace('.', "_");
-    match claim.never() {
-        Some(never) => format!("{name}_never_{}", never.word()),
+    match claim.forbidden_change() {
+        Some(never) => format!("{name}_never_{}", never.keyword()),
         None => name,
     }
 }
 
 /// Returns the suffix of the action's name for each rule of a role. Several rules for one message
 /// are numbered.
-fn rules(program: &Program, role: &Role) -> Vec<String> {
+fn rule_action_suffixes(program: &Program, role: &Role) -> Vec<String> {
     let suffixes: Vec<String> = role
         .rules
         .iter()
         .map(|rule| match &rule.trigger {
-            Trigger::Action { name, .. } => capitals(name),
+            Trigger::Action { name, .. } => to_pascal_case(name),
             Trigger::Message { message, .. } => {
-                format!("On{}", capitals(&program.messages[*message]))
+                format!("On{}", to_pascal_case(&program.messages[*message]))
             }
             Trigger::Restart => "Restart".to_string(),
         })
@@ -309,19 +328,19 @@ fn rules(program: &Program, role: &Role) -> Vec<String> {
 }
 
 /// Returns the suffixes of the actions for messages without effect, if there are such actions.
-fn ignores(program: &Program) -> Vec<String> {
-    if program.counted_messages() == 0 {
+fn ignore_action_suffixes(program: &Program) -> Vec<String> {
+    if program.tracked_message_mask() == 0 {
         return Vec::new();
     }
     program
         .messages
         .iter()
-        .map(|message| format!("Ignores{}", capitals(message)))
+        .map(|message| format!("Ignores{}", to_pascal_case(message)))
         .collect()
 }
 
 /// `give_up` becomes `GiveUp`.
-fn capitals(name: &str) -> String {
+fn to_pascal_case(name: &str) -> String {
     name.split('_')
         .map(|word| {
             let mut letters = word.chars();

@@ -1,12 +1,14 @@
 //! Binds TLA+ names to the locals of a program, which are indices, and to long terms.
 
 use crate::kinds::ValueKind;
-use crate::term::{Binds, LocalTerm, Term, TermScope, Terms, commas, mentions};
+use crate::term::{
+    LocalTerm, Precedence, Term, TermScope, Translator, contains_identifier, join_with_commas,
+};
 use protocol::program::{BinaryFunction, Expr};
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Defines a term with `LET` and returns its name, unless it is short enough to repeat.
-    pub fn named(&self, preferred_name: &str, term: &Term, scope: &mut TermScope) -> Term {
+    pub fn bind_with_let(&self, preferred_name: &str, term: &Term, scope: &mut TermScope) -> Term {
         let is_name = scope.lets.iter().any(|(name, _)| *name == term.text);
         if term.is_short() || is_name {
             return term.clone();
@@ -14,26 +16,29 @@ impl Terms<'_> {
 
         let known = scope.lets.iter().find(|(_, text)| *text == term.text);
         if let Some((name, _)) = known {
-            return Term::whole(name.clone());
+            return Term::atom(name.clone());
         }
 
         // `LET` stands before all quantifiers, so the names that they bind become parameters.
         let outside = scope.bound.len() - scope.depth;
         let bound = scope.bound[outside..].iter();
-        let parameters = commas(bound.filter(|name| mentions(&term.text, name)));
+        let parameters =
+            join_with_commas(bound.filter(|name| contains_identifier(&term.text, name)));
 
-        let mut name = self.names.bound(preferred_name, &scope.taken());
+        let mut name = self
+            .names
+            .fresh_variable(preferred_name, &scope.names_in_use());
         if !parameters.is_empty() {
             name = format!("{name}({parameters})");
         }
 
         scope.lets.push((name.clone(), term.text.clone()));
-        Term::whole(name)
+        Term::atom(name)
     }
 
     /// Adds the variables of a quantifier to the scope. Returns their TLA+ names and their set, as
     /// in `a, b \in Servers`.
-    pub fn quantify(
+    pub fn enter_quantifier(
         &mut self,
         preferred: &[String],
         domain: &Expr,
@@ -42,14 +47,22 @@ impl Terms<'_> {
         let is_list = self.is_list(domain, scope);
         let set = match domain {
             Expr::BinaryFunction(BinaryFunction::Range, low, high) => {
-                let low = self.term(low, scope).within(Binds::Add);
-                let high = self.term(high, scope).within(Binds::Add);
+                let low = self
+                    .translate_expr(low, scope)
+                    .parenthesize_for(Precedence::Add);
+                let high = self
+                    .translate_expr(high, scope)
+                    .parenthesize_for(Precedence::Add);
                 format!("{low} .. {high}")
             }
 
-            Expr::UnderWay(_) => format!("BagToSet({})", self.term(domain, scope).text),
-            _ if is_list => self.term(domain, scope).within(Binds::Whole),
-            _ => self.term(domain, scope).within(Binds::Except),
+            Expr::UnderWay(_) => format!("BagToSet({})", self.translate_expr(domain, scope).text),
+            _ if is_list => self
+                .translate_expr(domain, scope)
+                .parenthesize_for(Precedence::Atom),
+            _ => self
+                .translate_expr(domain, scope)
+                .parenthesize_for(Precedence::SetMinus),
         };
 
         scope.depth += preferred.len();
@@ -59,7 +72,7 @@ impl Terms<'_> {
         for preferred in preferred {
             // A message under way has no name.
             let preferred = if is_message { "m" } else { preferred };
-            let name = self.names.bound(preferred, &scope.taken());
+            let name = self.names.fresh_variable(preferred, &scope.names_in_use());
 
             // A list is visited by its positions, because it may contain a value twice.
             let text = if is_indexed {
@@ -75,7 +88,7 @@ impl Terms<'_> {
 
             scope.kinds.locals.push(ValueKind::Single);
             scope.bound.push(name.clone());
-            scope.used.push(name.clone());
+            scope.ever_bound.push(name.clone());
             names.push(name);
         }
 
@@ -88,7 +101,7 @@ impl Terms<'_> {
     }
 
     /// Removes the locals that [`Translator::enter_quantifier`] has added.
-    pub fn forget(&self, variable_count: usize, scope: &mut TermScope) {
+    pub fn leave_quantifier(&self, variable_count: usize, scope: &mut TermScope) {
         let rest = scope.locals.len() - variable_count;
         scope.bound.truncate(scope.bound.len() - variable_count);
         scope.depth -= variable_count;

@@ -1,15 +1,15 @@
 //! Turns the effect of a rule into conjuncts that describe the next state: the registers of the
 //! actor, the messages in flight, and everything that stays the same.
 
-use crate::effect::{EffectTerms, SendTerms, Whom};
-use crate::term::{Terms, commas, mentions};
+use crate::effect::{Receivers, SymbolicEffect, SymbolicSend};
+use crate::term::{Translator, contains_identifier, join_with_commas};
 use protocol::program::{LabelId, Rule, Trigger};
 
 /// The maximum length of a line, in characters, before it is split.
 const WIDTH: usize = 100;
 
 /// One clause of an `EXCEPT`: a register, its new value, and a comment.
-pub struct Exception {
+pub struct ExceptClause {
     /// The name of the register.
     pub name: String,
     /// The value.
@@ -18,23 +18,28 @@ pub struct Exception {
     pub comment: String,
 }
 
-impl Terms<'_> {
+impl Translator<'_> {
     /// Renders the conjunct for the actor's new registers, if they change. `is_reset` says that a
     /// crash has reset them first.
-    pub fn change(&self, role: usize, effect: &EffectTerms, is_reset: bool) -> Option<String> {
-        let variable = &self.names.roles[role].holds;
+    pub fn render_register_update(
+        &self,
+        role: usize,
+        effect: &SymbolicEffect,
+        is_reset: bool,
+    ) -> Option<String> {
+        let variable = &self.names.roles[role].variable;
         let mut clauses = Vec::new();
 
-        for register in &effect.set {
+        for register in &effect.assigned {
             let labels = effect
                 .labels
                 .iter()
                 .filter(|(labelled, _)| labelled == register);
-            clauses.push(Exception {
-                name: effect.scope.called[usize::from(register.0)].clone(),
+            clauses.push(ExceptClause {
+                name: effect.scope.register_names[usize::from(register.0)].clone(),
                 value: effect.scope.registers[usize::from(register.0)].text.clone(),
                 comment: labels
-                    .map(|(_, label)| self.comment(Some(*label)))
+                    .map(|(_, label)| self.render_label_comment(Some(*label)))
                     .collect(),
             });
         }
@@ -44,10 +49,10 @@ impl Terms<'_> {
             (false, true) => return None,
             (true, true) => " ![self] = me]".to_string(),
             (true, false) => {
-                let clauses = exceptions("!", &clauses, 11, "]]");
+                let clauses = render_except_clauses("!", &clauses, 11, "]]");
                 format!(" ![self] = [me EXCEPT{clauses}")
             }
-            (false, false) => exceptions("![self]", &clauses, 11, "]"),
+            (false, false) => render_except_clauses("![self]", &clauses, 11, "]"),
         };
 
         Some(format!("{variable}' = [{variable} EXCEPT{change}"))
@@ -55,28 +60,35 @@ impl Terms<'_> {
 
     /// Renders the condition that a message has an effect, if it may have none: then it stays in
     /// flight.
-    pub fn is_a_step(&self, role: usize, effect: &EffectTerms) -> Option<String> {
-        let is_sure = |sending: &SendTerms| {
-            let is_always = sending.when.is_empty() && sending.each.is_empty();
-            is_always && matches!(sending.whom, Whom::One(_))
+    pub fn render_has_effect_condition(
+        &self,
+        role: usize,
+        effect: &SymbolicEffect,
+    ) -> Option<String> {
+        let is_sure = |sending: &SymbolicSend| {
+            let is_always = sending.conditions.is_empty() && sending.loops.is_empty();
+            is_always && matches!(sending.receivers, Receivers::One(_))
         };
         if effect.sends.iter().any(is_sure) {
             return None;
         }
 
-        let variable = &self.names.roles[role].holds;
+        let variable = &self.names.roles[role].variable;
         let mut disjuncts: Vec<String> = Vec::new();
-        if !effect.set.is_empty() {
+        if !effect.assigned.is_empty() {
             disjuncts.push(format!("{variable}' # {variable}"));
         }
 
         for sending in &effect.sends {
-            let SendTerms {
-                whom, when, each, ..
+            let SymbolicSend {
+                receivers: whom,
+                conditions: when,
+                loops: each,
+                ..
             } = sending;
 
             let mut conditions = when.clone();
-            if let Whom::All(whom) = whom {
+            if let Receivers::All(whom) = whom {
                 conditions.push(format!("{whom} # {{}}"));
             }
 
@@ -95,7 +107,7 @@ impl Terms<'_> {
     }
 
     /// Renders the conjunct for the messages in flight, if they change.
-    pub fn network(&self, rule: &Rule, effect: &EffectTerms) -> Option<String> {
+    pub fn render_network_update(&self, rule: &Rule, effect: &SymbolicEffect) -> Option<String> {
         let receives = matches!(rule.trigger, Trigger::Message { .. });
 
         let mut labels: Vec<LabelId> = Vec::new();
@@ -107,7 +119,7 @@ impl Terms<'_> {
 
         let comments: String = labels
             .iter()
-            .map(|label| self.comment(Some(*label)))
+            .map(|label| self.render_label_comment(Some(*label)))
             .collect();
 
         let network = &self.names.network;
@@ -115,13 +127,17 @@ impl Terms<'_> {
         let text = match effect.sends.as_slice() {
             [] if receives => "Receive(m)".to_string(),
             [] => return None,
-            [one] if receives => format!("Reply(m, {})", self.sent(one, 16)),
-            [one] => format!("Send({})", self.sent(one, 12)),
+            [one] if receives => format!("Reply(m, {})", self.render_sent_messages(one, 16)),
+            [one] => format!("Send({})", self.render_sent_messages(one, 12)),
             all => {
                 let first = if receives { "Without(m)" } else { network };
                 let begin = format!("{network}' = {}{first}", "With(".repeat(all.len()));
                 all.iter().fold(begin, |text, one| {
-                    format!("{text},\n{}{})", " ".repeat(11), self.sent(one, 11))
+                    format!(
+                        "{text},\n{}{})",
+                        " ".repeat(11),
+                        self.render_sent_messages(one, 11)
+                    )
                 })
             }
         };
@@ -130,26 +146,26 @@ impl Terms<'_> {
     }
 
     /// Renders the set of the messages that are sent, beginning at this column.
-    fn sent(&self, sending: &SendTerms, column: usize) -> String {
-        if let Some(nested) = self.sent_for_each(sending) {
+    fn render_sent_messages(&self, sending: &SymbolicSend, column: usize) -> String {
+        if let Some(nested) = self.render_nested_sends(sending) {
             return nested;
         }
 
         let mut generators = Vec::new();
-        let mut when = sending.when.join(r" /\ ");
-        if let [(bound, set)] = sending.each.as_slice()
+        let mut when = sending.conditions.join(r" /\ ");
+        if let [(bound, set)] = sending.loops.as_slice()
             && !when.is_empty()
         {
             generators.push(format!("{bound} \\in {{{bound} \\in {set} : {when}}}"));
             when.clear();
         } else {
-            let each = sending.each.iter();
+            let each = sending.loops.iter();
             generators.extend(each.map(|(bound, set)| format!("{bound} \\in {set}")));
         }
 
-        let to = match &sending.whom {
-            Whom::One(to) => to.as_str(),
-            Whom::All(all) => {
+        let to = match &sending.receivers {
+            Receivers::One(to) => to.as_str(),
+            Receivers::All(all) => {
                 generators.push(format!("a \\in {all}"));
                 "a"
             }
@@ -158,15 +174,18 @@ impl Terms<'_> {
         let all = if generators.is_empty() {
             String::new()
         } else {
-            format!(" : {}", commas(generators))
+            format!(" : {}", join_with_commas(generators))
         };
 
         let name = &self.program.messages[sending.message];
         let head = format!("{{[type |-> \"{name}\", from |-> self, to |-> {to}");
         let carries = &sending.carries;
         let count = u8::try_from(carries.len()).expect("the checker lets six pass");
-        let fields = self.fields(sending.message, count).into_iter().zip(carries);
-        let fields = commas(fields.map(|(field, value)| format!("{field} |-> {value}")));
+        let fields = self
+            .message_field_names(sending.message, count)
+            .into_iter()
+            .zip(carries);
+        let fields = join_with_commas(fields.map(|(field, value)| format!("{field} |-> {value}")));
 
         let set = |column: usize, suffix_width: usize| {
             if fields.is_empty() {
@@ -195,28 +214,33 @@ impl Terms<'_> {
 
     /// Renders the sent messages as a union of sets, if one loop depends on another, or if several
     /// loops decide whether the message is sent.
-    fn sent_for_each(&self, sending: &SendTerms) -> Option<String> {
-        let SendTerms {
-            whom, when, each, ..
+    fn render_nested_sends(&self, sending: &SymbolicSend) -> Option<String> {
+        let SymbolicSend {
+            receivers: whom,
+            conditions: when,
+            loops: each,
+            ..
         } = sending;
         let inner = match whom {
-            Whom::All(all) => Some(all),
-            Whom::One(_) => None,
+            Receivers::All(all) => Some(all),
+            Receivers::One(_) => None,
         };
 
         let sets = each.iter().map(|(_, set)| set).chain(inner);
         let is_nested = each.iter().enumerate().any(|(index, (bound, _))| {
-            sets.clone().skip(index + 1).any(|set| mentions(set, bound))
+            sets.clone()
+                .skip(index + 1)
+                .any(|set| contains_identifier(set, bound))
         }) || (each.len() > 1 && !when.is_empty());
         if !is_nested {
             return None;
         }
 
-        let alone = SendTerms {
-            each: Vec::new(),
+        let alone = SymbolicSend {
+            loops: Vec::new(),
             ..sending.clone()
         };
-        let once = self.sent(&alone, 0);
+        let once = self.render_sent_messages(&alone, 0);
         let mut text = once.split_whitespace().collect::<Vec<&str>>().join(" ");
 
         for (bound, set) in each.iter().rev() {
@@ -226,47 +250,52 @@ impl Terms<'_> {
     }
 
     /// Renders the conjunct for the variables that do not change, if there are any.
-    pub fn unchanged(
+    pub fn render_unchanged(
         &self,
         role: usize,
         rule: &Rule,
-        effect: &EffectTerms,
+        effect: &SymbolicEffect,
         is_reset: bool,
     ) -> Option<String> {
-        let changes = is_reset || !effect.set.is_empty();
+        let changes = is_reset || !effect.assigned.is_empty();
         let receives = matches!(rule.trigger, Trigger::Message { .. });
         let mut variables: Vec<&str> = Vec::new();
         for (index, names) in self.names.roles.iter().enumerate() {
             if index != role || !changes {
-                variables.push(&names.holds);
+                variables.push(&names.variable);
             }
         }
 
-        if self.is_up && rule.trigger != Trigger::Restart {
+        if self.tracks_crashes && rule.trigger != Trigger::Restart {
             variables.push(&self.names.alive);
         }
         if !receives && effect.sends.is_empty() {
             variables.push(&self.names.network);
         }
-        if self.program.counts_clicks() && !rule.is_by_hand() {
+        if self.program.has_click_limit() && !rule.is_click_action() {
             variables.push(&self.names.clicks[0]);
         }
 
         match variables.as_slice() {
             [] => None,
             [one] => Some(format!("UNCHANGED {one}")),
-            _ => Some(format!("UNCHANGED <<{}>>", commas(variables))),
+            _ => Some(format!("UNCHANGED <<{}>>", join_with_commas(variables))),
         }
     }
 }
 
 /// Renders the clauses after `EXCEPT`, on one line if there is only a short one.
-pub fn exceptions(prefix: &str, clauses: &[Exception], column: usize, end: &str) -> String {
-    let length = |it: &Exception| it.value.len() + it.comment.len();
+pub fn render_except_clauses(
+    prefix: &str,
+    clauses: &[ExceptClause],
+    column: usize,
+    end: &str,
+) -> String {
+    let length = |it: &ExceptClause| it.value.len() + it.comment.len();
     if let [clause] = clauses
         && column + clause.name.len() + length(clause) < WIDTH - 45
     {
-        let Exception {
+        let ExceptClause {
             name,
             value,
             comment,
@@ -291,7 +320,7 @@ pub fn exceptions(prefix: &str, clauses: &[Exception], column: usize, end: &str)
             " ".to_string()
         };
 
-        let Exception {
+        let ExceptClause {
             name,
             value,
             comment,

@@ -1,19 +1,19 @@
 //! Turns an expression of a protocol into a TLA+ expression, on one line.
 
 use crate::definitions::Definition;
-use crate::kinds::{Kinds, KindsInScope, ValueKind, kind};
+use crate::kinds::{Kinds, KindsInScope, ValueKind, expr_kind};
 use crate::names::ModuleNames;
 use checker::question;
 use protocol::program::{BinaryFunction, Expr, Function, MessageId, Program, RegisterId, Trigger};
-use protocol::tree::{Each, Operator};
+use protocol::tree::{Operator, Quantifier};
 use protocol::value::Value;
 use std::collections::BTreeSet;
 
 /// The precedence of a TLA+ expression, from loose to tight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Binds {
+pub enum Precedence {
     /// `IF`, `\A`: extends as far as possible.
-    Openly,
+    Lowest,
     /// `\/`.
     Or,
     /// `/\`.
@@ -23,9 +23,9 @@ pub enum Binds {
     /// `=`, `<`, `\in`.
     Compare,
     /// `\`, which TLA+ does not allow next to `\cup` without brackets.
-    Except,
+    SetMinus,
     /// `\cup`, `\o`.
-    Join,
+    Union,
     /// `-x`.
     Negate,
     /// `+`, `-`.
@@ -33,7 +33,7 @@ pub enum Binds {
     /// `*`, `\div`.
     Multiply,
     /// Never needs brackets.
-    Whole,
+    Atom,
 }
 
 /// An expression of TLA+.
@@ -42,26 +42,26 @@ pub struct Term {
     /// The expression.
     pub text: String,
     /// The precedence of its outermost operator.
-    pub binds: Binds,
+    pub precedence: Precedence,
 }
 
 impl Term {
     /// Creates a term.
-    pub fn new(text: impl Into<String>, precedence: Binds) -> Term {
+    pub fn new(text: impl Into<String>, precedence: Precedence) -> Term {
         Term {
             text: text.into(),
-            binds: precedence,
+            precedence,
         }
     }
 
     /// Creates a term that never needs brackets.
-    pub fn whole(text: impl Into<String>) -> Term {
-        Term::new(text, Binds::Whole)
+    pub fn atom(text: impl Into<String>) -> Term {
+        Term::new(text, Precedence::Atom)
     }
 
     /// Returns its text as an operand, in brackets if the outer operator binds tighter.
-    pub fn within(&self, outer: Binds) -> String {
-        if self.binds < outer {
+    pub fn parenthesize_for(&self, outer: Precedence) -> String {
+        if self.precedence < outer {
             format!("({})", self.text)
         } else {
             self.text.clone()
@@ -89,7 +89,7 @@ pub struct TermScope {
     /// The current value of each register of the acting role.
     pub registers: Vec<Term>,
     /// The names of the registers, if a term may be defined with `LET`.
-    pub called: Vec<String>,
+    pub register_names: Vec<String>,
     /// The locals.
     pub locals: Vec<LocalTerm>,
     /// The kinds of the registers and locals.
@@ -101,12 +101,12 @@ pub struct TermScope {
     /// How many of these are bound by a quantifier.
     pub depth: usize,
     /// All names that a quantifier has ever bound: the values of registers may still contain them.
-    pub used: Vec<String>,
+    pub ever_bound: Vec<String>,
 }
 
 impl TermScope {
     /// Returns the names that a new one must not have.
-    pub fn taken(&self) -> Vec<String> {
+    pub fn names_in_use(&self) -> Vec<String> {
         let lets = self
             .lets
             .iter()
@@ -115,24 +115,24 @@ impl TermScope {
         let is_still_mentioned = |name: &&String| {
             self.registers
                 .iter()
-                .any(|register| mentions(&register.text, name))
+                .any(|register| contains_identifier(&register.text, name))
         };
 
         let mut names = self.bound.clone();
         names.extend(lets);
-        names.extend(self.used.iter().filter(is_still_mentioned).cloned());
+        names.extend(self.ever_bound.iter().filter(is_still_mentioned).cloned());
         names
     }
 }
 
 /// Returns whether a name occurs in a text as a whole word.
-pub fn mentions(text: &str, name: &str) -> bool {
+pub fn contains_identifier(text: &str, name: &str) -> bool {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_')
         .any(|word| word == name)
 }
 
 /// Joins texts with commas.
-pub fn commas(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+pub fn join_with_commas(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     let mut joined = String::new();
     for text in texts {
         if !joined.is_empty() {
@@ -144,7 +144,7 @@ pub fn commas(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
 }
 
 /// Translates the parts of a program to TLA+, and records which definitions they need.
-pub struct Terms<'a> {
+pub struct Translator<'a> {
     /// The protocol.
     pub program: &'a Program,
     /// The names in the module.
@@ -152,31 +152,31 @@ pub struct Terms<'a> {
     /// Which values are sets and which are lists.
     pub kinds: Kinds,
     /// Whether a claim or a rule sees crashes: then a crash and a restart are two steps.
-    pub is_up: bool,
+    pub tracks_crashes: bool,
     /// The definitions that have been used.
-    pub needs: BTreeSet<Definition>,
+    pub used_definitions: BTreeSet<Definition>,
 }
 
-impl<'a> Terms<'a> {
+impl<'a> Translator<'a> {
     /// Creates a translator for a program.
-    pub fn new(program: &'a Program) -> Terms<'a> {
-        let mut translator = Terms {
+    pub fn new(program: &'a Program) -> Translator<'a> {
+        let mut translator = Translator {
             program,
-            names: ModuleNames::of(program),
-            kinds: Kinds::of(program),
-            is_up: question::sees_crashes(program) || program.loses_nothing,
-            needs: BTreeSet::new(),
+            names: ModuleNames::from_program(program),
+            kinds: Kinds::infer(program),
+            tracks_crashes: question::observes_crashes(program) || program.loses_nothing,
+            used_definitions: BTreeSet::new(),
         };
 
-        if translator.has_room() {
-            translator.needs.insert(Definition::Total);
+        if translator.has_channel_limit() {
+            translator.used_definitions.insert(Definition::Total);
         }
 
         translator
     }
 
     /// Returns whether a search limits the number of messages on a channel.
-    pub fn has_room(&self) -> bool {
+    pub fn has_channel_limit(&self) -> bool {
         self.program
             .searches
             .iter()
@@ -184,70 +184,94 @@ impl<'a> Terms<'a> {
     }
 
     /// Translates an expression.
-    pub fn term(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
+    pub fn translate_expr(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
         match expr {
-            Expr::Value(value) => self.value(value),
-            Expr::Register(index) => self.register(*index, scope),
-            Expr::Local(index) => Term::whole(scope.locals[usize::from(*index)].text.clone()),
-            Expr::Me => Term::whole("self"),
-            Expr::Everyone(role) => Term::whole(self.names.role(*role).all.clone()),
-            Expr::Limit(index) => Term::whole(self.names.limits[usize::from(*index)].clone()),
+            Expr::Value(value) => self.translate_constant(value),
+            Expr::Register(index) => self.translate_register(*index, scope),
+            Expr::Local(index) => Term::atom(scope.locals[usize::from(*index)].text.clone()),
+            Expr::Me => Term::atom("self"),
+            Expr::Everyone(role) => Term::atom(self.names.role(*role).actor_set.clone()),
+            Expr::Limit(index) => Term::atom(self.names.limits[usize::from(*index)].clone()),
 
-            Expr::Function(function, inner) => self.of(*function, inner, scope),
+            Expr::Function(function, inner) => {
+                self.translate_unary_function(*function, inner, scope)
+            }
 
             Expr::Conditional(condition, a, b) => {
-                let condition = self.term(condition, scope).within(Binds::Or);
-                let a = self.term(a, scope).within(Binds::Or);
-                let b = self.term(b, scope).within(Binds::Or);
-                Term::new(format!("IF {condition} THEN {a} ELSE {b}"), Binds::Openly)
+                let condition = self
+                    .translate_expr(condition, scope)
+                    .parenthesize_for(Precedence::Or);
+                let a = self
+                    .translate_expr(a, scope)
+                    .parenthesize_for(Precedence::Or);
+                let b = self
+                    .translate_expr(b, scope)
+                    .parenthesize_for(Precedence::Or);
+                Term::new(
+                    format!("IF {condition} THEN {a} ELSE {b}"),
+                    Precedence::Lowest,
+                )
             }
-            Expr::BinaryFunction(function, a, b) => self.of_two(*function, a, b, scope),
+            Expr::BinaryFunction(function, a, b) => {
+                self.translate_binary_function(*function, a, b, scope)
+            }
 
             Expr::Actor(role, number) => {
-                self.needs
+                self.used_definitions
                     .extend([Definition::Number, Definition::Numbered]);
-                let number = self.term(number, scope).text;
-                let role_set = &self.names.role(*role).all;
-                Term::whole(format!("Numbered({number}, {role_set})"))
+                let number = self.translate_expr(number, scope).text;
+                let role_set = &self.names.role(*role).actor_set;
+                Term::atom(format!("Numbered({number}, {role_set})"))
             }
 
             Expr::Not(inner) => {
-                let inner = self.term(inner, scope);
-                Term::new(format!("~{}", inner.within(Binds::Whole)), Binds::Not)
+                let inner = self.translate_expr(inner, scope);
+                Term::new(
+                    format!("~{}", inner.parenthesize_for(Precedence::Atom)),
+                    Precedence::Not,
+                )
             }
             Expr::Negative(inner) => {
-                let inner = self.term(inner, scope);
-                Term::new(format!("-{}", inner.within(Binds::Whole)), Binds::Negate)
+                let inner = self.translate_expr(inner, scope);
+                Term::new(
+                    format!("-{}", inner.parenthesize_for(Precedence::Atom)),
+                    Precedence::Negate,
+                )
             }
 
-            Expr::Binary(operator, a, b) => self.binary(*operator, a, b, scope),
-            Expr::Record(..) | Expr::Field(..) | Expr::Table(..) => self.compound(expr, scope),
-            Expr::Put(whole, index, value) => self.put(whole, index, value, scope),
+            Expr::Binary(operator, a, b) => self.translate_operator(*operator, a, b, scope),
+            Expr::Record(..) | Expr::Field(..) | Expr::Table(..) => {
+                self.translate_record_or_table(expr, scope)
+            }
+            Expr::Put(whole, index, value) => self.translate_put(whole, index, value, scope),
 
             Expr::RegisterOf(actor, role, register) => {
-                let actor = self.term(actor, scope).text;
-                let variable = &self.names.role(*role).holds;
+                let actor = self.translate_expr(actor, scope).text;
+                let variable = &self.names.role(*role).variable;
                 let registers = &self.program.roles[*role].registers;
                 let register = &registers[*register].name;
-                Term::whole(format!("{variable}[{actor}].{register}"))
+                Term::atom(format!("{variable}[{actor}].{register}"))
             }
             Expr::UnderWay(message) => {
                 let name = &self.program.messages[*message];
-                Term::whole(format!("{}[\"{name}\"]", self.names.network))
+                Term::atom(format!("{}[\"{name}\"]", self.names.network))
             }
             Expr::Carried(whole, message, part) => {
-                let whole = self.term(whole, scope).text;
-                Term::whole(format!("{whole}.{}", self.part_of(*message, *part)))
+                let whole = self.translate_expr(whole, scope).text;
+                Term::atom(format!(
+                    "{whole}.{}",
+                    self.message_field_name(*message, *part)
+                ))
             }
             Expr::Each(each, _, names, domain, body) => {
-                self.each(*each, names, domain, body, scope)
+                self.translate_quantifier(*each, names, domain, body, scope)
             }
         }
     }
 
     /// Returns the field name for a value of a message or, after these, for its sender and its
     /// receiver.
-    fn part_of(&self, message: MessageId, index: u8) -> String {
+    fn message_field_name(&self, message: MessageId, index: u8) -> String {
         let carries = self.program.rules().find_map(|rule| match rule.trigger {
             Trigger::Message {
                 message: known,
@@ -257,43 +281,47 @@ impl<'a> Terms<'a> {
             _ => None,
         });
 
-        let mut parts = self.fields(message, carries.expect("every message has a rule"));
+        let mut parts =
+            self.message_field_names(message, carries.expect("every message has a rule"));
         parts.extend(["from".to_string(), "to".to_string()]);
         parts.swap_remove(index.into())
     }
 
     /// Translates a record, a field of one, or a table.
-    fn compound(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
+    fn translate_record_or_table(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
         match expr {
             Expr::Record(record_index, values) => {
                 let names = &self.program.records[usize::from(*record_index)].fields;
                 let mut fields = Vec::new();
                 for (name, value) in names.iter().zip(values) {
-                    fields.push(format!("{name} |-> {}", self.term(value, scope).text));
+                    fields.push(format!(
+                        "{name} |-> {}",
+                        self.translate_expr(value, scope).text
+                    ));
                 }
-                Term::whole(format!("[{}]", commas(fields)))
+                Term::atom(format!("[{}]", join_with_commas(fields)))
             }
 
             Expr::Field(record, record_index, field) => {
-                self.needs.insert(Definition::Field);
-                let record = self.term(record, scope).text;
+                self.used_definitions.insert(Definition::Field);
+                let record = self.translate_expr(record, scope).text;
                 let field =
                     &self.program.records[usize::from(*record_index)].fields[usize::from(*field)];
-                Term::whole(format!("Field({record}, \"{field}\")"))
+                Term::atom(format!("Field({record}, \"{field}\")"))
             }
             Expr::Table(role, value) => {
-                let key = self.names.bound("a", &scope.bound);
-                let role_set = self.names.role(*role).all.clone();
-                let value = self.term(value, scope).text;
-                Term::whole(format!("[{key} \\in {role_set} |-> {value}]"))
+                let key = self.names.fresh_variable("a", &scope.bound);
+                let role_set = self.names.role(*role).actor_set.clone();
+                let value = self.translate_expr(value, scope).text;
+                Term::atom(format!("[{key} \\in {role_set} |-> {value}]"))
             }
             _ => unreachable!("all else is no record and no table"),
         }
     }
 
     /// Translates an expression that must be an actor. If it is `none`, TLC reports an error.
-    pub fn actor(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
-        let term = self.term(expr, scope);
+    pub fn translate_actor(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
+        let term = self.translate_expr(expr, scope);
         let is_actor = match expr {
             Expr::Me | Expr::Actor(..) | Expr::Function(Function::Next | Function::Previous, _) => {
                 true
@@ -305,27 +333,29 @@ impl<'a> Terms<'a> {
         if is_actor {
             return term.text;
         }
-        self.needs.insert(Definition::Somebody);
+        self.used_definitions.insert(Definition::Somebody);
         format!("Somebody({})", term.text)
     }
 
-    fn value(&self, value: &Value) -> Term {
+    fn translate_constant(&self, value: &Value) -> Term {
         match value {
-            Value::None => Term::whole(self.names.none.clone()),
-            Value::Number(number) if *number < 0 => Term::new(number.to_string(), Binds::Negate),
-            Value::Number(number) => Term::whole(number.to_string()),
-            Value::Word(word) => {
-                Term::whole(format!("\"{}\"", self.program.words[usize::from(*word)]))
+            Value::None => Term::atom(self.names.none.clone()),
+            Value::Number(number) if *number < 0 => {
+                Term::new(number.to_string(), Precedence::Negate)
             }
-            Value::Truth(truth) => Term::whole(truth.to_string().to_uppercase()),
+            Value::Number(number) => Term::atom(number.to_string()),
+            Value::Word(word) => {
+                Term::atom(format!("\"{}\"", self.program.words[usize::from(*word)]))
+            }
+            Value::Truth(truth) => Term::atom(truth.to_string().to_uppercase()),
 
             Value::Set(set) => {
                 assert_eq!(*set, 0, "a protocol names no set but the empty one");
-                Term::whole("{}")
+                Term::atom("{}")
             }
             Value::List(list) => {
                 assert!(list.is_empty(), "a protocol names only the empty list");
-                Term::whole("<<>>")
+                Term::atom("<<>>")
             }
             Value::Actor(_) | Value::Record(_) | Value::Table(..) => {
                 unreachable!("a protocol names no {value:?} as it is")
@@ -334,72 +364,96 @@ impl<'a> Terms<'a> {
     }
 
     /// Translates a read of a register. A long value gets a `LET` name, so that it is not repeated.
-    fn register(&mut self, register_id: RegisterId, scope: &mut TermScope) -> Term {
+    fn translate_register(&mut self, register_id: RegisterId, scope: &mut TermScope) -> Term {
         let register_id = usize::from(register_id.0);
         let current = scope.registers[register_id].clone();
-        let Some(name) = scope.called.get(register_id).cloned() else {
+        let Some(name) = scope.register_names.get(register_id).cloned() else {
             return current;
         };
 
-        scope.registers[register_id] = self.named(&name, &current, scope);
+        scope.registers[register_id] = self.bind_with_let(&name, &current, scope);
         scope.registers[register_id].clone()
     }
 
     /// Translates a table or a list in which one entry is replaced.
-    fn put(&mut self, container: &Expr, key: &Expr, value: &Expr, scope: &mut TermScope) -> Term {
+    fn translate_put(
+        &mut self,
+        container: &Expr,
+        key: &Expr,
+        value: &Expr,
+        scope: &mut TermScope,
+    ) -> Term {
         let is_list = self.is_list(container, scope);
-        let container = self.term(container, scope);
+        let container = self.translate_expr(container, scope);
         let key = if is_list {
-            self.term(key, scope).text
+            self.translate_expr(key, scope).text
         } else {
-            self.actor(key, scope)
+            self.translate_actor(key, scope)
         };
-        let value = self.term(value, scope).text;
+        let value = self.translate_expr(value, scope).text;
 
         if is_list {
-            self.needs
+            self.used_definitions
                 .extend([Definition::Put, Definition::Max, Definition::Item]);
-            return Term::whole(format!("Put({}, {key}, {value})", container.text));
+            return Term::atom(format!("Put({}, {key}, {value})", container.text));
         }
 
-        let container = container.within(Binds::Whole);
-        Term::whole(format!("[{container} EXCEPT ![{key}] = {value}]"))
+        let container = container.parenthesize_for(Precedence::Atom);
+        Term::atom(format!("[{container} EXCEPT ![{key}] = {value}]"))
     }
 
     /// Translates the elements of a set or list literal. Returns `None` for any other expression.
-    fn said(&mut self, expr: &Expr, scope: &mut TermScope) -> Option<Vec<String>> {
+    fn translate_literal_elements(
+        &mut self,
+        expr: &Expr,
+        scope: &mut TermScope,
+    ) -> Option<Vec<String>> {
         match expr {
             Expr::Value(Value::Set(0) | Value::List(_)) => Some(Vec::new()),
 
             Expr::BinaryFunction(BinaryFunction::With, before, last) => {
-                let mut elements = self.said(before, scope)?;
-                elements.push(self.actor(last, scope));
+                let mut elements = self.translate_literal_elements(before, scope)?;
+                elements.push(self.translate_actor(last, scope));
                 Some(elements)
             }
             Expr::BinaryFunction(BinaryFunction::Append, before, last) => {
-                let mut elements = self.said(before, scope)?;
-                elements.push(self.term(last, scope).text);
+                let mut elements = self.translate_literal_elements(before, scope)?;
+                elements.push(self.translate_expr(last, scope).text);
                 Some(elements)
             }
             _ => None,
         }
     }
 
-    fn call(&mut self, definition: Definition, arguments: &[&Expr], scope: &mut TermScope) -> Term {
-        self.needs.insert(definition);
+    fn call_definition(
+        &mut self,
+        definition: Definition,
+        arguments: &[&Expr],
+        scope: &mut TermScope,
+    ) -> Term {
+        self.used_definitions.insert(definition);
         let mut texts = Vec::new();
         for argument in arguments {
-            texts.push(self.term(argument, scope).text);
+            texts.push(self.translate_expr(argument, scope).text);
         }
-        Term::whole(format!("{}({})", definition.name(), commas(texts)))
+        Term::atom(format!(
+            "{}({})",
+            definition.name(),
+            join_with_commas(texts)
+        ))
     }
 
-    fn of(&mut self, function: Function, argument: &Expr, scope: &mut TermScope) -> Term {
+    fn translate_unary_function(
+        &mut self,
+        function: Function,
+        argument: &Expr,
+        scope: &mut TermScope,
+    ) -> Term {
         let definition = match function {
             Function::Count if matches!(argument, Expr::UnderWay(_)) => {
-                return Term::whole(format!(
+                return Term::atom(format!(
                     "BagCardinality({})",
-                    self.term(argument, scope).text
+                    self.translate_expr(argument, scope).text
                 ));
             }
 
@@ -411,36 +465,47 @@ impl<'a> Terms<'a> {
                 } else {
                     "Cardinality"
                 };
-                return Term::whole(format!("{name}({})", self.term(argument, scope).text));
+                return Term::atom(format!(
+                    "{name}({})",
+                    self.translate_expr(argument, scope).text
+                ));
             }
 
             Function::Rest => {
-                return Term::whole(format!("Tail({})", self.term(argument, scope).text));
+                return Term::atom(format!(
+                    "Tail({})",
+                    self.translate_expr(argument, scope).text
+                ));
             }
 
             Function::Last => {
-                self.needs.insert(Definition::Item);
-                let list = self.term(argument, scope).text;
-                return Term::whole(format!("Item({list}, Len({list}))"));
+                self.used_definitions.insert(Definition::Item);
+                let list = self.translate_expr(argument, scope).text;
+                return Term::atom(format!("Item({list}, Len({list}))"));
             }
 
             Function::Majority => Definition::Majority,
             Function::Number => Definition::Number,
             Function::Next => Definition::After,
             Function::Previous => {
-                self.needs.insert(Definition::After);
+                self.used_definitions.insert(Definition::After);
                 Definition::Before
             }
 
             Function::Alive => {
-                let actor = self.term(argument, scope).within(Binds::Compare);
-                return Term::new(format!("{actor} \\in {}", self.names.alive), Binds::Compare);
+                let actor = self
+                    .translate_expr(argument, scope)
+                    .parenthesize_for(Precedence::Compare);
+                return Term::new(
+                    format!("{actor} \\in {}", self.names.alive),
+                    Precedence::Compare,
+                );
             }
         };
-        self.call(definition, &[argument], scope)
+        self.call_definition(definition, &[argument], scope)
     }
 
-    fn of_two(
+    fn translate_binary_function(
         &mut self,
         function: BinaryFunction,
         a: &Expr,
@@ -454,8 +519,10 @@ impl<'a> Terms<'a> {
             BinaryFunction::Item if self.is_list(a, scope) => Definition::Item,
 
             BinaryFunction::Item => {
-                let table = self.term(a, scope).within(Binds::Whole);
-                return Term::whole(format!("{table}[{}]", self.actor(b, scope)));
+                let table = self
+                    .translate_expr(a, scope)
+                    .parenthesize_for(Precedence::Atom);
+                return Term::atom(format!("{table}[{}]", self.translate_actor(b, scope)));
             }
 
             BinaryFunction::With
@@ -465,30 +532,36 @@ impl<'a> Terms<'a> {
             | BinaryFunction::Join
             | BinaryFunction::Cut
             | BinaryFunction::From
-            | BinaryFunction::Range => return self.whole_of_parts(function, a, b, scope),
+            | BinaryFunction::Range => {
+                return self.translate_collection_function(function, a, b, scope);
+            }
 
             BinaryFunction::IsIn => {
-                let value = self.term(a, scope).within(Binds::Except);
-                let list = self.term(b, scope).text;
+                let value = self
+                    .translate_expr(a, scope)
+                    .parenthesize_for(Precedence::SetMinus);
+                let list = self.translate_expr(b, scope).text;
                 let members = format!("{{{list}[n] : n \\in DOMAIN {list}}}");
-                return Term::new(format!("{value} \\in {members}"), Binds::Compare);
+                return Term::new(format!("{value} \\in {members}"), Precedence::Compare);
             }
             BinaryFunction::Except => {
-                let set = self.term(a, scope).within(Binds::Whole);
-                let member = self.actor(b, scope);
-                return Term::new(format!("{set} \\ {{{member}}}"), Binds::Except);
+                let set = self
+                    .translate_expr(a, scope)
+                    .parenthesize_for(Precedence::Atom);
+                let member = self.translate_actor(b, scope);
+                return Term::new(format!("{set} \\ {{{member}}}"), Precedence::SetMinus);
             }
             BinaryFunction::Ways => {
-                let receivers = self.term(b, scope).text;
-                let values = self.set_of(a, scope);
-                return Term::whole(format!("[{receivers} -> {values}]"));
+                let receivers = self.translate_expr(b, scope).text;
+                let values = self.translate_as_set(a, scope);
+                return Term::atom(format!("[{receivers} -> {values}]"));
             }
         };
-        self.call(definition, &[a, b], scope)
+        self.call_definition(definition, &[a, b], scope)
     }
 
     /// Translates a set or a list that is built from others, or is a part of one.
-    fn whole_of_parts(
+    fn translate_collection_function(
         &mut self,
         function: BinaryFunction,
         a: &Expr,
@@ -497,53 +570,62 @@ impl<'a> Terms<'a> {
     ) -> Term {
         match function {
             BinaryFunction::With | BinaryFunction::Append => {
-                if let Some(elements) = self.said(&function.of(a.clone(), b.clone()), scope) {
-                    return Term::whole(match function {
-                        BinaryFunction::With => format!("{{{}}}", commas(elements)),
-                        _ => format!("<<{}>>", commas(elements)),
+                if let Some(elements) =
+                    self.translate_literal_elements(&function.call(a.clone(), b.clone()), scope)
+                {
+                    return Term::atom(match function {
+                        BinaryFunction::With => format!("{{{}}}", join_with_commas(elements)),
+                        _ => format!("<<{}>>", join_with_commas(elements)),
                     });
                 }
 
-                let before = self.term(a, scope);
+                let before = self.translate_expr(a, scope);
                 if function == BinaryFunction::Append {
-                    let value = self.term(b, scope).text;
-                    return Term::whole(format!("Append({}, {value})", before.text));
+                    let value = self.translate_expr(b, scope).text;
+                    return Term::atom(format!("Append({}, {value})", before.text));
                 }
-                let member = self.actor(b, scope);
-                let set = before.within(Binds::Join);
-                Term::new(format!("{set} \\cup {{{member}}}"), Binds::Join)
+                let member = self.translate_actor(b, scope);
+                let set = before.parenthesize_for(Precedence::Union);
+                Term::new(format!("{set} \\cup {{{member}}}"), Precedence::Union)
             }
 
             BinaryFunction::Union | BinaryFunction::Minus | BinaryFunction::Join => {
                 let (sign, binds) = match function {
-                    BinaryFunction::Union => (r"\cup", Binds::Join),
-                    BinaryFunction::Minus => (r"\", Binds::Except),
-                    _ => (r"\o", Binds::Join),
+                    BinaryFunction::Union => (r"\cup", Precedence::Union),
+                    BinaryFunction::Minus => (r"\", Precedence::SetMinus),
+                    _ => (r"\o", Precedence::Union),
                 };
-                let [a, b] = [a, b].map(|part| self.term(part, scope).within(Binds::Whole));
+                let [a, b] = [a, b].map(|part| {
+                    self.translate_expr(part, scope)
+                        .parenthesize_for(Precedence::Atom)
+                });
                 Term::new(format!("{a} {sign} {b}"), binds)
             }
 
             BinaryFunction::Cut => {
-                self.needs.insert(Definition::Min);
-                let list = self.term(a, scope).text;
-                let length = self.term(b, scope).text;
-                Term::whole(format!("SubSeq({list}, 1, Min({length}, Len({list})))"))
+                self.used_definitions.insert(Definition::Min);
+                let list = self.translate_expr(a, scope).text;
+                let length = self.translate_expr(b, scope).text;
+                Term::atom(format!("SubSeq({list}, 1, Min({length}, Len({list})))"))
             }
 
             BinaryFunction::From => {
-                self.needs.insert(Definition::Max);
-                let list = self.term(a, scope).text;
-                let start = self.term(b, scope).text;
-                Term::whole(format!("SubSeq({list}, Max({start}, 1), Len({list}))"))
+                self.used_definitions.insert(Definition::Max);
+                let list = self.translate_expr(a, scope).text;
+                let start = self.translate_expr(b, scope).text;
+                Term::atom(format!("SubSeq({list}, Max({start}, 1), Len({list}))"))
             }
 
             // A sequence, because a loop goes through the numbers in order.
             BinaryFunction::Range => {
-                let index = self.names.bound("n", &scope.bound);
-                let low = self.term(a, scope).within(Binds::Multiply);
-                let high = self.term(b, scope).within(Binds::Multiply);
-                Term::whole(format!(
+                let index = self.names.fresh_variable("n", &scope.bound);
+                let low = self
+                    .translate_expr(a, scope)
+                    .parenthesize_for(Precedence::Multiply);
+                let high = self
+                    .translate_expr(b, scope)
+                    .parenthesize_for(Precedence::Multiply);
+                Term::atom(format!(
                     "[{index} \\in 1 .. {high} - {low} + 1 |-> {low} + {index} - 1]"
                 ))
             }
@@ -552,29 +634,39 @@ impl<'a> Terms<'a> {
     }
 
     /// Translates a set or a list to the set of its members.
-    fn set_of(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
+    fn translate_as_set(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
         if let Expr::BinaryFunction(BinaryFunction::Range, low, high) = expr {
-            let low = self.term(low, scope).within(Binds::Add);
-            let high = self.term(high, scope).within(Binds::Add);
+            let low = self
+                .translate_expr(low, scope)
+                .parenthesize_for(Precedence::Add);
+            let high = self
+                .translate_expr(high, scope)
+                .parenthesize_for(Precedence::Add);
             return format!("{low} .. {high}");
         }
         if !self.is_list(expr, scope) {
-            return self.term(expr, scope).text;
+            return self.translate_expr(expr, scope).text;
         }
-        if let Some(elements) = self.said(expr, scope) {
-            return format!("{{{}}}", commas(elements));
+        if let Some(elements) = self.translate_literal_elements(expr, scope) {
+            return format!("{{{}}}", join_with_commas(elements));
         }
 
-        let list = self.term(expr, scope).text;
+        let list = self.translate_expr(expr, scope).text;
         format!("{{{list}[n] : n \\in DOMAIN {list}}}")
     }
 
     /// Returns whether an expression is a list.
     pub fn is_list(&self, expr: &Expr, scope: &TermScope) -> bool {
-        kind(expr, &scope.kinds) == ValueKind::List
+        expr_kind(expr, &scope.kinds) == ValueKind::List
     }
 
-    fn binary(&mut self, operator: Operator, a: &Expr, b: &Expr, scope: &mut TermScope) -> Term {
+    fn translate_operator(
+        &mut self,
+        operator: Operator,
+        a: &Expr,
+        b: &Expr,
+        scope: &mut TermScope,
+    ) -> Term {
         use Operator as O;
         let sign = match operator {
             O::Or => r"\/",
@@ -589,52 +681,56 @@ impl<'a> Terms<'a> {
             O::Plus => "+",
             O::Minus => "-",
             O::Times => "*",
-            O::Divided if is_above_zero(b) => r"\div",
-            O::Divided => return self.call(Definition::Div, &[a, b], scope),
-            O::Remainder if is_above_zero(b) => "%",
+            O::Divided if is_known_positive(b) => r"\div",
+            O::Divided => return self.call_definition(Definition::Div, &[a, b], scope),
+            O::Remainder if is_known_positive(b) => "%",
             O::Remainder => {
-                self.needs.insert(Definition::Div);
-                return self.call(Definition::Mod, &[a, b], scope);
+                self.used_definitions.insert(Definition::Div);
+                return self.call_definition(Definition::Mod, &[a, b], scope);
             }
         };
 
         let a = match operator {
-            O::In => Term::whole(self.actor(a, scope)),
-            _ => self.term(a, scope),
+            O::In => Term::atom(self.translate_actor(a, scope)),
+            _ => self.translate_expr(a, scope),
         };
-        let b = self.term(b, scope);
+        let b = self.translate_expr(b, scope);
 
         let (precedence, left, right) = match operator {
             // TLA+ does not allow one inside the other without brackets.
             O::Or | O::And => {
                 let precedence = if operator == O::Or {
-                    Binds::Or
+                    Precedence::Or
                 } else {
-                    Binds::And
+                    Precedence::And
                 };
-                let part = |term: &Term| match term.binds {
-                    Binds::Or | Binds::And if term.binds != precedence => {
+                let part = |term: &Term| match term.precedence {
+                    Precedence::Or | Precedence::And if term.precedence != precedence => {
                         format!("({})", term.text)
                     }
-                    _ => term.within(Binds::Or),
+                    _ => term.parenthesize_for(Precedence::Or),
                 };
                 (precedence, part(&a), part(&b))
             }
-            O::Plus => (Binds::Add, a.within(Binds::Add), b.within(Binds::Multiply)),
+            O::Plus => (
+                Precedence::Add,
+                a.parenthesize_for(Precedence::Add),
+                b.parenthesize_for(Precedence::Multiply),
+            ),
             O::Minus => (
-                Binds::Add,
-                a.within(Binds::Multiply),
-                b.within(Binds::Multiply),
+                Precedence::Add,
+                a.parenthesize_for(Precedence::Multiply),
+                b.parenthesize_for(Precedence::Multiply),
             ),
             O::Times | O::Divided | O::Remainder => (
-                Binds::Multiply,
-                a.within(Binds::Whole),
-                b.within(Binds::Whole),
+                Precedence::Multiply,
+                a.parenthesize_for(Precedence::Atom),
+                b.parenthesize_for(Precedence::Atom),
             ),
             _ => (
-                Binds::Compare,
-                a.within(Binds::Except),
-                b.within(Binds::Except),
+                Precedence::Compare,
+                a.parenthesize_for(Precedence::SetMinus),
+                b.parenthesize_for(Precedence::SetMinus),
             ),
         };
         Term::new(format!("{left} {sign} {right}"), precedence)
@@ -642,14 +738,20 @@ impl<'a> Terms<'a> {
 
     /// Translates the member of a set or a list whose key is smallest or, with `is_last`, largest.
     /// `keys` is a TLA+ function from members to keys, already negated for `is_last`.
-    fn one_of(&mut self, is_last: bool, domain: &Expr, keys: &str, scope: &mut TermScope) -> Term {
-        self.needs.insert(Definition::Least);
+    fn translate_argmin_or_argmax(
+        &mut self,
+        is_last: bool,
+        domain: &Expr,
+        keys: &str,
+        scope: &mut TermScope,
+    ) -> Term {
+        self.used_definitions.insert(Definition::Least);
         let is_list = self.is_list(domain, scope);
-        let variable = self.names.bound("n", &scope.taken());
+        let variable = self.names.fresh_variable("n", &scope.names_in_use());
         let rank = if is_list {
             variable.clone()
         } else {
-            self.needs.insert(Definition::Place);
+            self.used_definitions.insert(Definition::Place);
             format!("Place({variable})")
         };
 
@@ -657,65 +759,74 @@ impl<'a> Terms<'a> {
         let sign = if is_last { "-" } else { "" };
         let least = format!("Least({keys}, LAMBDA {variable} : {sign}{rank})");
         if !is_list || domain.is_range() {
-            return Term::whole(least);
+            return Term::atom(least);
         }
-        self.needs.insert(Definition::Item);
-        Term::whole(format!("Item({}, {least})", self.term(domain, scope).text))
+        self.used_definitions.insert(Definition::Item);
+        Term::atom(format!(
+            "Item({}, {least})",
+            self.translate_expr(domain, scope).text
+        ))
     }
 
-    fn each(
+    fn translate_quantifier(
         &mut self,
-        each: Each,
+        each: Quantifier,
         names: &[String],
         domain: &Expr,
         body: &Expr,
         scope: &mut TermScope,
     ) -> Term {
-        let (bound, set) = self.quantify(names, domain, scope);
-        let body = self.term(body, scope);
-        self.forget(names.len(), scope);
-        let names = commas(&bound);
-        if matches!(each, Each::First | Each::Last) {
-            let is_last = each == Each::Last;
+        let (bound, set) = self.enter_quantifier(names, domain, scope);
+        let body = self.translate_expr(body, scope);
+        self.leave_quantifier(names.len(), scope);
+        let names = join_with_commas(&bound);
+        if matches!(each, Quantifier::First | Quantifier::Last) {
+            let is_last = each == Quantifier::Last;
             let number = if is_last {
-                format!("-{}", body.within(Binds::Whole))
+                format!("-{}", body.parenthesize_for(Precedence::Atom))
             } else {
                 body.text
             };
             let numbers = format!("[{names} \\in {set} |-> {number}]");
-            return self.one_of(is_last, domain, &numbers, scope);
+            return self.translate_argmin_or_argmax(is_last, domain, &numbers, scope);
         }
 
         // Messages in flight are a bag, so each counts as often as it has copies.
         let copies = match domain {
-            Expr::UnderWay(_) => format!("{}[{names}]", self.term(domain, scope).text),
+            Expr::UnderWay(_) => format!("{}[{names}]", self.translate_expr(domain, scope).text),
             _ => String::new(),
         };
         let each_copy = match each {
-            Each::Count => format!("IF {} THEN {copies} ELSE 0", body.text),
-            _ => format!("{copies} * {}", body.within(Binds::Whole)),
+            Quantifier::Count => format!("IF {} THEN {copies} ELSE 0", body.text),
+            _ => format!("{copies} * {}", body.parenthesize_for(Precedence::Atom)),
         };
 
         let body = body.text;
         match each {
-            Each::Count | Each::Sum if !copies.is_empty() => {
-                self.needs.insert(Definition::Total);
-                Term::whole(format!(r"Total([{names} \in {set} |-> {each_copy}])"))
+            Quantifier::Count | Quantifier::Sum if !copies.is_empty() => {
+                self.used_definitions.insert(Definition::Total);
+                Term::atom(format!(r"Total([{names} \in {set} |-> {each_copy}])"))
             }
-            Each::All => Term::new(format!(r"\A {names} \in {set} : {body}"), Binds::Openly),
-            Each::Some => Term::new(format!(r"\E {names} \in {set} : {body}"), Binds::Openly),
-            Each::Filter => Term::whole(format!(r"{{{names} \in {set} : {body}}}")),
-            Each::Sum => {
-                self.needs.insert(Definition::Total);
-                Term::whole(format!(r"Total([{names} \in {set} |-> {body}])"))
+            Quantifier::All => Term::new(
+                format!(r"\A {names} \in {set} : {body}"),
+                Precedence::Lowest,
+            ),
+            Quantifier::Some => Term::new(
+                format!(r"\E {names} \in {set} : {body}"),
+                Precedence::Lowest,
+            ),
+            Quantifier::Filter => Term::atom(format!(r"{{{names} \in {set} : {body}}}")),
+            Quantifier::Sum => {
+                self.used_definitions.insert(Definition::Total);
+                Term::atom(format!(r"Total([{names} \in {set} |-> {body}])"))
             }
-            Each::Count if bound.len() == 1 => {
-                Term::whole(format!(r"Cardinality({{{names} \in {set} : {body}}})"))
+            Quantifier::Count if bound.len() == 1 => {
+                Term::atom(format!(r"Cardinality({{{names} \in {set} : {body}}})"))
             }
-            Each::First | Each::Last => unreachable!("`one_of` writes these"),
-            Each::Count => {
+            Quantifier::First | Quantifier::Last => unreachable!("`one_of` writes these"),
+            Quantifier::Count => {
                 let pairs = vec![set.as_str(); bound.len()].join(r" \X ");
-                Term::whole(format!(
+                Term::atom(format!(
                     r"Cardinality({{<<{names}>> \in {pairs} : {body}}})"
                 ))
             }
@@ -724,7 +835,7 @@ impl<'a> Terms<'a> {
 }
 
 /// Returns whether a number is certainly positive: TLA+ does not define division by other numbers.
-fn is_above_zero(expr: &Expr) -> bool {
+fn is_known_positive(expr: &Expr) -> bool {
     match expr {
         Expr::Value(Value::Number(number)) => *number > 0,
         Expr::Function(Function::Majority, _) => true,

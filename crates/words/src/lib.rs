@@ -7,29 +7,29 @@
 //! one is used. Templates and scripts read the texts as `words`, and Rust looks them up by name.
 
 use diagnostic::reader::{self, Reader};
-use diagnostic::{Diagnostics, Place, Source, suggest};
+use diagnostic::{Diagnostics, Source, Span, suggest};
 use intl_pluralrules::{PluralCategory, PluralRuleType, PluralRules};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use table::keyed::{self, Keys, Placed};
+use table::keyed::{self, Spanned, TableReader};
 use unic_langid::LanguageIdentifier;
 
 /// The fallback if there are no texts in the deck's language.
-pub const LANGUAGE: &str = "en";
+pub const DEFAULT_LANGUAGE: &str = "en";
 /// The ISO 15924 codes of the right-to-left scripts that are in use today.
-const RIGHT_TO_LEFT: [&str; 12] = [
+const RIGHT_TO_LEFT_SCRIPTS: [&str; 12] = [
     "Adlm", "Arab", "Aran", "Hebr", "Mand", "Mend", "Nkoo", "Rohg", "Samr", "Syrc", "Thaa", "Yezi",
 ];
 /// Unicode's directional isolates, which keep embedded text from reordering the text around it.
 /// They open a left-to-right run (LRI), open a run of any direction (FSI), and close either (PDI).
-const LEFT_TO_RIGHT: &str = "\u{2066}";
-const ANY_DIRECTION: &str = "\u{2068}";
-const END: &str = "\u{2069}";
+const LEFT_TO_RIGHT_ISOLATE: &str = "\u{2066}";
+const FIRST_STRONG_ISOLATE: &str = "\u{2068}";
+const POP_DIRECTIONAL_ISOLATE: &str = "\u{2069}";
 /// The name under which translated register values are stored. No language file may use it.
-const VALUES: &str = "register_values";
+const REGISTER_VALUES_KEY: &str = "register_values";
 /// The plural categories of the Unicode CLDR.
-const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
+const PLURAL_FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 
 /// The interface texts of one language.
 #[derive(Clone)]
@@ -37,7 +37,7 @@ pub struct Words {
     /// The language tag.
     pub language: String,
     /// The rules that choose the plural form for a number.
-    rules: PluralRules,
+    plural_rules: PluralRules,
     /// The texts by name.
     texts: BTreeMap<String, Wording>,
 }
@@ -45,7 +45,7 @@ pub struct Words {
 impl std::fmt::Debug for Words {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_tuple("Words")
-            .field(&self.rules.get_locale())
+            .field(&self.plural_rules.get_locale())
             .finish()
     }
 }
@@ -61,14 +61,14 @@ enum Wording {
 }
 
 impl Wording {
-    fn all(&self) -> Vec<&str> {
+    fn forms(&self) -> Vec<&str> {
         match self {
             Wording::Plain(text) => vec![text],
             Wording::Counted(forms) => forms.values().map(String::as_str).collect(),
         }
     }
 
-    fn all_mut(&mut self) -> Vec<&mut String> {
+    fn forms_mut(&mut self) -> Vec<&mut String> {
         match self {
             Wording::Plain(text) => vec![text],
             Wording::Counted(forms) => forms.values_mut().collect(),
@@ -76,9 +76,9 @@ impl Wording {
     }
 
     /// Returns the names of the placeholders in any of its forms.
-    fn holes(&self) -> BTreeSet<&str> {
+    fn placeholders(&self) -> BTreeSet<&str> {
         let parts = self
-            .all()
+            .forms()
             .into_iter()
             .flat_map(|text| text.split('{').skip(1));
         parts
@@ -88,19 +88,19 @@ impl Wording {
 }
 
 /// Returns the path of a language's file, relative to `templates/`.
-pub fn file(language: &str) -> String {
+pub fn language_file_path(language: &str) -> String {
     format!("words/{language}.toml")
 }
 
 /// Returns the language tags of the language files among `paths`: `de` for `words/de.toml`.
-pub fn languages<'a>(paths: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
+pub fn available_languages<'a>(paths: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
     paths
         .filter_map(|path| path.strip_prefix("words/")?.strip_suffix(".toml"))
         .collect()
 }
 
 /// Picks the best match for `language` among `available`: for `pt-BR`, that tag or else `pt`.
-pub fn spoken<'a>(language: &str, available: &[&'a str]) -> Option<&'a str> {
+pub fn best_language_match<'a>(language: &str, available: &[&'a str]) -> Option<&'a str> {
     let find_tag = |tag: &str| {
         available
             .iter()
@@ -127,46 +127,49 @@ pub fn is_right_to_left(language: &str) -> bool {
     // This adds the usual script of the language, unless the tag names one.
     tag.maximize();
     let script = tag.script;
-    script.is_some_and(|script| RIGHT_TO_LEFT.contains(&script.as_str()))
+    script.is_some_and(|script| RIGHT_TO_LEFT_SCRIPTS.contains(&script.as_str()))
 }
 
 impl Words {
     /// Parses the texts of a language and checks them against `english`, which also fills any gaps.
-    pub fn read(
+    pub fn parse(
         language: &str,
         source: &Arc<Source>,
         english: &Arc<Source>,
         diagnostics: &mut Diagnostics,
     ) -> Words {
-        let mut texts = texts(source, diagnostics);
+        let mut texts = parse_language_file(source, diagnostics);
         if source.text != english.text {
-            let known = self::texts(english, &mut Diagnostics::new());
-            reader::read(source, diagnostics, |reader| {
-                compare(reader, &mut texts, &known);
+            let known = self::parse_language_file(english, &mut Diagnostics::new());
+            reader::with_reader(source, diagnostics, |reader| {
+                check_against_english(reader, &mut texts, &known);
             });
             for (name, text) in known {
                 texts.entry(name).or_insert(text);
             }
         }
 
-        let tag = language.split('-').next().unwrap_or(LANGUAGE);
-        let rules = plural_rules(tag).or_else(|| plural_rules(LANGUAGE));
+        let tag = language.split('-').next().unwrap_or(DEFAULT_LANGUAGE);
+        let rules = plural_rules(tag).or_else(|| plural_rules(DEFAULT_LANGUAGE));
         let texts = texts.into_iter().map(|(name, (_, text))| (name, text));
         Words {
             language: language.to_string(),
-            rules: rules.expect("English has rules"),
+            plural_rules: rules.expect("English has rules"),
             texts: texts.collect(),
         }
     }
 
     /// Adds translations of the words that registers hold, for a deck whose language differs from
     /// that of its protocols. Scripts find them as `words.register_values`.
-    pub fn add_values<'a>(&mut self, values: impl Iterator<Item = (&'a String, &'a String)>) {
+    pub fn add_register_translations<'a>(
+        &mut self,
+        values: impl Iterator<Item = (&'a String, &'a String)>,
+    ) {
         for (value, translated) in values {
             // These are not plural forms, but `Counted` serializes as the map that scripts expect.
             let entry = self
                 .texts
-                .entry(VALUES.to_string())
+                .entry(REGISTER_VALUES_KEY.to_string())
                 .or_insert_with(|| Wording::Counted(BTreeMap::new()));
             if let Wording::Counted(entry) = entry {
                 entry.insert(value.replace('_', " "), translated.clone());
@@ -175,8 +178,8 @@ impl Words {
     }
 
     /// Translates a word that a register holds, or returns it unchanged.
-    pub fn value<'a>(&'a self, value: &'a str) -> &'a str {
-        let Some(Wording::Counted(values)) = self.texts.get(VALUES) else {
+    pub fn translate_register_value<'a>(&'a self, value: &'a str) -> &'a str {
+        let Some(Wording::Counted(values)) = self.texts.get(REGISTER_VALUES_KEY) else {
             return value;
         };
         values.get(value).map_or(value, String::as_str)
@@ -184,12 +187,12 @@ impl Words {
 
     /// Wraps each text in directional isolates, for left-to-right texts on a right-to-left page.
     /// Their punctuation then stays on the correct side. Placeholders may have either direction.
-    pub fn isolated(mut self) -> Words {
-        for text in self.texts.values_mut().flat_map(Wording::all_mut) {
+    pub fn with_bidi_isolates(mut self) -> Words {
+        for text in self.texts.values_mut().flat_map(Wording::forms_mut) {
             let marked = text
-                .replace('{', &format!("{ANY_DIRECTION}{{"))
-                .replace('}', &format!("}}{END}"));
-            *text = format!("{LEFT_TO_RIGHT}{marked}{END}");
+                .replace('{', &format!("{FIRST_STRONG_ISOLATE}{{"))
+                .replace('}', &format!("}}{POP_DIRECTIONAL_ISOLATE}"));
+            *text = format!("{LEFT_TO_RIGHT_ISOLATE}{marked}{POP_DIRECTIONAL_ISOLATE}");
         }
         self
     }
@@ -199,7 +202,7 @@ impl Words {
     /// # Panics
     ///
     /// If there is no such text.
-    pub fn of(&self, name: &str) -> &str {
+    pub fn text(&self, name: &str) -> &str {
         match self.texts.get(name) {
             Some(Wording::Plain(text)) => text,
             _ => panic!("there is no word `{name}`"),
@@ -211,8 +214,8 @@ impl Words {
     /// # Panics
     ///
     /// If there is no such text.
-    pub fn with(&self, name: &str, arguments: &[(&str, &str)]) -> String {
-        filled(self.of(name), arguments)
+    pub fn format_text(&self, name: &str, arguments: &[(&str, &str)]) -> String {
+        fill_placeholders(self.text(name), arguments)
     }
 
     /// Joins items into a list in this language: `1 and 2`. Empty if there are none.
@@ -220,9 +223,9 @@ impl Words {
     /// # Panics
     ///
     /// If there is no text called `and`.
-    pub fn joined(&self, items: impl Iterator<Item = String>) -> String {
-        let joined =
-            items.reduce(|first, last| self.with("and", &[("first", &first), ("last", &last)]));
+    pub fn join_with_and(&self, items: impl Iterator<Item = String>) -> String {
+        let joined = items
+            .reduce(|first, last| self.format_text("and", &[("first", &first), ("last", &last)]));
         joined.unwrap_or_default()
     }
 
@@ -232,11 +235,11 @@ impl Words {
     /// # Panics
     ///
     /// If there is no such text.
-    pub fn counted(&self, name: &str, count: u64, formatted_count: &str) -> String {
+    pub fn format_plural(&self, name: &str, count: u64, formatted_count: &str) -> String {
         let Some(Wording::Counted(forms)) = self.texts.get(name) else {
             panic!("no word `{name}` is counted")
         };
-        let form = match self.rules.select(count) {
+        let form = match self.plural_rules.select(count) {
             Ok(PluralCategory::ZERO) => "zero",
             Ok(PluralCategory::ONE) => "one",
             Ok(PluralCategory::TWO) => "two",
@@ -246,12 +249,12 @@ impl Words {
         };
 
         let text = forms.get(form).or_else(|| forms.get("other"));
-        filled(text.map_or("", String::as_str), &[("n", formatted_count)])
+        fill_placeholders(text.map_or("", String::as_str), &[("n", formatted_count)])
     }
 
     /// Returns all texts by name, plus `language`, for templates and scripts. A text that depends
     /// on a number is an object with one entry per plural form.
-    pub fn all(&self) -> serde_json::Map<String, serde_json::Value> {
+    pub fn to_json(&self) -> serde_json::Map<String, serde_json::Value> {
         let mut object = serde_json::Map::new();
         for (name, text) in &self.texts {
             let text = serde_json::to_value(text).expect("texts are JSON");
@@ -270,7 +273,7 @@ fn plural_rules(tag: &str) -> Option<PluralRules> {
 
 /// Fills in the placeholders of `template`. An unknown placeholder becomes empty, and braces inside
 /// arguments are not expanded.
-pub fn filled(template: &str, arguments: &[(&str, &str)]) -> String {
+pub fn fill_placeholders(template: &str, arguments: &[(&str, &str)]) -> String {
     let mut out = String::with_capacity(template.len());
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
@@ -286,32 +289,36 @@ pub fn filled(template: &str, arguments: &[(&str, &str)]) -> String {
     out + rest
 }
 
-type Placeds = BTreeMap<String, (Place, Wording)>;
+type SpannedWordings = BTreeMap<String, (Span, Wording)>;
 
 /// Parses a language file into its texts and their spans.
-fn texts(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Placeds {
-    keyed::read(source, diagnostics, read).unwrap_or_default()
+fn parse_language_file(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> SpannedWordings {
+    keyed::parse(source, diagnostics, read_wordings).unwrap_or_default()
 }
 
 /// Reads the plain texts in `[words]` and the plural forms in `[counted]`.
-fn read(mut keys: Keys<'_>) -> Placeds {
+fn read_wordings(mut keys: TableReader<'_>) -> SpannedWordings {
     let reader = keys.reader;
-    let plain = keys.table("words").map(Keys::all_strings);
-    let counted = keys.table("counted").map(Keys::all_tables);
-    keys.finish();
+    let plain = keys
+        .take_table("words")
+        .map(TableReader::into_string_entries);
+    let counted = keys
+        .take_table("counted")
+        .map(TableReader::into_table_entries);
+    keys.report_unknown_keys();
 
-    let mut texts = Placeds::new();
-    for (name, Placed { value, place: span }) in plain.into_iter().flatten() {
+    let mut texts = SpannedWordings::new();
+    for (name, Spanned { value, span }) in plain.into_iter().flatten() {
         texts.insert(name.value, (span, Wording::Plain(value)));
     }
     for (name, forms) in counted.into_iter().flatten() {
-        let forms = forms.all_strings();
+        let forms = forms.into_string_entries();
 
         for (form, _) in &forms {
-            if !FORMS.contains(&form.value.as_str()) {
+            if !PLURAL_FORMS.contains(&form.value.as_str()) {
                 let message = format!("no language has a form `{}`", form.value);
-                let help = format!("the forms are {}", FORMS.join(", "));
-                reader.mistake(&form.place, message, help);
+                let help = format!("the forms are {}", PLURAL_FORMS.join(", "));
+                reader.error(&form.span, message, help);
             }
         }
 
@@ -323,45 +330,59 @@ fn read(mut keys: Keys<'_>) -> Placeds {
         if !forms.contains_key("other") {
             let message = format!("`{}` has no form `other`", name.value);
             let help = "every language needs it, for all numbers that have no other form";
-            reader.mistake(&name.place, message, help);
+            reader.error(&name.span, message, help);
         }
 
-        texts.insert(name.value, (name.place, Wording::Counted(forms)));
+        texts.insert(name.value, (name.span, Wording::Counted(forms)));
     }
     texts
 }
 
 /// Warns about texts that a language lacks, that no page uses, or whose placeholders differ from
 /// English. Removes those that pages cannot use.
-fn compare(reader: &Reader, texts: &mut Placeds, english_texts: &Placeds) {
-    let untranslated: Vec<&str> = missing(english_texts, texts)
+fn check_against_english(
+    reader: &Reader,
+    texts: &mut SpannedWordings,
+    english_texts: &SpannedWordings,
+) {
+    let untranslated: Vec<&str> = texts_missing_from(english_texts, texts)
         .map(|(name, _)| name)
         .collect();
     if !untranslated.is_empty() {
-        let message = format!("not translated: {}", few(&untranslated));
+        let message = format!("not translated: {}", format_first_names(&untranslated));
         let help = "pages show the English texts, which are in words/en.toml";
-        reader.warning(&reader.place(0..0), message, help);
+        reader.warning(&reader.span(0..0), message, help);
     }
 
-    let unused: Vec<(&str, Place)> = missing(texts, english_texts).collect();
+    let unused: Vec<(&str, Span)> = texts_missing_from(texts, english_texts).collect();
     if let Some((first, span)) = unused.first() {
         let names: Vec<&str> = unused.iter().map(|(name, _)| *name).collect();
-        let help = match suggest::nearest(first, english_texts.keys().map(String::as_str)) {
+        let help = match suggest::closest_match(first, english_texts.keys().map(String::as_str)) {
             Some(closest) => format!("did you mean `{closest}`? Otherwise, it can be removed"),
             None => "pages have changed since; remove what they no longer use".to_string(),
         };
-        reader.warning(span, format!("no page uses {}", few(&names)), help);
+        reader.warning(
+            span,
+            format!("no page uses {}", format_first_names(&names)),
+            help,
+        );
     }
 
     texts.retain(|name, (span, text)| match english_texts.get(name) {
-        Some((_, english)) => is_usable(reader, name, span, text, english),
+        Some((_, english)) => check_translation(reader, name, span, text, english),
         None => true,
     });
 }
 
 /// Warns if a translation differs from the English text in kind or placeholders. Returns whether
 /// pages can still use it.
-fn is_usable(reader: &Reader, name: &str, span: &Place, text: &Wording, english: &Wording) -> bool {
+fn check_translation(
+    reader: &Reader,
+    name: &str,
+    span: &Span,
+    text: &Wording,
+    english: &Wording,
+) -> bool {
     if std::mem::discriminant(text) != std::mem::discriminant(english) {
         let message = format!("`{name}` is in the wrong table");
         let help = "words/en.toml has it in the other one of [words] and [counted]. Until you \
@@ -370,7 +391,7 @@ fn is_usable(reader: &Reader, name: &str, span: &Place, text: &Wording, english:
         return false;
     }
 
-    let (actual, expected) = (text.holes(), english.holes());
+    let (actual, expected) = (text.placeholders(), english.placeholders());
     // Omitting a placeholder is harmless, but nothing would fill in an unknown one.
     let is_usable = actual.is_subset(&expected);
 
@@ -380,21 +401,27 @@ fn is_usable(reader: &Reader, name: &str, span: &Place, text: &Wording, english:
         } else {
             ", so pages show the English text"
         };
-        let message = format!("`{name}` is filled with {}", listed(&expected));
-        let help = format!("it has places for {}{consequence}", listed(&actual));
+        let message = format!("`{name}` is filled with {}", format_placeholders(&expected));
+        let help = format!(
+            "it has places for {}{consequence}",
+            format_placeholders(&actual)
+        );
         reader.warning(span, message, help);
     }
     is_usable
 }
 
 /// Returns the names and spans of the texts in `all` that are not in `others`.
-fn missing<'a>(all: &'a Placeds, others: &Placeds) -> impl Iterator<Item = (&'a str, Place)> {
+fn texts_missing_from<'a>(
+    all: &'a SpannedWordings,
+    others: &SpannedWordings,
+) -> impl Iterator<Item = (&'a str, Span)> {
     let all = all.iter().filter(|(name, _)| !others.contains_key(*name));
     all.map(|(name, (span, _))| (name.as_str(), span.clone()))
 }
 
 /// Formats the first five names, and the number of the others.
-fn few(names: &[&str]) -> String {
+fn format_first_names(names: &[&str]) -> String {
     let first = names
         .iter()
         .take(5)
@@ -408,7 +435,7 @@ fn few(names: &[&str]) -> String {
 }
 
 /// Formats placeholders for a message: `{from}, {to}`.
-fn listed(placeholders: &BTreeSet<&str>) -> String {
+fn format_placeholders(placeholders: &BTreeSet<&str>) -> String {
     if placeholders.is_empty() {
         return "nothing".to_string();
     }
@@ -420,7 +447,7 @@ fn listed(placeholders: &BTreeSet<&str>) -> String {
 }
 
 /// Capitalizes each sentence, even after a symbol: `✕ Acceptor 1 refuses.`
-pub fn capitalized(sentences: &str) -> String {
+pub fn capitalize_sentences(sentences: &str) -> String {
     let mut out = String::with_capacity(sentences.len());
     let mut is_sentence_start = true;
 
@@ -439,11 +466,11 @@ pub fn capitalized(sentences: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{filled, is_right_to_left};
+    use super::{fill_placeholders, is_right_to_left};
 
     #[test]
     fn an_unclosed_brace_stays_as_it_is() {
-        assert_eq!(filled("{n} a {b", &[("n", "1")]), "1 a {b");
+        assert_eq!(fill_placeholders("{n} a {b", &[("n", "1")]), "1 a {b");
     }
 
     #[test]

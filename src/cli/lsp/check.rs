@@ -12,7 +12,7 @@ use crate::site::Inputs;
 use crate::workspace::Workspace;
 use crate::workspace::deck_files::SETTINGS_FILE;
 use crate::workspace::rebuild::SearchOutcome;
-use crate::workspace::slice::text;
+use crate::workspace::slice::decode_text_file;
 use lsp_server::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -87,7 +87,7 @@ impl Checker {
 fn find_changed_on_disk(options: &Options, decks: &Decks) -> BTreeSet<PathBuf> {
     let changed = decks.iter().filter(|(folder, deck)| {
         let checked = deck.workspace.inputs();
-        let now = deck.open_files.whole_deck(options, folder);
+        let now = deck.open_files.read_deck_with_images(options, folder);
         now.is_ok_and(|now| checked.content != now.content || checked.templates != now.templates)
     });
     changed.map(|(folder, _)| folder.clone()).collect()
@@ -132,7 +132,7 @@ struct CheckedDeck {
 impl CheckedDeck {
     fn check(&mut self, options: &Options, folder: &Path, sender: &Sender<CheckEvent>) {
         // A folder that cannot be read may be readable again after the next change.
-        let Ok(mut inputs) = self.open_files.whole_deck(options, folder) else {
+        let Ok(mut inputs) = self.open_files.read_deck_with_images(options, folder) else {
             return;
         };
         inputs.extras.advice = true;
@@ -148,9 +148,9 @@ impl CheckedDeck {
         self.diagnostics = build.diagnostics;
         // Results about unsaved text would replace those that a build of the saved files needs.
         if let Some(cache) = &build.new_search_cache
-            && files::is_saved(folder, &build.inputs)
+            && files::are_searched_files_saved(folder, &build.inputs)
         {
-            files::keep(folder, &self.workspace.inputs().checks, cache);
+            files::save_search_cache(folder, &self.workspace.inputs().checks, cache);
         }
 
         let (sender, folder) = (sender.clone(), folder.to_path_buf());
@@ -163,7 +163,7 @@ impl CheckedDeck {
         let mut files = diagnostics_by_uri(&self.diagnostics, &self.open_files);
         // An editor shows the diagnostics of a file until it gets an empty list for it.
         let previous = std::mem::take(&mut self.uris_with_diagnostics).into_iter();
-        for uri in previous.chain(self.open_files.uris(folder)) {
+        for uri in previous.chain(self.open_files.uris_in_deck(folder)) {
             files.entry(uri).or_default();
         }
 
@@ -180,9 +180,9 @@ impl CheckedDeck {
 fn check_standalone_protocols(inputs: &Inputs) -> Diagnostics {
     let names = inputs.content.files.keys();
     let names = names.filter(|name| name.ends_with(".protocol"));
-    let sources = names.filter_map(|name| text(inputs, name));
+    let sources = names.filter_map(|name| decode_text_file(inputs, name));
     sources
-        .filter_map(|source| protocol::read(&source).err())
+        .filter_map(|source| protocol::compile(&source).err())
         .flatten()
         .collect()
 }

@@ -7,7 +7,7 @@ use crate::cli::lsp::to_lsp::{Converter, code_actions, semantic_tokens};
 use crate::workspace::Workspace;
 use crate::workspace::ide::highlight::highlight;
 use crate::workspace::ide::is_protocol;
-use crate::workspace::slice::text;
+use crate::workspace::slice::decode_text_file;
 use gen_lsp_types::{self as lsp, LspRequestMethod as Method};
 use line_index::LineIndex;
 use lsp_server::{ErrorCode, Request, Response};
@@ -176,7 +176,7 @@ impl Snapshot {
 
     fn semantic_tokens(&self, params: &lsp::SemanticTokensParams) -> Option<lsp::SemanticTokens> {
         let (workspace, file) = self.load_workspace(&params.text_document.uri)?;
-        let protocol = text(workspace.inputs(), &file).filter(|_| is_protocol(&file));
+        let protocol = decode_text_file(workspace.inputs(), &file).filter(|_| is_protocol(&file));
         let tokens = protocol.map(|source| semantic_tokens(&source.text, &highlight(&source)));
         Some(lsp::SemanticTokens {
             result_id: None,
@@ -186,7 +186,7 @@ impl Snapshot {
 
     fn load_cursor(&self, params: &lsp::TextDocumentPositionParams) -> Option<Cursor> {
         let (workspace, file) = self.load_workspace(&params.text_document.uri)?;
-        let offset = text(workspace.inputs(), &file).map_or(0, |source| {
+        let offset = decode_text_file(workspace.inputs(), &file).map_or(0, |source| {
             byte_offset(&source.text, &LineIndex::new(&source.text), params.position)
         });
         Some(Cursor {
@@ -199,9 +199,9 @@ impl Snapshot {
     /// Returns a workspace with the deck that a file belongs to, and the name of the file in it. It
     /// is not the one of the checks, which may be busy with a build and lags behind the typing.
     fn load_workspace(&self, uri: &lsp::Uri) -> Option<(Workspace, String)> {
-        let file = DeckFile::at(uri.as_ref())?;
+        let file = DeckFile::from_uri(uri.as_ref())?;
         let mut workspace = Workspace::default();
-        workspace.set_inputs(self.files.deck(&self.options, &file.deck).ok()?);
+        workspace.set_inputs(self.files.read_deck_texts(&self.options, &file.deck).ok()?);
         Some((workspace, file.name))
     }
 }

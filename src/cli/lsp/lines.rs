@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn positions_count_like_editors() {
-        let source = Source::read("a", "é🙂x\r\n\tab\rc".as_bytes(), &mut Vec::new());
+        let source = Source::from_bytes("a", "é🙂x\r\n\tab\rc".as_bytes(), &mut Vec::new());
         let index = LineIndex::new(&source.text);
         for (line, character, offset, is_exact) in [
             (0, 0, 0, true),

@@ -27,7 +27,7 @@ pub struct DeckFile {
 impl DeckFile {
     /// Returns the file at a URI, if decks have such files. A protocol that is not in a folder
     /// `protocols` stands on its own.
-    pub fn at(uri: &str) -> Option<DeckFile> {
+    pub fn from_uri(uri: &str) -> Option<DeckFile> {
         let path = Url::parse(uri).ok()?.to_file_path().ok()?;
         let (folder, name) = (path.parent()?, path.file_name()?.to_str()?);
 
@@ -73,11 +73,11 @@ impl OpenFile {
         match change {
             Change::TextDocumentContentChangePartial(change) => {
                 let range = byte_range(&self.text, change.range);
-                let text = with_line_feeds(&change.text);
+                let text = normalize_line_ends(&change.text);
                 self.text.replace_range(range, &text);
             }
             Change::TextDocumentContentChangeWholeDocument(change) => {
-                self.text = with_line_feeds(&change.text);
+                self.text = normalize_line_ends(&change.text);
             }
         }
     }
@@ -94,7 +94,10 @@ impl OpenFiles {
         let method = Method::from(notification.method.as_str());
         if method == Method::WorkspaceDidChangeWatchedFiles {
             // Templates lie outside the folder of a deck, so any open deck may be affected.
-            let files = self.0.values().filter_map(|file| DeckFile::at(&file.uri));
+            let files = self
+                .0
+                .values()
+                .filter_map(|file| DeckFile::from_uri(&file.uri));
             return files.map(|file| file.deck).collect();
         }
         let deck = self.apply_document_event(method, notification.params);
@@ -108,15 +111,15 @@ impl OpenFiles {
             Method::TextDocumentDidOpen => {
                 let params: lsp::DidOpenTextDocumentParams = from_value(params).ok()?;
                 let lsp::TextDocumentItem { uri, text, .. } = params.text_document;
-                let file = DeckFile::at(uri.as_ref())?;
-                let (uri, text) = (uri.to_string(), with_line_feeds(&text));
+                let file = DeckFile::from_uri(uri.as_ref())?;
+                let (uri, text) = (uri.to_string(), normalize_line_ends(&text));
                 open.insert(file.path(), OpenFile { uri, text });
                 Some(file.deck)
             }
             Method::TextDocumentDidChange => {
                 let params: lsp::DidChangeTextDocumentParams = from_value(params).ok()?;
                 let uri = params.text_document.text_document_identifier.uri;
-                let file = DeckFile::at(uri.as_ref())?;
+                let file = DeckFile::from_uri(uri.as_ref())?;
                 let open_file = open.get_mut(&file.path())?;
                 for change in params.content_changes {
                     open_file.apply_change(change);
@@ -125,26 +128,33 @@ impl OpenFiles {
             }
             Method::TextDocumentDidClose => {
                 let params: lsp::DidCloseTextDocumentParams = from_value(params).ok()?;
-                let file = DeckFile::at(params.text_document.uri.as_ref())?;
+                let file = DeckFile::from_uri(params.text_document.uri.as_ref())?;
                 open.remove(&file.path());
                 Some(file.deck)
             }
             Method::TextDocumentDidSave => {
                 let params: lsp::DidSaveTextDocumentParams = from_value(params).ok()?;
-                Some(DeckFile::at(params.text_document.uri.as_ref())?.deck)
+                Some(DeckFile::from_uri(params.text_document.uri.as_ref())?.deck)
             }
             _ => None,
         }
     }
 
     /// Reads the texts of a deck from the disk, and replaces those that are open.
-    pub fn deck(&self, options: &Options, folder: &Path) -> Result<Inputs, Failure> {
-        Ok(self.overlay_open_files(files::texts(&deck_options(options, folder))?, folder))
+    pub fn read_deck_texts(&self, options: &Options, folder: &Path) -> Result<Inputs, Failure> {
+        Ok(self.overlay_open_files(
+            files::read_deck_without_images(&deck_options(options, folder))?,
+            folder,
+        ))
     }
 
     /// Does the same, and also reads the images.
-    pub fn whole_deck(&self, options: &Options, folder: &Path) -> Result<Inputs, Failure> {
-        Ok(self.overlay_open_files(files::read(&deck_options(options, folder))?, folder))
+    pub fn read_deck_with_images(
+        &self,
+        options: &Options,
+        folder: &Path,
+    ) -> Result<Inputs, Failure> {
+        Ok(self.overlay_open_files(files::read_deck(&deck_options(options, folder))?, folder))
     }
 
     fn overlay_open_files(&self, mut deck: Inputs, folder: &Path) -> Inputs {
@@ -160,14 +170,14 @@ impl OpenFiles {
     }
 
     /// Returns the URIs of the open files of a deck.
-    pub fn uris(&self, folder: &Path) -> Vec<String> {
+    pub fn uris_in_deck(&self, folder: &Path) -> Vec<String> {
         let files = self.0.iter().filter(|(path, _)| path.starts_with(folder));
         files.map(|(_, file)| file.uri.clone()).collect()
     }
 
     /// Returns the URI of a file. An open one keeps the spelling of the editor, because the same
     /// path can be escaped in several ways.
-    pub fn uri(&self, path: &str) -> String {
+    pub fn uri_for_path(&self, path: &str) -> String {
         let path = std::path::absolute(path).unwrap_or_else(|_| PathBuf::from(path));
         let address = || Url::from_file_path(&path).map_or(String::new(), |url| url.to_string());
 
@@ -178,7 +188,7 @@ impl OpenFiles {
 }
 
 /// Normalizes line ends to line feeds, as [`crate::diagnostic::Source`] does.
-fn with_line_feeds(text: &str) -> String {
+fn normalize_line_ends(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
 }
 

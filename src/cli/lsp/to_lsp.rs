@@ -2,8 +2,8 @@
 
 use crate::cli::lsp::lines::lsp_range;
 use crate::cli::lsp::open::OpenFiles;
-use crate::diagnostic::{Diagnostic, Place, Severity, Source};
-use crate::protocol::words::Colour;
+use crate::diagnostic::{Diagnostic, Severity, Source, Span};
+use crate::protocol::words::Highlight;
 use crate::workspace::ide::TextEdit;
 use crate::workspace::ide::complete::Completion;
 use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
@@ -17,12 +17,12 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// The type of semantic token for each colour. A token names its type by the index in this list.
-pub const TOKEN_TYPES: [(Colour, lsp::SemanticTokenTypes); 5] = [
-    (Colour::Keyword, lsp::SemanticTokenTypes::Keyword),
-    (Colour::Text, lsp::SemanticTokenTypes::String),
-    (Colour::Label, lsp::SemanticTokenTypes::Decorator),
-    (Colour::Role, lsp::SemanticTokenTypes::Type),
-    (Colour::Comment, lsp::SemanticTokenTypes::Comment),
+pub const TOKEN_TYPES: [(Highlight, lsp::SemanticTokenTypes); 5] = [
+    (Highlight::Keyword, lsp::SemanticTokenTypes::Keyword),
+    (Highlight::Text, lsp::SemanticTokenTypes::String),
+    (Highlight::Label, lsp::SemanticTokenTypes::Decorator),
+    (Highlight::Role, lsp::SemanticTokenTypes::Type),
+    (Highlight::Comment, lsp::SemanticTokenTypes::Comment),
 ];
 
 /// The `data` of a diagnostic. Editors send it back when they request code actions, so the server
@@ -48,7 +48,7 @@ impl Converter<'_> {
     }
 
     /// Converts a span. A spreadsheet has no lines, so all its spans are at its start.
-    pub fn range(&mut self, span: &Place) -> lsp::Range {
+    pub fn range(&mut self, span: &Span) -> lsp::Range {
         if !span.source.cells.is_empty() {
             return lsp::Range::default();
         }
@@ -64,7 +64,7 @@ impl Converter<'_> {
     }
 
     /// Converts spans together with the URIs of their files.
-    pub fn locations(&mut self, spans: &[Place]) -> Vec<lsp::Location> {
+    pub fn locations(&mut self, spans: &[Span]) -> Vec<lsp::Location> {
         spans.iter().map(|span| self.location(span)).collect()
     }
 
@@ -108,15 +108,15 @@ impl Converter<'_> {
         let mut workspace_edit = lsp::WorkspaceEdit::default();
         let changes = workspace_edit.changes.insert(Default::default());
         for edit in edits {
-            let uri = self.files.uri(&edit.0.source.path).into();
+            let uri = self.files.uri_for_path(&edit.0.source.path).into();
             changes.entry(uri).or_default().push(self.text_edit(edit));
         }
         workspace_edit
     }
 
-    fn location(&mut self, span: &Place) -> lsp::Location {
+    fn location(&mut self, span: &Span) -> lsp::Location {
         lsp::Location {
-            uri: self.files.uri(&span.source.path).into(),
+            uri: self.files.uri_for_path(&span.source.path).into(),
             range: self.range(span),
         }
     }
@@ -130,7 +130,7 @@ impl Converter<'_> {
 
     fn diagnostic(&mut self, diagnostic: EditorDiagnostic) -> lsp::Diagnostic {
         let severity = match diagnostic.severity {
-            Severity::Mistake => lsp::DiagnosticSeverity::Error,
+            Severity::Error => lsp::DiagnosticSeverity::Error,
             Severity::Warning => lsp::DiagnosticSeverity::Warning,
         };
 
@@ -165,7 +165,10 @@ pub fn diagnostics_by_uri(
 
     let mut by_uri: BTreeMap<String, Vec<lsp::Diagnostic>> = BTreeMap::new();
     for (path, in_file) in by_path {
-        by_uri.entry(files.uri(&path)).or_default().extend(in_file);
+        by_uri
+            .entry(files.uri_for_path(&path))
+            .or_default()
+            .extend(in_file);
     }
     by_uri
 }
@@ -208,7 +211,7 @@ pub fn code_actions(diagnostic: &lsp::Diagnostic, uri: &lsp::Uri) -> Vec<lsp::Co
 /// Converts the coloured ranges of a text, which are in order and each within one line.
 pub fn semantic_tokens(
     text: &str,
-    highlights: &[(Range<usize>, Colour)],
+    highlights: &[(Range<usize>, Highlight)],
 ) -> Vec<lsp::SemanticToken> {
     let index = LineIndex::new(text);
     let mut previous = lsp::Position::default();

@@ -14,11 +14,14 @@ use crate::cli::trace_deck::TraceDeck;
 use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
-use crate::cli::{Failure, disk, draw, files, open_page, output, previews, say, write};
-use crate::diagnostic::shown::shown;
-use crate::diagnostic::{Diagnostic, counted, report};
+use crate::cli::{
+    Failure, disk, eprint_styled, files, open_in_browser, output, previews, print_unless_quiet,
+    write_site,
+};
+use crate::diagnostic::shown::escape_for_terminal;
+use crate::diagnostic::{Diagnostic, format_count, report};
 use crate::page::talk;
-use crate::site::{Extras, Folder, Inputs, Site};
+use crate::site::{BuildOptions, Folder, Inputs, Site};
 use crate::workspace::Workspace;
 use crate::workspace::error::EditError;
 use crate::workspace::live::LiveDeck;
@@ -60,10 +63,10 @@ pub fn watch_and_notify(
     lessons: &[Lesson],
     on_serving: impl FnOnce(&str),
 ) -> Result<(), Failure> {
-    output::apart(&options.out, &[&options.content, options.templates()])?;
+    output::check_no_overlap(&options.out, &[&options.content, options.templates()])?;
     let trace_files = trace_deck
         .as_ref()
-        .map(TraceDeck::files)
+        .map(TraceDeck::input_files)
         .unwrap_or_default();
 
     // Another command may add the speaker's notes to the output folder.
@@ -93,13 +96,13 @@ pub fn watch_and_notify(
     };
 
     watch.check_for_changes();
-    let _ = say(
+    let _ = print_unless_quiet(
         options,
         &format!("watching {}; {address}\n", options.content.display()),
     );
 
     if watch_options.open {
-        open_page(&address);
+        open_in_browser(&address);
     }
     on_serving(&address);
 
@@ -141,10 +144,10 @@ impl Watch<'_> {
     /// Reads the deck, and rebuilds it if it has changed.
     fn check_for_changes(&mut self) {
         if let Some(trace_deck) = &mut self.trace_deck {
-            let has_changed = trace_deck.follow();
-            if !trace_deck.mistakes.is_empty() {
+            let has_changed = trace_deck.regenerate_if_changed();
+            if !trace_deck.errors.is_empty() {
                 self.last_read = None;
-                let errors = trace_deck.mistakes.clone();
+                let errors = trace_deck.errors.clone();
                 if has_changed {
                     self.show_error_message(&errors);
                 }
@@ -217,10 +220,10 @@ impl Watch<'_> {
     }
 
     fn read_inputs(&self) -> Result<Inputs, String> {
-        let mut inputs = files::read(self.options).map_err(Failure::into_message)?;
-        inputs.extras = Extras {
+        let mut inputs = files::read_deck(self.options).map_err(Failure::into_message)?;
+        inputs.extras = BuildOptions {
             notes: self.always_includes_notes || output_has_notes(self.options),
-            single: output::has_single(&self.options.out),
+            single: output::has_single_file_deck(&self.options.out),
             advice: true,
         };
         Ok(inputs)
@@ -243,13 +246,13 @@ impl Watch<'_> {
         self.search_thread.set_job(job, on_finish);
 
         if let Some(errors) = build.error_report() {
-            draw(&report::render(&build.diagnostics));
+            eprint_styled(&report::render(&build.diagnostics));
             return self.server.publish(self.last_good_deck.with_errors(errors));
         }
         let mut site = build.site.take().expect("there are no errors");
 
         self.print_new_warnings(&build.diagnostics);
-        let published = previews::add(self.options, &mut site, false)
+        let published = previews::add_preview_images(self.options, &mut site, false)
             .and_then(|()| self.write_and_serve(&site, &build, started));
         match published {
             Ok(()) => self.conclude_searches(&build),
@@ -269,13 +272,13 @@ impl Watch<'_> {
             (0, None) => return,
             (0, Some(cache)) => {
                 let saved = &self.workspace.inputs().checks;
-                files::keep(&self.options.content, saved, cache);
+                files::save_search_cache(&self.options.content, saved, cache);
                 "all searches are done: nothing is broken\n".to_string()
             }
             (1, _) => "1 search left, in the background\n".to_string(),
             (count, _) => format!("{count} searches left, in the background\n"),
         };
-        let _ = say(self.options, &message);
+        let _ = print_unless_quiet(self.options, &message);
     }
 
     fn print_new_warnings(&mut self, warnings: &[Diagnostic]) {
@@ -284,7 +287,7 @@ impl Watch<'_> {
 
         let is_new = |warning: &&Diagnostic| !printed.contains(&warning_key(warning));
         let new: Vec<Diagnostic> = warnings.iter().filter(is_new).cloned().collect();
-        draw(&report::render(&new));
+        eprint_styled(&report::render(&new));
     }
 
     fn write_and_serve(
@@ -293,26 +296,26 @@ impl Watch<'_> {
         build: &Build,
         started: Instant,
     ) -> Result<(), Failure> {
-        let changes = write(self.options, site)?;
+        let changes = write_site(self.options, site)?;
         let served = self.server.live_deck();
         self.last_good_deck = Arc::new(served.with_site(site, &build.inputs, &build.diagnostics));
         self.server.publish(self.last_good_deck.clone());
 
-        let written = counted(changes.written.len(), "file");
+        let written = format_count(changes.written.len(), "file");
         let removed = changes.removed.len();
         let ms = started.elapsed().as_secs_f64() * 1000.0;
         let summary = format!("{written} written, {removed} removed, {ms:.0} ms\n");
-        let _ = say(self.options, &summary);
+        let _ = print_unless_quiet(self.options, &summary);
         Ok(())
     }
 
     fn show_system_error(&self, message: &str) {
-        self.show_error_message(&format!("error: {}\n", shown(message)));
+        self.show_error_message(&format!("error: {}\n", escape_for_terminal(message)));
     }
 
     /// Shows a message in the terminal and on open pages. The last good deck is still served.
     fn show_error_message(&self, message: &str) {
-        draw(message);
+        eprint_styled(message);
         let errors = ErrorReport::from_message(message);
         self.server.publish(self.last_good_deck.with_errors(errors));
     }

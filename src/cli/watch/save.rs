@@ -41,8 +41,8 @@ pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), EditErr
 
 fn write_or_remove(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
     match bytes {
-        Some(bytes) => disk::rewrite(path, bytes),
-        None => disk::remove(path),
+        Some(bytes) => disk::overwrite_keeping_permissions(path, bytes),
+        None => disk::remove_with_retry(path),
     }
 }
 
@@ -53,9 +53,9 @@ fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditErro
     let to_error = |failure: Failure| EditError::from_message(failure.into_message());
     // A deck may not have any protocols yet.
     let folder = path.parent().unwrap_or(content);
-    disk::make_folder(folder).map_err(to_error)?;
-    let real = disk::real(&path).map_err(to_error)?;
-    if !real.starts_with(disk::real(content).map_err(to_error)?) {
+    disk::create_folder(folder).map_err(to_error)?;
+    let real = disk::resolve_symlinks(&path).map_err(to_error)?;
+    if !real.starts_with(disk::resolve_symlinks(content).map_err(to_error)?) {
         return Err(EditError::from_message(format!(
             "`{name}` is a link to a file outside of this deck; change it there"
         )));

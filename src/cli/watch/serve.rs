@@ -143,7 +143,7 @@ pub fn spawn_server(
 }
 
 fn serve_failure(reason: &dyn Display) -> Failure {
-    Failure::Machine(format!("cannot serve: {reason}"))
+    Failure::System(format!("cannot serve: {reason}"))
 }
 
 /// The state that all request handlers share.

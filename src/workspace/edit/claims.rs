@@ -1,6 +1,6 @@
 //! Suggests conditions about values that an author has selected, and adds one as a claim.
 
-use crate::diagnostic::{Diagnostics, Place, Source};
+use crate::diagnostic::{Diagnostics, Source, Span};
 use crate::protocol;
 use crate::protocol::program::{Program, RegisterId};
 use crate::protocol::show;
@@ -10,8 +10,8 @@ use crate::scene::play::Play;
 use crate::scene::record;
 use crate::scene::schema::SceneKey;
 use crate::simulation::world::World;
-use crate::table::strings::{KeyValue, strings};
-use crate::words::capitalized;
+use crate::table::strings::{KeyValue, find_strings};
+use crate::words::capitalize_sentences;
 use crate::workspace::edit::slides::{append_scene_copy, insert_scene_slide};
 use crate::workspace::edit::suggest::{Condition, Suggestions, generate_conditions};
 use crate::workspace::edit::{Edit, Outcome};
@@ -83,7 +83,9 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
     let Ok((_, play)) = deck.find_playing_scene(&request.page) else {
         return Vec::new();
     };
-    let Ok(world) = record::world(play, &record::linked(play, &request.run)) else {
+    let Ok(world) =
+        record::world_at_reader_position(play, &record::run_from_address(play, &request.run))
+    else {
         return Vec::new();
     };
     if request.values.is_empty() && request.purpose == ConditionPurpose::Answer {
@@ -92,7 +94,7 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
 
     let rules = play.rules();
     let values = request.values.iter().filter_map(|(actor, register)| {
-        let (actor, _) = rules.names().find(|(_, name)| name == actor)?;
+        let (actor, _) = rules.actor_names().find(|(_, name)| name == actor)?;
         let mut registers = (0..).map(RegisterId).zip(&rules.role(actor).registers);
         let (register, _) = registers.find(|(_, it)| it.name == *register)?;
         Some((actor, register))
@@ -108,7 +110,7 @@ pub fn suggest_for_values(
     values: &[(ActorId, RegisterId)],
 ) -> Vec<Condition> {
     let rules = play.rules();
-    let Ok(initial) = World::first(rules) else {
+    let Ok(initial) = World::initial(rules) else {
         return Vec::new();
     };
     let Suggestions {
@@ -151,7 +153,8 @@ fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition
         for (id, register) in (0..).map(RegisterId).zip(&rules.role(actor).registers) {
             let value = &world.actors[actor].registers[id];
             if register.shown.is_some() && opening.registers[id] != *value {
-                let text = show::untranslated(rules.program, rules.cluster, value).to_lowercase();
+                let text =
+                    show::format_untranslated(rules.program, rules.cluster, value).to_lowercase();
                 changed.push((words.contains(&text.as_str()), (actor, id)));
             }
         }
@@ -168,12 +171,12 @@ fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition
 /// Type-checks conditions and their negations. Each is a source of its own, so that an error shows
 /// which one it belongs to.
 fn check_conditions(program: &Program, conditions: &[Condition]) -> Result<(), Diagnostics> {
-    let texts: Vec<(&str, Place)> = conditions
+    let texts: Vec<(&str, Span)> = conditions
         .iter()
         .flat_map(|condition| [&*condition.expression, &*condition.negation])
-        .map(|text| (text, Source::new("", text).place(0..text.len())))
+        .map(|text| (text, Source::new("", text).span(0..text.len())))
         .collect();
-    protocol::conditions(program, &texts).map(drop)
+    protocol::compile_conditions(program, &texts).map(drop)
 }
 
 impl Edit for AddClaimRequest {
@@ -189,18 +192,23 @@ impl Edit for AddClaimRequest {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
         // A scene that leaves out a line shows what the whole protocol prevents.
         let purpose = match self.purpose {
-            ConditionPurpose::Goal if self.show_run && !play.is_whole() => ConditionPurpose::Never,
+            ConditionPurpose::Goal if self.show_run && !play.is_protocol_unmodified() => {
+                ConditionPurpose::Never
+            }
             purpose => purpose,
         };
-        let claim = append_claim(transaction, &play.whole, &self.condition, purpose)?;
-        let file = path_in_deck(&transaction.inputs().content, &play.whole.source.path);
+        let claim = append_claim(transaction, &play.full_program, &self.condition, purpose)?;
+        let file = path_in_deck(
+            &transaction.inputs().content,
+            &play.full_program.source.path,
+        );
         let mut label = format!("{file}, {claim}");
 
         let mut target = scene.name.clone();
         if self.show_run && has_run_keys(scene) {
             let omitted = SceneKey::names_where(SceneKey::describes_run);
-            target = append_scene_copy(transaction, &scene.place.source, &scene.name, &omitted)?;
-            let title = capitalized(&self.condition.description);
+            target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
+            let title = capitalize_sentences(&self.condition.description);
             insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
             label += ", and a new slide after this one";
         }
@@ -223,7 +231,7 @@ impl Edit for AddClaimRequest {
 
 /// Whether showing another run would replace something that the author has written.
 fn has_run_keys(scene: &Scene) -> bool {
-    strings(&scene.place.source).iter().any(|string| {
+    find_strings(&scene.span.source).iter().any(|string| {
         matches!(&string.keys[..], [table, name, key, ..]
             if table == "scene" && *name == scene.name
                 && SceneKey::from_name(key).is_some_and(SceneKey::describes_run))
@@ -246,9 +254,9 @@ pub(super) fn append_claim(
     let name = choose_claim_name(program, description, purpose);
     // A placeholder has to keep its case. The page capitalizes the name that replaces it.
     let say = if say.starts_with('{') {
-        protocol::as_text(say)
+        protocol::sanitize_literal(say)
     } else {
-        protocol::as_text(&capitalized(say))
+        protocol::sanitize_literal(&capitalize_sentences(say))
     };
 
     let claim = match purpose {

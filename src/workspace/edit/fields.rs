@@ -3,22 +3,22 @@
 //! A page does not know where its texts come from. The editor finds the field that was clicked by
 //! comparing rendered texts. So templates and published pages need no markers.
 
-use crate::deck::code::escaped;
+use crate::deck::code::escape_html;
 use crate::deck::columns::SlideColumn;
 use crate::deck::slides::Slide;
 use crate::deck::{Deck, Group, markdown};
-use crate::diagnostic::{Place, any_mistake};
+use crate::diagnostic::{Span, has_errors};
 use crate::protocol;
 use crate::protocol::program::Program;
 use crate::scene::picture_keys::{split_message, split_register};
 use crate::scene::schema::SceneKey;
 use crate::scene::{Scene, describe};
 use crate::site::Inputs;
-use crate::table::strings::{KeyedString, strings};
+use crate::table::strings::{KeyedString, find_strings};
 use crate::table::translation::Translation;
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};
-use crate::workspace::slice::text;
+use crate::workspace::slice::decode_text_file;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -90,7 +90,7 @@ impl TextField {
             group,
             label: label.to_string(),
             source: text.to_string(),
-            rendered: vec![escaped(text)],
+            rendered: vec![escape_html(text)],
             beat: None,
         }
     }
@@ -105,7 +105,7 @@ impl TextLocation {
         }
     }
 
-    fn from_string_span(inputs: &Inputs, span: &Place) -> TextLocation {
+    fn from_string_span(inputs: &Inputs, span: &Span) -> TextLocation {
         TextLocation::String {
             file: path_in_deck(&inputs.content, &span.source.path).to_string(),
             offset: span.range.start,
@@ -126,7 +126,7 @@ pub fn list_fields(
     page: &str,
 ) -> Result<Vec<TextField>, EditError> {
     let valid = deck.content.deck.as_ref();
-    let valid = valid.filter(|_| !any_mistake(&deck.diagnostics));
+    let valid = valid.filter(|_| !has_errors(&deck.diagnostics));
     let valid =
         valid.ok_or_else(|| EditError::from_message("Correct the mistakes in the deck first"))?;
 
@@ -138,7 +138,7 @@ pub fn list_fields(
         if let Some(scene) = deck.find_scene(slide) {
             fields.extend(scene_fields(inputs, scene));
             fields.extend(cast_fields(scene));
-            let programs = scene.play.iter().map(|play| &play.whole);
+            let programs = scene.play.iter().map(|play| &play.full_program);
             fields.extend(programs.flat_map(|program| protocol_fields(inputs, program)));
         }
     }
@@ -196,7 +196,7 @@ fn cell_field(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) -> Option<T
 fn scene_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
     let markdown = scene.play.iter().flat_map(|play| play.rendered_texts());
     let html_by_offset: BTreeMap<usize, &str> = markdown
-        .map(|(source, html)| (source.place.range.start, html))
+        .map(|(source, html)| (source.span.range.start, html))
         .collect();
 
     let to_field = |KeyedString { keys, text }: KeyedString| {
@@ -207,10 +207,10 @@ fn scene_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
         let key = SceneKey::from_name(key).filter(|_| *name == scene.name)?;
         let index = path.first().and_then(|index| index.parse::<usize>().ok());
         Some(TextField {
-            location: TextLocation::from_string_span(inputs, &text.place),
+            location: TextLocation::from_string_span(inputs, &text.span),
             group: key.spec().group,
             label: key.text_label(path)?,
-            rendered: match html_by_offset.get(&text.place.range.start) {
+            rendered: match html_by_offset.get(&text.span.range.start) {
                 Some(html) => vec![(*html).to_string()],
                 None => render_plain_string(key, path, &text.value),
             },
@@ -218,7 +218,7 @@ fn scene_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
             beat: index.filter(|_| key == SceneKey::Story).map(|it| it + 1),
         })
     };
-    let strings = strings(&scene.place.source).into_iter();
+    let strings = find_strings(&scene.span.source).into_iter();
     strings.filter_map(to_field).collect()
 }
 
@@ -233,7 +233,7 @@ fn render_plain_string(key: SceneKey, path: &[&str], text: &str) -> Vec<String> 
         _ => None,
     };
     let pieces = pieces.unwrap_or_else(|| vec![text]);
-    pieces.into_iter().map(escaped).collect()
+    pieces.into_iter().map(escape_html).collect()
 }
 
 /// Lists the display names of the roles and actors in a scene.
@@ -241,10 +241,15 @@ fn cast_fields(scene: &Scene) -> Vec<TextField> {
     let cast = &scene.cast;
     let roles = cast.roles.iter().map(|(role, count)| {
         let location = TextLocation::Role { role: role.clone() };
-        let name = cast.called.get(role).map_or(role, |names| &names.one);
+        let name = cast
+            .display_names
+            .get(role)
+            .map_or(role, |names| &names.one);
         let label = format!("name of a {role}");
         TextField {
-            rendered: vec![escaped(&describe::role_name(scene, role, *count))],
+            rendered: vec![escape_html(&describe::role_display_name(
+                scene, role, *count,
+            ))],
             ..TextField::from_plain_text(location, Group::Picture, &label, name)
         }
     });
@@ -254,11 +259,16 @@ fn cast_fields(scene: &Scene) -> Vec<TextField> {
             role: cast.role_name(actor).to_string(),
             number: actor.number,
         };
-        let label = format!("name of {}", cast.name(actor));
+        let label = format!("name of {}", cast.actor_name(actor));
         TextField {
             // The editor finds the badge of an actor by its location.
             rendered: Vec::new(),
-            ..TextField::from_plain_text(location, Group::Picture, &label, &cast.shown(actor))
+            ..TextField::from_plain_text(
+                location,
+                Group::Picture,
+                &label,
+                &cast.display_name(actor),
+            )
         }
     });
     roles.chain(actors).collect()
@@ -268,16 +278,18 @@ fn cast_fields(scene: &Scene) -> Vec<TextField> {
 fn protocol_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
     // The source of a translated program has other strings, so the file is read again.
     let file = path_in_deck(&inputs.content, &program.source.path);
-    let Some(source) = text(inputs, file) else {
+    let Some(source) = decode_text_file(inputs, file) else {
         return Vec::new();
     };
 
-    let strings = protocol::texts(&source).into_iter().map(|(range, text)| {
-        let location = TextLocation::from_string_span(inputs, &source.place(range));
-        TextField::from_plain_text(location, Group::Protocol, "protocol", &text)
-    });
+    let strings = protocol::string_literals(&source)
+        .into_iter()
+        .map(|(range, text)| {
+            let location = TextLocation::from_string_span(inputs, &source.span(range));
+            TextField::from_plain_text(location, Group::Protocol, "protocol", &text)
+        });
 
-    let names = protocol::names(&source).into_iter();
+    let names = protocol::resolve_names(&source).into_iter();
     let declarations = names.filter(|name| name.range == name.declared);
     let identifiers = declarations.filter_map(|name| {
         let label = match name.kind {
@@ -300,19 +312,20 @@ fn protocol_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
 fn settings_fields(inputs: &Inputs, deck: &Deck) -> Vec<TextField> {
     let to_field = |KeyedString { keys, text }: KeyedString| {
         let (label, html) = match keys[0].as_str() {
-            "title" => ("title of the deck", escaped(&text.value)),
-            "description" => ("what the deck is about", escaped(&text.value)),
-            "author" => ("author", escaped(&text.value)),
+            "title" => ("title of the deck", escape_html(&text.value)),
+            "description" => ("what the deck is about", escape_html(&text.value)),
+            "author" => ("author", escape_html(&text.value)),
             "footer" => ("line on every slide", deck.footer.html.clone()),
             _ => return None,
         };
-        let location = TextLocation::from_string_span(inputs, &text.place);
+        let location = TextLocation::from_string_span(inputs, &text.span);
         Some(TextField {
             rendered: vec![html],
             ..TextField::from_plain_text(location, Group::Deck, label, &text.value)
         })
     };
-    let strings = text(inputs, "deck.toml").map_or(Vec::new(), |source| strings(&source));
+    let strings =
+        decode_text_file(inputs, "deck.toml").map_or(Vec::new(), |source| find_strings(&source));
     strings.into_iter().filter_map(to_field).collect()
 }
 
@@ -324,8 +337,11 @@ fn prepare_for_editing(mut field: TextField, translation: Option<&Translation>) 
         .is_some_and(SlideColumn::is_block_text);
     if let Some(translation) = translation {
         let original = field.source;
-        field.source = translation.known(&original).unwrap_or_default().to_string();
-        field.rendered.push(escaped(&field.source));
+        field.source = translation
+            .peek_translation(&original)
+            .unwrap_or_default()
+            .to_string();
+        field.rendered.push(escape_html(&field.source));
         field.label = format!("{}: {original}", field.label);
         field.location = TextLocation::Translation {
             language: translation.language.clone(),
@@ -334,7 +350,7 @@ fn prepare_for_editing(mut field: TextField, translation: Option<&Translation>) 
     }
     // Authors edit lines. If they added one to a text with `<br>`, the others would merge.
     if is_block {
-        field.source = markdown::with_newlines(&field.source);
+        field.source = markdown::br_tags_to_newlines(&field.source);
     }
     field
 }

@@ -1,7 +1,7 @@
 //! Adds a dropped or pasted image to the files of a deck and to the text of a slide.
 
 use crate::deck::columns::SlideColumn;
-use crate::deck::image::{ENDINGS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, is_image};
+use crate::deck::image::{EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 use crate::site::Folder;
 use crate::workspace::edit::fields::find_cell_field;
 use crate::workspace::edit::text::write_field;
@@ -58,7 +58,8 @@ impl Edit for AddImageRequest {
 /// Applies the limits with which a build reads the folder. Validation does not see them, because
 /// it starts from files in memory.
 fn check_image_size(files: &Folder, name: &str, size: usize) -> Result<(), EditError> {
-    let others = (files.files.iter()).filter(|(other, _)| is_image(other) && *other != name);
+    let others =
+        (files.files.iter()).filter(|(other, _)| has_image_extension(other) && *other != name);
     let total = size + others.map(|(_, bytes)| bytes.len()).sum::<usize>();
 
     let message = if size > FILE_BYTES_MAX {
@@ -77,7 +78,7 @@ fn check_image_size(files: &Folder, name: &str, size: usize) -> Result<(), EditE
 /// other image has. Returns `None` if `name` is not that of an image.
 fn choose_file_name(files: &Folder, name: &str, image: &[u8]) -> Option<(String, &'static str)> {
     let (stem, extension) = name.rsplit_once('.')?;
-    let extension = *ENDINGS
+    let extension = *EXTENSIONS
         .iter()
         .find(|known| known.eq_ignore_ascii_case(extension))?;
     let words: Vec<&str> = stem

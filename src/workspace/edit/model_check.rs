@@ -1,12 +1,14 @@
 //! Searches one scene and its protocol while an author waits.
 
-use crate::deck::image::is_image;
+use crate::deck::image::has_image_extension;
 use crate::diagnostic::Diagnostics;
 use crate::scene::Scene;
 use crate::site::{self, Inputs, Progress};
-use crate::verify::Searches;
-use crate::verify::session::News;
-use crate::workspace::slice::{SCENES, all_scenes, near, text};
+use crate::verify::SearchMode;
+use crate::verify::session::SearchEvent;
+use crate::workspace::slice::{
+    SCENES_FILE, decode_text_file, scene_names_and_ranges, slice_deck_around,
+};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
@@ -17,24 +19,31 @@ const STATES_MAX: u64 = 300_000;
 /// Searches a scene. Returns it with the results, and the diagnostics. `inputs` is unchanged
 /// afterwards; it only lends its images.
 pub fn search_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnostics) {
-    let scenes = text(inputs, SCENES).map_or(String::new(), |source| source.text.clone());
-    let range = all_scenes(&scenes).into_iter().find(|(it, _)| *it == name);
+    let scenes =
+        decode_text_file(inputs, SCENES_FILE).map_or(String::new(), |source| source.text.clone());
+    let range = scene_names_and_ranges(&scenes)
+        .into_iter()
+        .find(|(it, _)| *it == name);
 
     // The sentences of a story can show images, so the slice needs them. Moving is cheaper than
     // copying.
     let mut images = take_images(inputs);
-    let mut slice = near(inputs, SCENES, range.map_or(0, |(_, range)| range.start));
+    let mut slice = slice_deck_around(
+        inputs,
+        SCENES_FILE,
+        range.map_or(0, |(_, range)| range.start),
+    );
     slice.content.files.append(&mut images);
-    slice.searches = Searches::Now;
+    slice.searches = SearchMode::Run;
 
     let mut diagnostics = Diagnostics::new();
     let mut on_progress = |progress: Progress<'_>| match progress {
-        Progress::Searches(News::Search { states, .. }) if states > STATES_MAX => {
+        Progress::Searches(SearchEvent::Search { states, .. }) if states > STATES_MAX => {
             ControlFlow::Break(())
         }
         _ => ControlFlow::Continue(()),
     };
-    let content = site::read_content(&slice, &mut on_progress, &mut diagnostics);
+    let content = site::load_content(&slice, &mut on_progress, &mut diagnostics);
     inputs.content.files.append(&mut take_images(&mut slice));
 
     let mut scenes = content.scenes.into_iter();
@@ -43,5 +52,7 @@ pub fn search_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnost
 
 fn take_images(inputs: &mut Inputs) -> BTreeMap<String, Vec<u8>> {
     let files = &mut inputs.content.files;
-    files.extract_if(.., |name, _| is_image(name)).collect()
+    files
+        .extract_if(.., |name, _| has_image_extension(name))
+        .collect()
 }

@@ -3,11 +3,11 @@
 use crate::draw::look;
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
-use crate::table::strings::{KeyValue, strings};
+use crate::table::strings::{KeyValue, find_strings};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
-use crate::workspace::slice::{SCENES, text};
+use crate::workspace::slice::{SCENES_FILE, decode_text_file};
 use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
 
@@ -72,13 +72,18 @@ pub struct Toggle {
 pub fn list_settings(inputs: &Inputs, deck: &ParsedDeck, page: &str) -> Option<PictureSettings> {
     let (scene, play) = deck.find_playing_scene(page).ok()?;
 
-    let settings = text(inputs, "deck.toml").map_or(Vec::new(), |source| strings(&source));
+    let settings =
+        decode_text_file(inputs, "deck.toml").map_or(Vec::new(), |source| find_strings(&source));
     let roles = scene.cast.roles.iter().map(|(name, count)| {
         let setting = |key: &str| {
             let string = settings.iter().find(|it| it.keys == ["role", name, key]);
             string.map(|string| string.text.value.clone())
         };
-        let label = scene.cast.called.get(name).map_or(name, |it| &it.one);
+        let label = scene
+            .cast
+            .display_names
+            .get(name)
+            .map_or(name, |it| &it.one);
         CastRole {
             name: name.clone(),
             label: label.clone(),
@@ -90,11 +95,13 @@ pub fn list_settings(inputs: &Inputs, deck: &ParsedDeck, page: &str) -> Option<P
 
     let faults = FAULTS.iter().map(|row| Toggle {
         name: row.name.to_string(),
-        is_on: play.faults.has(row.fault),
+        is_on: play.faults.contains(row.fault),
     });
-    let switches = play.whole.labels.iter().map(|label| Toggle {
+    let switches = play.full_program.labels.iter().map(|label| Toggle {
         name: label.clone(),
-        is_on: play.switchable().any(|switchable| switchable == label),
+        is_on: play
+            .switchable_labels()
+            .any(|switchable| switchable == label),
     });
 
     Some(PictureSettings {
@@ -118,7 +125,7 @@ impl Edit for SetKeyRequest {
     ) -> Result<Outcome, EditError> {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
         let (file, table) = match &self.role {
-            None => (SCENES, ["scene", &scene.name]),
+            None => (SCENES_FILE, ["scene", &scene.name]),
             Some(role) => ("deck.toml", ["role", role]),
         };
         let keys = self.keys.iter().map(String::as_str);

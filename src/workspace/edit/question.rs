@@ -1,7 +1,7 @@
 //! Gives a slide a question about a run, with its answers.
 
 use crate::deck::columns::SlideColumn;
-use crate::scene::record::linked;
+use crate::scene::record::run_from_address;
 use crate::scene::schema::SceneKey;
 use crate::table::strings::KeyValue;
 use crate::workspace::edit::fields::find_cell_field;
@@ -43,7 +43,7 @@ impl Edit for SetQuestionRequest {
         deck: &ParsedDeck,
     ) -> Result<Outcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
-        if !linked(play, &self.run).is_told() {
+        if !run_from_address(play, &self.run).follows_story() {
             write_run_as_story(transaction, scene, play, &self.run, None)?;
         }
         transaction.set_scene_key(&scene.name, SceneKey::Guess, &self.answers_as_toml())?;

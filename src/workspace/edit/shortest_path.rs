@@ -5,15 +5,15 @@
 use crate::protocol;
 use crate::protocol::program::{Program, RegisterId, Search};
 use crate::protocol::show;
-use crate::protocol::token::{Token, tokens};
+use crate::protocol::token::{Token, tokenize};
 use crate::protocol::tree::Runs;
 use crate::scene::play::Play;
 use crate::scene::schema::SceneKey;
 use crate::simulation::timeline::Event;
 use crate::simulation::world::{Step, World};
 use crate::site::Inputs;
-use crate::story::record::phrase;
-use crate::story::sentences::sentence;
+use crate::story::record::phrase_for_event;
+use crate::story::sentences::describe_event;
 use crate::table::strings::{Edit, KeyValue};
 use crate::workspace::edit::claims::{ConditionPurpose, append_claim};
 use crate::workspace::edit::model_check::search_scene;
@@ -57,7 +57,7 @@ pub fn find_shortest_path(
     request: &FindPathRequest,
 ) -> Result<Vec<PathStep>, EditError> {
     let (scene, play) = deck.find_playing_scene(&request.page)?;
-    let (program, condition) = (&play.whole, &request.condition);
+    let (program, condition) = (&play.full_program, &request.condition);
     let file = path_in_deck(&inputs.content, &program.source.path);
     let mut transaction = Transaction::new(inputs);
 
@@ -80,19 +80,19 @@ pub fn find_shortest_path(
     let verdict = play.story.verdict.as_ref().filter(|it| it.is_goal);
     Ok(verdict.map_or(Vec::new(), |verdict| {
         let events = &play.story.events()[..=verdict.event];
-        let registers = list_registers_in_claim(&play.whole, &goal);
+        let registers = list_registers_in_claim(&play.full_program, &goal);
         describe_steps(&play, events, condition, &registers)
     }))
 }
 
 /// Returns the edit after which a search ends almost at once, unless it has a limit of its own.
 fn shorten_search(search: &Search) -> Option<Edit> {
-    let range = search.place.range.clone();
+    let range = search.span.range.clone();
     match search.runs {
         Runs::Every if search.states.is_some() => None,
         Runs::Every => Some((range.end..range.end, ", states 1000".to_string())),
         Runs::Orders(_) | Runs::Timed(_) => {
-            let mut lexemes = tokens(&search.place.source, range).into_iter();
+            let mut lexemes = tokenize(&search.span.source, range).into_iter();
             let count = lexemes.find(|lexeme| matches!(lexeme.token, Token::Number(_)))?;
             Some((count.range, "1".to_string()))
         }
@@ -104,7 +104,7 @@ fn list_registers_in_claim<'p>(program: &'p Program, name: &str) -> Vec<&'p str>
     let Some(claim) = program.claims.iter().find(|claim| claim.name == name) else {
         return Vec::new();
     };
-    protocol::names(&program.source)
+    protocol::resolve_names(&program.source)
         .into_iter()
         .filter(|it| it.kind == "register" && claim.condition.range.contains(&it.range.start))
         .map(|register| &program.source.text[register.range])
@@ -128,12 +128,12 @@ fn describe_steps(
     let last = &worlds[events.len()];
 
     let steps = events.iter().zip(&worlds).filter_map(|(event, before)| {
-        let is_asked = phrase(play.rules(), event).is_some_and(|phrase| phrase.is_asked);
+        let is_asked = phrase_for_event(play.rules(), event).is_some_and(|phrase| phrase.is_manual);
         let is_delivered = play.drive.is_network() && matches!(event.step, Step::Deliver(_));
         let is_move = is_asked || is_delivered;
         let unchanged = is_move.then(|| forbid_event(play, event, before, last, goal_registers));
         Some(PathStep {
-            say: sentence(&play.words, play.rules(), event)?,
+            say: describe_event(&play.words, play.rules(), event)?,
             is_move,
             without: unchanged.flatten().map(|it| goal.conjoin(&it)),
         })
@@ -151,13 +151,17 @@ fn forbid_event(
     goal_registers: &[&str],
 ) -> Option<Condition> {
     let rules = play.rules();
-    let actor = event.happened.actor;
+    let actor = event.outcome.actor;
     let role = rules.role(actor);
     let (old, new) = (&before.actors[actor], &last.actors[actor]);
 
     if old.alive && !new.alive {
-        let name = show::written(rules.program, rules.cluster, actor);
-        let is_alive = format!("alive({}({}))", role.name, rules.cluster.number(actor));
+        let name = show::actor_source_name(rules.program, rules.cluster, actor);
+        let is_alive = format!(
+            "alive({}({}))",
+            role.name,
+            rules.cluster.number_in_role(actor)
+        );
         return Some(Condition {
             description: format!("{name} is up"),
             say: format!("{name} is up"),
@@ -171,7 +175,7 @@ fn forbid_event(
     let (register, _) = registers.find(|(id, register)| {
         old.registers[*id] != new.registers[*id] && !goal_registers.contains(&&*register.name)
     })?;
-    let initial = World::first(rules).ok()?;
+    let initial = World::initial(rules).ok()?;
     let suggestions = generate_conditions(rules, &initial, before, &[(actor, register)]);
     suggestions.specific.into_iter().next()
 }

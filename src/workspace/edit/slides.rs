@@ -1,17 +1,17 @@
 //! Moves, copies, hides, removes and adds slides: rows of the table, with their scenes and files.
 
 use crate::deck::columns::{COLUMNS, SlideColumn};
-use crate::deck::image::is_image;
-use crate::deck::slides::WrittenSlide;
+use crate::deck::image::has_image_extension;
+use crate::deck::slides::RawSlide;
 use crate::diagnostic::Source;
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::Change;
-use crate::table::strings::{CopiedTable, KeyValue, strings, with_copy};
+use crate::table::strings::{KeyValue, TableCopy, append_table_copy_edit, find_strings};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, SlideTable};
-use crate::workspace::slice::{SCENES, all_scenes, text};
+use crate::workspace::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
 use crate::workspace::starter::Lesson;
 use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
@@ -110,7 +110,7 @@ impl LessonSlides {
         LessonSlides {
             name: lesson.name,
             title: lesson.title(),
-            slides: list_slides(SlideTable::parse(&lesson.inputs().content).as_ref()),
+            slides: list_slides(SlideTable::parse(&lesson.to_inputs().content).as_ref()),
         }
     }
 }
@@ -122,7 +122,7 @@ impl SlideEdit {
             SlideAction::Take { lesson, .. } => lessons.iter().find(|it| it.name == lesson),
             _ => None,
         };
-        let lesson = lesson.map(Lesson::inputs).map(|mut inputs| {
+        let lesson = lesson.map(Lesson::to_inputs).map(|mut inputs| {
             let deck = ParsedDeck::parse(&mut inputs, None);
             (inputs, deck)
         });
@@ -151,8 +151,8 @@ impl Edit for SlideEdit {
         let changes = match action {
             SlideAction::Move(to) => plan_move(table, index, *to),
             SlideAction::Hide(true) => vec![set_hidden_cell(row, "1")],
-            SlideAction::Hide(false) => vec![Change::Unhide { row }, set_hidden_cell(row, "")],
-            SlideAction::Remove => vec![Change::Remove { row }],
+            SlideAction::Hide(false) => vec![Change::UnhideRow { row }, set_hidden_cell(row, "")],
+            SlideAction::Remove => vec![Change::RemoveRow { row }],
             SlideAction::Add => {
                 let title = (SlideColumn::Title.name(), "New slide".to_string());
                 vec![insert_row(row + 1, [title].into())]
@@ -186,8 +186,8 @@ impl Edit for AddCounterexampleRequest {
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
     ) -> Result<Outcome, EditError> {
-        let source = Source::new(SCENES, self.scene.as_str());
-        let scenes = all_scenes(&source.text);
+        let source = Source::new(SCENES_FILE, self.scene.as_str());
+        let scenes = scene_names_and_ranges(&source.text);
         let (claim, _) =
             (scenes.first()).ok_or_else(|| EditError::from_message("the scene cannot be added"))?;
         let scene = append_scene_copy(transaction, &source, claim, &[])?;
@@ -226,39 +226,39 @@ pub(super) fn append_scene_copy(
     name: &str,
     omitted: &[&str],
 ) -> Result<String, EditError> {
-    transaction.add_file_if_missing(SCENES, Vec::new());
-    let scenes = transaction.read_text(SCENES)?;
-    let existing = all_scenes(&scenes.text);
+    transaction.add_file_if_missing(SCENES_FILE, Vec::new());
+    let scenes = transaction.read_text(SCENES_FILE)?;
+    let existing = scene_names_and_ranges(&scenes.text);
     let new_name = find_unused_name(name, |name| existing.iter().any(|(it, _)| *it == name));
 
-    let table = CopiedTable {
+    let table = TableCopy {
         source,
-        kind: "scene",
+        parent: "scene",
         name,
-        new: &new_name,
+        new_name: &new_name,
         // The slides that the original lists would have two scenes.
-        without: &[omitted, &[SceneKey::Slides.name()]].concat(),
+        omitted_keys: &[omitted, &[SceneKey::Slides.name()]].concat(),
     };
-    let edit = with_copy(&scenes, &table)
+    let edit = append_table_copy_edit(&scenes, &table)
         .ok_or_else(|| EditError::from_message(format!("the scene `{name}` cannot be copied")))?;
-    transaction.edit_text(SCENES, &[edit])?;
+    transaction.edit_text(SCENES_FILE, &[edit])?;
     Ok(new_name)
 }
 
-fn slide_name(row: &WrittenSlide) -> &str {
+fn slide_name(row: &RawSlide) -> &str {
     use SlideColumn::{Headline, Subtitle, Title};
     let mut texts = [Headline, Title, Subtitle].into_iter();
     let text = texts.find_map(|column| non_empty_cell(row, column));
     text.and_then(|text| text.lines().next()).unwrap_or("")
 }
 
-fn non_empty_cell(row: &WrittenSlide, column: SlideColumn) -> Option<&str> {
+fn non_empty_cell(row: &RawSlide, column: SlideColumn) -> Option<&str> {
     let text = row.cells.get(column.name())?.trim();
     (!text.is_empty()).then_some(text)
 }
 
 fn set_hidden_cell(row: usize, text: &str) -> Change {
-    Change::Cell {
+    Change::SetCell {
         row,
         column: SlideColumn::Hidden.name().to_string(),
         text: text.to_string(),
@@ -267,8 +267,8 @@ fn set_hidden_cell(row: usize, text: &str) -> Change {
 
 fn insert_row(row: usize, cells: Cells) -> Change {
     let cells = cells.into_iter().map(|(it, text)| (it.to_string(), text));
-    Change::Insert {
-        at: row,
+    Change::InsertRow {
+        index: row,
         cells: cells.collect(),
     }
 }
@@ -285,18 +285,18 @@ fn plan_move(table: &SlideTable, from: usize, to: usize) -> Vec<Change> {
         for index in 0..rows.len() {
             let row = rows[index];
             if row != index {
-                changes.push(Change::Move { row, to: index });
+                changes.push(Change::MoveRow { row, to: index });
                 let shifted = rows.iter_mut().filter(|it| (index..row).contains(it));
                 shifted.for_each(|it| *it += 1);
                 rows[index] = index;
             }
         }
-        changes.push(Change::Rename {
+        changes.push(Change::RenameColumn {
             column: SlideColumn::State.name().to_string(),
             name: SlideColumn::Page.name().to_string(),
         });
     }
-    changes.push(Change::Move { row: from, to });
+    changes.push(Change::MoveRow { row: from, to });
     changes
 }
 
@@ -304,11 +304,11 @@ fn plan_move(table: &SlideTable, from: usize, to: usize) -> Vec<Change> {
 fn copy_slide(
     transaction: &mut Transaction<'_>,
     deck: &ParsedDeck,
-    row: &WrittenSlide,
+    row: &RawSlide,
 ) -> Result<Cells, EditError> {
     let mut cells = copy_cells(row);
     if let Some(scene) = find_scene_name(deck, row) {
-        let scenes = transaction.read_text(SCENES)?;
+        let scenes = transaction.read_text(SCENES_FILE)?;
         let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
         cells.insert(SlideColumn::Scene.name(), copy);
     }
@@ -321,19 +321,21 @@ fn import_slide(
     transaction: &mut Transaction<'_>,
     inputs: &Inputs,
     lesson: &ParsedDeck,
-    row: &WrittenSlide,
+    row: &RawSlide,
 ) -> Result<Cells, EditError> {
     let mut cells = copy_cells(row);
     for (name, bytes) in &inputs.content.files {
-        if is_image(name) && cells.values().any(|text| text.contains(name)) {
+        if has_image_extension(name) && cells.values().any(|text| text.contains(name)) {
             transaction.add_file_if_missing(name, bytes.clone());
         }
     }
 
-    if let Some((scene, scenes)) = find_scene_name(lesson, row).zip(text(inputs, SCENES)) {
+    if let Some((scene, scenes)) =
+        find_scene_name(lesson, row).zip(decode_text_file(inputs, SCENES_FILE))
+    {
         let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
         let key = SceneKey::Protocol.name();
-        let mut strings = strings(&scenes).into_iter();
+        let mut strings = find_strings(&scenes).into_iter();
         if let Some(protocol) = strings.find(|it| it.keys == ["scene", scene, key]) {
             let name = import_protocol(transaction, inputs, &protocol.text.value);
             if name != protocol.text.value {
@@ -345,7 +347,7 @@ fn import_slide(
     Ok(cells)
 }
 
-fn copy_cells(row: &WrittenSlide) -> Cells {
+fn copy_cells(row: &RawSlide) -> Cells {
     let mut cells = row.cells.clone();
     // Two slides cannot have the same number.
     cells.remove(SlideColumn::State.name());
@@ -358,7 +360,7 @@ fn copy_cells(row: &WrittenSlide) -> Cells {
 }
 
 /// Finds the scene that a row names, or else the one whose key `slides` lists it.
-fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d WrittenSlide) -> Option<&'d str> {
+fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d RawSlide) -> Option<&'d str> {
     let named = non_empty_cell(row, SlideColumn::Scene);
     named.or_else(|| deck.find_slide_in_row(row)?.scene.as_deref())
 }

@@ -3,12 +3,12 @@
 use crate::scene::Scene;
 use crate::scene::lines::{self, Sentence};
 use crate::scene::play::Play;
-use crate::scene::record::{self, Stop};
+use crate::scene::record::{self, RecordingStop};
 use crate::scene::schema::SceneKey;
-use crate::simulation::timeline::Act;
-use crate::story::record::{Unwritten, Wording};
-use crate::story::sentences::sentence;
-use crate::table::strings::{KeyValue, strings};
+use crate::simulation::timeline::ClickAction;
+use crate::story::record::{BeatScript, RecordError};
+use crate::story::sentences::describe_event;
+use crate::table::strings::{KeyValue, find_strings};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
@@ -82,7 +82,7 @@ pub fn list_beats(deck: &ParsedDeck, page: &str) -> Vec<StoryBeat> {
     let Ok((scene, play)) = deck.find_playing_scene(page) else {
         return Vec::new();
     };
-    let sentences = lines::read(scene).into_iter().enumerate();
+    let sentences = lines::read_sentences(scene).into_iter().enumerate();
     let beats = sentences.map(|(index, Sentence { say, wording })| StoryBeat {
         say,
         does: wording.does,
@@ -97,8 +97,8 @@ fn describe_beat_events(play: &Play, beat: usize) -> Vec<String> {
     if beat >= play.story.beats.len() {
         return Vec::new();
     }
-    let events = play.story.events_of(beat).iter();
-    let sentences = events.filter_map(|event| sentence(&play.words, play.rules(), event));
+    let events = play.story.events_of_beat(beat).iter();
+    let sentences = events.filter_map(|event| describe_event(&play.words, play.rules(), event));
     sentences.collect()
 }
 
@@ -115,7 +115,7 @@ impl Edit for SetStoryRequest {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
         let sentences = self.story.iter().map(|beat| Sentence {
             say: beat.say.clone(),
-            wording: Wording {
+            wording: BeatScript {
                 does: beat.does.clone(),
                 until: beat.until.clone(),
             },
@@ -153,25 +153,25 @@ impl Edit for SetStartRequest {
         deck: &ParsedDeck,
     ) -> Result<Outcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
-        let run = record::linked(play, &self.run);
-        let to_error = |error: Unwritten| EditError::from_message(error.why);
-        let world = record::world(play, &run).map_err(to_error)?;
-        if run.is_told() {
+        let run = record::run_from_address(play, &self.run);
+        let to_error = |error: RecordError| EditError::from_message(error.reason);
+        let world = record::world_at_reader_position(play, &run).map_err(to_error)?;
+        if run.follows_story() {
             remove_beats_until(transaction, scene, play, run.now)?;
         }
 
         // Recorded as a single beat, the run yields the actions that lead to the moment.
-        let stop = Stop {
+        let stop = RecordingStop {
             at: run.now,
             clicks: None,
             say: String::new(),
         };
-        let recording = record::record(scene, play, &run, &[stop]).map_err(to_error)?;
+        let recording = record::record_story(scene, play, &run, &[stop]).map_err(to_error)?;
         let new_actions = recording.story.into_iter().flat_map(|it| it.wording.does);
 
         // The run began at the old opening, so the old actions come first.
         let path = ["scene", &scene.name, SceneKey::Start.name()];
-        let old_actions = strings(&scene.place.source)
+        let old_actions = find_strings(&scene.span.source)
             .into_iter()
             .filter(|it| it.keys.len() == 4 && it.keys[..3] == path)
             .map(|it| it.text.value);
@@ -194,27 +194,28 @@ pub(super) fn write_run_as_story(
     fragment: &str,
     sentences: Option<&[RecordedSentence]>,
 ) -> Result<(), EditError> {
-    let mut run = record::linked(play, fragment);
+    let mut run = record::run_from_address(play, fragment);
     if run.now == 0 {
         return Err(EditError::from_message("Play something first"));
     }
     // The recorder's page has no story, so there is none to leave.
     if sentences.is_some() {
-        run.clicks.retain(|it| !matches!(it.act, Act::Leave(_)));
+        run.clicks
+            .retain(|it| !matches!(it.action, ClickAction::LeaveStory(_)));
     }
 
-    let to_error = |error: Unwritten| EditError::from_message(error.to_string());
-    let to_stop = |sentence: &RecordedSentence| Stop {
+    let to_error = |error: RecordError| EditError::from_message(error.to_string());
+    let to_stop = |sentence: &RecordedSentence| RecordingStop {
         at: sentence.time_ms,
         clicks: sentence.n_clicks,
         say: sentence.say.clone(),
     };
     let stops = match sentences {
-        None | Some([]) => record::sentences(play, &run).map_err(to_error)?,
+        None | Some([]) => record::stops_from_protocol(play, &run).map_err(to_error)?,
         Some(sentences) => sentences.iter().map(to_stop).collect(),
     };
-    let recording = record::record(scene, play, &run, &stops).map_err(to_error)?;
-    transaction.edit_spans(recording.edits(scene).map_err(EditError::from_message)?)
+    let recording = record::record_story(scene, play, &run, &stops).map_err(to_error)?;
+    transaction.edit_spans(recording.to_edits(scene).map_err(EditError::from_message)?)
 }
 
 /// Removes the beats that have ended by `time_ms`.
@@ -224,11 +225,11 @@ fn remove_beats_until(
     play: &Play,
     time_ms: u32,
 ) -> Result<(), EditError> {
-    let sentences = lines::read(scene);
+    let sentences = lines::read_sentences(scene);
     if sentences.is_empty() {
         return Ok(());
     }
-    let ends = play.story.times.ends.iter();
+    let ends = play.story.times.beat_ends_ms.iter();
     let n_ended = ends.filter(|end| **end <= time_ms).count();
     let rest = sentences.get(n_ended..).unwrap_or_default();
     write_sentences(transaction, scene, rest)?;
@@ -246,6 +247,6 @@ fn write_sentences(
     scene: &Scene,
     sentences: &[Sentence],
 ) -> Result<(), EditError> {
-    let edit = lines::write(scene, sentences).map_err(EditError::from_message)?;
+    let edit = lines::edit_to_set_story(scene, sentences).map_err(EditError::from_message)?;
     transaction.edit_spans(vec![edit])
 }

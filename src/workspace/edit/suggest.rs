@@ -7,7 +7,7 @@
 use crate::diagnostic::with_article;
 use crate::protocol::program::{RegisterId, RoleId};
 use crate::protocol::show;
-use crate::protocol::value::{ActorId, Value, members};
+use crate::protocol::value::{ActorId, Value, actors_in_set};
 use crate::simulation::world::{Rules, World};
 use crate::workspace::edit::template::Template;
 use serde::{Deserialize, Serialize};
@@ -311,7 +311,7 @@ impl<'w> Selection<'w> {
     fn facts_about_value(&self, selected: &SelectedValue<'_>) -> Vec<Fact> {
         let elements = match selected.value {
             Value::List(elements) => elements.clone(),
-            Value::Set(set) => members(*set).map(Value::Actor).collect(),
+            Value::Set(set) => actors_in_set(*set).map(Value::Actor).collect(),
             Value::Table(first, entries) => {
                 return self.facts_about_table(selected, *first, entries);
             }
@@ -496,9 +496,14 @@ impl<'w> Selection<'w> {
         let variables = self.list_free_variable_names();
         let mut by_role: BTreeMap<RoleId, Vec<usize>> = BTreeMap::new();
         for (index, actor) in self.actors.iter().enumerate() {
-            by_role.entry(cluster.role(*actor)).or_default().push(index);
+            by_role
+                .entry(cluster.role_of(*actor))
+                .or_default()
+                .push(index);
         }
-        let are_unique = by_role.keys().all(|role| cluster.of(*role).count() == 1);
+        let are_unique = by_role
+            .keys()
+            .all(|role| cluster.actors_of_role(*role).count() == 1);
         if variables.len() < self.actors.len() || are_unique {
             return None;
         }
@@ -602,10 +607,10 @@ impl<'w> Selection<'w> {
     /// Lists conditions about a whole role, if exactly its actors are selected.
     fn universal_conditions(&self) -> Vec<Condition> {
         let Rules { program, cluster } = self.rules;
-        let role = cluster.role(self.actors[0]);
+        let role = cluster.role_of(self.actors[0]);
         let plural = &program.roles[role].plural;
-        let n_actors = cluster.of(role).count();
-        let is_one_role = self.actors.iter().all(|it| cluster.role(*it) == role);
+        let n_actors = cluster.actors_of_role(role).count();
+        let is_one_role = self.actors.iter().all(|it| cluster.role_of(*it) == role);
         if !is_one_role || self.actors.len() < n_actors || n_actors == 1 {
             return Vec::new();
         }
@@ -699,8 +704,8 @@ impl<'w> Selection<'w> {
     fn display_value(&self, value: &Value) -> String {
         let Rules { program, cluster } = self.rules;
         match value {
-            Value::Actor(actor) => show::written(program, cluster, *actor),
-            _ => show::untranslated(program, cluster, value),
+            Value::Actor(actor) => show::actor_source_name(program, cluster, *actor),
+            _ => show::format_untranslated(program, cluster, value),
         }
     }
 
@@ -716,11 +721,11 @@ impl<'w> Selection<'w> {
             Value::Number(number) => number.to_string(),
             Value::Word(word) => program.words[usize::from(*word)].clone(),
             Value::Actor(actor) => {
-                let role = &program.roles[cluster.role(*actor)].name;
-                format!("{role}({})", cluster.number(*actor))
+                let role = &program.roles[cluster.role_of(*actor)].name;
+                format!("{role}({})", cluster.number_in_role(*actor))
             }
             Value::Set(set) => {
-                let actors: Vec<Value> = members(*set).map(Value::Actor).collect();
+                let actors: Vec<Value> = actors_in_set(*set).map(Value::Actor).collect();
                 format!("{{{}}}", join(&actors)?)
             }
             Value::List(list) => format!("[{}]", join(list)?),

@@ -3,14 +3,14 @@
 use crate::deck::columns::COLUMNS;
 use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
-use crate::site::content::{self, TRANSLATIONS};
+use crate::site::content::{self, TRANSLATIONS_DIR};
 use crate::table::change::Change;
-use crate::table::strings::{self, KeyValue, difference, quoted, strings};
+use crate::table::strings::{self, KeyValue, find_strings, minimal_edit, quote_like};
 use crate::table::translation;
 use crate::workspace::edit::fields::{TextField, TextLocation, list_fields, relocate_field};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
-use crate::workspace::ide::rename::rename;
+use crate::workspace::ide::rename::rename_symbol_at;
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
 use crate::workspace::transaction::Transaction;
 use serde::Deserialize;
@@ -88,7 +88,7 @@ impl Edit for SaveFileRequest {
         }
 
         // The editor sends line feeds only. Replacing just the difference keeps the other endings.
-        transaction.edit_text(&self.file, &[difference(&self.before, &self.text)])?;
+        transaction.edit_text(&self.file, &[minimal_edit(&self.before, &self.text)])?;
         Ok(Outcome::new(&self.file))
     }
 }
@@ -102,7 +102,7 @@ pub(super) fn write_field(
 ) -> Result<(), EditError> {
     match location {
         TextLocation::Cell { file, row, column } => {
-            let change = Change::Cell {
+            let change = Change::SetCell {
                 row: *row,
                 column: column.clone(),
                 text: text.to_string(),
@@ -116,7 +116,7 @@ pub(super) fn write_field(
         TextLocation::Identifier { file, offset } => {
             // Pages show the underscores of a name as spaces.
             let name = text.trim().replace(' ', "_");
-            let edits = rename(transaction.inputs(), file, *offset, &name);
+            let edits = rename_symbol_at(transaction.inputs(), file, *offset, &name);
             transaction.edit_spans(edits.map_err(EditError::from_message)?)
         }
         TextLocation::Role { role } => {
@@ -139,15 +139,19 @@ pub(super) fn write_field(
 /// Returns the edit that replaces the string at `offset` in a protocol or in a TOML file.
 fn replace_string(source: &Arc<Source>, offset: usize, text: &str) -> strings::Edit {
     if source.path.ends_with(".protocol") {
-        let mut ranges = protocol::texts(source).into_iter().map(|(range, _)| range);
+        let mut ranges = protocol::string_literals(source)
+            .into_iter()
+            .map(|(range, _)| range);
         let range = ranges.find(|range| range.start == offset);
         let range = range.expect("the field was listed from this text");
-        return (range, protocol::as_text(text));
+        return (range, protocol::sanitize_literal(text));
     }
-    let mut spans = strings(source).into_iter().map(|string| string.text.place);
+    let mut spans = find_strings(source)
+        .into_iter()
+        .map(|string| string.text.span);
     let span = spans.find(|span| span.range.start == offset);
     let span = span.expect("the field was listed from this text");
-    (span.range.clone(), quoted(text, &span))
+    (span.range.clone(), quote_like(text, &span))
 }
 
 /// Returns the `names` of a role, with at least `count` entries. The list cannot have gaps, so
@@ -158,7 +162,7 @@ fn list_actor_names(
     role: &str,
     count: u8,
 ) -> Vec<String> {
-    let mut names: Vec<String> = strings(settings)
+    let mut names: Vec<String> = find_strings(settings)
         .into_iter()
         .filter(|string| string.keys.len() == 4 && string.keys[..3] == ["role", role, "names"])
         .map(|string| string.text.value)
@@ -179,17 +183,17 @@ fn write_translation(
     translated: &str,
 ) -> Result<(), EditError> {
     let files = &transaction.inputs().content;
-    let name = format!("{TRANSLATIONS}{language}");
-    let file = content::table_file(files, &name).ok_or_else(|| {
+    let name = format!("{TRANSLATIONS_DIR}{language}");
+    let file = content::find_table_file(files, &name).ok_or_else(|| {
         EditError::from_message(format!(
             "there is no table `{name}`; `synod translate {language}` makes it"
         ))
     })?;
     let table =
-        content::table(files, &name, language, &mut Diagnostics::new()).ok_or_else(|| {
+        content::load_table(files, &name, language, &mut Diagnostics::new()).ok_or_else(|| {
             EditError::from_message(format!("correct the mistakes in `{file}` first"))
         })?;
 
-    let change = translation::change(&table, original, translated);
+    let change = translation::set_translation_change(&table, original, translated);
     transaction.change_table(&file, translation::COLUMNS, &change)
 }

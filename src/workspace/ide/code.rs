@@ -5,14 +5,14 @@
 //! text, as JavaScript does.
 
 use crate::diagnostic::{Diagnostics, Severity, Source};
-use crate::protocol::words::Colour;
+use crate::protocol::words::Highlight;
 use crate::site::{self, Inputs};
-use crate::verify::Searches;
+use crate::verify::SearchMode;
 use crate::workspace::ide::TextEdit;
 use crate::workspace::ide::complete::{Completion, completions_at};
 use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
 use crate::workspace::ide::highlight::highlight;
-use crate::workspace::slice::text;
+use crate::workspace::slice::decode_text_file;
 use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
 use std::mem;
@@ -123,7 +123,7 @@ pub struct CodeChange {
 /// Answers a request as if the deck had the text from the editor. `deck` is unchanged afterwards:
 /// these requests come with every keystroke, so the text is swapped in rather than the deck copied.
 pub fn respond(deck: &mut Inputs, request: &CodeRequest) -> CodeResponse {
-    let searches = mem::replace(&mut deck.searches, Searches::Later);
+    let searches = mem::replace(&mut deck.searches, SearchMode::CachedOnly);
     let mut transaction = Transaction::new(deck);
     transaction.overwrite_file(&request.file, Some(request.text.clone().into_bytes()));
     let response = answer_query(transaction.inputs(), &request.file, request.query);
@@ -133,19 +133,20 @@ pub fn respond(deck: &mut Inputs, request: &CodeRequest) -> CodeResponse {
 }
 
 fn answer_query(deck: &Inputs, file: &str, query: CodeQuery) -> CodeResponse {
-    let source = text(deck, file).expect("the file has just been inserted");
+    let source = decode_text_file(deck, file).expect("the file has just been inserted");
     let offsets = Utf16Offsets::new(&source.text);
 
     match query {
         CodeQuery::Highlights => CodeResponse::Highlights(code_highlights(&source, &offsets)),
         CodeQuery::Completions(offset) => {
-            let completions = completions_at(deck, file, offsets.to_bytes(offset)).into_iter();
+            let completions =
+                completions_at(deck, file, offsets.to_byte_offset(offset)).into_iter();
             let completions = completions.map(|completion| code_completion(completion, &offsets));
             CodeResponse::Completions(completions.collect())
         }
         CodeQuery::Diagnostics => {
             let mut diagnostics = Diagnostics::new();
-            site::read_content(deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+            site::load_content(deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
             diagnostics.retain(|diagnostic| diagnostic.place.source.path == source.path);
 
             let mut files = group_by_file(&diagnostics, |found| code_diagnostic(found, &offsets));
@@ -156,13 +157,13 @@ fn answer_query(deck: &Inputs, file: &str, query: CodeQuery) -> CodeResponse {
 
 fn code_highlights(source: &Arc<Source>, offsets: &Utf16Offsets) -> Vec<CodeHighlight> {
     let highlights = highlight(source).into_iter().map(|(range, colour)| {
-        let (from, to) = offsets.to_utf16(&range);
+        let (from, to) = offsets.to_utf16_range(&range);
         let class = match colour {
-            Colour::Keyword => "keyword",
-            Colour::Text => "string",
-            Colour::Label => "label",
-            Colour::Role => "type",
-            Colour::Comment => "comment",
+            Highlight::Keyword => "keyword",
+            Highlight::Text => "string",
+            Highlight::Label => "label",
+            Highlight::Role => "type",
+            Highlight::Comment => "comment",
         };
         CodeHighlight { from, to, class }
     });
@@ -178,13 +179,13 @@ fn code_completion(completion: Completion, offsets: &Utf16Offsets) -> CodeComple
 }
 
 fn code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> CodeDiagnostic {
-    let (from, to) = offsets.to_utf16(&diagnostic.span.range);
+    let (from, to) = offsets.to_utf16_range(&diagnostic.span.range);
     let fixes = diagnostic.fixes.into_iter();
     CodeDiagnostic {
         from,
         to,
         severity: match diagnostic.severity {
-            Severity::Mistake => CodeSeverity::Error,
+            Severity::Error => CodeSeverity::Error,
             Severity::Warning => CodeSeverity::Warning,
         },
         message: diagnostic.message,
@@ -193,7 +194,7 @@ fn code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> Code
 }
 
 fn code_change((span, insert): TextEdit, offsets: &Utf16Offsets) -> CodeChange {
-    let (from, to) = offsets.to_utf16(&span.range);
+    let (from, to) = offsets.to_utf16_range(&span.range);
     CodeChange { from, to, insert }
 }
 
@@ -213,14 +214,14 @@ impl Utf16Offsets {
     }
 
     /// Converts a range of bytes. An offset beyond the text is its end.
-    fn to_utf16(&self, bytes: &Range<usize>) -> (usize, usize) {
+    fn to_utf16_range(&self, bytes: &Range<usize>) -> (usize, usize) {
         let convert = |byte: usize| self.0[byte.min(self.0.len() - 1)];
         (convert(bytes.start), convert(bytes.end))
     }
 
     /// Converts an offset to the first character boundary at or after it, or to the end of the
     /// text.
-    fn to_bytes(&self, utf16_offset: usize) -> usize {
+    fn to_byte_offset(&self, utf16_offset: usize) -> usize {
         let byte = self.0.partition_point(|units| *units < utf16_offset);
         byte.min(self.0.len() - 1)
     }

@@ -7,19 +7,19 @@
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
-use crate::protocol::analysis::uses::Use;
+use crate::protocol::analysis::uses::NameUse;
 use crate::protocol::builtin::function_names;
-use crate::protocol::parse::lines_at_margin;
+use crate::protocol::parse::item_keywords;
 use crate::protocol::token::Token;
-use crate::protocol::tree::STATEMENTS;
-use crate::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN};
+use crate::protocol::tree::STATEMENT_KEYWORDS;
+use crate::protocol::words::{KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS};
 use crate::site::{self, Inputs};
 use crate::table::toml_syntax::{WordContext, word_context};
 use crate::workspace::ide::syntax::{
     EnclosingBlocks, is_in_comment, line_at, previous_token, protocol_word_at, word_at,
 };
 use crate::workspace::ide::{TextEdit, is_protocol};
-use crate::workspace::slice::{near, text};
+use crate::workspace::slice::{decode_text_file, slice_deck_around};
 use std::collections::BTreeMap;
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
@@ -37,7 +37,7 @@ pub struct Completion {
 
 /// Returns everything that fits at an offset.
 pub fn completions_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Completion> {
-    match text(deck, file) {
+    match decode_text_file(deck, file) {
         Some(source) if is_protocol(file) => complete_in_protocol(&source, offset),
         Some(source) => complete_in_table(deck, file, &source, offset),
         None => Vec::new(),
@@ -54,8 +54,8 @@ fn complete_in_table(
     offset: usize,
 ) -> Vec<Completion> {
     let range = word_at(&source.text, offset);
-    let mut deck = near(deck, file, offset);
-    let whole = text(&deck, file).map_or(String::new(), |source| source.text.clone());
+    let mut deck = slice_deck_around(deck, file, offset);
+    let whole = decode_text_file(&deck, file).map_or(String::new(), |source| source.text.clone());
     let (before, after) = (&whole[..range.start], &whole[range.end..]);
 
     for (prefix, suffix) in placeholder_affixes(file, &whole, &range) {
@@ -63,7 +63,7 @@ fn complete_in_table(
         let files = &mut deck.content.files;
         files.insert(file.to_string(), probe.into_bytes());
         let mut diagnostics = Diagnostics::new();
-        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+        site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
 
         let suggestions = diagnostics
             .iter()
@@ -75,7 +75,7 @@ fn complete_in_table(
                 continue;
             };
             let start = range.start - first.len().min(range.start);
-            let span = source.place(start..(range.end + last.len()).min(whole.len()));
+            let span = source.span(start..(range.end + last.len()).min(whole.len()));
 
             // The `0` only served the parser: the author writes the value.
             let end = if suffix.ends_with('0') { " = " } else { suffix };
@@ -118,7 +118,7 @@ fn complete_in_protocol(source: &Arc<Source>, offset: usize) -> Vec<Completion> 
         return Vec::new();
     }
 
-    let uses = protocol::names(source);
+    let uses = protocol::resolve_names(source);
     let cursor = NameLookup {
         source,
         uses: &uses,
@@ -127,7 +127,7 @@ fn complete_in_protocol(source: &Arc<Source>, offset: usize) -> Vec<Completion> 
 
     let mut found = match previous_token(source, range.start) {
         None if range.start == line_at(text, offset).start => {
-            candidates_of_kind("keyword", lines_at_margin())
+            candidates_of_kind("keyword", item_keywords())
         }
         None => cursor.statement_candidates(),
         _ if text[..range.start].ends_with('@') => cursor.names_of_kinds(&["label"]),
@@ -141,7 +141,7 @@ fn complete_in_protocol(source: &Arc<Source>, offset: usize) -> Vec<Completion> 
 
     // The word that is already there is no completion.
     found.remove(&text[range.clone()]);
-    let span = source.place(range);
+    let span = source.span(range);
     found
         .into_iter()
         .map(|(label, kind)| Completion {
@@ -168,7 +168,7 @@ fn candidates_of_kind<'a>(
 /// The names of a protocol, as seen from an offset.
 struct NameLookup<'a> {
     source: &'a Arc<Source>,
-    uses: &'a [Use],
+    uses: &'a [NameUse],
     offset: usize,
 }
 
@@ -178,7 +178,7 @@ impl NameLookup<'_> {
         self.names_where(|usage| kinds.contains(&usage.kind))
     }
 
-    fn names_where(&self, is_visible: impl Fn(&Use) -> bool) -> Candidates {
+    fn names_where(&self, is_visible: impl Fn(&NameUse) -> bool) -> Candidates {
         // The word at the cursor counts as a use of its own, however incomplete it is.
         let visible = self
             .uses
@@ -200,7 +200,9 @@ impl NameLookup<'_> {
         let mut found = self
             .names_where(|usage| usage.kind == "register" && role.contains(&usage.declared.start));
 
-        let statements = STATEMENTS.into_iter().chain(["action", "on", "when"]);
+        let statements = STATEMENT_KEYWORDS
+            .into_iter()
+            .chain(["action", "on", "when"]);
         found.extend(candidates_of_kind("keyword", statements));
         found.extend(candidates_of_kind("keyword", ["all", "some"]));
         found
@@ -223,11 +225,11 @@ impl NameLookup<'_> {
         found.extend(candidates_of_kind("function", function_names()));
         found.extend(candidates_of_kind(
             "keyword",
-            KEYWORDS.into_iter().chain(PLAIN),
+            KEYWORDS.into_iter().chain(UNCOLOURED_KEYWORDS),
         ));
 
         if !text[line_at(text, self.offset)].starts_with(' ') {
-            found.extend(candidates_of_kind("keyword", AT_MARGIN));
+            found.extend(candidates_of_kind("keyword", TOP_LEVEL_KEYWORDS));
         }
         found
     }

@@ -1,13 +1,13 @@
 //! Turns the diagnostics of a build into those that editors show, with quick fixes.
 
-use crate::diagnostic::help::Instead;
-use crate::diagnostic::report::DRAWN_MAX;
-use crate::diagnostic::{Diagnostic, Place, Severity};
+use crate::diagnostic::help::Suggestion;
+use crate::diagnostic::report::RENDERED_MAX;
+use crate::diagnostic::{Diagnostic, Severity, Span};
 use crate::workspace::ide::TextEdit;
 use std::collections::BTreeMap;
 
 /// The maximum number of names that are offered for a word that is not similar to any of them.
-const OFFERED_MAX: usize = 8;
+const SUGGESTIONS_MAX: usize = 8;
 
 /// A diagnostic as an editor shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,11 +15,11 @@ pub struct EditorDiagnostic {
     /// Whether it is an error or a warning.
     pub severity: Severity,
     /// The text to underline.
-    pub span: Place,
+    pub span: Span,
     /// The message, the label and the help, each on its own line.
     pub message: String,
     /// Related spans, each with its label.
-    pub related: Vec<(Place, String)>,
+    pub related: Vec<(Span, String)>,
     /// Alternative edits, each of which fixes it.
     pub fixes: Vec<TextEdit>,
 }
@@ -28,7 +28,7 @@ impl EditorDiagnostic {
     fn new(diagnostic: &Diagnostic) -> EditorDiagnostic {
         // An editor shows no cells of a spreadsheet, so the message has to name them.
         let message = match diagnostic.place.cell() {
-            Some(cell) => format!("{}: {}", cell.name(), diagnostic.message),
+            Some(cell) => format!("{}: {}", cell.address(), diagnostic.message),
             None => diagnostic.message.clone(),
         };
         let help = diagnostic.help.as_deref().unwrap_or_default();
@@ -57,7 +57,7 @@ pub fn group_by_file<T: PartialEq>(
     for diagnostic in diagnostics {
         let path = diagnostic.place.source.path.clone();
         let in_file = files.entry(path).or_default();
-        if in_file.len() == DRAWN_MAX {
+        if in_file.len() == RENDERED_MAX {
             continue;
         }
 
@@ -76,29 +76,32 @@ fn quick_fixes(diagnostic: &Diagnostic) -> Vec<TextEdit> {
         return Vec::new();
     }
     let help = diagnostic.help.as_ref();
-    let Some(Instead { of, meant, known }) = help.and_then(|help| help.instead.as_ref()) else {
+    let Some(Suggestion { of, meant, known }) = help.and_then(|help| help.instead.as_ref()) else {
         return Vec::new();
     };
 
     // The span may cover more than the wrong word, such as the quotes around it.
-    let Place { source, range } = &diagnostic.place;
+    let Span { source, range } = &diagnostic.place;
     let Some(offset) = source.text[range.clone()].find(of.as_str()) else {
         return Vec::new();
     };
     let start = range.start + offset;
-    let word = source.place(start..start + of.len());
+    let word = source.span(start..start + of.len());
 
-    offered(meant.as_ref(), known)
+    suggested_replacements(meant.as_ref(), known)
         .iter()
         .map(|text| (word.clone(), text.clone()))
         .collect()
 }
 
 /// Returns the words that a click can insert: the closest match, or else all names if they are few.
-pub fn offered<'i>(closest: Option<&'i String>, known: &'i [String]) -> &'i [String] {
+pub fn suggested_replacements<'i>(
+    closest: Option<&'i String>,
+    known: &'i [String],
+) -> &'i [String] {
     match closest {
         Some(closest) => std::slice::from_ref(closest),
-        None if known.len() <= OFFERED_MAX => known,
+        None if known.len() <= SUGGESTIONS_MAX => known,
         None => &[],
     }
 }

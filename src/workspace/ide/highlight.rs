@@ -2,14 +2,14 @@
 
 use crate::diagnostic::Source;
 use crate::protocol;
-use crate::protocol::words::{Colour, colours};
+use crate::protocol::words::{Highlight, highlight_line};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 /// Returns the coloured ranges of a protocol, in order. None of them spans several lines.
-pub fn highlight(source: &Arc<Source>) -> Vec<(Range<usize>, Colour)> {
-    let names = protocol::names(source);
+pub fn highlight(source: &Arc<Source>) -> Vec<(Range<usize>, Highlight)> {
+    let names = protocol::resolve_names(source);
     let roles: BTreeSet<&str> = names
         .iter()
         .filter(|name| name.kind == "role")
@@ -21,7 +21,7 @@ pub fn highlight(source: &Arc<Source>) -> Vec<(Range<usize>, Colour)> {
     for line in source.text.split('\n') {
         let range = start..start + line.len();
         start = range.end + 1;
-        highlights.extend(colours(source, range, |word| roles.contains(word)));
+        highlights.extend(highlight_line(source, range, |word| roles.contains(word)));
     }
     highlights
 }

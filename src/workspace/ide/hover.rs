@@ -1,26 +1,26 @@
 //! Turns the word under the pointer into a short description.
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 use crate::site::Inputs;
 use crate::table::toml_syntax::{WordContext, word_context};
 use crate::workspace::ide::hover_docs::lookup_docs;
 use crate::workspace::ide::is_protocol;
 use crate::workspace::ide::symbols::{Symbol, symbols_at};
 use crate::workspace::ide::syntax::{EnclosingBlocks, is_in_comment, line_at, word_at};
-use crate::workspace::slice::text;
+use crate::workspace::slice::decode_text_file;
 
 /// The description of a word.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hover {
     /// The word.
-    pub span: Place,
+    pub span: Span,
     /// Its description.
     pub markdown: String,
 }
 
 /// Describes the symbol at an offset, or else quotes the manual about the word there.
 pub fn hover_at(deck: &Inputs, file: &str, offset: usize) -> Option<Hover> {
-    let source = text(deck, file)?;
+    let source = decode_text_file(deck, file)?;
     let range = word_at(&source.text, offset);
     if is_protocol(file) && is_in_comment(&source, offset) {
         return None;
@@ -38,7 +38,7 @@ pub fn hover_at(deck: &Inputs, file: &str, offset: usize) -> Option<Hover> {
     };
 
     Some(Hover {
-        span: source.place(range),
+        span: source.span(range),
         markdown,
     })
 }
@@ -59,7 +59,7 @@ fn describe_symbol(
     };
 
     let holds = occurrence
-        .holds
+        .type_name
         .map_or(String::new(), |holds| match occurrence.kind {
             "name" => format!(": {holds}"),
             _ => format!(" that holds {holds}"),

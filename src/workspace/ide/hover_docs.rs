@@ -5,7 +5,7 @@
 
 use crate::protocol;
 use crate::workspace::ide::is_protocol;
-use crate::workspace::slice::SCENES;
+use crate::workspace::slice::SCENES_FILE;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 const SCENES_PAGE: &str = include_str!("../../../docs/scenes.md");
@@ -34,7 +34,7 @@ struct Passage {
 /// Returns what the manual says about a word in `file`, as Markdown.
 pub fn lookup_docs(file: &str, word: &str) -> Option<String> {
     let manual = match file {
-        SCENES => Manual::parse(parse_markdown(SCENES_PAGE)),
+        SCENES_FILE => Manual::parse(parse_markdown(SCENES_PAGE)),
         "slides.tsv" | "slides.csv" | "deck.toml" => Manual::parse(parse_markdown(DECKS_PAGE)),
         _ => Manual::parse(language_reference().into_iter()),
     };

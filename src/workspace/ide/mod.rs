@@ -20,10 +20,10 @@ pub mod rename;
 pub mod symbols;
 mod syntax;
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 
 /// A span, and the text that replaces it.
-pub type TextEdit = (Place, String);
+pub type TextEdit = (Span, String);
 
 /// Returns whether the file with this name is a protocol.
 pub fn is_protocol(file: &str) -> bool {

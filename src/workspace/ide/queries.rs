@@ -1,7 +1,7 @@
 //! The queries with which the language server asks a [`Workspace`] about a position: the name of a
 //! file in the deck, and a byte offset in its text. None of them changes the workspace.
 
-use crate::diagnostic::Place;
+use crate::diagnostic::Span;
 use crate::workspace::Workspace;
 use crate::workspace::ide::complete::{self, Completion};
 use crate::workspace::ide::hover::{self, Hover};
@@ -20,12 +20,12 @@ impl Workspace {
     }
 
     /// Returns the definitions of the name at a position.
-    pub fn find_definitions(&self, file: &str, offset: usize) -> Vec<Place> {
+    pub fn find_definitions(&self, file: &str, offset: usize) -> Vec<Span> {
         symbols::find_definitions(&self.inputs, file, offset)
     }
 
     /// Returns the references to the name at a position.
-    pub fn find_references(&self, file: &str, offset: usize) -> Vec<Place> {
+    pub fn find_references(&self, file: &str, offset: usize) -> Vec<Span> {
         symbols::find_references(&self.inputs, file, offset)
     }
 
@@ -42,6 +42,6 @@ impl Workspace {
         offset: usize,
         new_name: &str,
     ) -> Result<Vec<TextEdit>, String> {
-        rename::rename(&self.inputs, file, offset, new_name)
+        rename::rename_symbol_at(&self.inputs, file, offset, new_name)
     }
 }

@@ -4,23 +4,23 @@
 //! wherever it rejects the old name and would accept the new one, the new one belongs. Prose that
 //! merely contains the same word therefore stays as it is.
 
-use crate::diagnostic::help::Instead;
-use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source};
+use crate::diagnostic::help::Suggestion;
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span};
 use crate::protocol;
-use crate::protocol::analysis::names::{former_plural, plural};
+use crate::protocol::analysis::names::{default_plural, legacy_plural};
 use crate::site::{self, Inputs};
-use crate::verify::Searches;
+use crate::verify::SearchMode;
 use crate::workspace::ide::symbols::{Symbol, symbols_at};
 use crate::workspace::ide::syntax::word_at;
 use crate::workspace::ide::{TextEdit, is_protocol};
-use crate::workspace::slice::{SCENES, keep_scenes, text};
+use crate::workspace::slice::{SCENES_FILE, decode_text_file, keep_scenes};
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
 /// How often a deck is parsed again at most. Each corrected error may uncover others.
 const ROUNDS_MAX: usize = 12;
 /// The files besides protocols that may contain names.
-const FILES_WITH_NAMES: [&str; 4] = [SCENES, "slides.tsv", "slides.csv", "deck.toml"];
+const FILES_WITH_NAMES: [&str; 4] = [SCENES_FILE, "slides.tsv", "slides.csv", "deck.toml"];
 
 /// An old name and the new one.
 type NamePair = (String, String);
@@ -29,14 +29,14 @@ type NamePair = (String, String);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RenameTarget {
     /// The word at the cursor.
-    pub span: Place,
+    pub span: Span,
     /// The name as it is declared, which editors offer for editing.
     pub name: String,
 }
 
 /// Returns the name at an offset, if it can be renamed.
 pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameTarget> {
-    let source = text(deck, file)?;
+    let source = decode_text_file(deck, file)?;
     let symbol = symbols_at(deck, file, offset).into_iter().next()?;
 
     // Outside a protocol, the symbol's own range is in another file.
@@ -46,7 +46,7 @@ pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameT
         word_at(&source.text, offset)
     };
     Some(RenameTarget {
-        span: source.place(range),
+        span: source.span(range),
         name: symbol.name().to_string(),
     })
 }
@@ -56,7 +56,7 @@ pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameT
 /// # Errors
 ///
 /// The reason why it cannot have this name.
-pub fn rename(
+pub fn rename_symbol_at(
     deck: &Inputs,
     file: &str,
     offset: usize,
@@ -78,7 +78,10 @@ pub fn rename(
 
     // The new name may be a keyword, or be taken. That only shows if the protocol had no errors.
     let renamed = apply_edits(&symbol.source, &edits);
-    if let (Ok(_), Err(errors)) = (protocol::read(&symbol.source), protocol::read(&renamed)) {
+    if let (Ok(_), Err(errors)) = (
+        protocol::compile(&symbol.source),
+        protocol::compile(&renamed),
+    ) {
         let first = errors.first().map(message_with_help).unwrap_or_default();
         return Err(first);
     }
@@ -95,9 +98,9 @@ fn name_pairs(symbol: &Symbol, new_name: &str) -> Vec<NamePair> {
     let old = symbol.name();
     let mut pairs = vec![(old.to_string(), new_name.to_string())];
     if symbol.occurrence.kind == "role" {
-        pairs.push((plural(old), plural(new_name)));
-        if former_plural(old) != plural(old) {
-            pairs.push((former_plural(old), plural(new_name)));
+        pairs.push((default_plural(old), default_plural(new_name)));
+        if legacy_plural(old) != default_plural(old) {
+            pairs.push((legacy_plural(old), default_plural(new_name)));
         }
     }
     pairs
@@ -135,7 +138,7 @@ struct RenameDraft {
 
 impl RenameDraft {
     fn new(deck: &Inputs, file: &'static str, pairs: &[NamePair]) -> Option<RenameDraft> {
-        let source = text(deck, file)?;
+        let source = decode_text_file(deck, file)?;
         let mut names = Vec::new();
         for (old, new_name) in pairs {
             let all = source
@@ -159,17 +162,17 @@ impl RenameDraft {
     fn edits(&self) -> Vec<TextEdit> {
         let is_replaced = self.names.iter().filter(|(.., is_replaced)| *is_replaced);
         is_replaced
-            .map(|(range, new_name, _)| (self.source.place(range.clone()), new_name.clone()))
+            .map(|(range, new_name, _)| (self.source.span(range.clone()), new_name.clone()))
             .collect()
     }
 
     /// Returns the text for the next build, and remembers where the names are in it. Scenes without
     /// any of the names cannot change, so they are left out.
-    fn prepare_text(&mut self) -> String {
+    fn text_for_next_build(&mut self) -> String {
         self.parsed_ranges = self.current_ranges();
 
         let text = apply_edits(&self.source, &self.edits()).text.clone();
-        if self.file != SCENES {
+        if self.file != SCENES_FILE {
             return text;
         }
         keep_scenes(&text, |scene| {
@@ -218,7 +221,7 @@ fn edits_outside_protocol(deck: &Inputs, renamed: &Source, pairs: &[NamePair]) -
         .filter(|draft| !draft.names.is_empty())
         .collect();
     let mut deck = Inputs {
-        searches: Searches::Later,
+        searches: SearchMode::CachedOnly,
         ..deck.clone()
     };
 
@@ -235,18 +238,21 @@ fn edits_outside_protocol(deck: &Inputs, renamed: &Source, pairs: &[NamePair]) -
 
         for draft in &mut drafts {
             let files = &mut deck.content.files;
-            files.insert(draft.file.to_string(), draft.prepare_text().into_bytes());
+            files.insert(
+                draft.file.to_string(),
+                draft.text_for_next_build().into_bytes(),
+            );
         }
 
         let mut errors = Diagnostics::new();
-        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut errors);
+        site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut errors);
 
         let mut has_changed = false;
         for error in errors
             .iter()
             .filter(|error| is_about_old_name(error, pairs))
         {
-            let Place { source, range } = &error.place;
+            let Span { source, range } = &error.place;
             let file = source.path.strip_prefix(&folder).unwrap_or_default();
             let draft = drafts.iter_mut().find(|draft| draft.file == file);
             has_changed |= draft.is_some_and(|draft| draft.replace_names_in(range));
@@ -262,7 +268,7 @@ fn edits_outside_protocol(deck: &Inputs, renamed: &Source, pairs: &[NamePair]) -
 /// Returns whether an error is about an old name, and the new one would be valid.
 fn is_about_old_name(error: &Diagnostic, pairs: &[NamePair]) -> bool {
     let instead = error.help.as_ref().and_then(|help| help.instead.as_ref());
-    let Some(Instead { of, known, .. }) = instead else {
+    let Some(Suggestion { of, known, .. }) = instead else {
         return false;
     };
 

@@ -1,14 +1,14 @@
 //! Turns a name in a file of a deck into its symbol, with definitions and references.
 
-use crate::diagnostic::{Place, Source};
+use crate::diagnostic::{Source, Span};
 use crate::protocol;
-use crate::protocol::analysis::uses::Use;
+use crate::protocol::analysis::uses::NameUse;
 use crate::protocol::token::Token;
 use crate::site::Inputs;
 use crate::table::toml_syntax::string_contents;
 use crate::workspace::ide::is_protocol;
 use crate::workspace::ide::syntax::{previous_token, word_at};
-use crate::workspace::slice::{SCENES, scene_sections, text};
+use crate::workspace::slice::{SCENES_FILE, decode_text_file, scene_sections};
 use std::sync::Arc;
 
 /// Something with a name in a protocol, such as a role, a register or a message.
@@ -16,13 +16,13 @@ pub struct Symbol {
     /// The protocol.
     pub source: Arc<Source>,
     /// All names in it.
-    pub uses: Vec<Use>,
+    pub uses: Vec<NameUse>,
     /// One occurrence of the symbol.
-    pub occurrence: Use,
+    pub occurrence: NameUse,
 }
 
 impl Symbol {
-    fn new(source: &Arc<Source>, uses: &[Use], occurrence: Use) -> Symbol {
+    fn new(source: &Arc<Source>, uses: &[NameUse], occurrence: NameUse) -> Symbol {
         Symbol {
             source: source.clone(),
             uses: uses.to_vec(),
@@ -36,17 +36,17 @@ impl Symbol {
     }
 
     /// Returns all its occurrences in its protocol.
-    pub fn references(&self) -> Vec<Place> {
+    pub fn references(&self) -> Vec<Span> {
         let same = self
             .uses
             .iter()
             .filter(|usage| usage.declared == self.occurrence.declared);
-        same.map(|usage| self.source.place(usage.range.clone()))
+        same.map(|usage| self.source.span(usage.range.clone()))
             .collect()
     }
 
     /// Returns its declaration. A message has none, so it gets the rules that handle it.
-    fn definitions(&self) -> Vec<Place> {
+    fn definitions(&self) -> Vec<Span> {
         let mut handlers = self.references();
         handlers.retain(|span| {
             let before = previous_token(&span.source, span.range.start);
@@ -55,7 +55,7 @@ impl Symbol {
         });
 
         if handlers.is_empty() {
-            handlers.push(self.source.place(self.occurrence.declared.clone()));
+            handlers.push(self.source.span(self.occurrence.declared.clone()));
         }
         handlers
     }
@@ -63,11 +63,11 @@ impl Symbol {
 
 /// Resolves the name at an offset. Outside protocols, it may match several symbols.
 pub fn symbols_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Symbol> {
-    let Some(source) = text(deck, file) else {
+    let Some(source) = decode_text_file(deck, file) else {
         return Vec::new();
     };
     if is_protocol(file) {
-        let uses = protocol::names(&source);
+        let uses = protocol::resolve_names(&source);
         let occurrence = uses
             .iter()
             .find(|usage| usage.range.start <= offset && offset <= usage.range.end);
@@ -77,7 +77,7 @@ pub fn symbols_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Symbol> {
 
     let name = &source.text[word_at(&source.text, offset)];
     // In a scene, only the protocols that it names count.
-    let named = (file == SCENES).then(|| strings_of_scene_at(&source.text, offset));
+    let named = (file == SCENES_FILE).then(|| strings_of_scene_at(&source.text, offset));
     let named = named.flatten();
 
     let mut symbols = Vec::new();
@@ -91,11 +91,11 @@ pub fn symbols_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Symbol> {
         {
             continue;
         }
-        let Some(source) = text(deck, path) else {
+        let Some(source) = decode_text_file(deck, path) else {
             continue;
         };
 
-        let uses = protocol::names(&source);
+        let uses = protocol::resolve_names(&source);
         // The kind `name` is local to a rule or a claim, so other files cannot refer to it.
         let mut found = uses.clone();
         found.retain(|usage| usage.kind != "name" && source.text[usage.range.clone()] == *name);
@@ -128,27 +128,27 @@ fn protocol_name(file: &str) -> Option<&str> {
 }
 
 /// Returns the occurrences in protocols of the symbols that the name at an offset refers to.
-pub fn find_references(deck: &Inputs, file: &str, offset: usize) -> Vec<Place> {
+pub fn find_references(deck: &Inputs, file: &str, offset: usize) -> Vec<Span> {
     let symbols = symbols_at(deck, file, offset);
     symbols.iter().flat_map(Symbol::references).collect()
 }
 
 /// Returns where the name at an offset is defined: in a protocol, as a scene, or as a protocol.
-pub fn find_definitions(deck: &Inputs, file: &str, offset: usize) -> Vec<Place> {
+pub fn find_definitions(deck: &Inputs, file: &str, offset: usize) -> Vec<Span> {
     let symbols = symbols_at(deck, file, offset);
-    let mut spans: Vec<Place> = symbols.iter().flat_map(Symbol::definitions).collect();
-    let Some(source) = text(deck, file).filter(|_| !is_protocol(file)) else {
+    let mut spans: Vec<Span> = symbols.iter().flat_map(Symbol::definitions).collect();
+    let Some(source) = decode_text_file(deck, file).filter(|_| !is_protocol(file)) else {
         return spans;
     };
 
     let name = &source.text[word_at(&source.text, offset)];
-    let protocol = text(deck, &format!("protocols/{name}.protocol"));
-    spans.extend(protocol.map(|protocol| protocol.place(0..0)));
+    let protocol = decode_text_file(deck, &format!("protocols/{name}.protocol"));
+    spans.extend(protocol.map(|protocol| protocol.span(0..0)));
 
-    if let Some(scenes) = text(deck, SCENES).filter(|_| file != SCENES) {
+    if let Some(scenes) = decode_text_file(deck, SCENES_FILE).filter(|_| file != SCENES_FILE) {
         let mut sections = scene_sections(&scenes.text).into_iter();
         let scene = sections.find(|section| section.name == name);
-        spans.extend(scene.map(|section| scenes.place(section.name_range)));
+        spans.extend(scene.map(|section| scenes.span(section.name_range)));
     }
     spans
 }

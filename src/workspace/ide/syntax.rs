@@ -3,9 +3,9 @@
 
 use crate::diagnostic::Source;
 use crate::diagnostic::reader::Reader;
-use crate::protocol::outline::{Node, outline};
-use crate::protocol::token::{Token, tokens};
-use crate::protocol::words::{Colour, colours};
+use crate::protocol::outline::{OutlineNode, parse_outline};
+use crate::protocol::token::{Token, tokenize};
+use crate::protocol::words::{Highlight, highlight_line};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -23,7 +23,7 @@ pub struct EnclosingBlocks {
 impl EnclosingBlocks {
     /// Finds the blocks, even in a protocol with errors.
     pub fn find(source: &Arc<Source>, offset: usize) -> EnclosingBlocks {
-        let items = outline(&Reader::new(source), 0);
+        let items = parse_outline(&Reader::new(source), 0);
         let (node, item) = child_block_at(&items, 0..source.text.len(), offset);
 
         let role = node.and_then(role_name);
@@ -37,7 +37,9 @@ impl EnclosingBlocks {
 
 /// Returns the word around an offset: letters, digits, `_` and `-`.
 pub fn word_at(text: &str, offset: usize) -> Range<usize> {
-    expand_while(text, offset, |letter| is_in_name(letter) || letter == '-')
+    matching_range_around(text, offset, |letter| {
+        is_name_character(letter) || letter == '-'
+    })
 }
 
 /// Returns the name or the label around an offset in a protocol, without the `@`. Only labels
@@ -47,33 +49,33 @@ pub fn protocol_word_at(text: &str, offset: usize) -> Range<usize> {
     if text[..word.start].ends_with('@') {
         return word;
     }
-    expand_while(text, offset, is_in_name)
+    matching_range_around(text, offset, is_name_character)
 }
 
 /// Returns the line around an offset, without its line break.
 pub fn line_at(text: &str, offset: usize) -> Range<usize> {
-    expand_while(text, offset, |letter| letter != '\n')
+    matching_range_around(text, offset, |letter| letter != '\n')
 }
 
 /// Returns the last token before an offset in a protocol, if it is on the same line.
 pub fn previous_token(source: &Source, offset: usize) -> Option<Token> {
     let before = line_at(&source.text, offset).start..offset;
-    tokens(source, before).pop().map(|lexeme| lexeme.token)
+    tokenize(source, before).pop().map(|lexeme| lexeme.token)
 }
 
 /// Returns whether an offset in a protocol is after the `#` of a comment.
 pub fn is_in_comment(source: &Arc<Source>, offset: usize) -> bool {
-    let mut parts = colours(source, line_at(&source.text, offset), |_| false).into_iter();
-    parts.any(|(range, colour)| colour == Colour::Comment && range.start < offset)
+    let mut parts = highlight_line(source, line_at(&source.text, offset), |_| false).into_iter();
+    parts.any(|(range, colour)| colour == Highlight::Comment && range.start < offset)
 }
 
 /// Returns the last of `children` that begins at or before an offset, and its part of `parent`.
 /// Before the first child, that is the part up to it.
 fn child_block_at(
-    children: &[Node],
+    children: &[OutlineNode],
     parent: Range<usize>,
     offset: usize,
-) -> (Option<&Node>, Range<usize>) {
+) -> (Option<&OutlineNode>, Range<usize>) {
     let (before, after) =
         children.split_at(children.partition_point(|node| node.range.start <= offset));
     let start = before.last().map_or(parent.start, |node| node.range.start);
@@ -81,19 +83,19 @@ fn child_block_at(
     (before.last(), start..end)
 }
 
-fn role_name(item: &Node) -> Option<String> {
-    match (&item.lexemes.first()?.token, &item.lexemes.get(1)?.token) {
+fn role_name(item: &OutlineNode) -> Option<String> {
+    match (&item.tokens.first()?.token, &item.tokens.get(1)?.token) {
         (Token::Name(keyword), Token::Name(name)) if keyword == "role" => Some(name.clone()),
         _ => None,
     }
 }
 
-fn is_in_name(letter: char) -> bool {
+fn is_name_character(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
 }
 
 /// Returns the longest range around an offset whose characters all pass a test.
-fn expand_while(text: &str, offset: usize, test: fn(char) -> bool) -> Range<usize> {
+fn matching_range_around(text: &str, offset: usize, test: fn(char) -> bool) -> Range<usize> {
     let (before, after) = text.split_at(offset);
     before.trim_end_matches(test).len()..text.len() - after.trim_start_matches(test).len()
 }

@@ -89,17 +89,17 @@ pub struct Node {
 }
 
 impl Cast {
-    fn proposers(self) -> std::ops::Range<usize> {
+    fn proposer_ids(self) -> std::ops::Range<usize> {
         self.clients..self.clients + self.proposers
     }
 
-    fn acceptors(self) -> std::ops::Range<usize> {
-        let first = self.proposers().end;
+    fn acceptor_ids(self) -> std::ops::Range<usize> {
+        let first = self.proposer_ids().end;
         first..first + self.acceptors
     }
 
-    fn learners(self) -> std::ops::Range<usize> {
-        let first = self.acceptors().end;
+    fn learner_ids(self) -> std::ops::Range<usize> {
+        let first = self.acceptor_ids().end;
         first..first + self.learners
     }
 
@@ -108,8 +108,8 @@ impl Cast {
     }
 
     /// The model, with its invariants and reachable goals.
-    pub fn model(self) -> ActorModel<Node, Cast, ()> {
-        let size = self.learners().end;
+    pub fn build_model(self) -> ActorModel<Node, Cast, ()> {
+        let size = self.learner_ids().end;
         ActorModel::new(self, ())
             .actors((0..size).map(|_| Node { cast: self }))
             .init_network(Network::new_unordered_nonduplicating([]))
@@ -144,12 +144,12 @@ impl Cast {
     }
 }
 
-fn all(range: std::ops::Range<usize>) -> impl Iterator<Item = Id> {
+fn actor_ids(range: std::ops::Range<usize>) -> impl Iterator<Item = Id> {
     range.map(Id::from)
 }
 
 impl Node {
-    fn fresh(&self, serial: i32) -> Proposer {
+    fn new_proposer(&self, serial: i32) -> Proposer {
         Proposer {
             request: None,
             serial,
@@ -168,7 +168,12 @@ impl Node {
         (proposer.prepared, proposer.votes, proposer.adopted) = (0, 0, -1);
     }
 
-    fn propose(&self, proposer: &mut Proposer, action: &Instruction, o: &mut Out<Self>) {
+    fn run_proposer_action(
+        &self,
+        proposer: &mut Proposer,
+        action: &Instruction,
+        o: &mut Out<Self>,
+    ) {
         let cast = self.cast;
         let proposers = i32::try_from(cast.proposers).expect("a small cast");
         match action {
@@ -176,16 +181,18 @@ impl Node {
                 proposer.phase = Phase::Preparing;
                 proposer.used = proposer.serial;
                 proposer.attempts += 1;
-                all(cast.acceptors()).for_each(|to| o.send(to, Msg::Prepare(proposer.serial)));
+                actor_ids(cast.acceptor_ids())
+                    .for_each(|to| o.send(to, Msg::Prepare(proposer.serial)));
             }
             Instruction::Propose => {
                 proposer.phase = Phase::Voting;
                 let accept = Msg::Accept(proposer.serial, proposer.request);
-                all(cast.acceptors()).for_each(|to| o.send(to, accept.clone()));
+                actor_ids(cast.acceptor_ids()).for_each(|to| o.send(to, accept.clone()));
             }
             Instruction::Announce => {
                 proposer.phase = Phase::Elected;
-                all(cast.learners()).for_each(|to| o.send(to, Msg::Elected(proposer.request)));
+                actor_ids(cast.learner_ids())
+                    .for_each(|to| o.send(to, Msg::Elected(proposer.request)));
             }
             Instruction::GiveUp => self.give_up(proposer, proposer.serial + proposers),
             Instruction::Retry => proposer.phase = Phase::Idle,
@@ -199,7 +206,7 @@ impl Node {
                 *proposer = Proposer {
                     used,
                     attempts,
-                    ..self.fresh(serial)
+                    ..self.new_proposer(serial)
                 };
             }
             Instruction::Ask => {}
@@ -207,7 +214,7 @@ impl Node {
     }
 
     /// Returns whether the guard of a proposer's action holds.
-    fn may(&self, proposer: &Proposer, action: &Instruction) -> bool {
+    fn is_action_enabled(&self, proposer: &Proposer, action: &Instruction) -> bool {
         let busy = matches!(proposer.phase, Phase::Preparing | Phase::Voting);
         let has_tries_left = proposer.attempts < self.cast.tries;
         match action {
@@ -229,7 +236,7 @@ impl Node {
         }
     }
 
-    fn hear(&self, proposer: &mut Proposer, src: Id, msg: &Msg) {
+    fn handle_proposer_message(&self, proposer: &mut Proposer, src: Id, msg: &Msg) {
         let proposers = i32::try_from(self.cast.proposers).expect("a small cast");
         let bit = 1 << usize::from(src);
         match *msg {
@@ -274,7 +281,7 @@ impl Actor for Node {
                 waits: false,
                 answer: None,
             }
-        } else if cast.proposers().contains(&id) {
+        } else if cast.proposer_ids().contains(&id) {
             timers.extend([
                 Instruction::Prepare,
                 Instruction::Propose,
@@ -283,8 +290,8 @@ impl Actor for Node {
                 Instruction::Retry,
             ]);
             let number = i32::try_from(id - cast.clients + 1).expect("a small cast");
-            State::Proposer(self.fresh(number))
-        } else if cast.acceptors().contains(&id) {
+            State::Proposer(self.new_proposer(number))
+        } else if cast.acceptor_ids().contains(&id) {
             State::Acceptor {
                 highest: -1,
                 voted: -1,
@@ -315,11 +322,11 @@ impl Actor for Node {
                     answer: *answer,
                 };
                 let number = u8::try_from(usize::from(id) + 1).expect("a small cast");
-                all(self.cast.proposers()).for_each(|to| o.send(to, Msg::Request(number)));
+                actor_ids(self.cast.proposer_ids()).for_each(|to| o.send(to, Msg::Request(number)));
             }
-            State::Proposer(proposer) if self.may(proposer, action) => {
+            State::Proposer(proposer) if self.is_action_enabled(proposer, action) => {
                 let mut after = proposer.clone();
-                self.propose(&mut after, action, o);
+                self.run_proposer_action(&mut after, action, o);
                 if after != *proposer {
                     *state.to_mut() = State::Proposer(after);
                 }
@@ -332,7 +339,7 @@ impl Actor for Node {
         let after = match (&**state, &msg) {
             (State::Proposer(one), _) => {
                 let mut after = one.clone();
-                self.hear(&mut after, src, &msg);
+                self.handle_proposer_message(&mut after, src, &msg);
                 State::Proposer(after)
             }
             (

@@ -1,17 +1,17 @@
 //! Checks and lowers claims, outcomes and searches.
 
 use crate::analysis::expressions::Scope;
-use crate::analysis::names::{Checker, small};
+use crate::analysis::names::{Analyzer, index_to_u8};
 use crate::analysis::types::Type;
-use crate::claim::{ClaimKind, DecidedBy, Never};
+use crate::claim::{ClaimKind, ClaimScope, Never};
 use crate::program::{Claim, Condition, Expr, RegisterId, RoleId, Search, TextPart};
 use crate::tree::{
-    self, ClaimNode, Each, ExprKind, ExprNode, Label, Named, Operator, Runs, Text, TextPartNode,
-    Tree,
+    self, Ast, ClaimNode, ExprKind, ExprNode, Ident, Label, Operator, Quantifier, Runs, Text,
+    TextPartNode,
 };
 use crate::value::ACTORS_MAX;
 use crate::visit;
-use diagnostic::{Place, suggest};
+use diagnostic::{Span, suggest};
 
 /// The name of the limit on the number of states in a search, and its former name.
 const STATES: [&str; 2] = ["states", "worlds"];
@@ -26,31 +26,31 @@ const CAST_MAX: i32 = 9;
 
 /// A loop of a claim: the index of its first local, the names of its variables, and its set or
 /// list.
-type Domain = (u8, Vec<String>, Expr);
+type ClaimLoop = (u8, Vec<String>, Expr);
 
-impl Checker {
+impl Analyzer {
     /// Checks all claims, and returns the valid ones.
-    pub fn claims(&mut self, tree: &Tree) -> Vec<Claim> {
+    pub fn check_claims(&mut self, tree: &Ast) -> Vec<Claim> {
         tree.claims
             .iter()
-            .filter_map(|claim| self.claim(claim))
+            .filter_map(|claim| self.check_claim(claim))
             .collect()
     }
 
-    fn claim(&mut self, node: &ClaimNode) -> Option<Claim> {
+    fn check_claim(&mut self, node: &ClaimNode) -> Option<Claim> {
         let Some(name) = &node.name else {
-            return self.claim_about_register(node);
+            return self.check_register_claim(node);
         };
         let when = node
             .when
             .as_ref()
-            .map(|when| self.condition(node, name, when));
-        let condition = self.condition(node, name, &node.condition);
+            .map(|when| self.check_claim_condition(node, name, when));
+        let condition = self.check_claim_condition(node, name, &node.condition);
         // Both are checked before either can end this, so that errors in both are reported.
         let (when, condition) = (when.map_or(Some(None), |it| it.map(Some))?, condition?);
         let say = node.say.as_ref().and_then(|text| match node.kind {
-            ClaimKind::Never(_) => self.plain_sentence(text),
-            _ => self.sentence(&condition, node, text),
+            ClaimKind::Never(_) => self.check_never_sentence(text),
+            _ => self.check_claim_sentence(&condition, node, text),
         });
         Some(Claim {
             kind: node.kind.clone(),
@@ -60,33 +60,40 @@ impl Checker {
             condition,
             register: None,
             say: say.unwrap_or_default(),
-            place: self.place(&name.range),
+            span: self.span(&name.range),
         })
     }
 
     /// Checks a condition or value of a claim, and wraps it in the loops of the claim's `for`
     /// clause.
-    fn condition(&mut self, node: &ClaimNode, name: &Named, body: &ExprNode) -> Option<Condition> {
+    fn check_claim_condition(
+        &mut self,
+        node: &ClaimNode,
+        name: &Ident,
+        body: &ExprNode,
+    ) -> Option<Condition> {
         let mut scope = Scope {
             is_claim: true,
             ..Scope::default()
         };
 
-        let domains = self.domains(&node.members, &mut scope)?;
+        let domains = self.check_for_clause(&node.bindings, &mut scope)?;
 
         let body = match node.kind {
-            ClaimKind::Never(Never::Decreases) => self.typed(Type::Number, body, &mut scope)?,
-            ClaimKind::Never(Never::Changes) => {
-                let any = self.types.unknown();
-                self.same(any, body, &mut scope)?
+            ClaimKind::Never(Never::Decreases) => {
+                self.check_with_type(Type::Number, body, &mut scope)?
             }
-            _ => self.typed(Type::Truth, body, &mut scope)?,
+            ClaimKind::Never(Never::Changes) => {
+                let any = self.types.fresh_variable();
+                self.check_and_unify(any, body, &mut scope)?
+            }
+            _ => self.check_with_type(Type::Truth, body, &mut scope)?,
         };
 
-        if matches!(node.kind, ClaimKind::Never(_)) && visit::asked_of_messages(&body) != 0 {
+        if matches!(node.kind, ClaimKind::Never(_)) && visit::observed_message_mask(&body) != 0 {
             let message = "`never` is about registers, not about messages under way";
             let help = "write an `invariant`, or keep what matters in a register";
-            self.mistake(self.place(&name.range), message, help);
+            self.report_error(self.span(&name.range), message, help);
         }
 
         let depth = domains.len();
@@ -94,7 +101,13 @@ impl Checker {
             .into_iter()
             .rev()
             .fold(body, |body, (first, names, domain)| {
-                Expr::Each(Each::All, first, names, Box::new(domain), Box::new(body))
+                Expr::Each(
+                    Quantifier::All,
+                    first,
+                    names,
+                    Box::new(domain),
+                    Box::new(body),
+                )
             });
 
         Some(Condition {
@@ -105,7 +118,7 @@ impl Checker {
     }
 
     /// Checks `never decreases acceptor.highest`, a claim about this register of each acceptor.
-    fn claim_about_register(&mut self, node: &ClaimNode) -> Option<Claim> {
+    fn check_register_claim(&mut self, node: &ClaimNode) -> Option<Claim> {
         let ExprKind::Field(owner, name) = &node.condition.kind else {
             return None;
         };
@@ -113,27 +126,30 @@ impl Checker {
             return None;
         };
 
-        let owner = Named {
+        let owner = Ident {
             text: text.clone(),
             range: owner.range.clone(),
         };
-        let (role, register) = self.field_of(&owner, name)?;
-        let span = self.place(&name.range);
+        let (role, register) = self.resolve_qualified_register(&owner, name)?;
+        let span = self.span(&name.range);
 
         match node.kind {
             ClaimKind::Never(Never::Decreases) => {
                 self.types
-                    .want(Type::Number, self.holds(role, register), &span);
+                    .expect_type(Type::Number, self.register_type(role, register), &span);
             }
             ClaimKind::Never(Never::Ends) => {
                 let help = "give it a name, and write the condition below it: `never ends NAME`";
                 let message = "only a condition can end";
-                self.mistake(span.clone(), message, help);
+                self.report_error(span.clone(), message, help);
             }
             _ => {}
         }
 
-        let say = node.say.as_ref().and_then(|text| self.plain_sentence(text));
+        let say = node
+            .say
+            .as_ref()
+            .and_then(|text| self.check_never_sentence(text));
         let value = Expr::RegisterOf(Box::new(Expr::Local(0)), role, register);
         let (names, actors) = (vec!["a".to_string()], Expr::Everyone(role));
 
@@ -143,19 +159,19 @@ impl Checker {
             lasts: false,
             when: None,
             condition: Condition {
-                body: Expr::Each(Each::All, 0, names, Box::new(actors), Box::new(value)),
+                body: Expr::Each(Quantifier::All, 0, names, Box::new(actors), Box::new(value)),
                 depth: 1,
                 range: name.range.clone(),
             },
             register: Some((role, register)),
             say: say.unwrap_or_default(),
-            place: span,
+            span,
         })
     }
 
     /// Checks the sentence of a `never` claim. It has no values: the page adds which one has
     /// changed, and how.
-    fn plain_sentence(&mut self, text: &Text) -> Option<Vec<TextPart>> {
+    fn check_never_sentence(&mut self, text: &Text) -> Option<Vec<TextPart>> {
         if text
             .parts
             .iter()
@@ -164,9 +180,11 @@ impl Checker {
             let message = "after `never`, a sentence cannot name values";
             let help = "leave out what is in braces: the page adds who it is, and how the value \
                         has changed";
-            return self.mistake(self.place(&text.range), message, help).none();
+            return self
+                .report_error(self.span(&text.range), message, help)
+                .into_none();
         }
-        self.text(text, &mut Scope::default())
+        self.check_interpolated_text(text, &mut Scope::default())
     }
 
     /// Checks the sentence of a claim, which can name the actors that decide it.
@@ -176,37 +194,37 @@ impl Checker {
     /// `b`. A goal that is reached has such witnesses for `some` and `and`. If something does not
     /// happen, there are members for which it does not: `for a in acceptors`. Any other name in a
     /// claim may not refer to an actor.
-    fn sentence(
+    fn check_claim_sentence(
         &mut self,
         checked: &Condition,
         claim: &ClaimNode,
         text: &Text,
     ) -> Option<Vec<TextPart>> {
-        if self.is_mistaken() {
+        if self.has_errors() {
             // The loops are checked again below, which would report their errors twice.
             return None;
         }
 
         let (each, operator) = match claim.kind {
-            ClaimKind::Goal => (Each::Some, Operator::And),
-            _ => (Each::All, Operator::Or),
+            ClaimKind::Goal => (Quantifier::Some, Operator::And),
+            _ => (Quantifier::All, Operator::Or),
         };
 
         let mut scope = Scope {
             is_claim: true,
             ..Scope::default()
         };
-        for (names, domain) in &claim.members {
-            self.go_through(names, domain, &mut scope)?;
+        for (names, domain) in &claim.bindings {
+            self.bind_loop_variables(names, domain, &mut scope)?;
         }
 
-        let is_about_states = claim.kind.decided_by() == DecidedBy::States;
+        let is_about_states = claim.kind.scope() == ClaimScope::States;
         let mut body = &claim.condition;
         loop {
             body = match &body.kind {
                 ExprKind::Each(found, bindings, inner) if *found == each && is_about_states => {
                     for (names, domain) in bindings {
-                        self.go_through(names, domain, &mut scope)?;
+                        self.bind_loop_variables(names, domain, &mut scope)?;
                     }
                     inner
                 }
@@ -216,23 +234,27 @@ impl Checker {
         }
 
         // Any other loop variable gets a better error than "unknown name".
-        visit::expressions(&checked.body, &mut |expr| {
+        visit::walk_expressions(&checked.body, &mut |expr| {
             if let Expr::Each(_, _, names, ..) = expr {
-                scope.unmet.extend(names.iter().cloned());
+                scope.unwitnessed_names.extend(names.iter().cloned());
             }
         });
 
-        self.text(text, &mut scope)
+        self.check_interpolated_text(text, &mut scope)
     }
 
     /// Checks the `for` clause of a claim, and adds its variables to the scope.
-    fn domains(&mut self, bindings: &tree::Members, scope: &mut Scope) -> Option<Vec<Domain>> {
+    fn check_for_clause(
+        &mut self,
+        bindings: &tree::Bindings,
+        scope: &mut Scope,
+    ) -> Option<Vec<ClaimLoop>> {
         let mut domains = Vec::new();
         for (names, domain) in bindings {
-            let first = small(scope.locals.len())?;
-            let checked = self.go_through(names, domain, scope)?;
+            let first = index_to_u8(scope.locals.len())?;
+            let checked = self.bind_loop_variables(names, domain, scope)?;
             let mut depends_on_state = false;
-            visit::expressions(&checked, &mut |expr| {
+            visit::walk_expressions(&checked, &mut |expr| {
                 let changes = matches!(expr, Expr::RegisterOf(..) | Expr::UnderWay(_));
                 depends_on_state |= changes || expr.reads_crashes();
             });
@@ -240,7 +262,7 @@ impl Checker {
                 let message = "a step may change the values that this loops over";
                 let help = "loop over all actors of a role, or over numbers like `1 to 3`, and \
                             put the rest into the condition";
-                self.mistake(self.place(&domain.range), message, help);
+                self.report_error(self.span(&domain.range), message, help);
             }
             let names = names.iter().map(|name| name.text.clone()).collect();
             domains.push((first, names, checked));
@@ -249,28 +271,34 @@ impl Checker {
     }
 
     /// Resolves `role.register`.
-    pub fn field_of(&self, role: &Named, register: &Named) -> Option<(RoleId, RegisterId)> {
-        let role = self.role_called(role)?;
-        Some((role, self.register(role, register)?))
+    pub fn resolve_qualified_register(
+        &self,
+        role: &Ident,
+        register: &Ident,
+    ) -> Option<(RoleId, RegisterId)> {
+        let role = self.resolve_role(role)?;
+        Some((role, self.resolve_register(role, register)?))
     }
 
     /// Checks all searches, and returns the valid ones.
-    pub fn searches(&self, tree: &Tree) -> Vec<Search> {
+    pub fn check_searches(&self, tree: &Ast) -> Vec<Search> {
         tree.searches
             .iter()
-            .filter_map(|search| self.search(search, tree))
+            .filter_map(|search| self.check_search(search, tree))
             .collect()
     }
 
-    fn search(&self, search: &tree::SearchNode, tree: &Tree) -> Option<Search> {
-        let span = self.place(&search.range);
-        let cast = self.searched_cast(search)?;
-        let (limits, states, clicks) = self.numbers(search, tree);
-        let per_channel = search.per_channel.and_then(|most| self.bound(most, &span));
+    fn check_search(&self, search: &tree::SearchNode, tree: &Ast) -> Option<Search> {
+        let span = self.span(&search.range);
+        let cast = self.check_search_cast(search)?;
+        let (limits, states, clicks) = self.check_search_limits(search, tree);
+        let per_channel = search
+            .per_channel
+            .and_then(|most| self.check_search_bound(most, &span));
         let runs = match search.runs {
             Runs::Every => Runs::Every,
-            Runs::Orders(count) => Runs::Orders(self.count(count, &span)),
-            Runs::Timed(count) => Runs::Timed(self.count(count, &span)),
+            Runs::Orders(count) => Runs::Orders(self.check_run_count(count, &span)),
+            Runs::Timed(count) => Runs::Timed(self.check_run_count(count, &span)),
         };
 
         let tree::SearchNode {
@@ -282,11 +310,11 @@ impl Checker {
             ..
         } = *search;
 
-        self.report_meaningless(search, tree, states);
+        self.check_search_options(search, tree, states);
         if (clicks.is_some() || per_channel.is_some()) && matches!(runs, Runs::Timed(_)) {
             let message = "timed runs end by themselves, so they need no bounds";
             let help = "remove `clicks` and `per channel`; they are for searches of orders";
-            self.mistake(span.clone(), message, help);
+            self.report_error(span.clone(), message, help);
         }
 
         let search = Search {
@@ -301,20 +329,20 @@ impl Checker {
             states,
             clicks,
             per_channel,
-            place: span,
+            span,
         };
         Some(search)
     }
 
     /// Checks the cast of a search, and returns the number of actors of each role.
-    fn searched_cast(&self, search: &tree::SearchNode) -> Option<Vec<u8>> {
-        let span = self.place(&search.range);
+    fn check_search_cast(&self, search: &tree::SearchNode) -> Option<Vec<u8>> {
+        let span = self.span(&search.range);
         let mut cast = vec![0u8; self.roles.len()];
 
         for (count, name) in &search.cast {
-            let role = match self.plural(name) {
+            let role = match self.find_role_by_plural(name) {
                 Some(role) => role,
-                None => self.role_called(name)?,
+                None => self.resolve_role(name)?,
             };
 
             if !(1..=CAST_MAX).contains(count) {
@@ -323,7 +351,9 @@ impl Checker {
                     ..=0 => "write at least 1: every role takes part in a search",
                     _ => "use fewer",
                 };
-                return self.mistake(self.place(&name.range), message, help).none();
+                return self
+                    .report_error(self.span(&name.range), message, help)
+                    .into_none();
             }
 
             cast[usize::from(role.0)] = u8::try_from(*count).ok()?;
@@ -333,22 +363,24 @@ impl Checker {
             let role = &self.roles[missing].0.text;
             let message = format!("the search has no {role}");
             return self
-                .mistake(span, message, format!("add `1 {role}`"))
-                .none();
+                .report_error(span, message, format!("add `1 {role}`"))
+                .into_none();
         }
 
         if cast.iter().map(|count| usize::from(*count)).sum::<usize>() > ACTORS_MAX {
             let message = format!("more than {ACTORS_MAX} actors");
-            return self.mistake(span, message, "search a smaller cast").none();
+            return self
+                .report_error(span, message, "search a smaller cast")
+                .into_none();
         }
 
         Some(cast)
     }
 
     /// Reports options of a search that make no sense.
-    fn report_meaningless(&self, search: &tree::SearchNode, tree: &Tree, states: Option<u32>) {
+    fn check_search_options(&self, search: &tree::SearchNode, tree: &Ast, states: Option<u32>) {
         let report = |message: &str, help: &str| {
-            self.mistake(self.place(&search.range), message, help);
+            self.report_error(self.span(&search.range), message, help);
         };
 
         if (search.crashes || search.partitions) && tree.roles.iter().all(|role| role.outside) {
@@ -359,21 +391,21 @@ impl Checker {
             );
         }
 
-        let keeps_order = keeps_order(tree).then_some("keep order");
+        let keeps_order = has_fifo_channels_by_default(tree).then_some("keep order");
         let loses_nothing = tree.loses_nothing.is_some().then_some("lose nothing");
         if let (true, Some(channels)) = (search.duplicates, keeps_order.or(loses_nothing)) {
             report(
                 &format!("no message arrives twice when channels {channels}"),
                 &format!("remove `duplicates`, or remove `channels {channels}`"),
             );
-        } else if search.duplicates && self.asks_of_messages {
+        } else if search.duplicates && self.observes_messages {
             report(
                 "no message arrives twice when a claim asks what is under way",
                 "remove `duplicates`, or remove that claim",
             );
         }
 
-        self.report_meaningless_losses(search, tree);
+        self.check_loss_options(search, tree);
 
         let is_timed = matches!(search.runs, Runs::Timed(_));
         if search.duplicates && is_timed {
@@ -399,9 +431,9 @@ impl Checker {
     }
 
     /// Reports options about lost messages that make no sense.
-    fn report_meaningless_losses(&self, search: &tree::SearchNode, tree: &Tree) {
+    fn check_loss_options(&self, search: &tree::SearchNode, tree: &Ast) {
         let report = |message: &str, help: &str| {
-            self.mistake(self.place(&search.range), message, help);
+            self.report_error(self.span(&search.range), message, help);
         };
 
         if (search.losses || search.partitions) && tree.loses_nothing.is_some() {
@@ -421,7 +453,8 @@ impl Checker {
             .claims
             .iter()
             .any(|claim| claim.kind == ClaimKind::Eventually);
-        let has_effect = keeps_order(tree) || self.asks_of_messages || has_eventually;
+        let has_effect =
+            has_fifo_channels_by_default(tree) || self.observes_messages || has_eventually;
 
         if search.fair_losses && !has_eventually {
             report(
@@ -438,34 +471,34 @@ impl Checker {
     }
 
     /// Checks the number of random orders or timed runs.
-    fn count(&self, count: i32, span: &Place) -> u32 {
+    fn check_run_count(&self, count: i32, span: &Span) -> u32 {
         if !(1..=RUNS_MAX).contains(&count) {
             let help = format!("write a number from 1 to {RUNS_MAX}");
             let message = format!("{count} runs cannot be searched");
-            self.mistake(span.clone(), message, help);
+            self.report_error(span.clone(), message, help);
         }
         count.unsigned_abs()
     }
 
     /// Checks a maximum number of clicks, or of messages on a channel.
-    fn bound(&self, maximum: i32, span: &Place) -> Option<u16> {
+    fn check_search_bound(&self, maximum: i32, span: &Span) -> Option<u16> {
         let bound = u16::try_from(maximum)
             .ok()
             .filter(|maximum| (1..=BOUND_MAX).contains(maximum));
         if bound.is_none() {
             let message = format!("a run cannot be limited to {maximum}");
             let help = format!("write a number from 1 to {BOUND_MAX}");
-            self.mistake(span.clone(), message, help);
+            self.report_error(span.clone(), message, help);
         }
         bound
     }
 
     /// Returns the limits of a search, in the order of the program, and the maximum numbers of
     /// states and of clicks. A limit of the protocol that is called `clicks` takes precedence.
-    fn numbers(
+    fn check_search_limits(
         &self,
         search: &tree::SearchNode,
-        tree: &Tree,
+        tree: &Ast,
     ) -> (Vec<i32>, Option<u32>, Option<u16>) {
         let mut limits: Vec<i32> = tree.limits.iter().map(|(_, number)| *number).collect();
         let (mut states, mut clicks) = (None, None);
@@ -477,18 +510,18 @@ impl Checker {
                     let message = format!("a search cannot have {number} states");
                     let help =
                         "write a positive number, for example `states 1000000`, or remove it";
-                    self.mistake(self.place(&name.range), message, help);
+                    self.report_error(self.span(&name.range), message, help);
                 }
                 continue;
             }
 
             match self.limits.iter().position(|limit| limit.text == name.text) {
                 Some(index) => {
-                    self.note("limit", name, &self.limits[index].range);
+                    self.record_use("limit", name, &self.limits[index].range);
                     limits[index] = *number;
                 }
                 None if name.text == CLICKS => {
-                    clicks = self.bound(*number, &self.place(&name.range));
+                    clicks = self.check_search_bound(*number, &self.span(&name.range));
                 }
                 None => {
                     let known = self.limits.iter().map(|limit| limit.text.as_str());
@@ -500,9 +533,9 @@ impl Checker {
                         STATES[0],
                         CLICKS,
                     ]);
-                    let help = suggest::remedy(&name.text, candidates);
+                    let help = suggest::unknown_name_help(&name.text, candidates);
                     let message = format!("unknown limit `{}`", name.text);
-                    self.mistake(self.place(&name.range), message, help);
+                    self.report_error(self.span(&name.range), message, help);
                 }
             }
         }
@@ -512,7 +545,7 @@ impl Checker {
 }
 
 /// Returns whether channels keep order unless a scene changes it.
-fn keeps_order(tree: &Tree) -> bool {
+fn has_fifo_channels_by_default(tree: &Ast) -> bool {
     let is_off = |label: &Option<Label>| label.as_ref().is_some_and(|label| label.is_off);
     tree.keeps_order
         .as_ref()

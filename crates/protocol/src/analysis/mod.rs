@@ -11,12 +11,12 @@ mod rules;
 mod types;
 pub mod uses;
 
-use crate::analysis::names::{Checker, KnownRecord, ROLES_MAX, copies, small};
+use crate::analysis::names::{Analyzer, ROLES_MAX, RecordSymbol, index_to_u8, owned_names};
 use crate::analysis::types::Type;
-use crate::analysis::uses::Use;
+use crate::analysis::uses::NameUse;
 use crate::claim::{ClaimKind, Never};
 use crate::program::{LabelId, Program, Record, Role, RoleId};
-use crate::tree::{RuleHead, Tree};
+use crate::tree::{Ast, RuleHead};
 use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::sync::Arc;
 
@@ -25,27 +25,27 @@ use std::sync::Arc;
 /// # Errors
 ///
 /// All errors in it.
-pub fn check(source: &Arc<Source>, tree: &Arc<Tree>) -> Result<Program, Diagnostics> {
+pub fn check_protocol(source: &Arc<Source>, tree: &Arc<Ast>) -> Result<Program, Diagnostics> {
     if tree.roles.is_empty() {
-        let span = source.place(0..0);
+        let span = source.span(0..0);
         let help = "start with `role client`, followed by its registers and rules";
         return Err(vec![
-            Diagnostic::mistake(span, "this protocol has no roles").help(help),
+            Diagnostic::error(span, "this protocol has no roles").help(help),
         ]);
     }
 
-    let mut checker = Checker::of(source, tree);
+    let mut checker = Analyzer::new(source, tree);
     // Rules cannot be checked against declarations that have errors.
-    if checker.is_mistaken() {
+    if checker.has_errors() {
         return Err(checker.into_diagnostics());
     }
 
-    let program = checker.program(tree);
-    if !checker.is_mistaken() {
-        messages::look(&program, &checker);
+    let program = checker.lower_program(tree);
+    if !checker.has_errors() {
+        messages::check_whole_program(&program, &checker);
     }
 
-    if checker.is_mistaken() {
+    if checker.has_errors() {
         Err(checker.into_diagnostics())
     } else {
         Ok(program)
@@ -53,51 +53,54 @@ pub fn check(source: &Arc<Source>, tree: &Arc<Tree>) -> Result<Program, Diagnost
 }
 
 /// Resolves the names of a protocol, even if it has errors.
-pub fn uses(source: &Arc<Source>, tree: &Arc<Tree>) -> Vec<Use> {
+pub fn collect_name_uses(source: &Arc<Source>, tree: &Arc<Ast>) -> Vec<NameUse> {
     if !(1..=ROLES_MAX).contains(&tree.roles.len()) {
         return Vec::new();
     }
-    let mut checker = Checker::of(source, tree);
-    checker.program(tree);
-    checker.noted.take().into_uses(&source.text, &checker.types)
+    let mut checker = Analyzer::new(source, tree);
+    checker.lower_program(tree);
+    checker
+        .symbol_index
+        .take()
+        .into_uses(&source.text, &checker.types)
 }
 
-impl Checker {
+impl Analyzer {
     /// Returns the labels of lines that only some scenes have.
-    fn off(&self) -> Vec<LabelId> {
+    fn off_labels(&self) -> Vec<LabelId> {
         self.labels
             .iter()
             .enumerate()
             .filter(|(_, label)| label.is_off)
-            .filter_map(|(index, _)| small(index))
+            .filter_map(|(index, _)| index_to_u8(index))
             .collect()
     }
 
     /// Checks the AST and lowers it. The program is usable only if there are no errors.
-    fn program(&mut self, tree: &Arc<Tree>) -> Program {
+    fn lower_program(&mut self, tree: &Arc<Ast>) -> Program {
         // The type of a value in a message may become clear only where the message is sent, further
         // down. So rules are checked twice: first to collect the types that are certain, then for
         // everything else, and for errors.
-        self.checked_roles(tree);
-        self.begin_again();
-        let mut roles = self.checked_roles(tree);
+        self.check_roles(tree);
+        self.start_second_pass();
+        let mut roles = self.check_roles(tree);
 
-        let claims = self.claims(tree);
+        let claims = self.check_claims(tree);
         let outcome = tree
             .outcome
             .as_ref()
-            .and_then(|(role, register)| self.field_of(role, register));
-        let searches = self.searches(tree);
+            .and_then(|(role, register)| self.resolve_qualified_register(role, register));
+        let searches = self.check_searches(tree);
 
-        let outcome_type =
-            outcome.and_then(|(role, register)| self.types.get(self.holds(role, register)));
+        let outcome_type = outcome
+            .and_then(|(role, register)| self.types.resolve(self.register_type(role, register)));
         let order_label = tree
             .keeps_order
             .as_ref()
             .and_then(|(_, label)| label.as_ref());
-        let order_label = self.label(order_label);
+        let order_label = self.intern_label(order_label);
 
-        self.types.finish();
+        self.types.check_deferred_constraints();
 
         for claim in &claims {
             if claim.kind == ClaimKind::Never(Never::Decreases)
@@ -111,17 +114,17 @@ impl Checker {
 
         Program {
             source: self.source.clone(),
-            tree: tree.clone(),
+            ast: tree.clone(),
             translated_words: Vec::new(),
-            and: "{first} and {last}".to_string(),
-            words: copies(&self.words),
+            and_template: "{first} and {last}".to_string(),
+            words: owned_names(&self.words),
             roles,
-            records: self.records.iter().map(record).collect(),
-            messages: copies(&self.messages),
-            carried: self
+            records: self.records.iter().map(lower_record).collect(),
+            messages: owned_names(&self.messages),
+            message_parameter_names: self
                 .messages
                 .iter()
-                .map(|known| carried(tree, &known.name.text))
+                .map(|known| message_parameter_names(tree, &known.name.text))
                 .collect(),
             crash: self.crash,
             limits: tree
@@ -132,42 +135,37 @@ impl Checker {
             claims,
             outcome,
             outcome_has_names: !matches!(outcome_type, None | Some(Type::Number | Type::Word)),
-            order: tree
-                .keeps_order
-                .as_ref()
-                .map(|(range, _)| self.place(range)),
+            order: tree.keeps_order.as_ref().map(|(range, _)| self.span(range)),
             order_label,
             loses_nothing: tree.loses_nothing.is_some(),
             searches,
-            labels: copies(&self.labels),
-            off: self.off(),
+            labels: owned_names(&self.labels),
+            off_labels: self.off_labels(),
         }
     }
 
     /// Checks the registers and the rules of all roles.
-    fn checked_roles(&mut self, tree: &Tree) -> Vec<Role> {
+    fn check_roles(&mut self, tree: &Ast) -> Vec<Role> {
         let roles = (0..).map(RoleId).zip(&tree.roles);
-        roles
-            .map(|(id, role)| self.checked_role(id, role))
-            .collect()
+        roles.map(|(id, role)| self.check_role(id, role)).collect()
     }
 }
 
 /// Returns the names that the first rule for a message gives to its values.
-fn carried(tree: &Tree, message: &str) -> Vec<String> {
+fn message_parameter_names(tree: &Ast, message: &str) -> Vec<String> {
     let mut rules = tree.roles.iter().flat_map(|role| &role.rules);
     let names = rules.find_map(|rule| match &rule.head {
         RuleHead::Message {
             name, parameters, ..
-        } if name.text == message => Some(copies(parameters)),
+        } if name.text == message => Some(owned_names(parameters)),
         _ => None,
     });
     names.unwrap_or_default()
 }
 
-fn record(symbol: &KnownRecord) -> Record {
+fn lower_record(symbol: &RecordSymbol) -> Record {
     Record {
         name: symbol.name.text.clone(),
-        fields: copies(&symbol.fields),
+        fields: owned_names(&symbol.fields),
     }
 }

@@ -1,8 +1,9 @@
 //! Checks and lowers the registers and rules of a role.
 
-use crate::analysis::expressions::{KnownAction, Local, RECEIVER, Scope};
+use crate::analysis::expressions::{ActionSymbol, Local, RECEIVER, Scope};
 use crate::analysis::names::{
-    Checker, KnownMessage, NAMES_MAX, all_of, names, position, small, texts,
+    Analyzer, MessageSymbol, NAMES_MAX, idents_of, index_by_name, index_to_u8, name_strs,
+    plural_of_role,
 };
 use crate::analysis::types::{Type, TypeId};
 use crate::program::{
@@ -10,69 +11,69 @@ use crate::program::{
     RegisterText, Role, RoleId, Rule, Statement, TextPart, Trigger,
 };
 use crate::tree::{
-    self, ExprKind, ExprNode, Named, RegisterNode, RoleNode, RuleHead, StatementKind,
+    self, ExprKind, ExprNode, Ident, RegisterNode, RoleNode, RuleHead, StatementKind,
     StatementNode, Target,
 };
 use crate::value::Value;
 use crate::visit;
-use diagnostic::{Place, counted, suggest};
+use diagnostic::{Span, format_count, suggest};
 
 /// The maximum wait of an action, in milliseconds.
-const AFTER_MAX: i32 = 60_000;
+const WAIT_MS_MAX: i32 = 60_000;
 /// The name of the message that notifies of a crash.
-const CRASH: &str = "crash_of";
+const CRASH_MESSAGE: &str = "crash_of";
 /// The maximum number of values in a message.
-const CARRIES_MAX: usize = 8;
+const MESSAGE_VALUES_MAX: usize = 8;
 /// The maximum number of names in a rule or a claim at the same time, not counting registers.
 const LOCALS_MAX: usize = 16;
 /// The maximum number of rules in a role.
 const RULES_MAX: usize = 64;
 
-impl Checker {
+impl Analyzer {
     /// Checks the registers and rules of a role.
-    pub fn checked_role(&mut self, role_id: RoleId, role: &RoleNode) -> Role {
+    pub fn check_role(&mut self, role_id: RoleId, role: &RoleNode) -> Role {
         let mut registers = Vec::new();
         for (index, register) in role.registers.iter().enumerate() {
-            registers.extend(self.register_of(role_id, index, register));
+            registers.extend(self.check_register(role_id, index, register));
         }
 
         if let Some(extra) = role.rules.get(RULES_MAX) {
             let message = format!("more than {RULES_MAX} rules");
-            self.mistake(self.place(&extra.range), message, "split the role in two");
+            self.report_error(self.span(&extra.range), message, "split the role in two");
         }
 
-        let actions: Vec<&Named> = role
+        let actions: Vec<&Ident> = role
             .rules
             .iter()
-            .filter_map(|rule| action(&rule.head))
+            .filter_map(|rule| action_name(&rule.head))
             .collect();
-        self.distinct("action", &actions, NAMES_MAX);
+        self.check_declarations("action", &actions, NAMES_MAX);
 
         let mut rules = Vec::new();
         for rule in &role.rules {
-            rules.extend(self.rule(role_id, role, rule));
+            rules.extend(self.check_rule(role_id, role, rule));
         }
 
         // A register with `any of` gets a generated action of the same name, which chooses its
         // initial value.
         for chosen in role.registers.iter().filter(|it| it.any_of.is_some()) {
-            let Named { text, range } = &chosen.name;
+            let Ident { text, range } = &chosen.name;
 
             if let Some(action) = actions.iter().find(|action| action.text == *text) {
                 let message = format!("`{text}` is already a first value to choose");
                 let help = "rename the action";
-                self.conflict(&action.range, message, range, "here", help);
+                self.report_conflict(&action.range, message, range, "here", help);
             }
 
             let index = registers.iter().position(|it: &Register| it.name == *text);
-            rules.extend(
-                index.and_then(|index| beginning(RegisterId(small(index)?), &registers[index])),
-            );
+            rules.extend(index.and_then(|index| {
+                initial_choice_rule(RegisterId(index_to_u8(index)?), &registers[index])
+            }));
         }
 
         Role {
             name: role.name.text.clone(),
-            plural: all_of(role),
+            plural: plural_of_role(role),
             called: None,
             outside: role.outside,
             registers,
@@ -80,28 +81,30 @@ impl Checker {
         }
     }
 
-    fn register_of(
+    fn check_register(
         &mut self,
         role: RoleId,
         index: usize,
         register: &RegisterNode,
     ) -> Option<Register> {
-        let index = RegisterId(small(index)?);
-        let first = self.first_value(register, self.holds(role, index));
+        let index = RegisterId(index_to_u8(index)?);
+        let first = self.check_initial_value(register, self.register_type(role, index));
 
         let mut scope = Scope {
             role: Some(role),
             ..Scope::default()
         };
-        let shown = match &register.shown {
-            Some(text) => Some(shown(self.text(text, &mut scope)?)),
+        let shown = match &register.display {
+            Some(text) => Some(split_register_text(
+                self.check_interpolated_text(text, &mut scope)?,
+            )),
             None => None,
         };
 
-        self.check_label(register);
+        self.check_register_label(register);
 
         Some(Register {
-            label: self.label(register.label.as_ref()),
+            label: self.intern_label(register.label.as_ref()),
             name: register.name.text.clone(),
             first: first?,
             // After a crash, nobody could choose again.
@@ -113,34 +116,47 @@ impl Checker {
     }
 
     /// Checks the initial value of a register.
-    fn first_value(&mut self, register: &RegisterNode, register_type: TypeId) -> Option<Expr> {
-        let (role, values) = match (&register.each, &register.any_of) {
+    fn check_initial_value(
+        &mut self,
+        register: &RegisterNode,
+        register_type: TypeId,
+    ) -> Option<Expr> {
+        let (role, values) = match (&register.table_role, &register.any_of) {
             (None, None) => {
-                return self.same(register_type, &register.first, &mut Scope::default());
+                return self.check_and_unify(
+                    register_type,
+                    &register.initial,
+                    &mut Scope::default(),
+                );
             }
-            (None, Some(values)) => return self.any_of(&register.name, values, register_type),
-            (Some(role), None) => return self.table(role, register, register_type),
+            (None, Some(values)) => {
+                return self.check_initial_choice(&register.name, values, register_type);
+            }
+            (Some(role), None) => return self.check_initial_table(role, register, register_type),
             (Some(role), Some(values)) => (role, values),
         };
 
         // This is an error, but its type is still inferred, so that the rules can be checked.
         let mut scope = Scope::default();
-        let role = self.role_called(role);
-        let domain = self.go_through(std::slice::from_ref(&register.name), values, &mut scope);
+        let role = self.resolve_role(role);
+        let domain =
+            self.bind_loop_variables(std::slice::from_ref(&register.name), values, &mut scope);
         if let (Some(role), Some(_)) = (role, domain) {
-            let span = self.place(&register.name.range);
-            let table = self.types.table(role, scope.locals[0].holds, &span);
-            self.types.same(table, register_type, &span);
+            let span = self.span(&register.name.range);
+            let table = self
+                .types
+                .new_table_type(role, scope.locals[0].type_id, &span);
+            self.types.unify(table, register_type, &span);
         }
 
         let message = "a table cannot begin with any of several values";
         let help = "begin with one value for all places, and let an action set the others";
-        self.mistake(self.place(&values.range), message, help)
-            .none()
+        self.report_error(self.span(&values.range), message, help)
+            .into_none()
     }
 
     /// Reports the label of a register if there is nothing that it could switch off.
-    fn check_label(&self, register: &RegisterNode) {
+    fn check_register_label(&self, register: &RegisterNode) {
         let Some(label) = &register.label else {
             return;
         };
@@ -160,57 +176,68 @@ impl Checker {
         } else {
             "remove the label"
         };
-        self.mistake(self.place(&label.name.range), message, help);
+        self.report_error(self.span(&label.name.range), message, help);
     }
 
     /// Checks `any of …` as an initial value, and lowers it to the first of these values.
-    fn any_of(&mut self, name: &Named, values: &ExprNode, register_type: TypeId) -> Option<Expr> {
+    fn check_initial_choice(
+        &mut self,
+        name: &Ident,
+        values: &ExprNode,
+        register_type: TypeId,
+    ) -> Option<Expr> {
         let mut scope = Scope::default();
-        let checked = self.go_through(std::slice::from_ref(name), values, &mut scope)?;
-        let span = self.place(&values.range);
-        self.types.same(register_type, scope.locals[0].holds, &span);
-        Some(Function::First.of(checked))
+        let checked = self.bind_loop_variables(std::slice::from_ref(name), values, &mut scope)?;
+        let span = self.span(&values.range);
+        self.types
+            .unify(register_type, scope.locals[0].type_id, &span);
+        Some(Function::First.call(checked))
     }
 
     /// Checks the initial value of a register with an entry for each actor of a role.
-    fn table(&mut self, role: &Named, node: &RegisterNode, register_type: TypeId) -> Option<Expr> {
-        let role = self.role_called(role)?;
-        let entry_type = self.types.unknown();
-        let span = self.place(&node.name.range);
+    fn check_initial_table(
+        &mut self,
+        role: &Ident,
+        node: &RegisterNode,
+        register_type: TypeId,
+    ) -> Option<Expr> {
+        let role = self.resolve_role(role)?;
+        let entry_type = self.types.fresh_variable();
+        let span = self.span(&node.name.range);
 
-        let first = self.same(entry_type, &node.first, &mut Scope::default());
-        let table = self.types.table(role, entry_type, &span);
-        self.types.same(table, register_type, &span);
+        let first = self.check_and_unify(entry_type, &node.initial, &mut Scope::default());
+        let table = self.types.new_table_type(role, entry_type, &span);
+        self.types.unify(table, register_type, &span);
         Some(Expr::Table(role, Box::new(first?)))
     }
 
-    fn rule(&mut self, role: RoleId, node: &RoleNode, rule: &tree::RuleNode) -> Option<Rule> {
+    fn check_rule(&mut self, role: RoleId, node: &RoleNode, rule: &tree::RuleNode) -> Option<Rule> {
         let mut scope = Scope {
             role: Some(role),
-            actions: actions(node),
+            actions: collect_actions(node),
             ..Scope::default()
         };
-        let trigger = self.trigger(&rule.head, &rule.body, &mut scope);
+        let trigger = self.check_trigger(&rule.head, &rule.body, &mut scope);
         // Hidden locals have a space in their names, which the TLA+ export could not use.
-        let locals = texts(&scope.locals)
+        let locals = name_strs(&scope.locals)
             .map(|name| name.replace(' ', "_"))
             .collect();
 
-        let label = self.label(rule.label.as_ref());
+        let label = self.intern_label(rule.label.as_ref());
 
         let mut guards = Vec::new();
         for guard in &rule.guards {
-            let condition = self.typed(Type::Truth, &guard.condition, &mut scope);
+            let condition = self.check_with_type(Type::Truth, &guard.condition, &mut scope);
             let is_on_head_line = rule.range.contains(&guard.range.start);
 
             let label = guard.label.as_ref();
             if let Some(label) = label.filter(|label| label.is_off && is_on_head_line) {
                 let message = "a guard that is `off` needs a line of its own";
                 let help = "write it below the first line of the rule";
-                self.mistake(self.place(&label.name.range), message, help);
+                self.report_error(self.span(&label.name.range), message, help);
             }
 
-            let label = self.label(label);
+            let label = self.intern_label(label);
             guards.extend(condition.map(|condition| Guard {
                 condition,
                 label,
@@ -218,20 +245,20 @@ impl Checker {
             }));
         }
 
-        let body = self.block(&rule.body, &mut scope);
+        let body = self.check_block(&rule.body, &mut scope);
         Some(Rule {
             trigger: trigger?,
             locals,
             guards,
             body,
-            looks: scope.looks,
+            looks: scope.reads_others,
             label,
             range: rule.range.clone(),
         })
     }
 
     /// Checks the head of a rule, and adds its parameters to the scope.
-    fn trigger(
+    fn check_trigger(
         &mut self,
         head: &RuleHead,
         body: &[StatementNode],
@@ -240,19 +267,19 @@ impl Checker {
         match head {
             RuleHead::Restart => Some(Trigger::Restart),
             RuleHead::Crash(who) => {
-                let name = Named {
-                    text: CRASH.to_string(),
+                let name = Ident {
+                    text: CRASH_MESSAGE.to_string(),
                     range: who.range.clone(),
                 };
 
-                let message = self.message(&name, 1)?;
+                let message = self.intern_message(&name, 1)?;
                 self.crash = Some(message);
 
-                let type_id = self.messages[message].carries[0];
+                let type_id = self.messages[message].value_types[0];
                 self.types
-                    .want(Type::Actor, type_id, &self.place(&who.range));
-                scope.locals.push(Local::of(who, type_id));
-                self.shadows(scope);
+                    .expect_type(Type::Actor, type_id, &self.span(&who.range));
+                scope.locals.push(Local::new(who, type_id));
+                self.check_shadowing(scope);
 
                 Some(Trigger::Message {
                     message,
@@ -261,30 +288,30 @@ impl Checker {
                 })
             }
 
-            RuleHead::Action { .. } => self.acts(head, body, scope),
+            RuleHead::Action { .. } => self.check_action_trigger(head, body, scope),
             RuleHead::Message {
                 name,
                 parameters,
                 from,
                 queued,
             } => {
-                let message = self.message(name, parameters.len());
+                let message = self.intern_message(name, parameters.len());
                 for (index, parameter) in parameters.iter().enumerate() {
                     let type_id = message
-                        .and_then(|id| self.messages[id].carries.get(index).copied())
-                        .unwrap_or_else(|| self.types.unknown());
-                    scope.locals.push(Local::of(parameter, type_id));
+                        .and_then(|id| self.messages[id].value_types.get(index).copied())
+                        .unwrap_or_else(|| self.types.fresh_variable());
+                    scope.locals.push(Local::new(parameter, type_id));
                 }
 
                 if let Some(from) = from {
-                    let span = self.place(&from.range);
-                    let actor = self.types.known(Type::Actor, span);
-                    scope.locals.push(Local::of(from, actor));
+                    let span = self.span(&from.range);
+                    let actor = self.types.bound_variable(Type::Actor, span);
+                    scope.locals.push(Local::new(from, actor));
                 }
-                self.shadows(scope);
+                self.check_shadowing(scope);
 
                 Some(Trigger::Message {
-                    carries: small(parameters.len())?,
+                    carries: index_to_u8(parameters.len())?,
                     message: message?,
                     queued: *queued,
                 })
@@ -293,7 +320,7 @@ impl Checker {
     }
 
     /// Checks the head of an action, and adds the value that it chooses to the scope.
-    fn acts(
+    fn check_action_trigger(
         &mut self,
         head: &RuleHead,
         body: &[StatementNode],
@@ -310,39 +337,41 @@ impl Checker {
             return None;
         };
 
-        let after = after.as_ref().and_then(|values| self.wait(name, values));
+        let after = after
+            .as_ref()
+            .and_then(|values| self.check_wait_range(name, values));
         if *by_hand && after.is_some() {
             let message = format!("`{}` cannot be both `by hand` and `after`", name.text);
             let help = "an action `by hand` happens when somebody clicks; remove `after`";
-            self.mistake(self.place(&name.range), message, help);
+            self.report_error(self.span(&name.range), message, help);
         }
 
         if *by_hand && *fairly {
             let message = format!("`{}` happens only when somebody clicks", name.text);
             let help = "remove `fairly`: it is for actions that happen by themselves";
-            self.mistake(self.place(&name.range), message, help);
+            self.report_error(self.span(&name.range), message, help);
         }
 
         // Where nothing waits, nobody would notice that somebody else has changed.
-        scope.can_look = *by_hand || after.is_some();
+        scope.may_read_others = *by_hand || after.is_some();
 
         // An action makes at most one choice: its parameter, or else a value for each receiver, or
         // else a single value.
-        let choices = match (parameter, lie_in(body)) {
+        let choices = match (parameter, find_per_receiver_choice(body)) {
             (Some((name, values)), lie) => {
                 // The empty range matches no `any of`, so each is reported as a second choice.
-                scope.lie = lie.map(|_| (0..0, self.types.unknown()));
-                Some(self.parameter(name, values, scope)?)
+                scope.per_receiver_choice = lie.map(|_| (0..0, self.types.fresh_variable()));
+                Some(self.bind_action_parameter(name, values, scope)?)
             }
-            (None, Some((any, to))) => self.ways(any, to, scope),
-            (None, None) => self.choice(body, scope),
+            (None, Some((any, to))) => self.bind_per_receiver_choice(any, to, scope),
+            (None, None) => self.bind_value_choice(body, scope),
         };
 
         if choices.is_some() && !by_hand && after.is_none() {
             let message = format!("nothing says who chooses when `{}` happens", name.text);
             let help = "add `by hand`, and readers choose; or a wait, such as `after 500 \
                         to 1000`, and chance does";
-            self.mistake(self.place(&name.range), message, help);
+            self.report_error(self.span(&name.range), message, help);
         }
 
         Some(Trigger::Action {
@@ -356,47 +385,56 @@ impl Checker {
     }
 
     /// Checks the shortest and the longest wait of an action.
-    fn wait(&mut self, action_name: &Named, bounds: &[tree::Duration; 2]) -> Option<[Duration; 2]> {
+    fn check_wait_range(
+        &mut self,
+        action_name: &Ident,
+        bounds: &[tree::Duration; 2],
+    ) -> Option<[Duration; 2]> {
         if let [tree::Duration::Ms(shortest), tree::Duration::Ms(longest)] = bounds
-            && (*shortest < 1 || longest < shortest || *longest > AFTER_MAX)
+            && (*shortest < 1 || longest < shortest || *longest > WAIT_MS_MAX)
         {
             let message = format!("a wait cannot be {shortest} to {longest} ms");
-            let help = format!("write two numbers from 1 to {AFTER_MAX}, the smaller one first");
-            self.mistake(self.place(&action_name.range), message, help);
+            let help = format!("write two numbers from 1 to {WAIT_MS_MAX}, the smaller one first");
+            self.report_error(self.span(&action_name.range), message, help);
         }
 
-        let [shortest, longest] = bounds.each_ref().map(|time| self.duration(time));
+        let [shortest, longest] = bounds.each_ref().map(|time| self.check_duration(time));
         Some([shortest?, longest?])
     }
 
-    fn duration(&mut self, time: &tree::Duration) -> Option<Duration> {
+    fn check_duration(&mut self, time: &tree::Duration) -> Option<Duration> {
         let name = match time {
             tree::Duration::Ms(ms) => return Some(Duration::Ms(ms.max(&1).unsigned_abs())),
             tree::Duration::Limit(name) => name,
         };
 
-        let Some(index) = position(&self.limits, &name.text) else {
+        let Some(index) = index_by_name(&self.limits, &name.text) else {
             let message = format!("there is no limit `{}`", name.text);
             let known = self.limits.iter().map(|limit| limit.text.as_str());
-            let remedy = suggest::remedy(&name.text, known);
+            let remedy = suggest::unknown_name_help(&name.text, known);
             return self
-                .mistake(self.place(&name.range), message, remedy)
-                .none();
+                .report_error(self.span(&name.range), message, remedy)
+                .into_none();
         };
-        self.note("limit", name, &self.limits[index].range.clone());
+        self.record_use("limit", name, &self.limits[index].range.clone());
         Some(Duration::Limit {
-            limit: small(index)?,
+            limit: index_to_u8(index)?,
         })
     }
 
     /// Makes the parameter of an action a local, and returns the set or list from which it is
     /// chosen.
-    fn parameter(&mut self, name: &Named, domain: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let choices = self.go_through(std::slice::from_ref(name), domain, scope);
+    fn bind_action_parameter(
+        &mut self,
+        name: &Ident,
+        domain: &ExprNode,
+        scope: &mut Scope,
+    ) -> Option<Expr> {
+        let choices = self.bind_loop_variables(std::slice::from_ref(name), domain, scope);
         if choices.is_none() {
             // The rule can still be checked.
-            let unknown = self.types.unknown();
-            scope.locals.push(Local::of(name, unknown));
+            let unknown = self.types.fresh_variable();
+            scope.locals.push(Local::new(name, unknown));
         }
 
         // Unlike a loop, it takes only one value, so it does not count towards the limit on
@@ -406,25 +444,25 @@ impl Checker {
     }
 
     /// Turns the first `any of` in a body into a hidden parameter, and returns its values.
-    fn choice(&mut self, body: &[StatementNode], scope: &mut Scope) -> Option<Expr> {
+    fn bind_value_choice(&mut self, body: &[StatementNode], scope: &mut Scope) -> Option<Expr> {
         let mut changed = Vec::new();
-        let any = choice_in(body, &mut changed)?;
+        let any = find_value_choice(body, &mut changed)?;
         let ExprKind::AnyOf(values) = &any.kind else {
             return None;
         };
 
-        let name = Named {
+        let name = Ident {
             text: "chosen one".to_string(),
             range: any.range.clone(),
         };
-        let choices = self.parameter(&name, values, scope)?;
-        scope.choice = Some((any.range.clone(), scope.locals[0].holds));
+        let choices = self.bind_action_parameter(&name, values, scope)?;
+        scope.choice = Some((any.range.clone(), scope.locals[0].type_id));
 
         // A parameter is chosen before the body runs, so its values must not depend on a register
         // that the body has changed by then.
         let registers = scope.role.map(|role| &self.roles[role].1);
         let mut stale = None;
-        visit::expressions(&choices, &mut |part| {
+        visit::walk_expressions(&choices, &mut |part| {
             let Expr::Register(id) = part else { return };
             let known = registers.and_then(|symbols| symbols.get(usize::from(id.0)));
             let name = known.map(|known| &known.name.text);
@@ -434,20 +472,25 @@ impl Checker {
         if let Some(name) = stale {
             let message = format!("`{name}` has already been changed by this action");
             let help = "choose first, and change it afterwards";
-            self.mistake(self.place(&any.range), message, help);
+            self.report_error(self.span(&any.range), message, help);
         }
         Some(choices)
     }
 
     /// Adds a hidden parameter that assigns one of several values to each receiver, and returns all
     /// such assignments.
-    fn ways(&mut self, any_of: &ExprNode, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
+    fn bind_per_receiver_choice(
+        &mut self,
+        any_of: &ExprNode,
+        to: &ExprNode,
+        scope: &mut Scope,
+    ) -> Option<Expr> {
         let ExprKind::AnyOf(values) = &any_of.kind else {
             return None;
         };
 
         let named = |text: &str| {
-            [Named {
+            [Ident {
                 text: text.to_string(),
                 range: any_of.range.clone(),
             }]
@@ -458,105 +501,106 @@ impl Checker {
             ..Scope::default()
         };
 
-        let values = self.go_through(&named("each value"), values, &mut inner)?;
-        let receivers = self.go_through(&named(RECEIVER), to, &mut inner)?;
+        let values = self.bind_loop_variables(&named("each value"), values, &mut inner)?;
+        let receivers = self.bind_loop_variables(&named(RECEIVER), to, &mut inner)?;
         let [value, receiver] = &inner.locals[..] else {
             return None;
         };
 
         let mut is_fixed = receiver.role.is_some();
-        visit::expressions(&receivers, &mut |expr| {
+        visit::walk_expressions(&receivers, &mut |expr| {
             is_fixed &= !matches!(expr, Expr::Register(_));
         });
 
         if !is_fixed {
             let message = "it must be clear who is told any of several values";
             let help = "send this to `others`, or to all actors of a role";
-            self.mistake(self.place(&to.range), message, help);
+            self.report_error(self.span(&to.range), message, help);
         }
 
-        scope.lie = Some((any_of.range.clone(), value.holds));
+        scope.per_receiver_choice = Some((any_of.range.clone(), value.type_id));
         let [name] = named("told each");
-        let unknown = self.types.unknown();
-        scope.locals.push(Local::of(&name, unknown));
-        Some(BinaryFunction::Ways.of(values, receivers))
+        let unknown = self.types.fresh_variable();
+        scope.locals.push(Local::new(&name, unknown));
+        Some(BinaryFunction::Ways.call(values, receivers))
     }
 
     /// Records the locals, and reports those that shadow another local, a register, a word or a
     /// limit.
-    pub fn shadows(&self, scope: &Scope) {
+    pub fn check_shadowing(&self, scope: &Scope) {
         for local in &scope.locals {
-            self.note_type(&local.name, local.holds);
+            self.record_type(&local.name, local.type_id);
         }
-        for part in &scope.carried {
-            self.note_type(&part.name, part.holds);
+        for part in &scope.pattern_bindings {
+            self.record_type(&part.name, part.type_id);
         }
 
-        let mut locals = names(&scope.locals);
-        locals.extend(names(&scope.carried));
-        self.distinct("name", &locals, LOCALS_MAX);
+        let mut locals = idents_of(&scope.locals);
+        locals.extend(idents_of(&scope.pattern_bindings));
+        self.check_declarations("name", &locals, LOCALS_MAX);
 
-        let registers = scope.role.map(|role| names(&self.roles[role].1));
+        let registers = scope.role.map(|role| idents_of(&self.roles[role].1));
         let mut others = registers.unwrap_or_default();
         others.extend(self.words.iter().chain(&self.limits));
 
         for local in locals {
-            self.already_defined(local, &others);
+            self.check_not_defined(local, &others);
         }
     }
 
     /// Returns the ID of a message, and declares it at its first use, which fixes its number of
     /// values.
-    pub fn message(&mut self, name: &Named, carries: usize) -> Option<MessageId> {
-        self.note("message", name, &name.range);
+    pub fn intern_message(&mut self, name: &Ident, carries: usize) -> Option<MessageId> {
+        self.record_use("message", name, &name.range);
 
-        let Some(index) = position(&self.messages, &name.text) else {
-            let carries = (0..carries).map(|_| self.types.unknown()).collect();
-            self.messages.push(KnownMessage {
+        let Some(index) = index_by_name(&self.messages, &name.text) else {
+            let carries = (0..carries).map(|_| self.types.fresh_variable()).collect();
+            self.messages.push(MessageSymbol {
                 name: name.clone(),
-                carries,
+                value_types: carries,
             });
-            return small(self.messages.len() - 1).map(MessageId);
+            return index_to_u8(self.messages.len() - 1).map(MessageId);
         };
 
         let first = &self.messages[index];
         // Limits are reported at the first use, in the second pass: the errors of the first are
         // discarded.
         let is_first = first.name.range == name.range;
-        let span = || self.place(&name.range);
+        let span = || self.span(&name.range);
 
-        if is_first && carries > CARRIES_MAX {
+        if is_first && carries > MESSAGE_VALUES_MAX {
             let message = format!("`{}` carries {carries} values", name.text);
-            let help = format!("a message carries up to {CARRIES_MAX} values; send two messages");
-            self.mistake(span(), message, help);
+            let help =
+                format!("a message carries up to {MESSAGE_VALUES_MAX} values; send two messages");
+            self.report_error(span(), message, help);
         }
 
         if is_first && index == NAMES_MAX {
             let message = format!("more than {NAMES_MAX} messages");
-            self.mistake(span(), message, "make the protocol smaller");
+            self.report_error(span(), message, "make the protocol smaller");
         }
 
-        if first.carries.len() != carries {
-            let here = counted(carries, "value");
-            let elsewhere = first.carries.len();
+        if first.value_types.len() != carries {
+            let here = format_count(carries, "value");
+            let elsewhere = first.value_types.len();
             let text = &name.text;
             let message = format!("`{text}` carries {here} here but {elsewhere} elsewhere");
             let help = "send the same number of values everywhere";
 
             let first = &first.name.range;
-            let conflict = self.conflict(&name.range, message, first, "here", help);
-            return conflict.none();
+            let conflict = self.report_conflict(&name.range, message, first, "here", help);
+            return conflict.into_none();
         }
 
-        small(index).map(MessageId)
+        index_to_u8(index).map(MessageId)
     }
 
-    fn block(&mut self, statements: &[StatementNode], scope: &mut Scope) -> Vec<Statement> {
+    fn check_block(&mut self, statements: &[StatementNode], scope: &mut Scope) -> Vec<Statement> {
         let mut lowered = Vec::new();
 
         for statement in statements {
-            let does = self.does(&statement.kind, scope);
-            let label = self.label(statement.label.as_ref());
+            let does = self.check_statement(&statement.kind, scope);
+            let label = self.intern_label(statement.label.as_ref());
 
             lowered.extend(does.map(|does| Statement {
                 does,
@@ -567,105 +611,112 @@ impl Checker {
         lowered
     }
 
-    fn does(&mut self, kind: &StatementKind, scope: &mut Scope) -> Option<Instruction> {
+    fn check_statement(&mut self, kind: &StatementKind, scope: &mut Scope) -> Option<Instruction> {
         use BinaryFunction::{Append, Cut, Except, Join, With};
 
         match kind {
             StatementKind::Set(target, value) => {
-                let assigned = self.target(target, scope);
+                let assigned = self.check_target(target, scope);
                 let type_id = assigned
                     .as_ref()
                     .map(|(_, type_id)| *type_id)
-                    .unwrap_or_else(|| self.types.unknown());
-                let value = self.same(type_id, value, scope);
-                Some(assigned?.0.becomes(value?))
+                    .unwrap_or_else(|| self.types.fresh_variable());
+                let value = self.check_and_unify(type_id, value, scope);
+                Some(assigned?.0.assign(value?))
             }
             StatementKind::Add(value, target) => {
-                let value = self.typed(Type::Actor, value, scope);
-                self.set(target, scope)?.changes(With, value?)
+                let value = self.check_with_type(Type::Actor, value, scope);
+                self.check_set_target(target, scope)?
+                    .update_with(With, value?)
             }
             StatementKind::Remove(value, target) => {
-                let value = self.typed(Type::Actor, value, scope);
-                self.set(target, scope)?.changes(Except, value?)
+                let value = self.check_with_type(Type::Actor, value, scope);
+                self.check_set_target(target, scope)?
+                    .update_with(Except, value?)
             }
 
             StatementKind::Append(value, target) => {
-                let (value, element_type) = self.expression(value, scope)?;
-                self.list(target, element_type, scope)?
-                    .changes(Append, value)
+                let (value, element_type) = self.check_expression(value, scope)?;
+                self.check_list_target(target, element_type, scope)?
+                    .update_with(Append, value)
             }
             StatementKind::AppendEach(value, target) => {
-                let element_type = self.types.unknown();
-                let list = self.types.list(element_type, &self.place_in(target));
-                let value = self.same(list, value, scope);
-                self.list(target, element_type, scope)?
-                    .changes(Join, value?)
+                let element_type = self.types.fresh_variable();
+                let list = self
+                    .types
+                    .new_list_type(element_type, &self.target_span(target));
+                let value = self.check_and_unify(list, value, scope);
+                self.check_list_target(target, element_type, scope)?
+                    .update_with(Join, value?)
             }
             StatementKind::Cut(target, value) => {
-                let value = self.typed(Type::Number, value, scope);
-                let element_type = self.types.unknown();
-                self.list(target, element_type, scope)?.changes(Cut, value?)
+                let value = self.check_with_type(Type::Number, value, scope);
+                let element_type = self.types.fresh_variable();
+                self.check_list_target(target, element_type, scope)?
+                    .update_with(Cut, value?)
             }
 
             StatementKind::DropFirst(target) => {
-                let element_type = self.types.unknown();
-                let assigned = self.list(target, element_type, scope)?;
-                let rest = Function::Rest.of(assigned.now());
-                Some(assigned.becomes(rest))
+                let element_type = self.types.fresh_variable();
+                let assigned = self.check_list_target(target, element_type, scope)?;
+                let rest = Function::Rest.call(assigned.current_value());
+                Some(assigned.assign(rest))
             }
 
             StatementKind::Send(name, carried, to, texts) => {
-                self.sending(name, carried, to, texts, scope)
+                self.check_send(name, carried, to, texts, scope)
             }
 
             StatementKind::If(condition, then, otherwise) => {
-                let condition = self.typed(Type::Truth, condition, scope);
-                let then = self.block(then, scope);
-                let otherwise = self.block(otherwise, scope);
+                let condition = self.check_with_type(Type::Truth, condition, scope);
+                let then = self.check_block(then, scope);
+                let otherwise = self.check_block(otherwise, scope);
                 Some(Instruction::If(condition?, then, otherwise))
             }
 
             StatementKind::For(name, domain, block) => {
                 let local_count = scope.locals.len();
-                let domain = self.go_through(std::slice::from_ref(name), domain, scope)?;
-                let block = self.block(block, scope);
+                let domain = self.bind_loop_variables(std::slice::from_ref(name), domain, scope)?;
+                let block = self.check_block(block, scope);
                 scope.depth -= 1;
                 scope.locals.truncate(local_count);
 
-                let local = small(local_count)?;
+                let local = index_to_u8(local_count)?;
                 Some(Instruction::For(local, name.text.clone(), domain, block))
             }
-            StatementKind::Reset(name) => self.reset(name, scope),
-            StatementKind::Say(text) => Some(Instruction::Say(self.text(text, scope)?)),
+            StatementKind::Reset(name) => self.check_reset(name, scope),
+            StatementKind::Say(text) => {
+                Some(Instruction::Say(self.check_interpolated_text(text, scope)?))
+            }
         }
     }
 
     /// Checks a `send`. If a value is `any of …`, it lowers to a loop that sends to each receiver.
-    fn sending(
+    fn check_send(
         &mut self,
-        name: &Named,
+        name: &Ident,
         carried: &[ExprNode],
         to: &ExprNode,
         texts: &[(Option<ExprNode>, tree::Text)],
         scope: &mut Scope,
     ) -> Option<Instruction> {
-        if !carried.iter().any(is_any) {
-            return self.send(name, carried, to, texts, scope);
+        if !carried.iter().any(is_any_of) {
+            return self.check_plain_send(name, carried, to, texts, scope);
         }
 
         let local = scope.locals.len();
-        let receiver = Named {
+        let receiver = Ident {
             text: RECEIVER.to_string(),
             range: to.range.clone(),
         };
-        let receivers = self.go_through(std::slice::from_ref(&receiver), to, scope)?;
+        let receivers = self.bind_loop_variables(std::slice::from_ref(&receiver), to, scope)?;
 
         let current = ExprNode {
             kind: ExprKind::Name(receiver.text),
             range: receiver.range,
         };
 
-        let does = self.send(name, carried, &current, texts, scope);
+        let does = self.check_plain_send(name, carried, &current, texts, scope);
         scope.depth -= 1;
         scope.locals.truncate(local);
 
@@ -676,7 +727,7 @@ impl Checker {
         };
         let member = "receiver".to_string();
         Some(Instruction::For(
-            small(local)?,
+            index_to_u8(local)?,
             member,
             receivers,
             vec![statement],
@@ -684,103 +735,117 @@ impl Checker {
     }
 
     /// Checks `reset timeout`: the name must be an action of the role that has a timer.
-    fn reset(&mut self, name: &Named, scope: &Scope) -> Option<Instruction> {
+    fn check_reset(&mut self, name: &Ident, scope: &Scope) -> Option<Instruction> {
         let known = scope.actions.iter().find(|it| it.name.text == name.text);
         if let Some(known) = known {
-            self.note("action", name, &known.name.range);
-            if known.waits {
-                return Some(Instruction::Reset(known.at));
+            self.record_use("action", name, &known.name.range);
+            if known.has_timer {
+                return Some(Instruction::Reset(known.rule_index));
             }
         }
 
         let mut waiting = scope
             .actions
             .iter()
-            .filter(|action| action.waits)
+            .filter(|action| action.has_timer)
             .map(|action| action.name.text.as_str())
             .peekable();
 
         let help = if known.is_none() && waiting.peek().is_some() {
-            suggest::remedy(&name.text, waiting)
+            suggest::unknown_name_help(&name.text, waiting)
         } else {
             "only an action with a wait can be reset, such as `after 1500 to 3000`".into()
         };
 
         let message = format!("this role has no action `{}` with a wait", name.text);
-        self.mistake(self.place(&name.range), message, help).none()
+        self.report_error(self.span(&name.range), message, help)
+            .into_none()
     }
 
     /// Checks the register or entry that a statement changes, and returns it with its type.
-    fn target(&mut self, target: &Target, scope: &mut Scope) -> Option<(Changed, TypeId)> {
+    fn check_target(
+        &mut self,
+        target: &Target,
+        scope: &mut Scope,
+    ) -> Option<(CheckedTarget, TypeId)> {
         let role = scope.role?;
-        let register = self.register(role, &target.register)?;
-        let register_type = self.holds(role, register);
-        let Some(at) = &target.at else {
-            return Some((Changed { register, at: None }, register_type));
+        let register = self.resolve_register(role, &target.register)?;
+        let register_type = self.register_type(role, register);
+        let Some(at) = &target.key else {
+            return Some((
+                CheckedTarget {
+                    register,
+                    key: None,
+                },
+                register_type,
+            ));
         };
 
-        let (key, key_type) = self.expression(at, scope)?;
-        let span = self.place_in(target);
-        let at = self.place(&at.range);
-        let entry_type = self.place_of(register_type, key_type, &span, &at)?;
+        let (key, key_type) = self.check_expression(at, scope)?;
+        let span = self.target_span(target);
+        let at = self.span(&at.range);
+        let entry_type = self.infer_entry_type(register_type, key_type, &span, &at)?;
         let at = Some(key);
-        Some((Changed { register, at }, entry_type))
+        Some((CheckedTarget { register, key: at }, entry_type))
     }
 
     /// Checks a target that must be a set.
-    fn set(&mut self, target: &Target, scope: &mut Scope) -> Option<Changed> {
-        let (changed, type_id) = self.target(target, scope)?;
-        self.types.want(Type::Set, type_id, &self.place_in(target));
+    fn check_set_target(&mut self, target: &Target, scope: &mut Scope) -> Option<CheckedTarget> {
+        let (changed, type_id) = self.check_target(target, scope)?;
+        self.types
+            .expect_type(Type::Set, type_id, &self.target_span(target));
         Some(changed)
     }
 
     /// Checks a target that must be a list.
-    fn list(
+    fn check_list_target(
         &mut self,
         target: &Target,
         element_type: TypeId,
         scope: &mut Scope,
-    ) -> Option<Changed> {
-        let (changed, type_id) = self.target(target, scope)?;
-        let span = self.place_in(target);
-        let list = self.types.list(element_type, &span);
-        self.types.same(list, type_id, &span);
+    ) -> Option<CheckedTarget> {
+        let (changed, type_id) = self.check_target(target, scope)?;
+        let span = self.target_span(target);
+        let list = self.types.new_list_type(element_type, &span);
+        self.types.unify(list, type_id, &span);
         Some(changed)
     }
 
-    fn place_in(&self, target: &Target) -> Place {
-        self.place(&target.register.range)
+    fn target_span(&self, target: &Target) -> Span {
+        self.span(&target.register.range)
     }
 
     /// Checks a `send` of the same values to all receivers, and its conditional labels for the
     /// picture.
-    fn send(
+    fn check_plain_send(
         &mut self,
-        name: &Named,
+        name: &Ident,
         carried: &[ExprNode],
         to: &ExprNode,
         texts: &[(Option<ExprNode>, tree::Text)],
         scope: &mut Scope,
     ) -> Option<Instruction> {
-        let message = self.message(name, carried.len());
+        let message = self.intern_message(name, carried.len());
         let mut values = Vec::new();
         for (index, value) in carried.iter().enumerate() {
             let type_id = message
-                .and_then(|id| self.messages[id].carries.get(index).copied())
-                .unwrap_or_else(|| self.types.unknown());
-            values.extend(self.same(type_id, value, scope));
+                .and_then(|id| self.messages[id].value_types.get(index).copied())
+                .unwrap_or_else(|| self.types.fresh_variable());
+            values.extend(self.check_and_unify(type_id, value, scope));
         }
 
-        let receivers = self.receivers(to, scope);
+        let receivers = self.check_receivers(to, scope);
 
         let mut labels = Vec::new();
         for (condition, text) in texts {
             let condition = match condition {
-                Some(condition) => self.typed(Type::Truth, condition, scope),
+                Some(condition) => self.check_with_type(Type::Truth, condition, scope),
                 None => Some(Expr::Value(Value::Truth(true))),
             };
 
-            let both = condition.and_then(|condition| Some((condition, self.text(text, scope)?)));
+            let both = condition.and_then(|condition| {
+                Some((condition, self.check_interpolated_text(text, scope)?))
+            });
             labels.extend(both);
         }
 
@@ -789,33 +854,35 @@ impl Checker {
     }
 
     /// Checks the receivers of a message: an actor or a set of actors.
-    fn receivers(&mut self, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let (checked, type_id) = self.expression(to, scope)?;
-        if !matches!(self.types.get(type_id), Some(Type::Actor | Type::Set)) {
-            let span = self.place(&to.range);
-            self.types.want(Type::Actor, type_id, &span);
+    fn check_receivers(&mut self, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
+        let (checked, type_id) = self.check_expression(to, scope)?;
+        if !matches!(self.types.resolve(type_id), Some(Type::Actor | Type::Set)) {
+            let span = self.span(&to.range);
+            self.types.expect_type(Type::Actor, type_id, &span);
         }
         Some(checked)
     }
 }
 
 /// Returns whether an expression is `any of …`.
-fn is_any(value: &ExprNode) -> bool {
+fn is_any_of(value: &ExprNode) -> bool {
     matches!(value.kind, ExprKind::AnyOf(_))
 }
 
 /// An `any of …` in a message, and the receivers, each of which may get another value.
-type Lie<'t> = Option<(&'t ExprNode, &'t ExprNode)>;
+type PerReceiverChoice<'t> = Option<(&'t ExprNode, &'t ExprNode)>;
 
 /// Finds the first `any of …` that a block sends.
-fn lie_in(block: &[StatementNode]) -> Lie<'_> {
+fn find_per_receiver_choice(block: &[StatementNode]) -> PerReceiverChoice<'_> {
     block.iter().find_map(|statement| match &statement.kind {
         StatementKind::Send(_, carried, to, _) => carried
             .iter()
-            .find(|value| is_any(value))
+            .find(|value| is_any_of(value))
             .map(|any| (any, to)),
-        StatementKind::If(_, then, otherwise) => lie_in(then).or_else(|| lie_in(otherwise)),
-        StatementKind::For(.., block) => lie_in(block),
+        StatementKind::If(_, then, otherwise) => {
+            find_per_receiver_choice(then).or_else(|| find_per_receiver_choice(otherwise))
+        }
+        StatementKind::For(.., block) => find_per_receiver_choice(block),
         _ => None,
     })
 }
@@ -823,12 +890,12 @@ fn lie_in(block: &[StatementNode]) -> Lie<'_> {
 /// Finds the first choice in a block, `x = any of others` or `send ask() to any of others`, and
 /// collects the registers that are changed before it. Loops are skipped: it would be unclear
 /// whether each iteration chooses again.
-fn choice_in<'t>(
+fn find_value_choice<'t>(
     block: &'t [StatementNode],
     changed: &mut Vec<&'t String>,
 ) -> Option<&'t ExprNode> {
     block.iter().find_map(|statement| match &statement.kind {
-        StatementKind::Set(_, value) | StatementKind::Send(_, _, value, _) if is_any(value) => {
+        StatementKind::Set(_, value) | StatementKind::Send(_, _, value, _) if is_any_of(value) => {
             Some(value)
         }
         StatementKind::Set(target, _)
@@ -842,32 +909,32 @@ fn choice_in<'t>(
             None
         }
         StatementKind::If(_, then, otherwise) => {
-            choice_in(then, changed).or_else(|| choice_in(otherwise, changed))
+            find_value_choice(then, changed).or_else(|| find_value_choice(otherwise, changed))
         }
         _ => None,
     })
 }
 
 /// A register that a statement changes, or one entry of it.
-struct Changed {
+struct CheckedTarget {
     register: RegisterId,
-    at: Option<Expr>,
+    key: Option<Expr>,
 }
 
-impl Changed {
+impl CheckedTarget {
     /// Returns the expression for its current value.
-    fn now(&self) -> Expr {
+    fn current_value(&self) -> Expr {
         let register = Expr::Register(self.register);
-        match &self.at {
+        match &self.key {
             None => register,
-            Some(key) => BinaryFunction::Item.of(register, key.clone()),
+            Some(key) => BinaryFunction::Item.call(register, key.clone()),
         }
     }
 
     /// Returns the instruction that sets it to a value.
-    fn becomes(self, value: Expr) -> Instruction {
+    fn assign(self, value: Expr) -> Instruction {
         let register = Box::new(Expr::Register(self.register));
-        let new_value = match self.at {
+        let new_value = match self.key {
             None => value,
             Some(key) => Expr::Put(register, Box::new(key), Box::new(value)),
         };
@@ -875,29 +942,29 @@ impl Changed {
     }
 
     /// Returns the instruction that sets it to `function(current value, value)`.
-    fn changes(self, function: BinaryFunction, value: Expr) -> Option<Instruction> {
-        let now = self.now();
-        Some(self.becomes(function.of(now, value)))
+    fn update_with(self, function: BinaryFunction, value: Expr) -> Option<Instruction> {
+        let now = self.current_value();
+        Some(self.assign(function.call(now, value)))
     }
 }
 
 /// Returns the actions of a role.
-fn actions(role: &RoleNode) -> Vec<KnownAction> {
+fn collect_actions(role: &RoleNode) -> Vec<ActionSymbol> {
     let mut symbols = Vec::new();
 
     for (rule_index, rule) in role.rules.iter().enumerate() {
         if let RuleHead::Action { name, after, .. } = &rule.head {
-            symbols.extend(small(rule_index).map(|rule_index| KnownAction {
+            symbols.extend(index_to_u8(rule_index).map(|rule_index| ActionSymbol {
                 name: name.clone(),
-                at: rule_index,
-                waits: after.is_some(),
+                rule_index,
+                has_timer: after.is_some(),
             }));
         }
     }
     symbols
 }
 
-fn action(head: &RuleHead) -> Option<&Named> {
+fn action_name(head: &RuleHead) -> Option<&Ident> {
     match head {
         RuleHead::Action { name, .. } => Some(name),
         _ => None,
@@ -905,7 +972,7 @@ fn action(head: &RuleHead) -> Option<&Named> {
 }
 
 /// Splits the text of a register. The words before the first value are its label in the picture.
-fn shown(mut parts: Vec<TextPart>) -> RegisterText {
+fn split_register_text(mut parts: Vec<TextPart>) -> RegisterText {
     let name = match parts.first() {
         Some(TextPart::Words(words)) => words.trim().to_string(),
         _ => String::new(),
@@ -918,13 +985,13 @@ fn shown(mut parts: Vec<TextPart>) -> RegisterText {
 }
 
 /// Generates the action with which a reader chooses the initial value of a register.
-fn beginning(register: RegisterId, declaration: &Register) -> Option<Rule> {
+fn initial_choice_rule(register: RegisterId, declaration: &Register) -> Option<Rule> {
     // `check_initial_choice` has lowered `any of values` to `first(values)`.
     let Expr::Function(_, choices) = &declaration.first else {
         return None;
     };
 
-    let words = format!(": {} ", declaration.called());
+    let words = format!(": {} ", declaration.display_name());
     let sentence = vec![
         TextPart::Value(Expr::Me),
         TextPart::Words(words),

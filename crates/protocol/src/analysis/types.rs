@@ -4,7 +4,7 @@
 //! as "a set or a list", are deferred to the end.
 
 use crate::program::RoleId;
-use diagnostic::{Diagnostic, Diagnostics, Place};
+use diagnostic::{Diagnostic, Diagnostics, Span};
 
 /// A type variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,23 +33,23 @@ pub enum Type {
 
 /// The type variables of a protocol, and the deferred constraints on them.
 #[derive(Debug, Default)]
-pub struct Types {
+pub struct TypeTable {
     slots: Vec<Slot>,
     /// The names of roles and records, for messages.
-    names: Names,
+    names: TypeNames,
     /// Uses of `none`, which cannot be a set, a list, a table or a condition.
-    nones: Vec<(TypeId, Place)>,
+    nones: Vec<(TypeId, Span)>,
     /// Values that must be a set or a list.
-    counted: Vec<(TypeId, Place)>,
+    countables: Vec<(TypeId, Span)>,
     /// The types inside lists, records and tables.
-    held: Vec<(Holder, TypeId, Place)>,
+    elements: Vec<(Container, TypeId, Span)>,
     /// Type errors.
     pub diagnostics: Diagnostics,
 }
 
 /// The names of roles and records in messages about types.
 #[derive(Debug, Default)]
-pub struct Names {
+pub struct TypeNames {
     /// The roles.
     pub roles: Vec<String>,
     /// The plural of each role.
@@ -60,7 +60,7 @@ pub struct Names {
 
 /// A type that contains others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Holder {
+pub enum Container {
     /// A list, which can contain simple values and records.
     List,
     /// A record, which can contain simple values.
@@ -74,79 +74,79 @@ pub enum Holder {
 enum Slot {
     Link(TypeId),
     Unknown,
-    Known(Type, Place),
+    Known(Type, Span),
 }
 
-impl Types {
+impl TypeTable {
     /// Creates an empty table.
-    pub fn new(names: Names) -> Types {
-        Types {
+    pub fn new(names: TypeNames) -> TypeTable {
+        TypeTable {
             names,
-            ..Types::default()
+            ..TypeTable::default()
         }
     }
 
     /// Creates a free type variable.
-    pub fn unknown(&mut self) -> TypeId {
+    pub fn fresh_variable(&mut self) -> TypeId {
         self.slots.push(Slot::Unknown);
         TypeId(self.slots.len() - 1)
     }
 
     /// Creates a variable that is bound to a type. Type errors cite `span` as the reason.
-    pub fn known(&mut self, ty: Type, span: Place) -> TypeId {
+    pub fn bound_variable(&mut self, ty: Type, span: Span) -> TypeId {
         self.slots.push(Slot::Known(ty, span));
         TypeId(self.slots.len() - 1)
     }
 
     /// Creates a variable for the type of `none`: a number, a word, an actor or a record.
-    pub fn none(&mut self, span: Place) -> TypeId {
-        let id = self.unknown();
+    pub fn variable_for_none(&mut self, span: Span) -> TypeId {
+        let id = self.fresh_variable();
         self.nones.push((id, span));
         id
     }
 
     /// Requires that `id` turns out to be a set or a list.
-    pub fn counts(&mut self, id: TypeId, span: Place) {
-        self.counted.push((id, span));
+    pub fn require_countable(&mut self, id: TypeId, span: Span) {
+        self.countables.push((id, span));
     }
 
     /// Requires that `id` turns out to be a type that `container` can contain.
-    pub fn holds(&mut self, container: Holder, id: TypeId, span: Place) {
-        self.held.push((container, id, span));
+    pub fn require_element_of(&mut self, container: Container, id: TypeId, span: Span) {
+        self.elements.push((container, id, span));
     }
 
     /// Creates the type of a list.
-    pub fn list(&mut self, element: TypeId, span: &Place) -> TypeId {
-        self.holds(Holder::List, element, span.clone());
-        self.known(Type::List(element), span.clone())
+    pub fn new_list_type(&mut self, element: TypeId, span: &Span) -> TypeId {
+        self.require_element_of(Container::List, element, span.clone());
+        self.bound_variable(Type::List(element), span.clone())
     }
 
     /// Creates the type of a table with an entry for each actor of a role.
-    pub fn table(&mut self, role: RoleId, entry: TypeId, span: &Place) -> TypeId {
-        self.holds(Holder::Table, entry, span.clone());
-        self.known(Type::Table(role, entry), span.clone())
+    pub fn new_table_type(&mut self, role: RoleId, entry: TypeId, span: &Span) -> TypeId {
+        self.require_element_of(Container::Table, entry, span.clone());
+        self.bound_variable(Type::Table(role, entry), span.clone())
     }
 
     /// Keeps the inferred types, and discards the errors and the deferred constraints.
-    pub fn begin_again(&mut self) {
+    pub fn start_second_pass(&mut self) {
         self.diagnostics.clear();
         self.nones.clear();
-        self.counted.clear();
-        self.held.clear();
+        self.countables.clear();
+        self.elements.clear();
     }
 
     /// Returns the type of a variable, if it is known.
-    pub fn get(&self, id: TypeId) -> Option<Type> {
-        match &self.slots[self.root(id).0] {
+    pub fn resolve(&self, id: TypeId) -> Option<Type> {
+        match &self.slots[self.find_root(id).0] {
             Slot::Known(known, _) => Some(*known),
             _ => None,
         }
     }
 
     /// Unifies two types, or reports an error at `span`.
-    pub fn same(&mut self, expected: TypeId, actual: TypeId, span: &Place) {
-        let a = self.root(expected);
-        let b = self.root(actual);
+    pub fn unify(&mut self, expected: TypeId, actual: TypeId, span: &Span) {
+        let a = self.find_root(expected);
+        let b = self.find_root(actual);
         if a == b {
             return;
         }
@@ -155,23 +155,24 @@ impl Types {
             (Slot::Unknown, _) => self.slots[a.0] = Slot::Link(b),
             (_, Slot::Unknown) => self.slots[b.0] = Slot::Link(a),
             (Slot::Known(Type::List(x), _), Slot::Known(Type::List(y), _)) => {
-                self.same_inside(a, b, *x, *y, span);
+                self.unify_containers(a, b, *x, *y, span);
             }
             (Slot::Known(Type::Table(role, x), _), Slot::Known(Type::Table(other, y), _))
                 if role == other =>
             {
-                self.same_inside(a, b, *x, *y, span);
+                self.unify_containers(a, b, *x, *y, span);
             }
             (Slot::Known(x, _), Slot::Known(y, _)) if x == y => {}
 
             (Slot::Known(x, reason), Slot::Known(y, _)) => {
-                let (expected, actual) = self.told_apart(*x, *y);
+                let (expected, actual) = self.describe_type_pair(*x, *y);
                 let message = format!("expected {expected} but this is {actual}");
-                let help = remedy(*x, *y, &self.names);
+                let help = help_for_mismatch(*x, *y, &self.names);
 
-                let mut error = Diagnostic::mistake(span.clone(), message).help(help);
+                let mut error = Diagnostic::error(span.clone(), message).help(help);
                 if reason != span {
-                    error = error.also(reason.clone(), format!("{expected} because of this"));
+                    error = error
+                        .with_related_span(reason.clone(), format!("{expected} because of this"));
                 }
                 self.diagnostics.push(error);
             }
@@ -180,37 +181,39 @@ impl Types {
     }
 
     /// Unifies the lists or tables `a` and `b`, and then their element types.
-    fn same_inside(
+    fn unify_containers(
         &mut self,
         a: TypeId,
         b: TypeId,
         a_element: TypeId,
         b_element: TypeId,
-        span: &Place,
+        span: &Span,
     ) {
         // Linking them first ends the recursion if a type contains itself.
         self.slots[a.0] = Slot::Link(b);
-        self.same(a_element, b_element, span);
+        self.unify(a_element, b_element, span);
     }
 
-    fn mistake(&mut self, span: Place, message: String, help: &str) {
-        let error = Diagnostic::mistake(span, message).help(help);
+    fn report_error(&mut self, span: Span, message: String, help: &str) {
+        let error = Diagnostic::error(span, message).help(help);
         self.diagnostics.push(error);
     }
 
     /// Requires that `actual` is the type `expected`.
-    pub fn want(&mut self, expected: Type, actual: TypeId, span: &Place) {
-        let expected = self.known(expected, span.clone());
-        self.same(expected, actual, span);
+    pub fn expect_type(&mut self, expected: Type, actual: TypeId, span: &Span) {
+        let expected = self.bound_variable(expected, span.clone());
+        self.unify(expected, actual, span);
     }
 
     /// Checks the deferred constraints.
-    pub fn finish(&mut self) {
-        let reported = self.finish_held();
+    pub fn check_deferred_constraints(&mut self) {
+        let reported = self.check_element_types();
 
         for (id, span) in std::mem::take(&mut self.nones) {
-            let Some(known) = self.get(id) else { continue };
-            if reported.contains(&self.root(id)) {
+            let Some(known) = self.resolve(id) else {
+                continue;
+            };
+            if reported.contains(&self.find_root(id)) {
                 continue;
             }
 
@@ -221,37 +224,45 @@ impl Types {
                 Type::Truth => "compare it with something: `x != none`",
                 _ => continue,
             };
-            self.mistake(span, format!("`none` is not {}", name(known)), help);
+            self.report_error(
+                span,
+                format!("`none` is not {}", describe_type(known)),
+                help,
+            );
         }
 
-        for (id, span) in std::mem::take(&mut self.counted) {
-            let Some(known) = self.get(id) else { continue };
+        for (id, span) in std::mem::take(&mut self.countables) {
+            let Some(known) = self.resolve(id) else {
+                continue;
+            };
             if !matches!(known, Type::Set | Type::List(_)) {
-                let message = format!("cannot count {}", name(known));
-                self.mistake(span, message, "count a set or a list");
+                let message = format!("cannot count {}", describe_type(known));
+                self.report_error(span, message, "count a set or a list");
             }
         }
     }
 
     /// Reports types inside lists, records or tables where they are not allowed, and returns them.
-    fn finish_held(&mut self) -> Vec<TypeId> {
+    fn check_element_types(&mut self) -> Vec<TypeId> {
         let mut reported = Vec::new();
-        for (container, id, span) in std::mem::take(&mut self.held) {
-            let Some(known) = self.get(id) else { continue };
+        for (container, id, span) in std::mem::take(&mut self.elements) {
+            let Some(known) = self.resolve(id) else {
+                continue;
+            };
             let is_collection = matches!(known, Type::Set | Type::List(_));
 
             let (fits, message, help) = match container {
-                Holder::List => (
+                Container::List => (
                     !is_collection,
                     "a list",
                     "lists can contain numbers, words, actors or records",
                 ),
-                Holder::Record => (
+                Container::Record => (
                     !is_collection && !matches!(known, Type::Record(_)),
                     "a record",
                     "fields can contain numbers, words or actors",
                 ),
-                Holder::Table => (
+                Container::Table => (
                     true,
                     "a table",
                     "tables can contain numbers, words, actors, records, sets or lists",
@@ -259,9 +270,9 @@ impl Types {
             };
 
             if !fits || matches!(known, Type::Truth | Type::Table(..)) {
-                let message = format!("{message} cannot contain {}", name(known));
-                self.mistake(span, message, help);
-                reported.push(self.root(id));
+                let message = format!("{message} cannot contain {}", describe_type(known));
+                self.report_error(span, message, help);
+                reported.push(self.find_root(id));
             }
         }
         reported
@@ -269,26 +280,29 @@ impl Types {
 
     /// Describes two types for one message. Two records are distinguished by their names, and two
     /// tables by their roles.
-    fn told_apart(&self, a: Type, b: Type) -> (String, String) {
+    fn describe_type_pair(&self, a: Type, b: Type) -> (String, String) {
         if std::mem::discriminant(&a) == std::mem::discriminant(&b) {
-            (self.own_name(a), self.own_name(b))
+            (
+                self.describe_type_precisely(a),
+                self.describe_type_precisely(b),
+            )
         } else {
-            (name(a).to_string(), name(b).to_string())
+            (describe_type(a).to_string(), describe_type(b).to_string())
         }
     }
 
     /// Describes a type, including the name of its record or its role.
-    fn own_name(&self, ty: Type) -> String {
+    fn describe_type_precisely(&self, ty: Type) -> String {
         match ty {
             Type::Record(index) => format!("`{}`", self.names.records[usize::from(index)]),
             Type::Table(role, _) => {
                 format!("a table of {}", self.names.plurals[usize::from(role.0)])
             }
-            other => name(other).to_string(),
+            other => describe_type(other).to_string(),
         }
     }
 
-    fn root(&self, mut id: TypeId) -> TypeId {
+    fn find_root(&self, mut id: TypeId) -> TypeId {
         while let Slot::Link(next) = self.slots[id.0] {
             id = next;
         }
@@ -297,7 +311,7 @@ impl Types {
 }
 
 /// Returns the name of a type in messages, with its article.
-pub fn name(ty: Type) -> &'static str {
+pub fn describe_type(ty: Type) -> &'static str {
     match ty {
         Type::Number => "a number",
         Type::Word => "a word",
@@ -311,7 +325,7 @@ pub fn name(ty: Type) -> &'static str {
 }
 
 /// Returns help for a type mismatch.
-fn remedy(expected: Type, actual: Type, names: &Names) -> String {
+fn help_for_mismatch(expected: Type, actual: Type, names: &TypeNames) -> String {
     let role = names.roles.first().map_or("", String::as_str);
     let help = match (expected, actual) {
         (Type::Number, Type::Actor) => "`number(x)` is the number of actor `x`",

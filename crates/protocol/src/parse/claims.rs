@@ -1,16 +1,16 @@
 //! Parses claims: the properties that a protocol claims of its runs.
 
-use crate::analysis::names::all_of;
+use crate::analysis::names::plural_of_role;
 use crate::claim::{ClaimKind, Never};
-use crate::outline::Node;
-use crate::parse::cursor::{self, Cursor, childless};
-use crate::parse::expression::{each, expression, text};
+use crate::outline::OutlineNode;
+use crate::parse::cursor::{self, Cursor, reject_indented_lines};
+use crate::parse::expression::{parse_bindings, parse_expression, parse_interpolated_string};
 use crate::token::Token;
-use crate::tree::{ClaimNode, ExprKind, ExprNode, Members, Named, Text, Tree};
-use diagnostic::reader::{Read, Reader};
+use crate::tree::{Ast, Bindings, ClaimNode, ExprKind, ExprNode, Ident, Text};
+use diagnostic::reader::{ReadResult, Reader};
 
 /// The keywords that begin a claim.
-pub const WORDS: [&str; 6] = [
+pub const CLAIM_KEYWORDS: [&str; 6] = [
     "invariant",
     "goal",
     "possible",
@@ -20,27 +20,36 @@ pub const WORDS: [&str; 6] = [
 ];
 
 /// Parses a claim that begins with `keyword`: the rest of its line, and the lines below it.
-pub fn claim(keyword: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) -> Read<()> {
+pub fn parse_claim(
+    keyword: &str,
+    mut line: Cursor<'_>,
+    node: &OutlineNode,
+    tree: &mut Ast,
+) -> ReadResult<()> {
     let mut lasts = false;
     let (kind, name, members) = match keyword {
-        "invariant" => (ClaimKind::Invariant, line.name("a name")?, Vec::new()),
-        "goal" => (ClaimKind::Goal, line.name("a name")?, Vec::new()),
-        "possible" => (ClaimKind::Possible, line.name("a name")?, Vec::new()),
+        "invariant" => (
+            ClaimKind::Invariant,
+            line.expect_name("a name")?,
+            Vec::new(),
+        ),
+        "goal" => (ClaimKind::Goal, line.expect_name("a name")?, Vec::new()),
+        "possible" => (ClaimKind::Possible, line.expect_name("a name")?, Vec::new()),
         "eventually" => {
-            lasts = is_always(&mut line);
+            lasts = eat_always_keyword(&mut line);
             (
                 ClaimKind::Eventually,
-                line.name("a name")?,
-                members(&mut line)?,
+                line.expect_name("a name")?,
+                parse_for_clause(&mut line)?,
             )
         }
         "judge" => {
-            let (name, yes) = (line.name("a name")?, words(&mut line)?);
-            line.must_word("else")?;
+            let (name, yes) = (line.expect_name("a name")?, parse_plain_string(&mut line)?);
+            line.expect_word("else")?;
             (
                 ClaimKind::Judge {
                     yes,
-                    no: words(&mut line)?,
+                    no: parse_plain_string(&mut line)?,
                 },
                 name,
                 Vec::new(),
@@ -48,27 +57,27 @@ pub fn claim(keyword: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) 
         }
 
         _ => {
-            let kind = ClaimKind::Never(never(&mut line)?);
-            let name = line.name("a register, or a name for a value")?;
+            let kind = ClaimKind::Never(parse_forbidden_change(&mut line)?);
+            let name = line.expect_name("a register, or a name for a value")?;
 
             // `never decreases acceptor.voted` is a claim without lines of its own.
-            if line.symbol(".") {
-                let claim = of_register(kind, &name, &mut line)?;
-                line.finish();
-                let (others, say) = spoken(line.reader, node, &claim.kind)?;
+            if line.eat_symbol(".") {
+                let claim = parse_register_claim(kind, &name, &mut line)?;
+                line.expect_end_of_line();
+                let (others, say) = split_off_say_line(line.reader, node, &claim.kind)?;
                 if !others.is_empty() {
-                    childless(line.reader, node);
+                    reject_indented_lines(line.reader, node);
                 }
                 tree.claims.push(ClaimNode { say, ..claim });
                 return Ok(());
             }
 
-            (kind, name, members(&mut line)?)
+            (kind, name, parse_for_clause(&mut line)?)
         }
     };
-    line.finish();
+    line.expect_end_of_line();
 
-    let (lines, say) = spoken(line.reader, node, &kind)?;
+    let (lines, say) = split_off_say_line(line.reader, node, &kind)?;
     let may_have_condition = matches!(kind, ClaimKind::Possible | ClaimKind::Eventually);
 
     let (when, condition) = match lines {
@@ -82,22 +91,25 @@ pub fn claim(keyword: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) 
             };
 
             let message = format!("`{}` needs {count} below it", name.text);
-            let text = |node: &Node| line.reader.source.text[node.range.clone()].trim();
+            let text = |node: &OutlineNode| line.reader.source.text[node.range.clone()].trim();
             let source_lines: Vec<&str> = lines.iter().map(text).collect();
-            let help = instead_of_lines(&source_lines, &kind, tree);
-            return Err(line.mistake(name.range, message, help));
+            let help = help_for_claim_body(&source_lines, &kind, tree);
+            return Err(line.report_error(name.range, message, help));
         }
     };
 
-    let when = when.map(|node| only_when(line.reader, node)).transpose()?;
-    let condition = claimed(&mut cursor::line(line.reader, condition), condition)?;
+    let when = when
+        .map(|node| parse_when_line(line.reader, node))
+        .transpose()?;
+    let condition =
+        parse_condition_line(&mut cursor::line_cursor(line.reader, condition), condition)?;
 
     let name = Some(name);
     tree.claims.push(ClaimNode {
         kind,
         name,
         lasts,
-        members,
+        bindings: members,
         when,
         condition,
         say,
@@ -106,27 +118,27 @@ pub fn claim(keyword: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) 
 }
 
 /// Parses a line `when …` below a claim.
-fn only_when(reader: &Reader, node: &Node) -> Read<ExprNode> {
-    let mut line = cursor::line(reader, node);
-    line.must_word("when")?;
-    claimed(&mut line, node)
+fn parse_when_line(reader: &Reader, node: &OutlineNode) -> ReadResult<ExprNode> {
+    let mut line = cursor::line_cursor(reader, node);
+    line.expect_word("when")?;
+    parse_condition_line(&mut line, node)
 }
 
 /// Returns help for a claim that has the wrong number of lines below it.
-fn instead_of_lines(lines: &[&str], kind: &ClaimKind, tree: &Tree) -> String {
+fn help_for_claim_body(lines: &[&str], kind: &ClaimKind, tree: &Ast) -> String {
     let has_early_say = lines.iter().any(|line| line.starts_with("say "));
     if lines.is_empty() || has_early_say {
-        return what_to_write(kind, tree);
+        return help_for_missing_condition(kind, tree);
     }
     let may_have_condition = matches!(kind, ClaimKind::Possible | ClaimKind::Eventually);
-    joined(lines, may_have_condition)
+    help_for_joining_conditions(lines, may_have_condition)
 }
 
 /// Returns help that describes the lines that belong below a claim.
-fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
+fn help_for_missing_condition(kind: &ClaimKind, tree: &Ast) -> String {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => {
-            let plural = tree.roles.first().map_or("clients".into(), all_of);
+            let plural = tree.roles.first().map_or("clients".into(), plural_of_role);
             format!("write the condition, indented: `all a, b in {plural}: …`; a `say` may follow")
         }
         ClaimKind::Possible => {
@@ -136,7 +148,7 @@ fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
             "write what must happen and, if there is a condition, `when …` above it".to_string()
         }
         ClaimKind::Never(never) => {
-            let keyword = never.word();
+            let keyword = never.keyword();
             format!(
                 "write which value never {keyword}, indented, or name a register: \
                  `never {keyword} acceptor.highest`"
@@ -146,7 +158,7 @@ fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
 }
 
 /// Returns help that joins several conditions into one. A first line `when …` stays.
-fn joined(lines: &[&str], may_have_condition: bool) -> String {
+fn help_for_joining_conditions(lines: &[&str], may_have_condition: bool) -> String {
     let has_when = may_have_condition && lines[0].starts_with("when ");
     let parts = &lines[usize::from(has_when)..];
     if parts.iter().any(|part| part.ends_with(':')) {
@@ -159,35 +171,39 @@ fn joined(lines: &[&str], may_have_condition: bool) -> String {
 }
 
 /// Consumes the word `always`, unless that is the name of the claim.
-fn is_always(line: &mut Cursor<'_>) -> bool {
-    let token_end = line.here().end;
+fn eat_always_keyword(line: &mut Cursor<'_>) -> bool {
+    let token_end = line.next_range().end;
     let rest = line.reader.source.text[token_end..]
         .lines()
         .next()
         .unwrap_or_default()
         .trim_start();
     let is_name = !rest.starts_with(char::is_alphabetic) || rest.starts_with("for ");
-    !is_name && line.word("always")
+    !is_name && line.eat_word("always")
 }
 
 /// Parses `for s in servers`, if it is there.
-fn members(line: &mut Cursor<'_>) -> Read<Members> {
-    if line.word("for") {
-        each(line, 0)
+fn parse_for_clause(line: &mut Cursor<'_>) -> ReadResult<Bindings> {
+    if line.eat_word("for") {
+        parse_bindings(line, 0)
     } else {
         Ok(Vec::new())
     }
 }
 
-fn never(line: &mut Cursor<'_>) -> Read<Never> {
+fn parse_forbidden_change(line: &mut Cursor<'_>) -> ReadResult<Never> {
     let all = [Never::Decreases, Never::Changes, Never::Ends];
-    let never = all.into_iter().find(|never| line.word(never.word()));
-    never.ok_or_else(|| line.expected("`decreases`, `changes` or `ends`"))
+    let never = all.into_iter().find(|never| line.eat_word(never.keyword()));
+    never.ok_or_else(|| line.report_expected("`decreases`, `changes` or `ends`"))
 }
 
 /// Parses `never decreases acceptor.highest`, from the name of the register on.
-fn of_register(kind: ClaimKind, role: &Named, line: &mut Cursor<'_>) -> Read<ClaimNode> {
-    let register = line.name("a register")?;
+fn parse_register_claim(
+    kind: ClaimKind,
+    role: &Ident,
+    line: &mut Cursor<'_>,
+) -> ReadResult<ClaimNode> {
+    let register = line.expect_name("a register")?;
     let owner = ExprNode {
         kind: ExprKind::Name(role.text.clone()),
         range: role.range.clone(),
@@ -202,7 +218,7 @@ fn of_register(kind: ClaimKind, role: &Named, line: &mut Cursor<'_>) -> Read<Cla
         kind,
         name: None,
         lasts: false,
-        members,
+        bindings: members,
         when,
         condition,
         say,
@@ -210,42 +226,42 @@ fn of_register(kind: ClaimKind, role: &Named, line: &mut Cursor<'_>) -> Read<Cla
 }
 
 /// Splits the lines below a claim into the conditions and the parsed `say "…"`, which comes last.
-fn spoken<'n>(
+fn split_off_say_line<'n>(
     reader: &Reader,
-    node: &'n Node,
+    node: &'n OutlineNode,
     kind: &ClaimKind,
-) -> Read<(&'n [Node], Option<Text>)> {
+) -> ReadResult<(&'n [OutlineNode], Option<Text>)> {
     let Some((last, lines)) = node.children.split_last() else {
         return Ok((&[], None));
     };
-    let mut line = cursor::line(reader, last);
-    if !line.word("say") {
+    let mut line = cursor::line_cursor(reader, last);
+    if !line.eat_word("say") {
         return Ok((&node.children, None));
     }
     if matches!(kind, ClaimKind::Judge { .. }) {
         let message = "`judge` has its words on its first line";
-        return Err(line.mistake(last.range.clone(), message, "remove this line"));
+        return Err(line.report_error(last.range.clone(), message, "remove this line"));
     }
-    let say = text(&mut line)?;
-    line.finish();
-    childless(reader, last);
+    let say = parse_interpolated_string(&mut line)?;
+    line.expect_end_of_line();
+    reject_indented_lines(reader, last);
     Ok((lines, Some(say)))
 }
 
 /// Parses the rest of a line as a condition.
-fn claimed(line: &mut Cursor<'_>, node: &Node) -> Read<ExprNode> {
-    let condition = expression(line)?;
-    line.finish();
-    childless(line.reader, node);
+fn parse_condition_line(line: &mut Cursor<'_>, node: &OutlineNode) -> ReadResult<ExprNode> {
+    let condition = parse_expression(line)?;
+    line.expect_end_of_line();
+    reject_indented_lines(line.reader, node);
     Ok(condition)
 }
 
-fn words(line: &mut Cursor<'_>) -> Read<String> {
+fn parse_plain_string(line: &mut Cursor<'_>) -> ReadResult<String> {
     match line.peek() {
         Some(Token::Text(text)) => {
-            line.next();
+            line.next_token();
             Ok(text.clone())
         }
-        _ => Err(line.expected("words in double quotes")),
+        _ => Err(line.report_expected("words in double quotes")),
     }
 }

@@ -1,11 +1,11 @@
 //! A cursor over the tokens of one line, with the primitives of the parser.
 
 use crate::foreign_syntax;
-use crate::outline::Node;
-use crate::token::{Lexeme, Token};
-use crate::tree::{Label, Named};
+use crate::outline::OutlineNode;
+use crate::token::{SpannedToken, Token};
+use crate::tree::{Ident, Label};
 use diagnostic::help::Help;
-use diagnostic::reader::{Read, Reader, Unreadable};
+use diagnostic::reader::{ErrorReported, ReadResult, Reader};
 use std::ops::Range;
 
 /// A position in the tokens of a line. A syntax error is reported once, and the rest of the line is
@@ -13,93 +13,93 @@ use std::ops::Range;
 pub struct Cursor<'a> {
     /// The source of the protocol, and its diagnostics.
     pub reader: &'a Reader,
-    lexemes: &'a [Lexeme],
-    at: usize,
+    tokens: &'a [SpannedToken],
+    index: usize,
     end: usize,
 }
 
 impl<'a> Cursor<'a> {
     /// Creates a cursor at the first token of a line that ends at the byte offset `end`.
-    pub fn new(reader: &'a Reader, lexemes: &'a [Lexeme], end: usize) -> Cursor<'a> {
+    pub fn new(reader: &'a Reader, lexemes: &'a [SpannedToken], end: usize) -> Cursor<'a> {
         Cursor {
             reader,
-            lexemes,
-            at: 0,
+            tokens: lexemes,
+            index: 0,
             end,
         }
     }
 
     /// Returns the next token without consuming it.
     pub fn peek(&self) -> Option<&'a Token> {
-        self.lexemes.get(self.at).map(|lexeme| &lexeme.token)
+        self.tokens.get(self.index).map(|lexeme| &lexeme.token)
     }
 
     /// Consumes the next token.
-    pub fn next(&mut self) -> Option<&'a Lexeme> {
-        let lexeme = self.lexemes.get(self.at)?;
-        self.at += 1;
+    pub fn next_token(&mut self) -> Option<&'a SpannedToken> {
+        let lexeme = self.tokens.get(self.index)?;
+        self.index += 1;
         Some(lexeme)
     }
 
     /// Returns the range of the next token, or an empty range at the end of the line.
-    pub fn here(&self) -> Range<usize> {
-        let next = self.lexemes.get(self.at);
+    pub fn next_range(&self) -> Range<usize> {
+        let next = self.tokens.get(self.index);
         next.map_or(self.end..self.end, |lexeme| lexeme.range.clone())
     }
 
     /// Returns the range of the previous token.
-    pub fn before(&self) -> Range<usize> {
-        let last = self.lexemes[..self.at].last();
-        last.map_or(self.here(), |lexeme| lexeme.range.clone())
+    pub fn previous_range(&self) -> Range<usize> {
+        let last = self.tokens[..self.index].last();
+        last.map_or(self.next_range(), |lexeme| lexeme.range.clone())
     }
 
     /// Returns the range from `start` to the end of the previous token.
-    pub fn since(&self, start: usize) -> Range<usize> {
-        start..self.before().end.max(start)
+    pub fn range_since(&self, start: usize) -> Range<usize> {
+        start..self.previous_range().end.max(start)
     }
 
     /// Reports an error in a range, with help on how to correct it.
-    pub fn mistake(
+    pub fn report_error(
         &self,
         range: Range<usize>,
         message: impl Into<String>,
         help: impl Into<Help>,
-    ) -> Unreadable {
-        let span = self.reader.place(range);
-        self.reader.mistake(&span, message, help)
+    ) -> ErrorReported {
+        let span = self.reader.span(range);
+        self.reader.error(&span, message, help)
     }
 
     /// Returns whether the next token is this word.
-    pub fn at_word(&self, word: &str) -> bool {
+    pub fn is_at_word(&self, word: &str) -> bool {
         matches!(self.peek(), Some(Token::Name(name)) if name == word)
     }
 
     /// Returns whether the next token is this symbol.
-    pub fn at_symbol(&self, symbol: &str) -> bool {
+    pub fn is_at_symbol(&self, symbol: &str) -> bool {
         matches!(self.peek(), Some(Token::Symbol(next)) if *next == symbol)
     }
 
     /// Consumes the word if it is next, and returns whether it was.
-    pub fn word(&mut self, word: &str) -> bool {
-        let is_next = self.at_word(word);
-        self.at += usize::from(is_next);
+    pub fn eat_word(&mut self, word: &str) -> bool {
+        let is_next = self.is_at_word(word);
+        self.index += usize::from(is_next);
         is_next
     }
 
     /// Consumes the symbol if it is next, and returns whether it was.
-    pub fn symbol(&mut self, symbol: &str) -> bool {
-        let is_next = self.at_symbol(symbol);
-        self.at += usize::from(is_next);
+    pub fn eat_symbol(&mut self, symbol: &str) -> bool {
+        let is_next = self.is_at_symbol(symbol);
+        self.index += usize::from(is_next);
         is_next
     }
 
     /// Consumes this word or symbol and parses what follows it. Returns `None` if it is not next.
-    pub fn after<T>(
+    pub fn parse_if_prefixed<T>(
         &mut self,
         prefix: &str,
-        parse: impl FnOnce(&mut Self) -> Read<T>,
-    ) -> Read<Option<T>> {
-        if self.word(prefix) || self.symbol(prefix) {
+        parse: impl FnOnce(&mut Self) -> ReadResult<T>,
+    ) -> ReadResult<Option<T>> {
+        if self.eat_word(prefix) || self.eat_symbol(prefix) {
             parse(self).map(Some)
         } else {
             Ok(None)
@@ -107,73 +107,73 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes a label if one is next, and the word `off` after it.
-    pub fn label(&mut self) -> Option<Label> {
+    pub fn eat_label(&mut self) -> Option<Label> {
         let Some(Token::Label(name)) = self.peek() else {
             return None;
         };
-        let name = Named {
+        let name = Ident {
             text: name.clone(),
-            range: self.here(),
+            range: self.next_range(),
         };
 
-        self.at += 1;
+        self.index += 1;
         Some(Label {
             name,
-            is_off: self.word("off"),
+            is_off: self.eat_word("off"),
         })
     }
 
     /// Consumes a name, which must be next. `description` describes it in the error.
-    pub fn name(&mut self, description: &str) -> Read<Named> {
+    pub fn expect_name(&mut self, description: &str) -> ReadResult<Ident> {
         let Some(Token::Name(text)) = self.peek() else {
-            return Err(self.expected(description));
+            return Err(self.report_expected(description));
         };
-        let range = self.here();
-        self.at += 1;
-        Ok(Named {
+        let range = self.next_range();
+        self.index += 1;
+        Ok(Ident {
             text: text.clone(),
             range,
         })
     }
 
     /// Consumes an integer, which must be next and may be negative.
-    pub fn number(&mut self, description: &str) -> Read<i32> {
-        let is_negative = self.symbol("-");
+    pub fn expect_number(&mut self, description: &str) -> ReadResult<i32> {
+        let is_negative = self.eat_symbol("-");
         let Some(Token::Number(number)) = self.peek() else {
-            return Err(self.expected(description));
+            return Err(self.report_expected(description));
         };
-        self.at += 1;
+        self.index += 1;
         Ok(if is_negative { -number } else { *number })
     }
 
     /// Consumes the symbol, which must be next.
-    pub fn must(&mut self, symbol: &str) -> Read<()> {
-        if self.symbol(symbol) {
+    pub fn expect_symbol(&mut self, symbol: &str) -> ReadResult<()> {
+        if self.eat_symbol(symbol) {
             Ok(())
         } else {
-            Err(self.expected(&format!("`{symbol}`")))
+            Err(self.report_expected(&format!("`{symbol}`")))
         }
     }
 
     /// Consumes the word, which must be next.
-    pub fn must_word(&mut self, word: &str) -> Read<()> {
-        if self.word(word) {
+    pub fn expect_word(&mut self, word: &str) -> ReadResult<()> {
+        if self.eat_word(word) {
             Ok(())
         } else {
-            Err(self.expected(&format!("`{word}`")))
+            Err(self.report_expected(&format!("`{word}`")))
         }
     }
 
     /// Parses items separated by commas, up to and including the symbol `close`.
-    pub fn list<T>(
+    pub fn parse_comma_separated<T>(
         &mut self,
         close: &str,
-        mut parse_item: impl FnMut(&mut Self) -> Read<T>,
-    ) -> Read<Vec<T>> {
+        mut parse_item: impl FnMut(&mut Self) -> ReadResult<T>,
+    ) -> ReadResult<Vec<T>> {
         let mut items = Vec::new();
-        while !self.symbol(close) {
+        while !self.eat_symbol(close) {
             if !items.is_empty() {
-                self.must(",")?;
+                self.expect_symbol(",")?;
             }
             items.push(parse_item(self)?);
         }
@@ -181,61 +181,65 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that something else was expected here. An invalid token has been reported already.
-    pub fn expected(&self, description: &str) -> Unreadable {
-        let range = self.here();
+    pub fn report_expected(&self, description: &str) -> ErrorReported {
+        let range = self.next_range();
         let Some(next) = self.peek() else {
             let message = format!("expected {description}, but the line ends");
-            return self.mistake(range, message, REFERENCE);
+            return self.report_error(range, message, DEFAULT_HELP);
         };
-        if let Token::Mistaken(_) = next {
-            return Unreadable;
+        if let Token::Invalid(_) = next {
+            return ErrorReported;
         }
 
         let found = &self.reader.source.text[range.clone()];
         let message = format!("expected {description}, not `{found}`");
-        let previous = self.lexemes[..self.at].last().map(|lexeme| &lexeme.token);
-        let is_last = self.at + 1 == self.lexemes.len();
-        let help = habit_behind(previous, next, is_last);
-        self.mistake(range, message, help.unwrap_or(REFERENCE.to_string()))
+        let previous = self.tokens[..self.index].last().map(|lexeme| &lexeme.token);
+        let is_last = self.index + 1 == self.tokens.len();
+        let help = help_for_unexpected_token(previous, next, is_last);
+        self.report_error(range, message, help.unwrap_or(DEFAULT_HELP.to_string()))
     }
 
     /// Reports a line that begins with the unknown word `word`.
-    pub fn unknown_line(&self, word: &Named, message: String, help: Help) -> Unreadable {
+    pub fn report_unknown_line(&self, word: &Ident, message: String, help: Help) -> ErrorReported {
         let next = match self.peek() {
-            Some(Token::Mistaken(_)) => return Unreadable,
+            Some(Token::Invalid(_)) => return ErrorReported,
             Some(Token::Name(next)) => Some(next.as_str()),
             _ => None,
         };
 
-        let (message, help) = match foreign_syntax::beginning(&word.text, next) {
+        let (message, help) = match foreign_syntax::help_for_keyword(&word.text, next) {
             Some(help) => (format!("`{}` does not exist here", word.text), help.into()),
             None => (message, help),
         };
 
-        self.mistake(word.range.clone(), message, help)
+        self.report_error(word.range.clone(), message, help)
     }
 
     /// Reports any tokens that are left.
-    pub fn finish(&self) {
+    pub fn expect_end_of_line(&self) {
         if self.peek().is_some() {
-            self.expected("the end of the line");
+            self.report_expected("the end of the line");
         }
     }
 }
 
 /// The help for errors about which nothing better is known.
-const REFERENCE: &str = "`synod help language` prints the language reference";
+const DEFAULT_HELP: &str = "`synod help language` prints the language reference";
 
 /// Returns help if the unexpected token `found` looks like syntax from another language.
 /// `ends_line` says whether it is the last token of its line.
-fn habit_behind(previous: Option<&Token>, found: &Token, ends_line: bool) -> Option<String> {
+fn help_for_unexpected_token(
+    previous: Option<&Token>,
+    found: &Token,
+    ends_line: bool,
+) -> Option<String> {
     match (previous, found) {
         (_, Token::Name(word)) if matches!(word.as_str(), "then" | "do" | "begin") => {
-            Some(foreign_syntax::INDENT.to_string())
+            Some(foreign_syntax::INDENTATION_HELP.to_string())
         }
-        (_, Token::Symbol(":")) if ends_line => Some(foreign_syntax::INDENT.to_string()),
+        (_, Token::Symbol(":")) if ends_line => Some(foreign_syntax::INDENTATION_HELP.to_string()),
         (Some(Token::Number(number)), Token::Name(unit)) => {
-            let number = number.checked_mul(foreign_syntax::milliseconds(unit)?)?;
+            let number = number.checked_mul(foreign_syntax::millis_per_unit(unit)?)?;
             Some(format!("times are in milliseconds: write `{number}`"))
         }
         _ => None,
@@ -243,20 +247,20 @@ fn habit_behind(previous: Option<&Token>, found: &Token, ends_line: bool) -> Opt
 }
 
 /// Parses names separated by commas, up to the closing bracket. The opening one has been consumed.
-pub fn names(line: &mut Cursor<'_>, description: &str) -> Read<Vec<Named>> {
-    line.list(")", |line| line.name(description))
+pub fn parse_name_list(line: &mut Cursor<'_>, description: &str) -> ReadResult<Vec<Ident>> {
+    line.parse_comma_separated(")", |line| line.expect_name(description))
 }
 
 /// Returns a cursor at the beginning of a line.
-pub fn line<'a>(reader: &'a Reader, node: &'a Node) -> Cursor<'a> {
-    Cursor::new(reader, &node.lexemes, node.range.end)
+pub fn line_cursor<'a>(reader: &'a Reader, node: &'a OutlineNode) -> Cursor<'a> {
+    Cursor::new(reader, &node.tokens, node.range.end)
 }
 
 /// Reports lines that are indented below a line that cannot have any.
-pub fn childless(reader: &Reader, node: &Node) {
+pub fn reject_indented_lines(reader: &Reader, node: &OutlineNode) {
     if let Some(child) = node.children.first() {
-        let span = reader.place(child.range.clone());
+        let span = reader.span(child.range.clone());
         let message = "the line above cannot have indented lines below it";
-        reader.mistake(&span, message, "indent it like the line above");
+        reader.error(&span, message, "indent it like the line above");
     }
 }

@@ -1,10 +1,12 @@
 //! Parses expressions by recursive descent, and string literals with interpolated values.
 
 use crate::builtin::{Signature, find_function};
-use crate::parse::cursor::{Cursor, names};
-use crate::token::{Token, tell, tokens};
-use crate::tree::{Each, ExprKind, ExprNode, MessageNode, Named, Operator, Text, TextPartNode};
-use diagnostic::reader::Read;
+use crate::parse::cursor::{Cursor, parse_name_list};
+use crate::token::{Token, report_lex_errors, tokenize};
+use crate::tree::{
+    ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text, TextPartNode,
+};
+use diagnostic::reader::ReadResult;
 use std::ops::Range;
 
 /// The maximum depth of nested expressions. Every later pass is recursive, so this keeps the stack
@@ -12,40 +14,40 @@ use std::ops::Range;
 pub const NESTING_MAX: usize = 24;
 
 /// Builds an expression that begins at `start` and ends with the previous token.
-fn node(cursor: &Cursor<'_>, start: usize, kind: ExprKind) -> ExprNode {
+fn finish_node(cursor: &Cursor<'_>, start: usize, kind: ExprKind) -> ExprNode {
     ExprNode {
         kind,
-        range: cursor.since(start),
+        range: cursor.range_since(start),
     }
 }
 
 /// Parses an expression, as far as it extends.
-pub fn expression(cursor: &mut Cursor<'_>) -> Read<ExprNode> {
-    choice(cursor, 0)
+pub fn parse_expression(cursor: &mut Cursor<'_>) -> ReadResult<ExprNode> {
+    parse_conditional(cursor, 0)
 }
 
 /// Parses `a if c else b`, or anything that binds tighter.
-fn choice(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    let first = implication(cursor, depth)?;
-    if !cursor.word("if") {
+fn parse_conditional(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    let first = parse_implication(cursor, depth)?;
+    if !cursor.eat_word("if") {
         return Ok(first);
     }
 
-    let depth = deeper(cursor, depth)?;
-    let condition = implication(cursor, depth)?;
-    cursor.must_word("else")?;
-    let otherwise = choice(cursor, depth)?;
+    let depth = increase_depth(cursor, depth)?;
+    let condition = parse_implication(cursor, depth)?;
+    cursor.expect_word("else")?;
+    let otherwise = parse_conditional(cursor, depth)?;
 
-    let kind = ExprKind::Either(Box::new(condition), Box::new(first), Box::new(otherwise));
-    Ok(node(cursor, start, kind))
+    let kind = ExprKind::Conditional(Box::new(condition), Box::new(first), Box::new(otherwise));
+    Ok(finish_node(cursor, start, kind))
 }
 
 /// Parses `a implies b`, which associates to the right and is desugared to `not a or b`.
-fn implication(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    let left = level(cursor, 0, depth)?;
-    if !cursor.word("implies") {
+fn parse_implication(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    let left = parse_binary(cursor, 0, depth)?;
+    if !cursor.eat_word("implies") {
         return Ok(left);
     }
 
@@ -53,13 +55,13 @@ fn implication(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
         range: left.range.clone(),
         kind: ExprKind::Not(Box::new(left)),
     };
-    let right = implication(cursor, deeper(cursor, depth)?)?;
+    let right = parse_implication(cursor, increase_depth(cursor, depth)?)?;
     let kind = ExprKind::Binary(Operator::Or, Box::new(negated), Box::new(right));
-    Ok(node(cursor, start, kind))
+    Ok(finish_node(cursor, start, kind))
 }
 
 /// The operators, from loose to tight.
-const LEVELS: [&[(&str, Operator)]; 5] = [
+const PRECEDENCE_LEVELS: [&[(&str, Operator)]; 5] = [
     &[("or", Operator::Or)],
     &[("and", Operator::And)],
     &[
@@ -79,33 +81,33 @@ const LEVELS: [&[(&str, Operator)]; 5] = [
     ],
 ];
 // Indices into the table above.
-const JOINING: usize = 1;
-const COMPARING: usize = 2;
-const ADDING: usize = 3;
+const AND_LEVEL: usize = 1;
+const COMPARISON_LEVEL: usize = 2;
+const ADDITIVE_LEVEL: usize = 3;
 
 /// Parses a left-associative chain of the operators at this precedence level.
-fn level(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprNode> {
-    let Some(operators) = LEVELS.get(precedence) else {
-        return unary(cursor, depth);
+fn parse_binary(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> ReadResult<ExprNode> {
+    let Some(operators) = PRECEDENCE_LEVELS.get(precedence) else {
+        return parse_unary(cursor, depth);
     };
 
-    let start = cursor.here().start;
-    let mut left = joined(cursor, precedence, depth)?;
+    let start = cursor.next_range().start;
+    let mut left = parse_operand(cursor, precedence, depth)?;
     let mut chain_depth = depth;
     let next = |cursor: &mut Cursor<'_>| {
         operators
             .iter()
-            .find(|(sign, _)| cursor.word(sign) || cursor.symbol(sign))
+            .find(|(sign, _)| cursor.eat_word(sign) || cursor.eat_symbol(sign))
     };
     while let Some((_, operator)) = next(cursor) {
         // A chain is parsed in a loop, but each operator makes the tree one level deeper.
-        chain_depth = deeper(cursor, chain_depth)?;
-        let right = joined(cursor, precedence, depth)?;
+        chain_depth = increase_depth(cursor, chain_depth)?;
+        let right = parse_operand(cursor, precedence, depth)?;
         let kind = ExprKind::Binary(*operator, Box::new(left), Box::new(right));
-        left = node(cursor, start, kind);
+        left = finish_node(cursor, start, kind);
 
         // `a < b < c` has no meaning.
-        if precedence == COMPARING {
+        if precedence == COMPARISON_LEVEL {
             break;
         }
     }
@@ -113,178 +115,200 @@ fn level(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprN
 }
 
 /// Parses one operand at a precedence level. Operands of `and` may begin with `not`.
-fn joined(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprNode> {
-    if precedence == JOINING && cursor.at_word("not") {
-        negation(cursor, depth)
+fn parse_operand(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> ReadResult<ExprNode> {
+    if precedence == AND_LEVEL && cursor.is_at_word("not") {
+        parse_not(cursor, depth)
     } else {
-        tighter(cursor, precedence, depth)
+        parse_above_precedence(cursor, precedence, depth)
     }
 }
 
 /// Parses an expression that binds tighter than a precedence level. Operands of comparisons may be
 /// of the form `log from 2`.
-fn tighter(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    let value = level(cursor, precedence + 1, depth)?;
-    if precedence != COMPARING || !cursor.word("from") {
+fn parse_above_precedence(
+    cursor: &mut Cursor<'_>,
+    precedence: usize,
+    depth: usize,
+) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    let value = parse_binary(cursor, precedence + 1, depth)?;
+    if precedence != COMPARISON_LEVEL || !cursor.eat_word("from") {
         return Ok(value);
     }
 
-    let index = level(cursor, ADDING, deeper(cursor, depth)?)?;
-    let kind = ExprKind::From(Box::new(value), Box::new(index));
-    Ok(node(cursor, start, kind))
+    let index = parse_binary(cursor, ADDITIVE_LEVEL, increase_depth(cursor, depth)?)?;
+    let kind = ExprKind::Suffix(Box::new(value), Box::new(index));
+    Ok(finish_node(cursor, start, kind))
 }
 
 /// Parses a sum. A `from` after it is left to the statement: `remove a from votes`.
-pub fn sum(cursor: &mut Cursor<'_>) -> Read<ExprNode> {
-    level(cursor, ADDING, 0)
+pub fn parse_additive(cursor: &mut Cursor<'_>) -> ReadResult<ExprNode> {
+    parse_binary(cursor, ADDITIVE_LEVEL, 0)
 }
 
 /// Parses the set or list of a loop or a quantifier: `servers`, `log`, `1 to count(log)`.
-pub fn domain(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    let depth = deeper(cursor, depth)?;
-    let first = tighter(cursor, COMPARING, depth)?;
-    if !cursor.word("to") {
+pub fn parse_domain(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    let depth = increase_depth(cursor, depth)?;
+    let first = parse_above_precedence(cursor, COMPARISON_LEVEL, depth)?;
+    if !cursor.eat_word("to") {
         return Ok(first);
     }
 
-    let last = tighter(cursor, COMPARING, depth)?;
+    let last = parse_above_precedence(cursor, COMPARISON_LEVEL, depth)?;
     let kind = ExprKind::Range(Box::new(first), Box::new(last));
-    Ok(node(cursor, start, kind))
+    Ok(finish_node(cursor, start, kind))
 }
 
 /// Parses the values after `any of`: `yes or no`, `0 to 2`, `others`.
-pub fn choices(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    let first = domain(cursor, depth)?;
-    if !cursor.at_word("or") {
+pub fn parse_any_of_values(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    let first = parse_domain(cursor, depth)?;
+    if !cursor.is_at_word("or") {
         return Ok(first);
     }
 
     let mut alternatives = vec![first];
-    while cursor.word("or") {
-        alternatives.push(level(cursor, ADDING, depth)?);
+    while cursor.eat_word("or") {
+        alternatives.push(parse_binary(cursor, ADDITIVE_LEVEL, depth)?);
     }
-    Ok(node(cursor, start, ExprKind::List(alternatives)))
+    Ok(finish_node(cursor, start, ExprKind::List(alternatives)))
 }
 
 /// Parses `not …`. It binds more loosely than a comparison: `not a = b` is `not (a = b)`.
-fn negation(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    cursor.word("not");
+fn parse_not(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    cursor.eat_word("not");
 
-    let inner = level(cursor, COMPARING, deeper(cursor, depth)?)?;
-    Ok(node(cursor, start, ExprKind::Not(Box::new(inner))))
+    let inner = parse_binary(cursor, COMPARISON_LEVEL, increase_depth(cursor, depth)?)?;
+    Ok(finish_node(cursor, start, ExprKind::Not(Box::new(inner))))
 }
 
 /// Parses a negative, an expression in brackets, or a primary with any `[index]` and `.field`.
-fn unary(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
-    let start = cursor.here().start;
-    let depth = deeper(cursor, depth)?;
+fn parse_unary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
+    let start = cursor.next_range().start;
+    let depth = increase_depth(cursor, depth)?;
 
-    if cursor.symbol("-") {
-        let inner = unary(cursor, depth)?;
-        return Ok(node(cursor, start, ExprKind::Negative(Box::new(inner))));
+    if cursor.eat_symbol("-") {
+        let inner = parse_unary(cursor, depth)?;
+        return Ok(finish_node(
+            cursor,
+            start,
+            ExprKind::Negative(Box::new(inner)),
+        ));
     }
-    if cursor.symbol("(") {
-        let inner = choice(cursor, depth)?;
-        cursor.must(")")?;
-        return Ok(node(cursor, start, inner.kind));
+    if cursor.eat_symbol("(") {
+        let inner = parse_conditional(cursor, depth)?;
+        cursor.expect_symbol(")")?;
+        return Ok(finish_node(cursor, start, inner.kind));
     }
 
-    let kind = simple(cursor, depth)?;
-    let mut value = node(cursor, start, kind);
+    let kind = parse_primary(cursor, depth)?;
+    let mut value = finish_node(cursor, start, kind);
     let mut chain_depth = depth;
     loop {
         let base = Box::new(value);
-        let kind = if cursor.symbol("[") {
-            let index = choice(cursor, depth)?;
-            cursor.must("]")?;
-            ExprKind::Item(base, Box::new(index))
-        } else if cursor.symbol(".") {
-            ExprKind::Field(base, cursor.name("the name of a register or a field")?)
+        let kind = if cursor.eat_symbol("[") {
+            let index = parse_conditional(cursor, depth)?;
+            cursor.expect_symbol("]")?;
+            ExprKind::Index(base, Box::new(index))
+        } else if cursor.eat_symbol(".") {
+            ExprKind::Field(
+                base,
+                cursor.expect_name("the name of a register or a field")?,
+            )
         } else {
             return Ok(*base);
         };
-        chain_depth = deeper(cursor, chain_depth)?;
-        value = node(cursor, start, kind);
+        chain_depth = increase_depth(cursor, chain_depth)?;
+        value = finish_node(cursor, start, kind);
     }
 }
 
 /// Parses a number, a set, a list, or something that begins with a name.
-fn simple(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
+fn parse_primary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprKind> {
     if let Some(Token::Number(number)) = cursor.peek() {
-        cursor.next();
+        cursor.next_token();
         return Ok(ExprKind::Number(*number));
     }
-    if cursor.symbol("[") {
-        return Ok(ExprKind::List(values(cursor, "]", depth)?));
+    if cursor.eat_symbol("[") {
+        return Ok(ExprKind::List(parse_expression_list(cursor, "]", depth)?));
     }
-    if cursor.symbol("{") {
-        if !is_about_each(cursor, "}") {
-            return Ok(ExprKind::Set(values(cursor, "}", depth)?));
+    if cursor.eat_symbol("{") {
+        if !is_at_quantifier(cursor, "}") {
+            return Ok(ExprKind::Set(parse_expression_list(cursor, "}", depth)?));
         }
-        let filter = each_of(cursor, Each::Filter, depth)?;
-        cursor.must("}")?;
+        let filter = parse_quantifier(cursor, Quantifier::Filter, depth)?;
+        cursor.expect_symbol("}")?;
         return Ok(filter);
     }
     if let Some(Token::Name(_)) = cursor.peek() {
-        return named(cursor, depth);
+        return parse_name_or_call(cursor, depth);
     }
-    Err(cursor.expected("a value"))
+    Err(cursor.report_expected("a value"))
 }
 
-fn named(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
-    for (word, each) in [("all", Each::All), ("some", Each::Some)] {
-        if cursor.word(word) {
-            return each_of(cursor, each, depth);
+fn parse_name_or_call(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprKind> {
+    for (word, each) in [("all", Quantifier::All), ("some", Quantifier::Some)] {
+        if cursor.eat_word(word) {
+            return parse_quantifier(cursor, each, depth);
         }
     }
-    if after_message(cursor).is_some() {
-        return under_way(cursor);
+    if text_after_message_pattern(cursor).is_some() {
+        return parse_message_pattern(cursor);
     }
 
-    let name = cursor.name("a value")?;
+    let name = cursor.expect_name("a value")?;
     if name.text == "none" {
         return Ok(ExprKind::None);
     }
-    if name.text == "any" && cursor.word("of") {
-        return Ok(ExprKind::AnyOf(Box::new(choices(cursor, depth)?)));
+    if name.text == "any" && cursor.eat_word("of") {
+        return Ok(ExprKind::AnyOf(Box::new(parse_any_of_values(
+            cursor, depth,
+        )?)));
     }
-    if !cursor.symbol("(") {
+    if !cursor.eat_symbol("(") {
         return Ok(ExprKind::Name(name.text));
     }
 
     // `first`, `last` and `count` are also functions of a whole set or list.
     let each = match find_function(&name.text).map(|builtin| builtin.signature) {
-        Some(Signature::Select(_, each)) if is_about_one(cursor) => {
-            return one_of(cursor, each, depth);
+        Some(Signature::Select(_, each)) if is_at_loop_variable(cursor) => {
+            return parse_first_or_last_by(cursor, each, depth);
         }
-        Some(Signature::Count) if is_about_each(cursor, ")") => Each::Count,
-        Some(Signature::Sum) => Each::Sum,
-        _ => return Ok(ExprKind::Call(name, values(cursor, ")", depth)?)),
+        Some(Signature::Count) if is_at_quantifier(cursor, ")") => Quantifier::Count,
+        Some(Signature::Sum) => Quantifier::Sum,
+        _ => {
+            return Ok(ExprKind::Call(
+                name,
+                parse_expression_list(cursor, ")", depth)?,
+            ));
+        }
     };
-    let kind = each_of(cursor, each, depth)?;
-    cursor.must(")")?;
+    let kind = parse_quantifier(cursor, each, depth)?;
+    cursor.expect_symbol(")")?;
     Ok(kind)
 }
 
 /// Parses `a in queue by number(a))`: the member for which a number is smallest, or largest.
-fn one_of(cursor: &mut Cursor<'_>, quantifier: Each, depth: usize) -> Read<ExprKind> {
-    let member = cursor.name("a name for each of them")?;
-    cursor.must_word("in")?;
-    let collection = domain(cursor, depth)?;
-    cursor.must_word("by")?;
-    let body = choice(cursor, deeper(cursor, depth)?)?;
-    cursor.must(")")?;
+fn parse_first_or_last_by(
+    cursor: &mut Cursor<'_>,
+    quantifier: Quantifier,
+    depth: usize,
+) -> ReadResult<ExprKind> {
+    let member = cursor.expect_name("a name for each of them")?;
+    cursor.expect_word("in")?;
+    let collection = parse_domain(cursor, depth)?;
+    cursor.expect_word("by")?;
+    let body = parse_conditional(cursor, increase_depth(cursor, depth)?)?;
+    cursor.expect_symbol(")")?;
 
     let members = vec![(vec![member], collection)];
     Ok(ExprKind::Each(quantifier, members, Box::new(body)))
 }
 
 /// Looks ahead for a pattern like `vote(v) from a under way`, and returns the text after it.
-fn after_message<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
+fn text_after_message_pattern<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
     let (message, rest) = rest_of_line(cursor).split_once(" under way")?;
     // Until `under way`, a pattern looks like a call, and the words may also belong to a pattern
     // further right. So everything before them must fit into one pattern.
@@ -295,20 +319,23 @@ fn after_message<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
 }
 
 fn rest_of_line<'c>(cursor: &'c Cursor<'_>) -> &'c str {
-    let text = &cursor.reader.source.text[cursor.here().start..];
+    let text = &cursor.reader.source.text[cursor.next_range().start..];
     text.lines().next().unwrap_or_default()
 }
 
 /// Parses a pattern for messages in flight, with names for their values, sender and receiver.
-fn under_way(cursor: &mut Cursor<'_>) -> Read<ExprKind> {
-    let name = cursor.name("the name of a message")?;
-    let carries = cursor.after("(", |cursor| names(cursor, "a name for a value"))?;
-    let from = cursor.after("from", |cursor| cursor.name("a name for the sender"))?;
-    let to = cursor.after("to", |cursor| cursor.name("a name for the receiver"))?;
-    cursor.must_word("under")?;
-    cursor.must_word("way")?;
+fn parse_message_pattern(cursor: &mut Cursor<'_>) -> ReadResult<ExprKind> {
+    let name = cursor.expect_name("the name of a message")?;
+    let carries =
+        cursor.parse_if_prefixed("(", |cursor| parse_name_list(cursor, "a name for a value"))?;
+    let from =
+        cursor.parse_if_prefixed("from", |cursor| cursor.expect_name("a name for the sender"))?;
+    let to =
+        cursor.parse_if_prefixed("to", |cursor| cursor.expect_name("a name for the receiver"))?;
+    cursor.expect_word("under")?;
+    cursor.expect_word("way")?;
 
-    Ok(ExprKind::UnderWay(Box::new(MessageNode {
+    Ok(ExprKind::UnderWay(Box::new(MessagePattern {
         name,
         carries,
         from,
@@ -318,8 +345,8 @@ fn under_way(cursor: &mut Cursor<'_>) -> Read<ExprKind> {
 
 /// Looks ahead for a quantified form: `count(a in acceptors: …)` has a `:`, and `count(votes)` has
 /// none.
-fn is_about_each(cursor: &Cursor<'_>, close: &str) -> bool {
-    if let Some(rest) = after_message(cursor) {
+fn is_at_quantifier(cursor: &Cursor<'_>, close: &str) -> bool {
+    if let Some(rest) = text_after_message_pattern(cursor) {
         return rest.starts_with([':', ',']);
     }
 
@@ -331,7 +358,7 @@ fn is_about_each(cursor: &Cursor<'_>, close: &str) -> bool {
 }
 
 /// Looks ahead for a loop variable: `first(a in queue by …)` has one, and `first(queue)` has none.
-fn is_about_one(cursor: &Cursor<'_>) -> bool {
+fn is_at_loop_variable(cursor: &Cursor<'_>) -> bool {
     let Some((name, _)) = rest_of_line(cursor).split_once(" in ") else {
         return false;
     };
@@ -340,29 +367,36 @@ fn is_about_one(cursor: &Cursor<'_>) -> bool {
         .all(|sign| sign.is_alphanumeric() || sign == '_')
 }
 
-fn each_of(cursor: &mut Cursor<'_>, quantifier: Each, depth: usize) -> Read<ExprKind> {
-    let bindings = each(cursor, depth)?;
-    cursor.must(":")?;
-    let body = choice(cursor, deeper(cursor, depth)?)?;
+fn parse_quantifier(
+    cursor: &mut Cursor<'_>,
+    quantifier: Quantifier,
+    depth: usize,
+) -> ReadResult<ExprKind> {
+    let bindings = parse_bindings(cursor, depth)?;
+    cursor.expect_symbol(":")?;
+    let body = parse_conditional(cursor, increase_depth(cursor, depth)?)?;
     Ok(ExprKind::Each(quantifier, bindings, Box::new(body)))
 }
 
 /// Parses loop variables with their sets or lists: `a, b in votes, i in 1 to 3`. A pattern binds
 /// its own names: `vote(v) from a under way`.
-pub fn each(cursor: &mut Cursor<'_>, depth: usize) -> Read<Vec<(Vec<Named>, ExprNode)>> {
+pub fn parse_bindings(
+    cursor: &mut Cursor<'_>,
+    depth: usize,
+) -> ReadResult<Vec<(Vec<Ident>, ExprNode)>> {
     let mut bindings = Vec::new();
     loop {
         let mut names = Vec::new();
-        if after_message(cursor).is_none() {
-            names.push(cursor.name("a name for each of them")?);
-            while cursor.symbol(",") {
-                names.push(cursor.name("a name for each of them")?);
+        if text_after_message_pattern(cursor).is_none() {
+            names.push(cursor.expect_name("a name for each of them")?);
+            while cursor.eat_symbol(",") {
+                names.push(cursor.expect_name("a name for each of them")?);
             }
-            cursor.must_word("in")?;
+            cursor.expect_word("in")?;
         }
 
-        bindings.push((names, domain(cursor, depth)?));
-        if !cursor.symbol(",") {
+        bindings.push((names, parse_domain(cursor, depth)?));
+        if !cursor.eat_symbol(",") {
             return Ok(bindings);
         }
     }
@@ -370,27 +404,35 @@ pub fn each(cursor: &mut Cursor<'_>, depth: usize) -> Read<Vec<(Vec<Named>, Expr
 
 /// Parses expressions separated by commas, up to the closing bracket. The opening one has been
 /// consumed.
-pub fn values(cursor: &mut Cursor<'_>, close: &str, depth: usize) -> Read<Vec<ExprNode>> {
-    cursor.list(close, |cursor| choice(cursor, depth))
+pub fn parse_expression_list(
+    cursor: &mut Cursor<'_>,
+    close: &str,
+    depth: usize,
+) -> ReadResult<Vec<ExprNode>> {
+    cursor.parse_comma_separated(close, |cursor| parse_conditional(cursor, depth))
 }
 
 /// Returns `depth + 1`, or reports that the expression is nested too deeply.
-fn deeper(cursor: &Cursor<'_>, depth: usize) -> Read<usize> {
+fn increase_depth(cursor: &Cursor<'_>, depth: usize) -> ReadResult<usize> {
     if depth < NESTING_MAX {
         return Ok(depth + 1);
     }
 
     let help = format!("the maximum is {NESTING_MAX} levels; store a part of it in a register");
-    Err(cursor.mistake(cursor.here(), "this expression is nested too deeply", help))
+    Err(cursor.report_error(
+        cursor.next_range(),
+        "this expression is nested too deeply",
+        help,
+    ))
 }
 
 /// Parses a string literal, with the values between `{` and `}`.
-pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
+pub fn parse_interpolated_string(cursor: &mut Cursor<'_>) -> ReadResult<Text> {
     let Some(Token::Text(content)) = cursor.peek() else {
-        return Err(cursor.expected("a text in double quotes"));
+        return Err(cursor.report_expected("a text in double quotes"));
     };
-    let range = cursor.here();
-    cursor.next();
+    let range = cursor.next_range();
+    cursor.next_token();
 
     let mut parts = Vec::new();
     let mut offset = 0;
@@ -401,12 +443,12 @@ pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
         let close = content[open..].find('}').map(|close| open + close);
         let (true, Some(close)) = (content[open..].starts_with('{'), close) else {
             let help = "values in a text are written between `{` and `}`";
-            return Err(cursor.mistake(start..start + 1, "unmatched bracket", help));
+            return Err(cursor.report_error(start..start + 1, "unmatched bracket", help));
         };
 
         parts.push(TextPartNode::Words(content[offset..open].to_string()));
         let inside = start + 1..range.start + 1 + close;
-        parts.push(TextPartNode::Value(value(cursor, inside)?));
+        parts.push(TextPartNode::Value(parse_interpolation(cursor, inside)?));
         offset = close + 1;
     }
     parts.push(TextPartNode::Words(content[offset..].to_string()));
@@ -416,18 +458,18 @@ pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
 }
 
 /// Parses the expression at `range`, inside a string literal.
-fn value(cursor: &Cursor<'_>, range: Range<usize>) -> Read<ExprNode> {
-    let lexemes = tokens(&cursor.reader.source, range.clone());
-    tell(cursor.reader, &lexemes);
+fn parse_interpolation(cursor: &Cursor<'_>, range: Range<usize>) -> ReadResult<ExprNode> {
+    let lexemes = tokenize(&cursor.reader.source, range.clone());
+    report_lex_errors(cursor.reader, &lexemes);
 
     let mut inside = Cursor::new(cursor.reader, &lexemes, range.end);
-    let value = expression(&mut inside)?;
-    inside.finish();
+    let value = parse_expression(&mut inside)?;
+    inside.expect_end_of_line();
     Ok(value)
 }
 
 /// Turns a name into an expression.
-pub fn reference(name: &Named) -> ExprNode {
+pub fn name_to_expr(name: &Ident) -> ExprNode {
     ExprNode {
         kind: ExprKind::Name(name.text.clone()),
         range: name.range.clone(),

@@ -6,14 +6,14 @@ mod cursor;
 mod expression;
 mod rule;
 
-use crate::outline::{Node, outline};
-use crate::parse::cursor::{Cursor, childless, names};
-use crate::parse::expression::{choices, expression, text};
+use crate::outline::{OutlineNode, parse_outline};
+use crate::parse::cursor::{Cursor, parse_name_list, reject_indented_lines};
+use crate::parse::expression::{parse_any_of_values, parse_expression, parse_interpolated_string};
 use crate::token::Token;
 use crate::tree::{
-    ExprKind, ExprNode, Named, RecordNode, RegisterNode, RoleNode, RuleNode, Runs, SearchNode, Tree,
+    Ast, ExprKind, ExprNode, Ident, RecordNode, RegisterNode, RoleNode, RuleNode, Runs, SearchNode,
 };
-use diagnostic::reader::{Read, Reader, Unreadable};
+use diagnostic::reader::{ErrorReported, ReadResult, Reader};
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use std::ops::Range;
 use std::sync::Arc;
@@ -23,8 +23,8 @@ use std::sync::Arc;
 /// # Errors
 ///
 /// All syntax errors.
-pub fn parse(source: &Arc<Source>) -> Result<Tree, Diagnostics> {
-    parse_more(source, 0, Tree::default())
+pub fn parse_protocol(source: &Arc<Source>) -> Result<Ast, Diagnostics> {
+    parse_appended(source, 0, Ast::default())
 }
 
 /// Parses the source from the byte offset `start` on, and adds it to the AST of what precedes it.
@@ -32,8 +32,12 @@ pub fn parse(source: &Arc<Source>) -> Result<Tree, Diagnostics> {
 /// # Errors
 ///
 /// All syntax errors from `start` on.
-pub fn parse_more(source: &Arc<Source>, start: usize, mut tree: Tree) -> Result<Tree, Diagnostics> {
-    let diagnostics = add(source, start, &mut tree);
+pub fn parse_appended(
+    source: &Arc<Source>,
+    start: usize,
+    mut tree: Ast,
+) -> Result<Ast, Diagnostics> {
+    let diagnostics = parse_items_into(source, start, &mut tree);
     if diagnostics.is_empty() {
         Ok(tree)
     } else {
@@ -42,45 +46,48 @@ pub fn parse_more(source: &Arc<Source>, start: usize, mut tree: Tree) -> Result<
 }
 
 /// Parses a protocol, and returns the AST of the valid lines and the errors in the others.
-pub fn readable(source: &Arc<Source>) -> (Tree, Diagnostics) {
-    let mut tree = Tree::default();
-    let diagnostics = add(source, 0, &mut tree);
+pub fn parse_with_recovery(source: &Arc<Source>) -> (Ast, Diagnostics) {
+    let mut tree = Ast::default();
+    let diagnostics = parse_items_into(source, 0, &mut tree);
     (tree, diagnostics)
 }
 
 /// Adds the lines from the byte offset `start` on to an AST, and returns the syntax errors.
-fn add(source: &Arc<Source>, start: usize, tree: &mut Tree) -> Diagnostics {
+fn parse_items_into(source: &Arc<Source>, start: usize, tree: &mut Ast) -> Diagnostics {
     let reader = Reader::new(source);
-    for node in outline(&reader, start) {
+    for node in parse_outline(&reader, start) {
         // The error has been reported already.
-        let _ = item(&reader, &node, tree);
+        let _ = parse_item(&reader, &node, tree);
     }
     reader.into_diagnostics()
 }
 
 /// Returns the keywords that begin top-level lines.
-pub fn lines_at_margin() -> impl Iterator<Item = &'static str> + Clone {
-    let all = ["role", "record", "limit"].into_iter().chain(claims::WORDS);
+pub fn item_keywords() -> impl Iterator<Item = &'static str> + Clone {
+    let all = ["role", "record", "limit"]
+        .into_iter()
+        .chain(claims::CLAIM_KEYWORDS);
     all.chain(["outcome", "channels", "search"])
 }
 
-fn item(reader: &Reader, node: &Node, tree: &mut Tree) -> Read<()> {
-    let mut line = cursor::line(reader, node);
-    let keyword_range = line.here();
-    let word = match line.next().map(|lexeme| &lexeme.token) {
+fn parse_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> ReadResult<()> {
+    let mut line = cursor::line_cursor(reader, node);
+    let keyword_range = line.next_range();
+    let word = match line.next_token().map(|lexeme| &lexeme.token) {
         Some(Token::Name(word)) => word.as_str(),
-        Some(Token::Mistaken(_)) => return Err(Unreadable),
+        Some(Token::Invalid(_)) => return Err(ErrorReported),
         _ => "",
     };
 
     match word {
         "role" => {
-            let name = line.name("the name of a role")?;
-            let plural = line.after(",", |line| line.name("the name of all of them"))?;
-            let outside = line.word("outside");
-            line.finish();
+            let name = line.expect_name("the name of a role")?;
+            let plural =
+                line.parse_if_prefixed(",", |line| line.expect_name("the name of all of them"))?;
+            let outside = line.eat_word("outside");
+            line.expect_end_of_line();
 
-            let (registers, rules) = members(reader, &node.children);
+            let (registers, rules) = parse_role_body(reader, &node.children);
             tree.roles.push(RoleNode {
                 name,
                 plural,
@@ -92,74 +99,89 @@ fn item(reader: &Reader, node: &Node, tree: &mut Tree) -> Read<()> {
         }
 
         "record" => {
-            let name = line.name("the name of a record")?;
-            line.must("(")?;
-            let fields = names(&mut line, "a name for a field")?;
+            let name = line.expect_name("the name of a record")?;
+            line.expect_symbol("(")?;
+            let fields = parse_name_list(&mut line, "a name for a field")?;
             tree.records.push(RecordNode { name, fields });
         }
 
         "limit" => {
-            let name = line.name("the name of a limit")?;
-            line.must("=")?;
-            tree.limits.push((name, line.number("a whole number")?));
+            let name = line.expect_name("the name of a limit")?;
+            line.expect_symbol("=")?;
+            tree.limits
+                .push((name, line.expect_number("a whole number")?));
         }
 
-        _ if claims::WORDS.contains(&word) => return claims::claim(word, line, node, tree),
-        "outcome" => outcome(&mut line, keyword_range, tree)?,
-        "channels" => channels(&mut line, keyword_range, tree)?,
-        "search" => tree.searches.push(search(&mut line)?),
+        _ if claims::CLAIM_KEYWORDS.contains(&word) => {
+            return claims::parse_claim(word, line, node, tree);
+        }
+        "outcome" => parse_outcome(&mut line, keyword_range, tree)?,
+        "channels" => parse_channels(&mut line, keyword_range, tree)?,
+        "search" => tree.searches.push(parse_search(&mut line)?),
 
         _ => {
-            let first_word = Named {
+            let first_word = Ident {
                 text: reader.source.text[keyword_range.clone()].to_string(),
                 range: keyword_range,
             };
 
             let message = format!("a line cannot start with `{}` here", first_word.text);
-            let help = suggest::remedy(&first_word.text, lines_at_margin());
-            return Err(line.unknown_line(&first_word, message, help));
+            let help = suggest::unknown_name_help(&first_word.text, item_keywords());
+            return Err(line.report_unknown_line(&first_word, message, help));
         }
     }
 
-    line.finish();
-    childless(reader, node);
+    line.expect_end_of_line();
+    reject_indented_lines(reader, node);
     Ok(())
 }
 
 /// Parses `outcome learner.request`, after the keyword.
-fn outcome(line: &mut Cursor<'_>, keyword_range: Range<usize>, tree: &mut Tree) -> Read<()> {
-    let role = line.name("a role")?;
-    line.must(".")?;
-    let outcome = (role, line.name("a register")?);
+fn parse_outcome(
+    line: &mut Cursor<'_>,
+    keyword_range: Range<usize>,
+    tree: &mut Ast,
+) -> ReadResult<()> {
+    let role = line.expect_name("a role")?;
+    line.expect_symbol(".")?;
+    let outcome = (role, line.expect_name("a register")?);
 
     if let Some((first, _)) = &tree.outcome {
-        let error = Diagnostic::mistake(
-            line.reader.place(keyword_range),
+        let error = Diagnostic::error(
+            line.reader.span(keyword_range),
             "there can be only one `outcome`",
         );
-        twice(line.reader, error, first.range.clone(), "keep one of them");
+        report_duplicate(line.reader, error, first.range.clone(), "keep one of them");
     }
     tree.outcome.get_or_insert(outcome);
     Ok(())
 }
 
 /// Reports a repeated line, and points to its first occurrence.
-fn twice(reader: &Reader, error: Diagnostic, first: Range<usize>, help: &str) {
-    reader.report(error.also(reader.place(first), "first here").help(help));
+fn report_duplicate(reader: &Reader, error: Diagnostic, first: Range<usize>, help: &str) {
+    reader.report(
+        error
+            .with_related_span(reader.span(first), "first here")
+            .help(help),
+    );
 }
 
 /// Parses `channels keep order @label` or `channels lose nothing`, after the keyword.
-fn channels(line: &mut Cursor<'_>, keyword_range: Range<usize>, tree: &mut Tree) -> Read<()> {
-    let keeps_order = line.word("keep");
+fn parse_channels(
+    line: &mut Cursor<'_>,
+    keyword_range: Range<usize>,
+    tree: &mut Ast,
+) -> ReadResult<()> {
+    let keeps_order = line.eat_word("keep");
     if keeps_order {
-        line.must_word("order")?;
-    } else if line.word("lose") {
-        line.must_word("nothing")?;
+        line.expect_word("order")?;
+    } else if line.eat_word("lose") {
+        line.expect_word("nothing")?;
     } else {
-        return Err(line.expected("`keep order` or `lose nothing`"));
+        return Err(line.report_expected("`keep order` or `lose nothing`"));
     }
 
-    let range = line.since(keyword_range.start);
+    let range = line.range_since(keyword_range.start);
     let first = if keeps_order {
         tree.keeps_order.as_ref().map(|(first, _)| first)
     } else {
@@ -167,13 +189,13 @@ fn channels(line: &mut Cursor<'_>, keyword_range: Range<usize>, tree: &mut Tree)
     };
 
     if let Some(first) = first {
-        let span = line.reader.place(range.clone());
-        let error = Diagnostic::mistake(span, "this line appears twice");
-        twice(line.reader, error, first.clone(), "remove one of them");
+        let span = line.reader.span(range.clone());
+        let error = Diagnostic::error(span, "this line appears twice");
+        report_duplicate(line.reader, error, first.clone(), "remove one of them");
     }
 
     if keeps_order {
-        tree.keeps_order.get_or_insert((range, line.label()));
+        tree.keeps_order.get_or_insert((range, line.eat_label()));
     } else {
         tree.loses_nothing.get_or_insert(range);
     }
@@ -181,18 +203,18 @@ fn channels(line: &mut Cursor<'_>, keyword_range: Range<usize>, tree: &mut Tree)
 }
 
 /// Parses the registers and the rules of a role.
-fn members(reader: &Reader, nodes: &[Node]) -> (Vec<RegisterNode>, Vec<RuleNode>) {
+fn parse_role_body(reader: &Reader, nodes: &[OutlineNode]) -> (Vec<RegisterNode>, Vec<RuleNode>) {
     let mut registers = Vec::new();
     let mut rules = Vec::new();
 
     for node in nodes {
-        let mut line = cursor::line(reader, node);
+        let mut line = cursor::line_cursor(reader, node);
 
-        if line.at_word("on") || line.at_word("action") {
-            rules.extend(rule::rule(line, node));
-        } else if let Ok(register) = register(&mut line) {
-            line.finish();
-            childless(reader, node);
+        if line.is_at_word("on") || line.is_at_word("action") {
+            rules.extend(rule::parse_rule(line, node));
+        } else if let Ok(register) = parse_register(&mut line) {
+            line.expect_end_of_line();
+            reject_indented_lines(reader, node);
             registers.push(register);
         }
     }
@@ -200,48 +222,48 @@ fn members(reader: &Reader, nodes: &[Node]) -> (Vec<RegisterNode>, Vec<RuleNode>
     (registers, rules)
 }
 
-fn register(line: &mut Cursor<'_>) -> Read<RegisterNode> {
-    let start = line.here().start;
-    let name = line.name("a register, `on` or `action`")?;
-    let each = line.after("[", |line| {
-        let role = line.name("a role")?;
-        line.must("]")?;
+fn parse_register(line: &mut Cursor<'_>) -> ReadResult<RegisterNode> {
+    let start = line.next_range().start;
+    let name = line.expect_name("a register, `on` or `action`")?;
+    let each = line.parse_if_prefixed("[", |line| {
+        let role = line.expect_name("a role")?;
+        line.expect_symbol("]")?;
         Ok(role)
     })?;
 
-    if !line.symbol("=") {
-        return Err(valueless(line, &name));
+    if !line.eat_symbol("=") {
+        return Err(report_missing_initial_value(line, &name));
     }
 
-    let FirstValue {
+    let Initializer {
         first,
         any_of,
         words,
-    } = first_value(line)?;
+    } = parse_initializer(line)?;
 
-    let durable = line.word("durable");
+    let durable = line.eat_word("durable");
     let shown = match line.peek() {
-        Some(Token::Text(_)) => Some(text(line)?),
+        Some(Token::Text(_)) => Some(parse_interpolated_string(line)?),
         _ => None,
     };
-    let label = line.label();
+    let label = line.eat_label();
 
     Ok(RegisterNode {
         name,
-        each,
-        first,
+        table_role: each,
+        initial: first,
         any_of,
         words,
         durable,
-        shown,
+        display: shown,
         label,
-        range: line.since(start),
+        range: line.range_since(start),
     })
 }
 
 /// Reports a line that begins with a name but does not declare a register.
-fn valueless(line: &Cursor<'_>, name: &Named) -> Unreadable {
-    let remedy = suggest::remedy(&name.text, ["on", "action"]);
+fn report_missing_initial_value(line: &Cursor<'_>, name: &Ident) -> ErrorReported {
+    let remedy = suggest::unknown_name_help(&name.text, ["on", "action"]);
     let help = if remedy.starts_with("did you") {
         remedy
     } else {
@@ -249,52 +271,52 @@ fn valueless(line: &Cursor<'_>, name: &Named) -> Unreadable {
     };
 
     let message = format!("`{}` has no first value", name.text);
-    line.unknown_line(name, message, help)
+    line.report_unknown_line(name, message, help)
 }
 
 /// The part of a register's declaration after the `=`.
-struct FirstValue {
+struct Initializer {
     first: ExprNode,
     /// All values with which it may begin, if there are several.
     any_of: Option<ExprNode>,
     /// The words that it may hold.
-    words: Vec<Named>,
+    words: Vec<Ident>,
 }
 
-fn first_value(line: &mut Cursor<'_>) -> Read<FirstValue> {
+fn parse_initializer(line: &mut Cursor<'_>) -> ReadResult<Initializer> {
     // `any` can also be one of the words: `any or other`.
-    let is_any_of = !is_words(line) && line.word("any");
+    let is_any_of = !is_at_word_list(line) && line.eat_word("any");
     if is_any_of {
-        line.must_word("of")?;
+        line.expect_word("of")?;
     }
 
     let may_be_numbers = is_any_of && matches!(line.peek(), Some(Token::Number(_)));
-    if is_words(line) && !may_be_numbers {
-        let start = line.here().start;
-        let mut words = vec![line.name("a word")?];
-        while line.word("or") {
-            words.push(line.name("a word")?);
+    if is_at_word_list(line) && !may_be_numbers {
+        let start = line.next_range().start;
+        let mut words = vec![line.expect_name("a word")?];
+        while line.eat_word("or") {
+            words.push(line.expect_name("a word")?);
         }
 
         let all = ExprNode {
-            kind: ExprKind::List(words.iter().map(expression::reference).collect()),
-            range: line.since(start),
+            kind: ExprKind::List(words.iter().map(expression::name_to_expr).collect()),
+            range: line.range_since(start),
         };
 
-        return Ok(FirstValue {
-            first: expression::reference(&words[0]),
+        return Ok(Initializer {
+            first: expression::name_to_expr(&words[0]),
             any_of: is_any_of.then_some(all),
             words,
         });
     }
 
     let first = if is_any_of {
-        choices(line, 0)?
+        parse_any_of_values(line, 0)?
     } else {
-        expression(line)?
+        parse_expression(line)?
     };
 
-    Ok(FirstValue {
+    Ok(Initializer {
         any_of: is_any_of.then(|| first.clone()),
         first,
         words: Vec::new(),
@@ -302,8 +324,8 @@ fn first_value(line: &mut Cursor<'_>) -> Read<FirstValue> {
 }
 
 /// Looks ahead for a list of words: `idle or preparing`.
-fn is_words(line: &Cursor<'_>) -> bool {
-    let text = &line.reader.source.text[line.here().end..];
+fn is_at_word_list(line: &Cursor<'_>) -> bool {
+    let text = &line.reader.source.text[line.next_range().end..];
     let rest = text.lines().next().unwrap_or_default().trim_start();
     rest.starts_with("or ")
 }
@@ -314,10 +336,10 @@ const FAIR: &str = "fair";
 const MESSAGES: [&str; 2] = ["message", "messages"];
 
 /// Parses `search every order of 2 proposers, tries 1, crashes`, after the keyword.
-fn search(line: &mut Cursor<'_>) -> Read<SearchNode> {
-    let start = line.before().start;
-    let runs = runs(line)?;
-    line.must_word("of")?;
+fn parse_search(line: &mut Cursor<'_>) -> ReadResult<SearchNode> {
+    let start = line.previous_range().start;
+    let runs = parse_run_count(line)?;
+    line.expect_word("of")?;
 
     let mut search = SearchNode {
         runs,
@@ -333,40 +355,40 @@ fn search(line: &mut Cursor<'_>) -> Read<SearchNode> {
     };
 
     loop {
-        covered(line, &mut search)?;
-        if !line.symbol(",") {
-            search.range = line.since(start);
+        parse_search_option(line, &mut search)?;
+        if !line.eat_symbol(",") {
+            search.range = line.range_since(start);
             return Ok(search);
         }
     }
 }
 
 /// Parses `every order`, `1000 orders` or `100 runs`.
-fn runs(line: &mut Cursor<'_>) -> Read<Runs<i32>> {
-    let count = if line.word("every") {
+fn parse_run_count(line: &mut Cursor<'_>) -> ReadResult<Runs<i32>> {
+    let count = if line.eat_word("every") {
         None
     } else {
-        Some(line.number("`every`, or a number of orders or runs")?)
+        Some(line.expect_number("`every`, or a number of orders or runs")?)
     };
-    let is_order = line.word("order") || line.word("orders");
+    let is_order = line.eat_word("order") || line.eat_word("orders");
 
     match count {
         None if is_order => Ok(Runs::Every),
-        None => Err(line.expected("`order of`")),
+        None => Err(line.report_expected("`order of`")),
         Some(count) if is_order => Ok(Runs::Orders(count)),
-        Some(count) if line.word("run") || line.word("runs") => Ok(Runs::Timed(count)),
-        Some(_) => Err(line.expected("`orders of` or `runs of`")),
+        Some(count) if line.eat_word("run") || line.eat_word("runs") => Ok(Runs::Timed(count)),
+        Some(_) => Err(line.report_expected("`orders of` or `runs of`")),
     }
 }
 
 /// Parses one option of a search: `2 proposers`, `crashes`, `tries 1`.
-fn covered(line: &mut Cursor<'_>, search: &mut SearchNode) -> Read<()> {
+fn parse_search_option(line: &mut Cursor<'_>, search: &mut SearchNode) -> ReadResult<()> {
     if let Some(Token::Number(count)) = line.peek() {
-        line.next();
-        let noun = line.name("a role")?;
+        line.next_token();
+        let noun = line.expect_name("a role")?;
 
-        if MESSAGES.contains(&noun.text.as_str()) && line.word("per") {
-            line.must_word("channel")?;
+        if MESSAGES.contains(&noun.text.as_str()) && line.eat_word("per") {
+            line.expect_word("channel")?;
             search.per_channel = Some(*count);
         } else {
             search.cast.push((*count, noun));
@@ -380,20 +402,21 @@ fn covered(line: &mut Cursor<'_>, search: &mut SearchNode) -> Read<()> {
         ("losses", &mut search.losses),
         ("partitions", &mut search.partitions),
     ] {
-        if line.word(word) {
+        if line.eat_word(word) {
             *is_enabled = true;
             return Ok(());
         }
     }
 
-    let limit = line
-        .name("a number of actors, `crashes`, `duplicates`, `losses`, `partitions` or a limit")?;
+    let limit = line.expect_name(
+        "a number of actors, `crashes`, `duplicates`, `losses`, `partitions` or a limit",
+    )?;
 
-    if limit.text == FAIR && line.word("losses") {
+    if limit.text == FAIR && line.eat_word("losses") {
         search.losses = true;
         search.fair_losses = true;
     } else {
-        let number = line.number("the limit's number")?;
+        let number = line.expect_number("the limit's number")?;
         search.limits.push((limit, number));
     }
 

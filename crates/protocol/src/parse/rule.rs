@@ -1,38 +1,41 @@
 //! Parses the lines of a rule: its head, its guards and its statements.
 
-use crate::outline::Node;
-use crate::parse::cursor::{self, Cursor, childless, names};
-use crate::parse::expression::{domain, expression, sum, text, values};
+use crate::outline::OutlineNode;
+use crate::parse::cursor::{self, Cursor, parse_name_list, reject_indented_lines};
+use crate::parse::expression::{
+    parse_additive, parse_domain, parse_expression, parse_expression_list,
+    parse_interpolated_string,
+};
 use crate::token::Token;
 use crate::tree::{
-    Duration, ExprNode, GuardNode, Label, Named, RuleHead, RuleNode, STATEMENTS, StatementKind,
-    StatementNode, Target, Text,
+    Duration, ExprNode, GuardNode, Ident, Label, RuleHead, RuleNode, STATEMENT_KEYWORDS,
+    StatementKind, StatementNode, Target, Text,
 };
-use diagnostic::reader::{Read, Unreadable};
+use diagnostic::reader::{ErrorReported, ReadResult};
 use diagnostic::suggest;
 
 /// Parses a rule. Returns `None` if its first line has a syntax error.
-pub fn rule(mut line: Cursor<'_>, node: &Node) -> Option<RuleNode> {
+pub fn parse_rule(mut line: Cursor<'_>, node: &OutlineNode) -> Option<RuleNode> {
     let mut guards = Vec::new();
-    let (head, label) = head(&mut line, &mut guards).ok()?;
-    line.finish();
+    let (head, label) = parse_rule_head(&mut line, &mut guards).ok()?;
+    line.expect_end_of_line();
 
     let guard_lines = node
         .children
         .iter()
-        .take_while(|child| cursor::line(line.reader, child).at_word("when"))
+        .take_while(|child| cursor::line_cursor(line.reader, child).is_at_word("when"))
         .count();
 
     for child in &node.children[..guard_lines] {
-        let mut line = cursor::line(line.reader, child);
-        if let Ok(guard) = guard(&mut line) {
-            line.finish();
+        let mut line = cursor::line_cursor(line.reader, child);
+        if let Ok(guard) = parse_guard(&mut line) {
+            line.expect_end_of_line();
             guards.push(guard);
         }
-        childless(line.reader, child);
+        reject_indented_lines(line.reader, child);
     }
 
-    let body = block(&line, &node.children[guard_lines..]);
+    let body = parse_block(&line, &node.children[guard_lines..]);
     Some(RuleNode {
         head,
         guards,
@@ -42,52 +45,55 @@ pub fn rule(mut line: Cursor<'_>, node: &Node) -> Option<RuleNode> {
     })
 }
 
-fn head(line: &mut Cursor<'_>, guards: &mut Vec<GuardNode>) -> Read<(RuleHead, Option<Label>)> {
-    let mut head = if line.word("action") {
-        action(line)?
+fn parse_rule_head(
+    line: &mut Cursor<'_>,
+    guards: &mut Vec<GuardNode>,
+) -> ReadResult<(RuleHead, Option<Label>)> {
+    let mut head = if line.eat_word("action") {
+        parse_action_head(line)?
     } else {
-        on(line)?
+        parse_handler_head(line)?
     };
 
-    if line.at_word("when") {
-        guards.push(guard(line)?);
+    if line.is_at_word("when") {
+        guards.push(parse_guard(line)?);
     }
 
-    if line.symbol(",") {
-        line.must_word("queued")?;
+    if line.eat_symbol(",") {
+        line.expect_word("queued")?;
 
         if let RuleHead::Message { queued, .. } = &mut head {
             *queued = true;
         } else {
             let help = "give the action a guard instead: `when …`";
-            line.mistake(line.before(), "only messages can be queued", help);
+            line.report_error(line.previous_range(), "only messages can be queued", help);
         }
 
-        if line.at_word("when") {
-            guards.push(guard(line)?);
+        if line.is_at_word("when") {
+            guards.push(parse_guard(line)?);
         }
     }
 
     // If the line has a guard, `when … @label` has taken the label already.
-    let label = line.label();
+    let label = line.eat_label();
     Ok((head, label))
 }
 
-fn action(line: &mut Cursor<'_>) -> Read<RuleHead> {
-    let name = line.name("the name of an action")?;
-    let parameter = line.after("(", parameter)?;
+fn parse_action_head(line: &mut Cursor<'_>) -> ReadResult<RuleHead> {
+    let name = line.expect_name("the name of an action")?;
+    let parameter = line.parse_if_prefixed("(", parse_action_parameter)?;
 
-    let by_hand = line.word("by");
+    let by_hand = line.eat_word("by");
     if by_hand {
-        line.must_word("hand")?;
+        line.expect_word("hand")?;
     }
 
-    let after = line.after("after", |line| {
-        let shortest = duration(line)?;
-        let longest = line.after("to", duration)?;
+    let after = line.parse_if_prefixed("after", |line| {
+        let shortest = parse_duration(line)?;
+        let longest = line.parse_if_prefixed("to", parse_duration)?;
         Ok([shortest.clone(), longest.unwrap_or(shortest)])
     })?;
-    let fairly = line.word("fairly");
+    let fairly = line.eat_word("fairly");
 
     Ok(RuleHead::Action {
         name,
@@ -99,36 +105,36 @@ fn action(line: &mut Cursor<'_>) -> Read<RuleHead> {
 }
 
 /// Parses `1500` or, if readers may change it, the name of a limit: `patience`.
-fn duration(line: &mut Cursor<'_>) -> Read<Duration> {
+fn parse_duration(line: &mut Cursor<'_>) -> ReadResult<Duration> {
     match line.peek() {
-        Some(Token::Name(_)) => Ok(Duration::Limit(line.name("a limit")?)),
-        _ => Ok(Duration::Ms(line.number("milliseconds")?)),
+        Some(Token::Name(_)) => Ok(Duration::Limit(line.expect_name("a limit")?)),
+        _ => Ok(Duration::Ms(line.expect_number("milliseconds")?)),
     }
 }
 
 /// Parses `n in others)`, after the opening bracket.
-fn parameter(line: &mut Cursor<'_>) -> Read<(Named, ExprNode)> {
-    let name = line.name("a name for what is chosen")?;
-    line.must_word("in")?;
-    let values = domain(line, 0)?;
-    line.must(")")?;
+fn parse_action_parameter(line: &mut Cursor<'_>) -> ReadResult<(Ident, ExprNode)> {
+    let name = line.expect_name("a name for what is chosen")?;
+    line.expect_word("in")?;
+    let values = parse_domain(line, 0)?;
+    line.expect_symbol(")")?;
     Ok((name, values))
 }
 
-fn on(line: &mut Cursor<'_>) -> Read<RuleHead> {
-    line.must_word("on")?;
-    if line.word("restart") {
+fn parse_handler_head(line: &mut Cursor<'_>) -> ReadResult<RuleHead> {
+    line.expect_word("on")?;
+    if line.eat_word("restart") {
         return Ok(RuleHead::Restart);
     }
-    let name = line.name("a message or `restart`")?;
-    if name.text == "crash" && line.word("of") {
-        let who = line.name("a name for whoever has crashed")?;
+    let name = line.expect_name("a message or `restart`")?;
+    if name.text == "crash" && line.eat_word("of") {
+        let who = line.expect_name("a name for whoever has crashed")?;
         return Ok(RuleHead::Crash(who));
     }
 
-    line.must("(")?;
-    let parameters = names(line, "a name for what the message carries")?;
-    let from = line.after("from", |line| line.name("a name for the sender"))?;
+    line.expect_symbol("(")?;
+    let parameters = parse_name_list(line, "a name for what the message carries")?;
+    let from = line.parse_if_prefixed("from", |line| line.expect_name("a name for the sender"))?;
     Ok(RuleHead::Message {
         name,
         parameters,
@@ -137,25 +143,25 @@ fn on(line: &mut Cursor<'_>) -> Read<RuleHead> {
     })
 }
 
-fn guard(line: &mut Cursor<'_>) -> Read<GuardNode> {
-    let start = line.here().start;
-    line.must_word("when")?;
-    let condition = expression(line)?;
-    let range = line.since(start);
+fn parse_guard(line: &mut Cursor<'_>) -> ReadResult<GuardNode> {
+    let start = line.next_range().start;
+    line.expect_word("when")?;
+    let condition = parse_expression(line)?;
+    let range = line.range_since(start);
     Ok(GuardNode {
         condition,
-        label: line.label(),
+        label: line.eat_label(),
         range,
     })
 }
 
-fn block(parent: &Cursor<'_>, nodes: &[Node]) -> Vec<StatementNode> {
+fn parse_block(parent: &Cursor<'_>, nodes: &[OutlineNode]) -> Vec<StatementNode> {
     let mut statements: Vec<StatementNode> = Vec::new();
     for node in nodes {
-        let mut line = cursor::line(parent.reader, node);
-        if line.word("else") {
-            otherwise(&line, node, &mut statements);
-        } else if let Ok(statement) = statement(line, node) {
+        let mut line = cursor::line_cursor(parent.reader, node);
+        if line.eat_word("else") {
+            parse_else(&line, node, &mut statements);
+        } else if let Ok(statement) = parse_statement(line, node) {
             statements.push(statement);
         }
     }
@@ -163,13 +169,13 @@ fn block(parent: &Cursor<'_>, nodes: &[Node]) -> Vec<StatementNode> {
 }
 
 /// Parses an `else` or `else if …`, and attaches it to the `if` before it.
-fn otherwise(line: &Cursor<'_>, node: &Node, statements: &mut [StatementNode]) {
-    let body = if line.at_word("if") {
-        let rest = Cursor::new(line.reader, &node.lexemes[1..], node.range.end);
-        statement(rest, node).into_iter().collect()
+fn parse_else(line: &Cursor<'_>, node: &OutlineNode, statements: &mut [StatementNode]) {
+    let body = if line.is_at_word("if") {
+        let rest = Cursor::new(line.reader, &node.tokens[1..], node.range.end);
+        parse_statement(rest, node).into_iter().collect()
     } else {
-        line.finish();
-        block(line, &node.children)
+        line.expect_end_of_line();
+        parse_block(line, &node.children)
     };
 
     // `else` belongs to the last `if` of a chain.
@@ -188,99 +194,101 @@ fn otherwise(line: &Cursor<'_>, node: &Node, statements: &mut [StatementNode]) {
     }
 
     let help = "put it right after the block of an `if`, with the same indentation as the `if`";
-    line.mistake(node.range.clone(), "this `else` has no `if`", help);
+    line.report_error(node.range.clone(), "this `else` has no `if`", help);
 }
 
-fn statement(mut line: Cursor<'_>, node: &Node) -> Read<StatementNode> {
-    let start = line.here().start;
-    let mut kind = if line.word("if") {
-        StatementKind::If(expression(&mut line)?, Vec::new(), Vec::new())
-    } else if line.word("for") {
-        let member = line.name("a name for each of them")?;
-        line.must_word("in")?;
-        StatementKind::For(member, domain(&mut line, 0)?, Vec::new())
+fn parse_statement(mut line: Cursor<'_>, node: &OutlineNode) -> ReadResult<StatementNode> {
+    let start = line.next_range().start;
+    let mut kind = if line.eat_word("if") {
+        StatementKind::If(parse_expression(&mut line)?, Vec::new(), Vec::new())
+    } else if line.eat_word("for") {
+        let member = line.expect_name("a name for each of them")?;
+        line.expect_word("in")?;
+        StatementKind::For(member, parse_domain(&mut line, 0)?, Vec::new())
     } else {
-        simple(&mut line)?
+        parse_simple_statement(&mut line)?
     };
-    let range = line.since(start);
-    let label = line.label();
-    line.finish();
+    let range = line.range_since(start);
+    let label = line.eat_label();
+    line.expect_end_of_line();
 
     match &mut kind {
         StatementKind::If(_, body, _) | StatementKind::For(_, _, body) => {
-            *body = block(&line, &node.children);
+            *body = parse_block(&line, &node.children);
         }
-        _ => childless(line.reader, node),
+        _ => reject_indented_lines(line.reader, node),
     }
     Ok(StatementNode { kind, label, range })
 }
 
-fn simple(line: &mut Cursor<'_>) -> Read<StatementKind> {
-    if line.word("send") {
-        return send(line);
+fn parse_simple_statement(line: &mut Cursor<'_>) -> ReadResult<StatementKind> {
+    if line.eat_word("send") {
+        return parse_send(line);
     }
-    if line.word("say") {
-        return Ok(StatementKind::Say(text(line)?));
+    if line.eat_word("say") {
+        return Ok(StatementKind::Say(parse_interpolated_string(line)?));
     }
-    if line.word("add") {
-        let value = expression(line)?;
-        line.must_word("to")?;
-        return Ok(StatementKind::Add(value, target(line)?));
+    if line.eat_word("add") {
+        let value = parse_expression(line)?;
+        line.expect_word("to")?;
+        return Ok(StatementKind::Add(value, parse_assignment_target(line)?));
     }
-    if line.word("append") {
-        let each = line.word("each");
+    if line.eat_word("append") {
+        let each = line.eat_word("each");
         if each {
-            line.must_word("of")?;
+            line.expect_word("of")?;
         }
-        let value = expression(line)?;
-        line.must_word("to")?;
-        let to = target(line)?;
+        let value = parse_expression(line)?;
+        line.expect_word("to")?;
+        let to = parse_assignment_target(line)?;
         return Ok(if each {
             StatementKind::AppendEach(value, to)
         } else {
             StatementKind::Append(value, to)
         });
     }
-    if line.word("remove") {
-        let value = sum(line)?;
-        line.must_word("from")?;
-        return Ok(StatementKind::Remove(value, target(line)?));
+    if line.eat_word("remove") {
+        let value = parse_additive(line)?;
+        line.expect_word("from")?;
+        return Ok(StatementKind::Remove(value, parse_assignment_target(line)?));
     }
-    if line.word("cut") {
-        let list = target(line)?;
-        line.must_word("to")?;
-        return Ok(StatementKind::Cut(list, expression(line)?));
+    if line.eat_word("cut") {
+        let list = parse_assignment_target(line)?;
+        line.expect_word("to")?;
+        return Ok(StatementKind::Cut(list, parse_expression(line)?));
     }
-    if line.word("drop") {
-        line.must_word("first")?;
-        line.must_word("of")?;
-        return Ok(StatementKind::DropFirst(target(line)?));
+    if line.eat_word("drop") {
+        line.expect_word("first")?;
+        line.expect_word("of")?;
+        return Ok(StatementKind::DropFirst(parse_assignment_target(line)?));
     }
-    if line.word("reset") {
-        return Ok(StatementKind::Reset(line.name("an action that waits")?));
+    if line.eat_word("reset") {
+        return Ok(StatementKind::Reset(
+            line.expect_name("an action that waits")?,
+        ));
     }
-    if line.at_word("when") {
+    if line.is_at_word("when") {
         let message = "this guard comes after the first statement";
-        return Err(line.mistake(line.here(), message, "put guards first, or use `if`"));
+        return Err(line.report_error(line.next_range(), message, "put guards first, or use `if`"));
     }
 
-    let register = line.name("a statement")?;
-    let key = place(line)?;
-    if !line.symbol("=") {
-        return Err(undone(line, &register));
+    let register = line.expect_name("a statement")?;
+    let key = parse_optional_index(line)?;
+    if !line.eat_symbol("=") {
+        return Err(report_unknown_statement(line, &register));
     }
-    let target = Target { register, at: key };
-    Ok(StatementKind::Set(target, expression(line)?))
+    let target = Target { register, key };
+    Ok(StatementKind::Set(target, parse_expression(line)?))
 }
 
 /// Parses `prepare(serial) to acceptors as "prepare {serial}"`, after `send`.
-fn send(line: &mut Cursor<'_>) -> Read<StatementKind> {
-    let message = line.name("a message")?;
-    line.must("(")?;
-    let carried = values(line, ")", 0)?;
-    line.must_word("to")?;
-    let to = expression(line)?;
-    let texts = line.after("as", shown_as)?;
+fn parse_send(line: &mut Cursor<'_>) -> ReadResult<StatementKind> {
+    let message = line.expect_name("a message")?;
+    line.expect_symbol("(")?;
+    let carried = parse_expression_list(line, ")", 0)?;
+    line.expect_word("to")?;
+    let to = parse_expression(line)?;
+    let texts = line.parse_if_prefixed("as", parse_message_labels)?;
     Ok(StatementKind::Send(
         message,
         carried,
@@ -290,49 +298,50 @@ fn send(line: &mut Cursor<'_>) -> Read<StatementKind> {
 }
 
 /// Parses `"promise {s}" if voted < 0 else "promise {s}, voted {request}"`, after `as`.
-fn shown_as(line: &mut Cursor<'_>) -> Read<Vec<(Option<ExprNode>, Text)>> {
+fn parse_message_labels(line: &mut Cursor<'_>) -> ReadResult<Vec<(Option<ExprNode>, Text)>> {
     let mut texts = Vec::new();
     loop {
-        let words = text(line)?;
-        if !line.word("if") {
+        let words = parse_interpolated_string(line)?;
+        if !line.eat_word("if") {
             texts.push((None, words));
             return Ok(texts);
         }
 
-        texts.push((Some(expression(line)?), words));
-        line.must_word("else")?;
+        texts.push((Some(parse_expression(line)?), words));
+        line.expect_word("else")?;
     }
 }
 
 /// Parses a register, or one entry of it.
-fn target(line: &mut Cursor<'_>) -> Read<Target> {
-    let register = line.name("a register")?;
+fn parse_assignment_target(line: &mut Cursor<'_>) -> ReadResult<Target> {
+    let register = line.expect_name("a register")?;
     Ok(Target {
         register,
-        at: place(line)?,
+        key: parse_optional_index(line)?,
     })
 }
 
 /// Parses the `[key]` after a register, if it is there.
-fn place(line: &mut Cursor<'_>) -> Read<Option<ExprNode>> {
-    line.after("[", |line| {
-        let key = expression(line)?;
-        line.must("]")?;
+fn parse_optional_index(line: &mut Cursor<'_>) -> ReadResult<Option<ExprNode>> {
+    line.parse_if_prefixed("[", |line| {
+        let key = parse_expression(line)?;
+        line.expect_symbol("]")?;
         Ok(key)
     })
 }
 
 /// Reports a line that begins with a name but is not an assignment.
-fn undone(line: &Cursor<'_>, name: &Named) -> Unreadable {
-    let remedy = suggest::remedy(&name.text, STATEMENTS.into_iter().chain(["when"]));
+fn report_unknown_statement(line: &Cursor<'_>, name: &Ident) -> ErrorReported {
+    let remedy =
+        suggest::unknown_name_help(&name.text, STATEMENT_KEYWORDS.into_iter().chain(["when"]));
     let help = if remedy.starts_with("did you") {
         remedy
-    } else if line.at_symbol("(") {
+    } else if line.is_at_symbol("(") {
         format!("to send a message, write `send {}(…) to …`", name.text).into()
     } else {
         format!("to set a register, write `{} = …`", name.text).into()
     };
 
     let message = format!("`{}` is not a statement", name.text);
-    line.unknown_line(name, message, help)
+    line.report_unknown_line(name, message, help)
 }

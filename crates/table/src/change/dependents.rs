@@ -2,11 +2,11 @@
 //!
 //! The analysis is conservative: when in doubt, a formula depends on a cell.
 
-use super::formula::{self, Area, Reference};
+use super::formula::{self, CellRange, Reference};
 use super::shift;
-use super::xml::children;
+use super::xml::children_named;
 use crate::excel;
-use crate::package::{Package, ReadError, parse};
+use crate::package::{Package, ReadError, parse_xml};
 use roxmltree::{Document, Node};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -16,7 +16,7 @@ const DEPTH_MAX: usize = 4;
 
 /// A rectangle of cells in a named sheet. Rows and columns are 1-based.
 #[derive(Clone, Debug)]
-pub struct Block {
+pub struct SheetRange {
     /// The name of the sheet in lower case, because Excel ignores case there.
     pub sheet: String,
     pub rows: RangeInclusive<u32>,
@@ -28,25 +28,25 @@ pub struct Formula {
     /// The path of its sheet in the archive.
     pub path: String,
     /// The cells that hold its results, starting with its own. An array formula has several.
-    pub results: Block,
+    pub results: SheetRange,
     /// The cells that it reads; `None` if these could be any.
-    inputs: Option<Vec<Block>>,
+    inputs: Option<Vec<SheetRange>>,
 }
 
 /// The references that each defined name or table stands for. A name can be defined once per sheet;
 /// its definitions are merged.
-type Names = BTreeMap<String, Vec<Reference>>;
+type DefinedNames = BTreeMap<String, Vec<Reference>>;
 
-impl Block {
-    pub fn new(sheet: &str, rows: RangeInclusive<u32>, columns: RangeInclusive<u32>) -> Block {
-        Block {
+impl SheetRange {
+    pub fn new(sheet: &str, rows: RangeInclusive<u32>, columns: RangeInclusive<u32>) -> SheetRange {
+        SheetRange {
             sheet: sheet.to_lowercase(),
             rows,
             columns,
         }
     }
 
-    pub fn overlaps(&self, other: &Block) -> bool {
+    pub fn overlaps(&self, other: &SheetRange) -> bool {
         let intersect = |one: &RangeInclusive<u32>, other: &RangeInclusive<u32>| {
             one.start() <= other.end() && other.start() <= one.end()
         };
@@ -57,13 +57,16 @@ impl Block {
 }
 
 /// Returns the formulas that depend on the `changed` cells, directly or through other formulas.
-pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Formula>, ReadError> {
-    let sheets = package.sheets()?;
-    let names = names(package, &sheets)?;
+pub fn find_stale_formulas(
+    package: &mut Package<'_>,
+    mut changed: Vec<SheetRange>,
+) -> Result<Vec<Formula>, ReadError> {
+    let sheets = package.sheet_names_and_paths()?;
+    let names = read_defined_names(package, &sheets)?;
     let mut remaining = Vec::new();
     for (sheet, path) in &sheets {
-        let text = package.text(path)?;
-        remaining.extend(formulas(&parse(path, &text)?, sheet, path, &names));
+        let text = package.read_part(path)?;
+        remaining.extend(read_formulas(&parse_xml(path, &text)?, sheet, path, &names));
     }
 
     // Each formula leaves `remaining` when it is found, so this ends even with circular references.
@@ -82,25 +85,28 @@ pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Fo
 }
 
 /// Reads the workbook's defined names, and the names and ranges of its tables.
-fn names(package: &mut Package<'_>, sheets: &[(String, String)]) -> Result<Names, ReadError> {
-    let mut names = Names::new();
-    let path = package.workbook()?;
-    let text = package.text(&path)?;
-    for node in parse(&path, &text)?.descendants() {
+fn read_defined_names(
+    package: &mut Package<'_>,
+    sheets: &[(String, String)],
+) -> Result<DefinedNames, ReadError> {
+    let mut names = DefinedNames::new();
+    let path = package.workbook_path()?;
+    let text = package.read_part(&path)?;
+    for node in parse_xml(&path, &text)?.descendants() {
         if let ("definedName", Some(name)) = (node.tag_name().name(), node.attribute("name")) {
-            let references = formula::references(node.text().unwrap_or_default());
+            let references = formula::find_references(node.text().unwrap_or_default());
             let known = names.entry(name.to_lowercase()).or_default();
             known.extend(references);
         }
     }
 
     for (sheet, path) in sheets {
-        let links = package.relationships(path)?;
+        let links = package.read_relationships(path)?;
         for link in links.iter().filter(|link| link.kind == "table") {
-            let text = package.text(&link.path)?;
-            let document = parse(&link.path, &text)?;
+            let text = package.read_part(&link.path)?;
+            let document = parse_xml(&link.path, &text)?;
             let table = document.root_element();
-            let area = table.attribute("ref").and_then(Area::parse);
+            let area = table.attribute("ref").and_then(CellRange::parse);
             if let Some((name, area)) = table.attribute("displayName").zip(area) {
                 let (sheet, span) = (Some(sheet.clone()), 0..0);
                 let cells = Reference::Cells { sheet, area, span };
@@ -112,14 +118,19 @@ fn names(package: &mut Package<'_>, sheets: &[(String, String)]) -> Result<Names
 }
 
 /// Reads the formulas of a sheet, which are in the `<f>` elements of its cells.
-fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> Vec<Formula> {
+fn read_formulas(
+    document: &Document<'_>,
+    sheet: &str,
+    path: &str,
+    names: &DefinedNames,
+) -> Vec<Formula> {
     let mut formulas = Vec::new();
     // A formula that was filled into several cells is stored only in the first. The others have an
     // empty `<f>` with the same shared index, `si`, and their relative references are shifted.
     let mut shared = BTreeMap::new();
-    for (row, cells) in excel::rows(document) {
-        for (column, cell) in shift::cells(cells) {
-            let Some(node) = children(cell, "f").next() else {
+    for (row, cells) in excel::row_elements(document) {
+        for (column, cell) in shift::cell_elements(cells) {
+            let Some(node) = children_named(cell, "f").next() else {
                 continue;
             };
             let own = (node.text().unwrap_or_default(), row, column);
@@ -129,17 +140,20 @@ fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> 
                 None => own,
             };
 
-            let mut references = formula::references(text);
+            let mut references = formula::find_references(text);
             for reference in &mut references {
                 if let Reference::Cells { area, .. } = reference {
                     let distance = |to, from| i64::from(to) - i64::from(from);
-                    *area = area.copied(distance(row, top), distance(column, left));
+                    *area = area.offset_relative(distance(row, top), distance(column, left));
                 }
             }
-            let results = results(node, Block::new(sheet, row..=row, column + 1..=column + 1));
+            let results = result_range(
+                node,
+                SheetRange::new(sheet, row..=row, column + 1..=column + 1),
+            );
             formulas.push(Formula {
                 path: path.to_string(),
-                inputs: inputs(&references, &results, names, 0),
+                inputs: resolve_input_ranges(&references, &results, names, 0),
                 results,
             });
         }
@@ -149,31 +163,32 @@ fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> 
 
 /// Returns the cells that the formula in `own_cell` fills. For an array formula, `ref` is that
 /// range. For a shared formula, it only says which cells share it.
-fn results(formula: Node<'_, '_>, own_cell: Block) -> Block {
-    let area = formula.attribute("ref").and_then(Area::parse);
+fn result_range(formula: Node<'_, '_>, own_cell: SheetRange) -> SheetRange {
+    let area = formula.attribute("ref").and_then(CellRange::parse);
     match area.filter(|_| formula.attribute("t") != Some("shared")) {
-        Some(area) => Block::new(&own_cell.sheet, area.rows(), area.columns()),
+        Some(area) => SheetRange::new(&own_cell.sheet, area.rows(), area.columns()),
         None => own_cell,
     }
 }
 
 /// Resolves the references of a formula to ranges. Returns `None` if it could read any cell.
-fn inputs(
+fn resolve_input_ranges(
     references: &[Reference],
-    formula_range: &Block,
-    names: &Names,
+    formula_range: &SheetRange,
+    names: &DefinedNames,
     depth: usize,
-) -> Option<Vec<Block>> {
+) -> Option<Vec<SheetRange>> {
     let mut ranges = Vec::new();
     for reference in references {
         match reference {
             Reference::Cells { sheet, area, .. } => {
                 let sheet = sheet.as_ref().unwrap_or(&formula_range.sheet);
-                ranges.push(Block::new(sheet, area.rows(), area.columns()));
+                ranges.push(SheetRange::new(sheet, area.rows(), area.columns()));
             }
             Reference::Name { name, is_own_row } if depth < DEPTH_MAX => {
                 let definition = names.get(name).map_or(&[][..], Vec::as_slice);
-                for mut range in inputs(definition, formula_range, names, depth + 1)? {
+                for mut range in resolve_input_ranges(definition, formula_range, names, depth + 1)?
+                {
                     if *is_own_row {
                         range.rows = formula_range.rows.clone();
                     }

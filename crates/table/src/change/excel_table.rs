@@ -1,8 +1,8 @@
 //! Keeps Excel's tables and filters consistent with the header row.
 
-use super::formula::Area;
+use super::formula::CellRange;
 use super::shift;
-use super::xml::{Edits, attribute, children, edited, escaped};
+use super::xml::{Edits, apply_edits, children_named, escape_xml, replace_attribute};
 use roxmltree::Document;
 
 /// Renames a column in the XML of a table part, which repeats the names in the header cells.
@@ -13,8 +13,8 @@ pub fn rename_column(table_xml: &str, old_name: &str, new_name: &str) -> String 
     let columns = document.descendants().filter(|node| {
         node.tag_name().name() == "tableColumn" && node.attribute("name") == Some(old_name)
     });
-    let edits = columns.filter_map(|column| attribute(column, "name", new_name));
-    edited(table_xml, 0..table_xml.len(), edits.collect())
+    let edits = columns.filter_map(|column| replace_attribute(column, "name", new_name));
+    apply_edits(table_xml, 0..table_xml.len(), edits.collect())
 }
 
 /// Extends each table or filter in `xml` by a new column, if the new header cell is directly to its
@@ -31,30 +31,34 @@ pub fn add_column(xml: &str, header_row: u32, column: u32, name: &str) -> String
         let area = node
             .attribute("ref")
             .filter(|_| is_list)
-            .and_then(Area::parse);
+            .and_then(CellRange::parse);
         let is_adjacent =
-            |it: &Area| *it.rows().start() == header_row && *it.columns().end() + 1 == column;
+            |it: &CellRange| *it.rows().start() == header_row && *it.columns().end() + 1 == column;
         let Some(mut area) = area.filter(is_adjacent) else {
             continue;
         };
         if let Some(last) = &mut area.last.column {
             last.number = column;
         }
-        edits.extend(attribute(node, "ref", &area.to_string()));
+        edits.extend(replace_attribute(node, "ref", &area.to_string()));
 
-        for list in children(node, "tableColumns") {
-            let columns: Vec<_> = children(list, "tableColumn").collect();
+        for list in children_named(node, "tableColumns") {
+            let columns: Vec<_> = children_named(list, "tableColumn").collect();
             let Some(last) = columns.last() else { continue };
             let ids = columns
                 .iter()
                 .filter_map(|it| it.attribute("id")?.parse().ok());
             let id = ids.max().unwrap_or(0_u64).saturating_add(1);
 
-            let (tag, end) = (shift::name(xml, *last), last.range().end);
-            let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escaped(name));
+            let (tag, end) = (shift::qualified_tag_name(xml, *last), last.range().end);
+            let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escape_xml(name));
             edits.push((end..end, new));
-            edits.extend(attribute(list, "count", &(columns.len() + 1).to_string()));
+            edits.extend(replace_attribute(
+                list,
+                "count",
+                &(columns.len() + 1).to_string(),
+            ));
         }
     }
-    edited(xml, 0..xml.len(), edits)
+    apply_edits(xml, 0..xml.len(), edits)
 }

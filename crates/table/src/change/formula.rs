@@ -12,7 +12,7 @@ pub const ROWS_MAX: u32 = 1 << 20;
 /// The number of columns in an Excel sheet.
 pub const COLUMNS_MAX: u32 = 1 << 14;
 /// The functions that can read cells which their formula does not name.
-const INDIRECT: [&str; 2] = ["INDIRECT", "OFFSET"];
+const INDIRECT_FUNCTIONS: [&str; 2] = ["INDIRECT", "OFFSET"];
 
 /// An input of a formula.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub enum Reference {
     /// formula.
     Cells {
         sheet: Option<String>,
-        area: Area,
+        area: CellRange,
         span: Range<usize>,
     },
     /// A defined name or a table, in lower case. `is_own_row` is set for `Table[@Column]` and its
@@ -33,7 +33,7 @@ pub enum Reference {
 
 /// A rectangle of cells: `B2`, `$A$1:$D$9`, `A:A` or `1:3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Area {
+pub struct CellRange {
     pub first: Corner,
     pub last: Corner,
 }
@@ -41,43 +41,45 @@ pub struct Area {
 /// One end of an area. Whole rows have no column, and whole columns no row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Corner {
-    pub column: Option<Index>,
-    pub row: Option<Index>,
+    pub column: Option<Coordinate>,
+    pub row: Option<Coordinate>,
 }
 
 /// A 1-based row or column number in a reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Index {
+pub struct Coordinate {
     pub number: u32,
     /// Whether it has a `$`, and so stays the same when the formula is copied.
     pub is_absolute: bool,
 }
 
-impl Area {
+impl CellRange {
     /// Parses a reference in A1 notation, without a sheet name.
-    pub fn parse(text: &str) -> Option<Area> {
+    pub fn parse(text: &str) -> Option<CellRange> {
         let (first, last) = text.split_once(':').unwrap_or((text, text));
         let (first, last) = (Corner::parse(first)?, Corner::parse(last)?);
         // Without a colon, `A` would be a name and `1` a number.
         let is_cell = |corner: Corner| corner.column.is_some() && corner.row.is_some();
-        (text.contains(':') || is_cell(first)).then_some(Area { first, last })
+        (text.contains(':') || is_cell(first)).then_some(CellRange { first, last })
     }
 
     pub fn rows(&self) -> RangeInclusive<u32> {
-        between(self.first.row, self.last.row, ROWS_MAX)
+        coordinate_range(self.first.row, self.last.row, ROWS_MAX)
     }
 
     pub fn columns(&self) -> RangeInclusive<u32> {
-        between(self.first.column, self.last.column, COLUMNS_MAX)
+        coordinate_range(self.first.column, self.last.column, COLUMNS_MAX)
     }
 
     /// Returns the range that this one becomes when its formula is copied by this offset.
-    pub fn copied(mut self, row_offset: i64, column_offset: i64) -> Area {
+    pub fn offset_relative(mut self, row_offset: i64, column_offset: i64) -> CellRange {
         for corner in [&mut self.first, &mut self.last] {
-            corner.row = corner.row.map(|row| row.copied(row_offset, ROWS_MAX));
+            corner.row = corner
+                .row
+                .map(|row| row.offset_relative(row_offset, ROWS_MAX));
             corner.column = corner
                 .column
-                .map(|column| column.copied(column_offset, COLUMNS_MAX));
+                .map(|column| column.offset_relative(column_offset, COLUMNS_MAX));
         }
         self
     }
@@ -85,15 +87,19 @@ impl Area {
 
 /// Returns the rows or columns between two corners, in either order. A missing end extends to the
 /// edge of the sheet.
-fn between(first: Option<Index>, last: Option<Index>, max: u32) -> RangeInclusive<u32> {
+fn coordinate_range(
+    first: Option<Coordinate>,
+    last: Option<Coordinate>,
+    max: u32,
+) -> RangeInclusive<u32> {
     let first = first.map_or(1, |index| index.number);
     let last = last.map_or(max, |index| index.number);
     first.min(last)..=first.max(last)
 }
 
-impl fmt::Display for Area {
+impl fmt::Display for CellRange {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Area { first, last } = self;
+        let CellRange { first, last } = self;
         if first == last && first.column.is_some() && first.row.is_some() {
             write!(out, "{first}")
         } else {
@@ -109,7 +115,7 @@ impl Corner {
         let (rest, row) = if digits.is_empty() {
             (rest, None)
         } else {
-            let index = Index::new(digits.parse().ok()?, rest.ends_with('$'), ROWS_MAX)?;
+            let index = Coordinate::new(digits.parse().ok()?, rest.ends_with('$'), ROWS_MAX)?;
             (rest.strip_suffix('$').unwrap_or(rest), Some(index))
         };
         if rest.is_empty() {
@@ -122,16 +128,16 @@ impl Corner {
             let digit = ch.to_digit(36)?.checked_sub(10)?;
             number.checked_mul(26)?.checked_add(digit + 1)
         })?;
-        let column = Some(Index::new(number, rest.starts_with('$'), COLUMNS_MAX)?);
+        let column = Some(Coordinate::new(number, rest.starts_with('$'), COLUMNS_MAX)?);
         Some(Corner { column, row })
     }
 }
 
 impl fmt::Display for Corner {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let dollar = |index: Index| if index.is_absolute { "$" } else { "" };
+        let dollar = |index: Coordinate| if index.is_absolute { "$" } else { "" };
         if let Some(index) = self.column {
-            let name = cell_name(1, index.number);
+            let name = cell_address(1, index.number);
             write!(out, "{}{}", dollar(index), name.trim_end_matches('1'))?;
         }
         match self.row {
@@ -141,9 +147,9 @@ impl fmt::Display for Corner {
     }
 }
 
-impl Index {
-    fn new(number: u32, is_absolute: bool, max: u32) -> Option<Index> {
-        (1..=max).contains(&number).then_some(Index {
+impl Coordinate {
+    fn new(number: u32, is_absolute: bool, max: u32) -> Option<Coordinate> {
+        (1..=max).contains(&number).then_some(Coordinate {
             number,
             is_absolute,
         })
@@ -151,10 +157,10 @@ impl Index {
 
     /// Moves a relative coordinate by `distance`. As in Excel, it wraps around at the edges of the
     /// sheet.
-    pub fn copied(self, distance: i64, max: u32) -> Index {
+    pub fn offset_relative(self, distance: i64, max: u32) -> Coordinate {
         let distance = if self.is_absolute { 0 } else { distance };
         let number = (i64::from(self.number) - 1 + distance).rem_euclid(i64::from(max)) + 1;
-        Index {
+        Coordinate {
             number: u32::try_from(number).expect("it is at most `max`"),
             ..self
         }
@@ -162,17 +168,17 @@ impl Index {
 }
 
 /// Returns the address of a cell, such as `B7`. Row and column are 1-based.
-pub fn cell_name(row: u32, column: u32) -> String {
+pub fn cell_address(row: u32, column: u32) -> String {
     let cell = SheetCell {
         row: row.saturating_sub(1),
         column: column.saturating_sub(1),
         ..SheetCell::default()
     };
-    cell.name()
+    cell.address()
 }
 
 /// Returns the references in a formula, in order.
-pub fn references(formula: &str) -> Vec<Reference> {
+pub fn find_references(formula: &str) -> Vec<Reference> {
     let mut references = Vec::new();
     let mut sheet = None;
     let mut offset = 0;
@@ -190,21 +196,23 @@ pub fn references(formula: &str) -> Vec<Reference> {
                 .and_then(|rest| rest.strip_suffix('\''));
             sheet = Some(quoted.unwrap_or(token).replace("''", "'"));
             offset += 1;
-        } else if let (sheet, true) = (sheet.take(), token.starts_with(is_in_word)) {
-            references.extend(reference(token, after, sheet, span));
+        } else if let (sheet, true) = (sheet.take(), token.starts_with(is_word_char)) {
+            references.extend(parse_reference(token, after, sheet, span));
         }
     }
     references
 }
 
 /// Classifies a word of a formula. `after` is the text that follows it.
-fn reference(
+fn parse_reference(
     word: &str,
     after: &str,
     sheet: Option<String>,
     span: Range<usize>,
 ) -> Option<Reference> {
-    let is_indirect = INDIRECT.iter().any(|name| name.eq_ignore_ascii_case(word));
+    let is_indirect = INDIRECT_FUNCTIONS
+        .iter()
+        .any(|name| name.eq_ignore_ascii_case(word));
     // A function call. In `A1:INDEX(…)`, the function computes one end of a range.
     if after.starts_with('(') {
         return (is_indirect || word.contains(':')).then_some(Reference::Unknown);
@@ -214,7 +222,7 @@ fn reference(
         return Some(Reference::Unknown);
     }
     // Before `[`, the word is the name of a table, even if it looks like a cell.
-    if let Some(area) = Area::parse(word).filter(|_| !after.starts_with('[')) {
+    if let Some(area) = CellRange::parse(word).filter(|_| !after.starts_with('[')) {
         return Some(Reference::Cells { sheet, area, span });
     }
     if word.contains(':') {
@@ -228,7 +236,7 @@ fn reference(
     })
 }
 
-fn is_in_word(ch: char) -> bool {
+fn is_word_char(ch: char) -> bool {
     ch.is_alphanumeric() || "$:_.\\".contains(ch)
 }
 
@@ -252,7 +260,7 @@ fn token_length(text: &str) -> usize {
             depth += i32::from(*ch == '[') - i32::from(*ch == ']');
             is_over
         }),
-        _ if is_in_word(first) => chars.find(|(_, ch)| !is_in_word(*ch)),
+        _ if is_word_char(first) => chars.find(|(_, ch)| !is_word_char(*ch)),
         _ => chars.nth(1),
     };
     end.map_or(text.len(), |(offset, _)| offset)
@@ -260,7 +268,7 @@ fn token_length(text: &str) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use super::{Reference, references};
+    use super::{Reference, find_references};
 
     #[test]
     fn a_formula_names_its_cells() {
@@ -273,7 +281,7 @@ mod tests {
             ("SUM(One:Three!A1,A1:INDEX(B:B,2))", "? ? B:B"),
             ("IFERROR(#REF!,B2)+\"", "ref B2"),
         ] {
-            let found = references(formula).into_iter().map(|it| match it {
+            let found = find_references(formula).into_iter().map(|it| match it {
                 Reference::Cells { sheet, area, span } => {
                     assert_eq!(formula[span], area.to_string());
                     format!("{}{area}", sheet.map_or(String::new(), |it| it + "!"))

@@ -22,7 +22,7 @@ use diagnostic::Source;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// Sets the text of a cell. A column that the table lacks is appended.
-    Cell {
+    SetCell {
         /// The row of the cell.
         row: usize,
         /// The column of the cell.
@@ -31,31 +31,31 @@ pub enum Change {
         text: String,
     },
     /// Moves a row.
-    Move {
+    MoveRow {
         /// Its current index.
         row: usize,
         /// Its index after the move.
         to: usize,
     },
     /// Removes a row.
-    Remove {
+    RemoveRow {
         /// The row.
         row: usize,
     },
     /// Unhides a row of a spreadsheet.
-    Unhide {
+    UnhideRow {
         /// The row.
         row: usize,
     },
     /// Inserts a row.
-    Insert {
+    InsertRow {
         /// The index of the new row.
-        at: usize,
+        index: usize,
         /// Its texts by column. Columns that the table lacks are added, unless their text is empty.
         cells: Vec<(String, String)>,
     },
     /// Renames a column, keeping its type.
-    Rename {
+    RenameColumn {
         /// The old name.
         column: String,
         /// The new name.
@@ -71,7 +71,7 @@ pub enum Change {
 /// # Errors
 ///
 /// If the change cannot be made. The message tells the author what to do instead.
-pub fn changed(
+pub fn apply_change(
     path: &str,
     bytes: &[u8],
     columns: &[Column],
@@ -84,21 +84,23 @@ pub fn changed(
         ));
     }
 
-    let Some(table) = read(path, bytes, columns) else {
+    let Some(table) = parse_table_file(path, bytes, columns) else {
         return Err(format!(
             "correct the mistakes in the header of `{path}` first"
         ));
     };
-    let before = Content::of(&table);
+    let before = TableContent::from_table(&table);
 
-    for change in wordings(change, &table) {
-        let after = before.after(&change).ok_or_else(|| not_there(path))?;
-        check(&before, &after)?;
+    for change in change_variants(change, &table) {
+        let after = before
+            .with_change(&change)
+            .ok_or_else(|| missing_row_or_column_message(path))?;
+        validate_content(&before, &after)?;
         if after == before {
             return Ok(bytes.to_vec());
         }
 
-        let task = Task {
+        let task = WriteTask {
             path,
             bytes,
             columns,
@@ -108,9 +110,9 @@ pub fn changed(
             change: &change,
         };
         let new_bytes = if is_workbook(path) {
-            workbook::written(&task)?
+            workbook::write_change(&task)?
         } else {
-            text::written(&task)
+            text::write_change(&task)
         };
         if let Some(new_bytes) = new_bytes {
             return Ok(new_bytes);
@@ -123,33 +125,33 @@ pub fn changed(
 }
 
 /// A change, with everything that a writer needs to apply and verify it.
-struct Task<'a> {
+struct WriteTask<'a> {
     path: &'a str,
     bytes: &'a [u8],
     columns: &'a [Column],
     table: &'a Table,
-    before: &'a Content,
-    after: &'a Content,
+    before: &'a TableContent,
+    after: &'a TableContent,
     change: &'a Change,
 }
 
-impl Task<'_> {
+impl WriteTask<'_> {
     /// Returns whether `candidate` parses to exactly the expected content.
-    fn is_done(&self, candidate: &[u8]) -> bool {
-        let table = read(self.path, candidate, self.columns);
-        table.is_some_and(|table| Content::of(&table) == *self.after)
+    fn has_expected_content(&self, candidate: &[u8]) -> bool {
+        let table = parse_table_file(self.path, candidate, self.columns);
+        table.is_some_and(|table| TableContent::from_table(&table) == *self.after)
     }
 
     /// Returns the type of a column, which is `string` if it is unknown.
-    fn kind(&self, column: &str) -> &'static str {
+    fn column_type(&self, column: &str) -> &'static str {
         let known = self.columns.iter().find(|known| known.name == column);
         known.map_or("string", |known| known.kind)
     }
 
     /// Returns the position and new text of each header cell that changes.
-    fn header(&self) -> Vec<(usize, String)> {
+    fn changed_header_cells(&self) -> Vec<(usize, String)> {
         let source = &self.table.source;
-        let cells = self.table.written(self.table.start);
+        let cells = self.table.raw_cells_at(self.table.header_start);
         let has_types = self.table.columns.iter().any(|name| name.contains(':'));
 
         let mut changed = Vec::new();
@@ -162,7 +164,7 @@ impl Task<'_> {
             // A renamed column keeps its type. A new one only gets a type if others have one.
             let kind = match old_text.split_once(':') {
                 Some((_, kind)) => format!(":{kind}"),
-                None if old.is_empty() && has_types => format!(":{}", self.kind(name)),
+                None if old.is_empty() && has_types => format!(":{}", self.column_type(name)),
                 None => String::new(),
             };
             changed.push((index, format!("{name}{kind}")));
@@ -171,19 +173,19 @@ impl Task<'_> {
     }
 
     /// Returns the position and new text of each cell that the change writes, sorted by position.
-    fn cells(&self) -> Vec<(usize, String)> {
+    fn changed_row_cells(&self) -> Vec<(usize, String)> {
         let named: Vec<(String, String)> = match self.change {
-            Change::Cell { column, text, .. } => vec![(column.clone(), text.clone())],
-            Change::Insert { cells, .. } => cells.clone(),
-            Change::Move { .. }
-            | Change::Remove { .. }
-            | Change::Unhide { .. }
-            | Change::Rename { .. } => Vec::new(),
+            Change::SetCell { column, text, .. } => vec![(column.clone(), text.clone())],
+            Change::InsertRow { cells, .. } => cells.clone(),
+            Change::MoveRow { .. }
+            | Change::RemoveRow { .. }
+            | Change::UnhideRow { .. }
+            | Change::RenameColumn { .. } => Vec::new(),
         };
 
         let mut cells = Vec::new();
         for (column, text) in named {
-            cells.extend(self.after.position(&column).map(|index| (index, text)));
+            cells.extend(self.after.column_index(&column).map(|index| (index, text)));
         }
         cells.sort();
         cells
@@ -192,7 +194,7 @@ impl Task<'_> {
 
 /// The content of a table, independent of how the file encodes it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Content {
+struct TableContent {
     /// The names of its columns, without their types.
     columns: Vec<String>,
     /// The cells of each row, without trailing empty ones.
@@ -201,8 +203,8 @@ struct Content {
     hidden: Vec<bool>,
 }
 
-impl Content {
-    fn of(table: &Table) -> Content {
+impl TableContent {
+    fn from_table(table: &Table) -> TableContent {
         let source_text = &table.source.text;
         let names = table
             .columns
@@ -211,7 +213,7 @@ impl Content {
 
         let mut rows = Vec::new();
         for row in &table.rows {
-            let cells = table.written(row.start);
+            let cells = table.raw_cells_at(row.start);
             let mut texts: Vec<String> = cells
                 .iter()
                 .map(|cell| cell.text(source_text).to_string())
@@ -220,44 +222,47 @@ impl Content {
             if table.separator == '|' {
                 texts = texts.iter().map(|text| text.trim().to_string()).collect();
             }
-            rows.push(shortened(texts));
+            rows.push(trim_trailing_empty(texts));
         }
-        Content {
-            columns: shortened(names.map(ToString::to_string).collect()),
+        TableContent {
+            columns: trim_trailing_empty(names.map(ToString::to_string).collect()),
             rows,
             hidden: table.rows.iter().map(|row| row.is_hidden).collect(),
         }
     }
 
     /// Returns the content after `change`, or `None` if its row or column does not exist.
-    fn after(&self, change: &Change) -> Option<Content> {
+    fn with_change(&self, change: &Change) -> Option<TableContent> {
         let mut after = self.clone();
 
         match change {
-            Change::Cell { row, column, text } => after.write(*row, column, text)?,
-            Change::Move { row, to } => {
+            Change::SetCell { row, column, text } => after.set_cell(*row, column, text)?,
+            Change::MoveRow { row, to } => {
                 self.rows.get(*row.max(to))?;
                 let moved = after.rows.remove(*row);
                 after.rows.insert(*to, moved);
                 let is_hidden = after.hidden.remove(*row);
                 after.hidden.insert(*to, is_hidden);
             }
-            Change::Remove { row } => {
+            Change::RemoveRow { row } => {
                 self.rows.get(*row)?;
                 after.rows.remove(*row);
                 after.hidden.remove(*row);
             }
-            Change::Unhide { row } => *after.hidden.get_mut(*row)? = false,
-            Change::Insert { at: new_row, cells } => {
+            Change::UnhideRow { row } => *after.hidden.get_mut(*row)? = false,
+            Change::InsertRow {
+                index: new_row,
+                cells,
+            } => {
                 self.rows.get(..*new_row)?;
                 after.rows.insert(*new_row, Vec::new());
                 after.hidden.insert(*new_row, false);
                 for (column, text) in cells {
-                    after.write(*new_row, column, text)?;
+                    after.set_cell(*new_row, column, text)?;
                 }
             }
-            Change::Rename { column, name } => {
-                let index = self.position(column)?;
+            Change::RenameColumn { column, name } => {
+                let index = self.column_index(column)?;
                 after.columns[index] = name.trim().to_lowercase();
             }
         }
@@ -265,16 +270,16 @@ impl Content {
         Some(after)
     }
 
-    fn position(&self, column: &str) -> Option<usize> {
+    fn column_index(&self, column: &str) -> Option<usize> {
         let name = column.trim().to_lowercase();
         self.columns.iter().position(|column| *column == name)
     }
 
     /// Sets a cell, adding its column if needed. Returns `None` if the row does not exist.
-    fn write(&mut self, row: usize, column: &str, text: &str) -> Option<()> {
+    fn set_cell(&mut self, row: usize, column: &str, text: &str) -> Option<()> {
         // Rows may have cells to the right of the last named column. A new column goes after those.
         let n_cells = self.rows.iter().map(Vec::len).max().unwrap_or_default();
-        let index = match self.position(column) {
+        let index = match self.column_index(column) {
             Some(index) => index,
             None if text.is_empty() => return Some(()),
             None => {
@@ -290,12 +295,12 @@ impl Content {
             cells.resize(index + 1, String::new());
         }
         cells[index] = text.to_string();
-        *cells = shortened(std::mem::take(cells));
+        *cells = trim_trailing_empty(std::mem::take(cells));
         Some(())
     }
 }
 
-fn shortened(mut texts: Vec<String>) -> Vec<String> {
+fn trim_trailing_empty(mut texts: Vec<String>) -> Vec<String> {
     while texts.last().is_some_and(String::is_empty) {
         texts.pop();
     }
@@ -303,34 +308,34 @@ fn shortened(mut texts: Vec<String>) -> Vec<String> {
 }
 
 /// Parses a table file of any format, ignoring diagnostics. Returns `None` if it has no header.
-fn read(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Table> {
+fn parse_table_file(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Table> {
     let mut diagnostics = Vec::new();
     let source = if is_workbook(path) {
-        sheet::read(path, bytes, LANGUAGE, &mut diagnostics)?
+        sheet::read_spreadsheet(path, bytes, COMPARISON_LANGUAGE, &mut diagnostics)?
     } else {
-        Source::read(path, bytes, &mut diagnostics)
+        Source::from_bytes(path, bytes, &mut diagnostics)
     };
 
-    let table = tsv::read(&source, columns, &mut diagnostics);
+    let table = tsv::parse(&source, columns, &mut diagnostics);
     (!table.columns.is_empty()).then_some(table)
 }
 
 /// The language for formatting a workbook's numbers. Any will do, because the text is only compared
 /// with itself.
-const LANGUAGE: &str = "en";
+const COMPARISON_LANGUAGE: &str = "en";
 
 fn is_workbook(path: &str) -> bool {
-    sheet::ENDINGS
+    sheet::EXTENSIONS
         .iter()
         .any(|extension| path.ends_with(extension))
 }
 
-fn not_there(path: &str) -> String {
+fn missing_row_or_column_message(path: &str) -> String {
     format!("`{path}` no longer has this row or column: reload the page, and try again")
 }
 
 /// Rejects a change that leaves no rows, a blank row, or two columns with the same name.
-fn check(before: &Content, after: &Content) -> Result<(), String> {
+fn validate_content(before: &TableContent, after: &TableContent) -> Result<(), String> {
     if after.rows.is_empty() && !before.rows.is_empty() {
         return Err(
             "this is the only row, and a table needs one: change its texts instead".to_string(),
@@ -362,12 +367,12 @@ fn check(before: &Content, after: &Content) -> Result<(), String> {
 
 /// Returns the variants of a change to try, best first: with its line breaks and tabs, or with
 /// `<br>` and spaces instead.
-fn wordings(change: &Change, table: &Table) -> Vec<Change> {
+fn change_variants(change: &Change, table: &Table) -> Vec<Change> {
     let is_text = table.source.cells.is_empty();
     // Normalize as the parser does, or the text could never be read back unchanged.
-    let exact = with_texts(change, |text| {
+    let exact = map_texts(change, |text| {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
-        let text = cells::breakable(&text).into_owned();
+        let text = cells::normalize_no_break_spaces(&text).into_owned();
         if table.separator == '|' {
             text.trim().to_string()
         } else {
@@ -376,14 +381,14 @@ fn wordings(change: &Change, table: &Table) -> Vec<Change> {
     });
 
     // A text with both line breaks and `<br>` needs them to stay distinct, as in a Markdown table.
-    let is_mixed = texts(&exact).any(|text| text.contains('\n') && text.contains("<br"));
-    let is_one_line = !texts(&exact).any(|text| text.contains(['\n', '\t']));
+    let is_mixed = new_texts(&exact).any(|text| text.contains('\n') && text.contains("<br"));
+    let is_one_line = !new_texts(&exact).any(|text| text.contains(['\n', '\t']));
     if !is_text || is_mixed || is_one_line {
         return vec![exact];
     }
 
-    let single_line = with_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
-    if text::is_typed(table) {
+    let single_line = map_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
+    if text::is_hand_typed(table) {
         vec![single_line, exact]
     } else {
         vec![exact, single_line]
@@ -391,32 +396,32 @@ fn wordings(change: &Change, table: &Table) -> Vec<Change> {
 }
 
 /// Returns the cell texts that a change writes.
-fn texts(change: &Change) -> impl Iterator<Item = &String> {
+fn new_texts(change: &Change) -> impl Iterator<Item = &String> {
     let (cell, cells) = match change {
-        Change::Cell { text, .. } => (Some(text), &[][..]),
-        Change::Insert { cells, .. } => (None, &cells[..]),
-        Change::Move { .. }
-        | Change::Remove { .. }
-        | Change::Unhide { .. }
-        | Change::Rename { .. } => (None, &[][..]),
+        Change::SetCell { text, .. } => (Some(text), &[][..]),
+        Change::InsertRow { cells, .. } => (None, &cells[..]),
+        Change::MoveRow { .. }
+        | Change::RemoveRow { .. }
+        | Change::UnhideRow { .. }
+        | Change::RenameColumn { .. } => (None, &[][..]),
     };
     cell.into_iter().chain(cells.iter().map(|(_, text)| text))
 }
 
 /// Returns a copy of `change` with `transform` applied to its cell texts.
-fn with_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change {
+fn map_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change {
     let mut change = change.clone();
     match &mut change {
-        Change::Cell { text, .. } => *text = transform(text),
-        Change::Insert { cells, .. } => {
+        Change::SetCell { text, .. } => *text = transform(text),
+        Change::InsertRow { cells, .. } => {
             for (_, text) in cells {
                 *text = transform(text);
             }
         }
-        Change::Move { .. }
-        | Change::Remove { .. }
-        | Change::Unhide { .. }
-        | Change::Rename { .. } => {}
+        Change::MoveRow { .. }
+        | Change::RemoveRow { .. }
+        | Change::UnhideRow { .. }
+        | Change::RenameColumn { .. } => {}
     }
     change
 }
@@ -424,7 +429,7 @@ fn with_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change {
 /// Helpers shared by the tests of all formats.
 #[cfg(test)]
 mod tests {
-    use super::{Change, Content, changed, read};
+    use super::{Change, TableContent, apply_change, parse_table_file};
     use crate::header::Column;
 
     pub const COLUMNS: [Column; 4] = [
@@ -442,45 +447,45 @@ mod tests {
         }
     }
 
-    pub fn cell(row: usize, column: &str, text: &str) -> Change {
-        Change::Cell {
+    pub fn set_cell_change(row: usize, column: &str, text: &str) -> Change {
+        Change::SetCell {
             row,
             column: column.to_string(),
             text: text.to_string(),
         }
     }
 
-    pub fn insert(index: usize, cells: &[(&str, &str)]) -> Change {
+    pub fn insert_row_change(index: usize, cells: &[(&str, &str)]) -> Change {
         let cells = cells
             .iter()
             .map(|(column, text)| (column.to_string(), text.to_string()));
-        Change::Insert {
-            at: index,
+        Change::InsertRow {
+            index,
             cells: cells.collect(),
         }
     }
 
-    pub fn rename(column: &str, name: &str) -> Change {
-        Change::Rename {
+    pub fn rename_column_change(column: &str, name: &str) -> Change {
+        Change::RenameColumn {
             column: column.to_string(),
             name: name.to_string(),
         }
     }
 
     /// Parses the content of a table file.
-    pub fn content(path: &str, bytes: &[u8]) -> Content {
-        Content::of(&read(path, bytes, &COLUMNS).expect("it is a table"))
+    pub fn parse_content(path: &str, bytes: &[u8]) -> TableContent {
+        TableContent::from_table(&parse_table_file(path, bytes, &COLUMNS).expect("it is a table"))
     }
 
     /// Returns a pseudo-random number below `bound`, from a linear congruential generator.
-    pub fn next(seed: &mut u64, bound: usize) -> usize {
+    pub fn random_below(seed: &mut u64, bound: usize) -> usize {
         *seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (*seed >> 33) as usize % bound
     }
 
     pub fn random_text(seed: &mut u64, letters: &[&str]) -> String {
-        (0..next(seed, 5))
-            .map(|_| letters[next(seed, letters.len())])
+        (0..random_below(seed, 5))
+            .map(|_| letters[random_below(seed, letters.len())])
             .collect()
     }
 
@@ -496,11 +501,11 @@ mod tests {
         let mut current = file;
         let mut undo = Vec::new();
         for _ in 0..4 {
-            let content = content(path, &current);
+            let content = parse_content(path, &current);
             let change = random_change(seed, &content, letters);
-            match changed(path, &current, &COLUMNS, &change) {
+            match apply_change(path, &current, &COLUMNS, &change) {
                 Ok(after) => undo.push((
-                    inverse(&change, &content),
+                    inverse_change(&change, &content),
                     std::mem::replace(&mut current, after),
                 )),
                 Err(error) => {
@@ -512,31 +517,31 @@ mod tests {
         }
 
         while let Some((change, before)) = undo.pop() {
-            let undone = changed(path, &current, &COLUMNS, &change).expect("it was like that");
+            let undone = apply_change(path, &current, &COLUMNS, &change).expect("it was like that");
             assert_same(&undone, &before);
             current = undone;
         }
     }
 
-    fn random_change(seed: &mut u64, content: &Content, letters: &[&str]) -> Change {
+    fn random_change(seed: &mut u64, content: &TableContent, letters: &[&str]) -> Change {
         let n_rows = content.rows.len();
-        let column = content.columns[next(seed, content.columns.len())].clone();
-        if next(seed, 5) == 0 {
+        let column = content.columns[random_below(seed, content.columns.len())].clone();
+        if random_below(seed, 5) == 0 {
             let cells = vec![(column, random_text(seed, letters))];
-            return Change::Insert {
-                at: next(seed, n_rows + 1),
+            return Change::InsertRow {
+                index: random_below(seed, n_rows + 1),
                 cells,
             };
         }
 
-        let row = next(seed, n_rows.max(1));
-        match next(seed, 4) {
-            0 => Change::Move {
+        let row = random_below(seed, n_rows.max(1));
+        match random_below(seed, 4) {
+            0 => Change::MoveRow {
                 row,
-                to: next(seed, n_rows.max(1)),
+                to: random_below(seed, n_rows.max(1)),
             },
-            1 => Change::Remove { row },
-            _ => Change::Cell {
+            1 => Change::RemoveRow { row },
+            _ => Change::SetCell {
                 row,
                 column,
                 text: random_text(seed, letters),
@@ -545,24 +550,24 @@ mod tests {
     }
 
     /// Returns the change that undoes `change`, which was applied to `before`.
-    fn inverse(change: &Change, before: &Content) -> Change {
+    fn inverse_change(change: &Change, before: &TableContent) -> Change {
         match change.clone() {
-            Change::Cell { row, column, .. } => {
-                let index = before.position(&column).expect("it is there");
+            Change::SetCell { row, column, .. } => {
+                let index = before.column_index(&column).expect("it is there");
                 let text = before.rows[row].get(index).cloned().unwrap_or_default();
-                Change::Cell { row, column, text }
+                Change::SetCell { row, column, text }
             }
-            Change::Move { row, to } => Change::Move { row: to, to: row },
-            Change::Remove { row } => {
+            Change::MoveRow { row, to } => Change::MoveRow { row: to, to: row },
+            Change::RemoveRow { row } => {
                 let cells = before.columns.iter().cloned().zip(before.rows[row].clone());
-                Change::Insert {
-                    at: row,
+                Change::InsertRow {
+                    index: row,
                     cells: cells.collect(),
                 }
             }
-            Change::Insert { at: new_row, .. } => Change::Remove { row: new_row },
-            Change::Unhide { .. } => unreachable!("no row is hidden"),
-            Change::Rename { column, name } => Change::Rename {
+            Change::InsertRow { index: new_row, .. } => Change::RemoveRow { row: new_row },
+            Change::UnhideRow { .. } => unreachable!("no row is hidden"),
+            Change::RenameColumn { column, name } => Change::RenameColumn {
                 column: name,
                 name: column,
             },

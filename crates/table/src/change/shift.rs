@@ -3,15 +3,15 @@
 //! Rows and cells store their own addresses, and so does everything attached to them: merged cells,
 //! links, comments, tables, conditional formats, names and charts.
 
-use super::formula::{self, Area, ROWS_MAX, Reference};
-use super::xml::{self, Edits, attribute, children, edited, escaped};
-use crate::excel::rows;
+use super::formula::{self, CellRange, ROWS_MAX, Reference};
+use super::xml::{self, Edits, apply_edits, children_named, escape_xml, replace_attribute};
+use crate::excel::row_elements;
 use roxmltree::{Document, Node};
 use std::ops::Range;
 
 /// A change to the order of a sheet's rows. Row numbers are 1-based, as in the file.
 #[derive(Clone, Copy, Debug)]
-pub enum Shift {
+pub enum RowShift {
     /// Moves a row, shifting the rows in between.
     Move { from: u32, to: u32 },
     /// Removes a row.
@@ -23,39 +23,39 @@ pub enum Shift {
 }
 
 /// The elements whose text is a formula: in conditional formats, validations, names and charts.
-const FORMULAS: [&str; 5] = ["formula", "formula1", "formula2", "f", "definedName"];
+const FORMULA_ELEMENTS: [&str; 5] = ["formula", "formula1", "formula2", "f", "definedName"];
 
-impl Shift {
+impl RowShift {
     /// Returns the new number of a row, or `None` if it is removed.
-    fn row(self, row: u32) -> Option<u32> {
+    fn map_row(self, row: u32) -> Option<u32> {
         match self {
-            Shift::Remove(removed) if row == removed => None,
-            Shift::Move { from, to } if row == from => Some(to),
-            Shift::Move { from, to } if from < row && row <= to => Some(row - 1),
-            Shift::Move { from, to } if to <= row && row < from => Some(row + 1),
-            Shift::Remove(removed) if row > removed => Some(row - 1),
-            Shift::Insert(new) | Shift::Append(new) if row >= new => Some(row + 1),
+            RowShift::Remove(removed) if row == removed => None,
+            RowShift::Move { from, to } if row == from => Some(to),
+            RowShift::Move { from, to } if from < row && row <= to => Some(row - 1),
+            RowShift::Move { from, to } if to <= row && row < from => Some(row + 1),
+            RowShift::Remove(removed) if row > removed => Some(row - 1),
+            RowShift::Insert(new) | RowShift::Append(new) if row >= new => Some(row + 1),
             _ => Some(row),
         }
     }
 
     /// Returns the new bounds of a range of rows. A move does not affect a range of several rows.
-    fn rows(self, first: u32, last: u32) -> Option<(u32, u32)> {
+    fn map_row_range(self, first: u32, last: u32) -> Option<(u32, u32)> {
         if first == last {
-            let row = self.row(first)?;
+            let row = self.map_row(first)?;
             return Some((row, row));
         }
         Some(match self {
-            Shift::Move { .. } => (first, last),
-            Shift::Remove(removed) => (
+            RowShift::Move { .. } => (first, last),
+            RowShift::Remove(removed) => (
                 first - u32::from(removed < first),
                 last - u32::from(removed <= last),
             ),
-            Shift::Insert(new) => (
+            RowShift::Insert(new) => (
                 first + u32::from(new <= first),
                 last + u32::from(new <= last),
             ),
-            Shift::Append(new) => (
+            RowShift::Append(new) => (
                 first + u32::from(new <= first),
                 last + u32::from(new <= last + 1),
             ),
@@ -63,11 +63,11 @@ impl Shift {
     }
 
     /// Returns the new position of a cell range, or `None` if all of it is removed.
-    fn area(self, mut area: Area) -> Option<Area> {
+    fn map_cell_range(self, mut area: CellRange) -> Option<CellRange> {
         let (top, bottom) = area.rows().into_inner();
         // A range of whole columns has either no row numbers or runs to the last row. Both stay so.
         if let (Some(first), Some(last)) = (&mut area.first.row, &mut area.last.row) {
-            let (top, end) = self.rows(top, bottom)?;
+            let (top, end) = self.map_row_range(top, bottom)?;
             first.number = top.min(ROWS_MAX);
             last.number = if bottom == ROWS_MAX { bottom } else { end };
         }
@@ -76,35 +76,35 @@ impl Shift {
 
     /// Maps a range in the formula of a rule that applies to several cells, the first of which
     /// moves by `row_offset`. A row without `$` is relative to that cell, so it keeps its distance.
-    fn area_in_rule(self, area: Area, row_offset: i64) -> Option<Area> {
+    fn map_range_in_rule(self, area: CellRange, row_offset: i64) -> Option<CellRange> {
         let rows = [area.first.row, area.last.row];
         if rows.iter().flatten().all(|row| row.is_absolute) {
-            return self.area(area);
+            return self.map_cell_range(area);
         }
 
-        let mut area = area.copied(row_offset, 0);
+        let mut area = area.offset_relative(row_offset, 0);
         let rows = [&mut area.first.row, &mut area.last.row];
         for row in rows.into_iter().flatten().filter(|row| row.is_absolute) {
-            row.number = self.row(row.number).unwrap_or(row.number).min(ROWS_MAX);
+            row.number = self.map_row(row.number).unwrap_or(row.number).min(ROWS_MAX);
         }
         Some(area)
     }
 
     /// Maps a space-separated list of ranges, such as `A1:D9 F3`. Returns `None` if all are
     /// removed.
-    fn references(self, text: &str) -> Option<String> {
+    fn map_reference_list(self, text: &str) -> Option<String> {
         let references: Vec<String> = text
             .split(' ')
-            .filter_map(|reference| self.reference(reference))
+            .filter_map(|reference| self.map_reference(reference))
             .collect();
         (!references.is_empty()).then(|| references.join(" "))
     }
 
-    fn reference(self, text: &str) -> Option<String> {
-        let Some(old) = Area::parse(text) else {
+    fn map_reference(self, text: &str) -> Option<String> {
+        let Some(old) = CellRange::parse(text) else {
             return Some(text.to_string());
         };
-        let new = self.area(old)?;
+        let new = self.map_cell_range(old)?;
         Some(if new == old {
             text.to_string()
         } else {
@@ -114,18 +114,18 @@ impl Shift {
 }
 
 /// Splits `B2` or `$B$2` into the text before the row number, and that number.
-fn split(reference: &str) -> Option<(&str, u32)> {
+fn split_cell_address(reference: &str) -> Option<(&str, u32)> {
     let column = reference.trim_end_matches(|letter: char| letter.is_ascii_digit());
     Some((column, reference[column.len()..].parse().ok()?))
 }
 
 /// Returns the `<c>` elements of a row with their 0-based columns. A cell without an address
 /// follows the previous one.
-pub fn cells<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
+pub fn cell_elements<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
     let mut cells = Vec::new();
     let mut next = 0;
-    for cell in children(row, "c") {
-        let area = cell.attribute("r").and_then(Area::parse);
+    for cell in children_named(row, "c") {
+        let area = cell.attribute("r").and_then(CellRange::parse);
         let column = area.map_or(next, |area| area.columns().start() - 1);
         cells.push((column, cell));
         next = column + 1;
@@ -138,46 +138,57 @@ pub fn cells<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
 /// # Errors
 ///
 /// If a merged cell spans some of the rows that a move reorders.
-pub fn sheet(sheet_xml: &str, sheet_name: &str, shift: Shift) -> Result<String, String> {
+pub fn shift_sheet_rows(
+    sheet_xml: &str,
+    sheet_name: &str,
+    shift: RowShift,
+) -> Result<String, String> {
     let document = Document::parse(sheet_xml).map_err(|error| error.to_string())?;
-    let rows = rows(&document);
+    let rows = row_elements(&document);
     let (Some((_, first)), Some((_, last))) = (rows.first(), rows.last()) else {
         return Ok(sheet_xml.to_string());
     };
     let data = first.range().start..last.range().end;
-    if is_covered(&document, shift) {
+    if moves_merged_rows(&document, shift) {
         return Err("a cell covers several rows: split it in your spreadsheet first".to_string());
     }
 
     let mut moved = Vec::new();
     for (number, row) in &rows {
-        if let Some(to) = shift.row(*number) {
-            let mut edits: Edits = attribute(*row, "r", &to.to_string()).into_iter().collect();
-            for cell in children(*row, "c") {
-                let column = cell.attribute("r").and_then(split).map(|address| address.0);
+        if let Some(to) = shift.map_row(*number) {
+            let mut edits: Edits = replace_attribute(*row, "r", &to.to_string())
+                .into_iter()
+                .collect();
+            for cell in children_named(*row, "c") {
+                let column = cell
+                    .attribute("r")
+                    .and_then(split_cell_address)
+                    .map(|address| address.0);
                 edits.extend(
-                    column.and_then(|letters| attribute(cell, "r", &format!("{letters}{to}"))),
+                    column.and_then(|letters| {
+                        replace_attribute(cell, "r", &format!("{letters}{to}"))
+                    }),
                 );
             }
-            moved.push((to, edited(sheet_xml, row.range(), edits)));
+            moved.push((to, apply_edits(sheet_xml, row.range(), edits)));
         }
     }
-    if let Shift::Insert(new) | Shift::Append(new) = shift {
-        let tag = name(sheet_xml, *first);
+    if let RowShift::Insert(new) | RowShift::Append(new) = shift {
+        let tag = qualified_tag_name(sheet_xml, *first);
         moved.push((new, format!("<{tag} r=\"{new}\"></{tag}>")));
     }
     moved.sort_by_key(|row| row.0);
 
-    let mut edits = references(&document, sheet_name, shift);
+    let mut edits = reference_edits(&document, sheet_name, shift);
     // The rows are replaced as a whole, and edits must not overlap.
     edits.retain(|(range, _)| !data.contains(&range.start));
     edits.push((data, moved.into_iter().map(|row| row.1).collect()));
-    Ok(edited(sheet_xml, 0..sheet_xml.len(), edits))
+    Ok(apply_edits(sheet_xml, 0..sheet_xml.len(), edits))
 }
 
 /// Returns whether a move reorders rows that are part of a vertically merged cell.
-fn is_covered(document: &Document<'_>, shift: Shift) -> bool {
-    let Shift::Move { from, to } = shift else {
+fn moves_merged_rows(document: &Document<'_>, shift: RowShift) -> bool {
+    let RowShift::Move { from, to } = shift else {
         return false;
     };
 
@@ -187,7 +198,7 @@ fn is_covered(document: &Document<'_>, shift: Shift) -> bool {
             .attribute("ref")
             .filter(|_| is_merged)?
             .split_once(':')?;
-        Some(split(first)?.1..=split(last)?.1)
+        Some(split_cell_address(first)?.1..=split_cell_address(last)?.1)
     });
     merged.any(|rows| {
         rows.start() < rows.end() && *rows.start() <= from.max(to) && *rows.end() >= from.min(to)
@@ -195,7 +206,7 @@ fn is_covered(document: &Document<'_>, shift: Shift) -> bool {
 }
 
 /// Returns the tag name of an element as `xml` spells it, including its namespace prefix.
-pub fn name<'t>(xml: &'t str, node: Node<'_, '_>) -> &'t str {
+pub fn qualified_tag_name<'t>(xml: &'t str, node: Node<'_, '_>) -> &'t str {
     let tag = &xml[node.range().start + 1..];
     tag.split([' ', '>', '/', '\t', '\r', '\n'])
         .next()
@@ -203,44 +214,44 @@ pub fn name<'t>(xml: &'t str, node: Node<'_, '_>) -> &'t str {
 }
 
 /// Applies `shift` to a part that belongs to the sheet, such as its comments or a table.
-pub fn part(part_xml: &str, sheet_name: &str, shift: Shift) -> String {
+pub fn shift_related_part(part_xml: &str, sheet_name: &str, shift: RowShift) -> String {
     let Ok(document) = Document::parse(part_xml) else {
         return part_xml.to_string();
     };
-    edited(
+    apply_edits(
         part_xml,
         0..part_xml.len(),
-        references(&document, sheet_name, shift),
+        reference_edits(&document, sheet_name, shift),
     )
 }
 
 /// Applies `shift` to a part that refers to the sheet by name: a chart, or the workbook with its
 /// named ranges and print areas.
-pub fn other(part_xml: &str, sheet_name: &str, shift: Shift) -> String {
+pub fn shift_external_references(part_xml: &str, sheet_name: &str, shift: RowShift) -> String {
     let Ok(document) = Document::parse(part_xml) else {
         return part_xml.to_string();
     };
     let edits = document.descendants().filter_map(|node| {
-        formula(node, |name, area| {
+        rewrite_formula_ranges(node, |name, area| {
             if name.is_some_and(|name| name.to_lowercase() == sheet_name.to_lowercase()) {
-                shift.area_in_rule(area, 0)
+                shift.map_range_in_rule(area, 0)
             } else {
                 Some(area)
             }
         })
     });
-    edited(part_xml, 0..part_xml.len(), edits.collect())
+    apply_edits(part_xml, 0..part_xml.len(), edits.collect())
 }
 
 /// Returns the edits that update all references in the sheet or a related part. Elements that only
 /// refer to a removed row are removed too.
-fn references(document: &Document<'_>, sheet_name: &str, shift: Shift) -> Edits {
+fn reference_edits(document: &Document<'_>, sheet_name: &str, shift: RowShift) -> Edits {
     let mut edits = Edits::new();
     let mut removed = Vec::new();
     for node in document.descendants() {
-        edits.extend(rule(node, sheet_name, shift));
+        edits.extend(rule_formula_edit(node, sheet_name, shift));
 
-        let Some((range, old)) = cells_of(node) else {
+        let Some((range, old)) = target_references(node) else {
             continue;
         };
         let is_table = node
@@ -250,12 +261,16 @@ fn references(document: &Document<'_>, sheet_name: &str, shift: Shift) -> Edits 
             // The saved cursor position does not matter.
             ("selection", _) => continue,
             // A merged cell or a link must not grow into the new row.
-            ("mergeCell" | "hyperlink", Shift::Append(new)) => Shift::Insert(new).references(old),
+            ("mergeCell" | "hyperlink", RowShift::Append(new)) => {
+                RowShift::Insert(new).map_reference_list(old)
+            }
             // Excel repairs a table that has no row below its header.
-            ("table" | "autoFilter", Shift::Remove(row)) if is_table && is_only_row(old, row) => {
+            ("table" | "autoFilter", RowShift::Remove(row))
+                if is_table && is_only_data_row(old, row) =>
+            {
                 continue;
             }
-            _ => shift.references(old),
+            _ => shift.map_reference_list(old),
         };
         match new {
             Some(new) if new != old => edits.push((range, new)),
@@ -264,7 +279,7 @@ fn references(document: &Document<'_>, sheet_name: &str, shift: Shift) -> Edits 
         }
     }
 
-    let removals = xml::without(&removed);
+    let removals = xml::remove_elements(&removed);
     edits.retain(|(range, _)| {
         !removals
             .iter()
@@ -276,33 +291,40 @@ fn references(document: &Document<'_>, sheet_name: &str, shift: Shift) -> Edits 
 
 /// Returns the range and the text of the references that an element applies to: `ref` for one,
 /// `sqref` for a list.
-fn cells_of<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
+fn target_references<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
     if let Some(attribute_node) = node.attribute_node("ref").or(node.attribute_node("sqref")) {
         return Some((attribute_node.range_value(), attribute_node.value()));
     }
     // Newer kinds of rules store them in a child element instead.
-    let text = children(node, "sqref").next()?.first_child()?;
+    let text = children_named(node, "sqref").next()?.first_child()?;
     Some((text.range(), text.text()?))
 }
 
 /// Returns whether `row` is the only data row of the table that covers `table_range`.
-fn is_only_row(table_range: &str, row: u32) -> bool {
-    let rows = Area::parse(table_range).map(|area| area.rows());
+fn is_only_data_row(table_range: &str, row: u32) -> bool {
+    let rows = CellRange::parse(table_range).map(|area| area.rows());
     rows.is_some_and(|rows| *rows.end() == row && rows.end() - rows.start() <= 1)
 }
 
 /// Returns the edit that updates the formula of a conditional format or a validation, if `node` is
 /// one.
-fn rule(node: Node<'_, '_>, sheet_name: &str, shift: Shift) -> Option<(Range<usize>, String)> {
+fn rule_formula_edit(
+    node: Node<'_, '_>,
+    sheet_name: &str,
+    shift: RowShift,
+) -> Option<(Range<usize>, String)> {
     let rows = |cells: &str| {
-        let areas = cells.split(' ').filter_map(Area::parse);
+        let areas = cells.split(' ').filter_map(CellRange::parse);
         let rows = areas.map(|area| area.rows().into_inner());
         rows.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1)))
     };
 
-    formula(node, |name, area| {
-        let cells = node.ancestors().find_map(cells_of).map_or("", |it| it.1);
-        let moved = shift.references(cells).unwrap_or_default();
+    rewrite_formula_ranges(node, |name, area| {
+        let cells = node
+            .ancestors()
+            .find_map(target_references)
+            .map_or("", |it| it.1);
+        let moved = shift.map_reference_list(cells).unwrap_or_default();
         let Some(((top, bottom), (new_top, _))) = rows(cells).zip(rows(&moved)) else {
             return Some(area);
         };
@@ -310,27 +332,27 @@ fn rule(node: Node<'_, '_>, sheet_name: &str, shift: Shift) -> Option<(Range<usi
         if name.is_some_and(|name| name.to_lowercase() != sheet_name.to_lowercase()) {
             Some(area)
         } else if top == bottom {
-            shift.area(area)
+            shift.map_cell_range(area)
         } else {
-            shift.area_in_rule(area, i64::from(new_top) - i64::from(top))
+            shift.map_range_in_rule(area, i64::from(new_top) - i64::from(top))
         }
     })
 }
 
 /// Returns the edit that replaces each range in an element's formula with the result of
 /// `map_range`, which also gets the range's sheet. A removed range becomes `#REF!`.
-fn formula(
+fn rewrite_formula_ranges(
     node: Node<'_, '_>,
-    map_range: impl Fn(Option<&str>, Area) -> Option<Area>,
+    map_range: impl Fn(Option<&str>, CellRange) -> Option<CellRange>,
 ) -> Option<(Range<usize>, String)> {
-    let is_formula = FORMULAS.contains(&node.tag_name().name());
+    let is_formula = FORMULA_ELEMENTS.contains(&node.tag_name().name());
     let content = node
         .first_child()
         .filter(|child| is_formula && child.is_text())?;
     let text = content.text()?;
 
     let mut edits = Edits::new();
-    for reference in formula::references(text) {
+    for reference in formula::find_references(text) {
         if let Reference::Cells { sheet, area, span } = reference {
             match map_range(sheet.as_deref(), area) {
                 Some(new) if new == area => {}
@@ -343,12 +365,12 @@ fn formula(
     let element = &node.document().input_text()[node.range()];
     let end = node.range().start + element.rfind("</")?;
     let range = content.range().start..end;
-    (!edits.is_empty()).then(|| (range, escaped(&edited(text, 0..text.len(), edits))))
+    (!edits.is_empty()).then(|| (range, escape_xml(&apply_edits(text, 0..text.len(), edits))))
 }
 
 /// Applies `shift` to a VML drawing, which holds the pop-up boxes of comments. Its `<Row>` elements
 /// are 0-based.
-pub fn boxes(vml: &str, shift: Shift) -> String {
+pub fn shift_comment_boxes(vml: &str, shift: RowShift) -> String {
     let Ok(document) = Document::parse(vml) else {
         return vml.to_string();
     };
@@ -362,12 +384,12 @@ pub fn boxes(vml: &str, shift: Shift) -> String {
         else {
             continue;
         };
-        match shift.row(number + 1) {
+        match shift.map_row(number + 1) {
             Some(moved) => edits.push((row.range(), (moved - 1).to_string())),
             // Remove the whole shape, which is the parent of the `<ClientData>` around this row.
             None => removed.extend(node.ancestors().nth(2)),
         }
     }
-    edits.extend(xml::without(&removed));
-    edited(vml, 0..vml.len(), edits)
+    edits.extend(xml::remove_elements(&removed));
+    apply_edits(vml, 0..vml.len(), edits)
 }

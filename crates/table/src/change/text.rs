@@ -1,19 +1,19 @@
 //! Applies a change to a text table, whose cells are separated by tabs, commas, semicolons or `|`.
 
-use super::{Change, Task};
+use super::{Change, WriteTask};
 use crate::apostrophe;
-use crate::cells::WrittenCell;
+use crate::cells::RawCell;
 use crate::tsv::Table;
-use diagnostic::{Part, Source};
+use diagnostic::{Segment, Source};
 use std::ops::Range;
 
 /// Which new cells are quoted, in order of preference.
 #[derive(Clone, Copy)]
-enum Quotes {
+enum QuoteStyle {
     /// Those that need it, and those whose old cell or column is quoted.
-    Usual,
+    MatchExisting,
     /// Those that contain a quote, a separator or a line break.
-    Needed,
+    Csv,
     /// All of them.
     Always,
     /// None of them.
@@ -22,7 +22,7 @@ enum Quotes {
 
 /// Which cells to rewrite besides the changed ones, so that the table parses as expected.
 #[derive(Clone, Copy, PartialEq)]
-enum More {
+enum ExtraCells {
     Nothing,
     /// The rest of the row. Quotes that somebody typed there make the parser take all quotes in the
     /// row literally, including new ones.
@@ -32,16 +32,21 @@ enum More {
 }
 
 /// Returns the changed table, or `None` if no encoding reads back as expected.
-pub fn written(task: &Task<'_>) -> Option<Vec<u8>> {
-    for extra_cells in [More::Nothing, More::Row, More::Column] {
-        for quotes in [Quotes::Usual, Quotes::Needed, Quotes::Always, Quotes::Never] {
+pub fn write_change(task: &WriteTask<'_>) -> Option<Vec<u8>> {
+    for extra_cells in [ExtraCells::Nothing, ExtraCells::Row, ExtraCells::Column] {
+        for quotes in [
+            QuoteStyle::MatchExisting,
+            QuoteStyle::Csv,
+            QuoteStyle::Always,
+            QuoteStyle::Never,
+        ] {
             let writer = Writer {
                 task,
                 quotes,
-                more: extra_cells,
+                extra_cells,
             };
-            let new_bytes = writer.written()?;
-            if task.is_done(&new_bytes) {
+            let new_bytes = writer.write_table()?;
+            if task.has_expected_content(&new_bytes) {
                 return Some(new_bytes);
             }
         }
@@ -50,49 +55,58 @@ pub fn written(task: &Task<'_>) -> Option<Vec<u8>> {
 }
 
 /// Returns whether a table looks typed by hand: it is tab-separated and has no quoted cells.
-pub fn is_typed(table: &Table) -> bool {
+pub fn is_hand_typed(table: &Table) -> bool {
     let mut rows = table.rows.iter();
     table.separator == '\t'
         && rows.all(|row| {
-            let cells = table.written(row.start);
+            let cells = table.raw_cells_at(row.start);
             !cells.iter().any(|cell| is_quoted(table, cell))
         })
 }
 
 /// Returns whether a cell is enclosed in quotes that are not part of its text.
-fn is_quoted(table: &Table, cell: &WrittenCell) -> bool {
+fn is_quoted(table: &Table, cell: &RawCell) -> bool {
     let file = &table.source.text;
     file[cell.range.clone()].starts_with('"') && cell.text(file).len() < cell.range.len()
 }
 
 /// One attempt to write a change, with a fixed choice of encoding.
 struct Writer<'t> {
-    task: &'t Task<'t>,
-    quotes: Quotes,
-    more: More,
+    task: &'t WriteTask<'t>,
+    quotes: QuoteStyle,
+    extra_cells: ExtraCells,
 }
 
 impl Writer<'_> {
-    fn written(&self) -> Option<Vec<u8>> {
+    fn write_table(&self) -> Option<Vec<u8>> {
         match self.task.change {
-            Change::Move { row, to } => self.moved(*row, *to),
-            Change::Remove { row } => Source::replaced(self.task.bytes, &[(self.line(*row), "")]),
-            Change::Cell { row, .. } => self.edited(self.changed(*row), Some(*row)),
-            Change::Insert { at: new_row, .. } => self.edited(vec![self.inserted(*new_row)], None),
-            Change::Unhide { .. } | Change::Rename { .. } => self.edited(Vec::new(), None),
+            Change::MoveRow { row, to } => self.move_row(*row, *to),
+            Change::RemoveRow { row } => Source::apply_edits(
+                self.task.bytes,
+                &[(self.row_range_with_line_ending(*row), "")],
+            ),
+            Change::SetCell { row, .. } => {
+                self.apply_with_column_edits(self.set_cell_edits(*row), Some(*row))
+            }
+            Change::InsertRow { index: new_row, .. } => {
+                self.apply_with_column_edits(vec![self.insert_row_edit(*new_row)], None)
+            }
+            Change::UnhideRow { .. } | Change::RenameColumn { .. } => {
+                self.apply_with_column_edits(Vec::new(), None)
+            }
         }
     }
 
     /// Returns the range of a row, without its line ending.
-    fn range(&self, row: usize) -> Range<usize> {
+    fn row_range(&self, row: usize) -> Range<usize> {
         let start = self.task.table.rows[row].start;
-        start..end(&self.task.table.written(start))
+        start..row_end(&self.task.table.raw_cells_at(start))
     }
 
     /// Returns the range of a row with its line ending. If it is the last line and has none, the
     /// line ending before it is included instead.
-    fn line(&self, row: usize) -> Range<usize> {
-        let range = self.range(row);
+    fn row_range_with_line_ending(&self, row: usize) -> Range<usize> {
+        let range = self.row_range(row);
         if range.end < self.task.table.source.text.len() {
             range.start..range.end + 1
         } else {
@@ -101,70 +115,70 @@ impl Writer<'_> {
     }
 
     /// Returns the file with `row` moved to index `to`. Blank lines stay among the other rows.
-    fn moved(&self, row: usize, to: usize) -> Option<Vec<u8>> {
-        let moved = self.range(row);
-        let other = self.range(to);
+    fn move_row(&self, row: usize, to: usize) -> Option<Vec<u8>> {
+        let moved = self.row_range(row);
+        let other = self.row_range(to);
 
         // The moved row's line ending switches sides, because the last row may not have one.
         let segments = if row < to {
             let line_end = moved.end..moved.end + 1;
             [
-                Part::Old(0..moved.start),
-                Part::Old(line_end.end..other.end),
-                Part::Old(line_end),
-                Part::Old(moved),
-                Part::Rest(other.end),
+                Segment::Original(0..moved.start),
+                Segment::Original(line_end.end..other.end),
+                Segment::Original(line_end),
+                Segment::Original(moved),
+                Segment::OriginalFrom(other.end),
             ]
         } else {
             let line_end = moved.start - 1..moved.start;
             [
-                Part::Old(0..other.start),
-                Part::Old(moved.clone()),
-                Part::Old(line_end.clone()),
-                Part::Old(other.start..line_end.start),
-                Part::Rest(moved.end),
+                Segment::Original(0..other.start),
+                Segment::Original(moved.clone()),
+                Segment::Original(line_end.clone()),
+                Segment::Original(other.start..line_end.start),
+                Segment::OriginalFrom(moved.end),
             ]
         };
-        Source::composed(self.task.bytes, &segments)
+        Source::assemble(self.task.bytes, &segments)
     }
 
     /// Returns the edits that write the changed cell into `row`.
-    fn changed(&self, row: usize) -> Vec<(Range<usize>, String)> {
-        let Task { table, .. } = self.task;
+    fn set_cell_edits(&self, row: usize) -> Vec<(Range<usize>, String)> {
+        let WriteTask { table, .. } = self.task;
         let start = table.rows[row].start;
-        let mut cells = self.task.cells();
+        let mut cells = self.task.changed_row_cells();
 
-        if self.more == More::Row {
-            for (column_index, cell) in table.written(start).iter().enumerate() {
+        if self.extra_cells == ExtraCells::Row {
+            for (column_index, cell) in table.raw_cells_at(start).iter().enumerate() {
                 if cells.iter().all(|changed| changed.0 != column_index) {
                     cells.push((column_index, cell.text(&table.source.text).to_string()));
                 }
             }
             cells.sort();
         }
-        self.edits(start, &cells)
+        self.row_edits(start, &cells)
     }
 
     /// Applies `edits`, plus those that a new or renamed column needs in the header and in rows
     /// other than `edited_row`.
-    fn edited(
+    fn apply_with_column_edits(
         &self,
         mut edits: Vec<(Range<usize>, String)>,
         edited_row: Option<usize>,
     ) -> Option<Vec<u8>> {
-        let Task {
+        let WriteTask {
             table,
             before,
             after,
             ..
         } = self.task;
-        edits.extend(self.edits(table.start, &self.task.header()));
+        edits.extend(self.row_edits(table.header_start, &self.task.changed_header_cells()));
 
-        if self.more == More::Column && after.columns.len() > before.columns.len() {
+        if self.extra_cells == ExtraCells::Column && after.columns.len() > before.columns.len() {
             let last = after.columns.len() - 1;
             for (index, other) in table.rows.iter().enumerate() {
-                if Some(index) != edited_row && table.written(other.start).len() <= last {
-                    edits.extend(self.edits(other.start, &[(last, String::new())]));
+                if Some(index) != edited_row && table.raw_cells_at(other.start).len() <= last {
+                    edits.extend(self.row_edits(other.start, &[(last, String::new())]));
                 }
             }
         }
@@ -174,20 +188,24 @@ impl Writer<'_> {
             .iter()
             .map(|(range, text)| (range.clone(), text.as_str()))
             .collect();
-        Source::replaced(self.task.bytes, &edits)
+        Source::apply_edits(self.task.bytes, &edits)
     }
 
     /// Returns the edits that write `texts`, sorted by column, into the row or header at offset
     /// `row_start`.
-    fn edits(&self, row_start: usize, texts: &[(usize, String)]) -> Vec<(Range<usize>, String)> {
-        let Task { table, .. } = self.task;
-        let cells = table.written(row_start);
+    fn row_edits(
+        &self,
+        row_start: usize,
+        texts: &[(usize, String)],
+    ) -> Vec<(Range<usize>, String)> {
+        let WriteTask { table, .. } = self.task;
+        let cells = table.raw_cells_at(row_start);
 
         let mut edits = Vec::new();
         let mut added = String::new();
         let mut n_cells = cells.len();
         for (column_index, text) in texts {
-            let encoded = self.cell(Some(row_start), *column_index, text);
+            let encoded = self.encode_cell(Some(row_start), *column_index, text);
             if let Some(cell) = cells.get(*column_index) {
                 // A Markdown row ends with `|`, which leaves an empty last cell. Filling that cell
                 // needs a new closing `|`.
@@ -208,15 +226,15 @@ impl Writer<'_> {
         }
 
         if !added.is_empty() {
-            edits.push((end(&cells)..end(&cells), added));
+            edits.push((row_end(&cells)..row_end(&cells), added));
         }
         edits
     }
 
     /// Returns the edit that inserts the new row at `row_index`.
-    fn inserted(&self, row_index: usize) -> (Range<usize>, String) {
-        let Task { table, after, .. } = self.task;
-        let texts = self.task.cells();
+    fn insert_row_edit(&self, row_index: usize) -> (Range<usize>, String) {
+        let WriteTask { table, after, .. } = self.task;
+        let texts = self.task.changed_row_cells();
 
         let n_cells = table.columns.len().max(after.columns.len());
         let mut cells = Vec::new();
@@ -230,7 +248,7 @@ impl Writer<'_> {
                 .get(column_index)
                 .is_some_and(|name| !name.is_empty());
             let encoded = if is_named {
-                self.cell(None, column_index, text)
+                self.encode_cell(None, column_index, text)
             } else {
                 String::new()
             };
@@ -242,30 +260,33 @@ impl Writer<'_> {
             return (next.start..next.start, row + "\n");
         }
         let last = match row_index.checked_sub(1) {
-            Some(last) => self.range(last).end,
-            None => end(&table.written(table.start)),
+            Some(last) => self.row_range(last).end,
+            None => row_end(&table.raw_cells_at(table.header_start)),
         };
         (last..last, format!("\n{row}"))
     }
 
     /// Quotes and escapes `text` for a cell of the row at offset `row_start`, or of a new row.
-    fn cell(&self, row_start: Option<usize>, column_index: usize, text: &str) -> String {
+    fn encode_cell(&self, row_start: Option<usize>, column_index: usize, text: &str) -> String {
         let has_quotes = match self.quotes {
-            Quotes::Usual => {
-                self.needs_quotes(text) || self.is_usually_quoted(row_start, column_index)
+            QuoteStyle::MatchExisting => {
+                self.needs_quotes(text) || self.is_quoted_by_convention(row_start, column_index)
             }
-            Quotes::Needed => text.contains([self.task.table.separator, '\n', '"']),
-            Quotes::Always => true,
-            Quotes::Never => false,
+            QuoteStyle::Csv => text.contains([self.task.table.separator, '\n', '"']),
+            QuoteStyle::Always => true,
+            QuoteStyle::Never => false,
         };
 
         if has_quotes {
-            format!("\"{}\"", apostrophe::protect(text).replace('"', "\"\""))
+            format!(
+                "\"{}\"",
+                apostrophe::escape_formula(text).replace('"', "\"\"")
+            )
         } else if self.task.table.separator == '|' {
             // The leading space already keeps it from being a formula.
             format!(" {text} ")
         } else {
-            apostrophe::protect(text).into_owned()
+            apostrophe::escape_formula(text).into_owned()
         }
     }
 
@@ -278,19 +299,19 @@ impl Writer<'_> {
         let separator = self.task.table.separator;
         let is_misread = |rest: &str| {
             let is_open = rest.matches('"').count().is_multiple_of(2);
-            separator != '\t' || is_open || apostrophe::protect(rest) != rest
+            separator != '\t' || is_open || apostrophe::escape_formula(rest) != rest
         };
         text.contains([separator, '\n']) || text.strip_prefix('"').is_some_and(is_misread)
     }
 
     /// Returns whether a cell is quoted although it need not be. If it is empty or needs its
     /// quotes, the first other cell in its column decides.
-    fn is_usually_quoted(&self, start: Option<usize>, column_index: usize) -> bool {
-        let Task { table, .. } = self.task;
+    fn is_quoted_by_convention(&self, start: Option<usize>, column_index: usize) -> bool {
+        let WriteTask { table, .. } = self.task;
         let others = table.rows.iter().map(|row| row.start);
 
         for start in start.into_iter().chain(others) {
-            let cells = table.written(start);
+            let cells = table.raw_cells_at(start);
             let Some(cell) = cells.get(column_index) else {
                 continue;
             };
@@ -304,26 +325,27 @@ impl Writer<'_> {
 }
 
 /// Returns the offset at which a row ends.
-fn end(cells: &[WrittenCell]) -> usize {
+fn row_end(cells: &[RawCell]) -> usize {
     cells.last().map_or(0, |cell| cell.range.end)
 }
 
 #[cfg(test)]
 mod tests {
     use crate::change::tests::{
-        COLUMNS, cell, change_and_undo, content, insert, next, random_text, rename,
+        COLUMNS, change_and_undo, insert_row_change, parse_content, random_below, random_text,
+        rename_column_change, set_cell_change,
     };
-    use crate::change::{Change, changed};
+    use crate::change::{Change, apply_change};
 
     #[track_caller]
-    fn check(file: &str, change: &Change, expected: &str) {
-        let changed = changed("slides.csv", file.as_bytes(), &COLUMNS, change);
+    fn assert_change(file: &str, change: &Change, expected: &str) {
+        let changed = apply_change("slides.csv", file.as_bytes(), &COLUMNS, change);
         let changed = changed.map(|bytes| String::from_utf8(bytes).expect("it is text"));
         assert_eq!(changed.as_deref(), Ok(expected), "{file:?} {change:?}");
     }
 
     #[test]
-    fn a_text_is_written_as_the_table_has_its_others() {
+    fn new_cells_follow_the_quoting_of_the_table() {
         let two = "title\tsubtitle\n\na\tb\n  \nc\td";
         for (file, text, expected) in [
             (two, "x \"y\"", "title\tsubtitle\n\na\tx \"y\"\n  \nc\td"),
@@ -370,7 +392,7 @@ mod tests {
                 "title\tsubtitle\n\"a\" b\tx<br>y\nd\"\te\n",
             ),
         ] {
-            check(file, &cell(0, "subtitle", text), expected);
+            assert_change(file, &set_cell_change(0, "subtitle", text), expected);
         }
     }
 
@@ -404,7 +426,7 @@ mod tests {
                 "title\tsubtitle\tnotes\na\tb\tx\nc\td    e\t\n",
             ),
         ] {
-            check(file, &cell(0, column, text), expected);
+            assert_change(file, &set_cell_change(0, column, text), expected);
         }
     }
 
@@ -413,29 +435,32 @@ mod tests {
         let file = "title,subtitle\r\n\"a\",\"1\n2\"\r\n\r\nb,\r\nc";
         for (change, expected) in [
             (
-                Change::Move { row: 0, to: 2 },
+                Change::MoveRow { row: 0, to: 2 },
                 "title,subtitle\r\n\r\nb,\r\nc\r\n\"a\",\"1\n2\"",
             ),
             (
-                Change::Move { row: 2, to: 0 },
+                Change::MoveRow { row: 2, to: 0 },
                 "title,subtitle\r\nc\r\n\"a\",\"1\n2\"\r\n\r\nb,",
             ),
-            (Change::Move { row: 1, to: 1 }, file),
-            (Change::Remove { row: 0 }, "title,subtitle\r\n\r\nb,\r\nc"),
+            (Change::MoveRow { row: 1, to: 1 }, file),
             (
-                Change::Remove { row: 2 },
+                Change::RemoveRow { row: 0 },
+                "title,subtitle\r\n\r\nb,\r\nc",
+            ),
+            (
+                Change::RemoveRow { row: 2 },
                 "title,subtitle\r\n\"a\",\"1\n2\"\r\n\r\nb,",
             ),
             (
-                insert(1, &[("subtitle", "x"), ("notes", "y"), ("hidden", "")]),
+                insert_row_change(1, &[("subtitle", "x"), ("notes", "y"), ("hidden", "")]),
                 "title,subtitle,notes\r\n\"a\",\"1\n2\"\r\n\r\n\"\",x,y\r\nb,\r\nc",
             ),
             (
-                insert(3, &[("title", "x")]),
+                insert_row_change(3, &[("title", "x")]),
                 "title,subtitle\r\n\"a\",\"1\n2\"\r\n\r\nb,\r\nc\r\n\"x\",",
             ),
         ] {
-            check(file, &change, expected);
+            assert_change(file, &change, expected);
         }
     }
 
@@ -443,27 +468,38 @@ mod tests {
     fn a_column_gets_another_name_and_keeps_its_type() {
         let file = "Hidden : int\ttitle\tsubtitle\n1\ta\tb";
         let expected = "shown: int\ttitle\tsubtitle\n1\ta\tb";
-        check(file, &rename("hidden", "shown"), expected);
+        assert_change(file, &rename_column_change("hidden", "shown"), expected);
     }
 
     #[test]
     fn what_cannot_be_changed_says_what_to_do() {
         let file = "title\tsubtitle\thidden\na\tb\t1";
         for (change, expected) in [
-            (cell(1, "title", "x"), "reload the page"),
-            (Change::Move { row: 0, to: 1 }, "reload the page"),
-            (insert(2, &[("title", "x")]), "reload the page"),
-            (insert(0, &[]), "a row without any text"),
-            (rename("hidden", "title"), "already a column `title`"),
-            (rename("title", "name"), "make it in the table itself"),
+            (set_cell_change(1, "title", "x"), "reload the page"),
+            (Change::MoveRow { row: 0, to: 1 }, "reload the page"),
+            (insert_row_change(2, &[("title", "x")]), "reload the page"),
+            (insert_row_change(0, &[]), "a row without any text"),
+            (
+                rename_column_change("hidden", "title"),
+                "already a column `title`",
+            ),
+            (
+                rename_column_change("title", "name"),
+                "make it in the table itself",
+            ),
         ] {
-            let error =
-                changed("slides.tsv", file.as_bytes(), &COLUMNS, &change).expect_err("it is wrong");
+            let error = apply_change("slides.tsv", file.as_bytes(), &COLUMNS, &change)
+                .expect_err("it is wrong");
             assert!(error.contains(expected), "{error}");
         }
 
-        let error =
-            changed("slides.tsv", b"", &COLUMNS, &cell(0, "title", "x")).expect_err("it is empty");
+        let error = apply_change(
+            "slides.tsv",
+            b"",
+            &COLUMNS,
+            &set_cell_change(0, "title", "x"),
+        )
+        .expect_err("it is empty");
         assert!(error.contains("header"), "{error}");
     }
 
@@ -482,7 +518,7 @@ mod tests {
 
             let mut file = ["title", "subtitle", "hidden", "notes"].join(separator);
             file += &format!("{line_end}a{}", separator.repeat(3));
-            for _ in 0..next(seed, 4) {
+            for _ in 0..random_below(seed, 4) {
                 let cells = [0; 4].map(|_| {
                     let text = random_text(seed, &letters);
                     let is_quoted = separator != "\t"
@@ -499,7 +535,7 @@ mod tests {
                     file += &format!("{line_end}{}", cells.join(separator));
                 }
             }
-            file += ["", line_end][next(seed, 2)];
+            file += ["", line_end][random_below(seed, 2)];
 
             change_and_undo(
                 seed,
@@ -511,7 +547,8 @@ mod tests {
                     if has_quotes {
                         // A tab in a text may have become a space.
                         let [undone, before] = [undone, before].map(|table| {
-                            format!("{:?}", content("a.csv", table.as_bytes())).replace("\\t", " ")
+                            format!("{:?}", parse_content("a.csv", table.as_bytes()))
+                                .replace("\\t", " ")
                         });
                         assert_eq!(undone, before);
                     } else {

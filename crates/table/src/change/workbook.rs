@@ -4,16 +4,17 @@
 //! copied as they are. New text is written as an inline string, so the table of shared strings
 //! never changes.
 
-use super::dependents::{self, Block, Formula};
-use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_name};
-use super::shift::{self, Shift};
+use super::dependents::{self, Formula, SheetRange};
+use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_address};
+use super::shift::{self, RowShift};
 use super::xml::{
-    Edits, attribute, children, edited, escaped, escaped_cell, without, without_attribute,
+    Edits, apply_edits, children_named, escape_cell_text, escape_xml, remove_attribute,
+    remove_elements, replace_attribute,
 };
-use super::{Change, Task, excel_table};
-use crate::package::{Package, is_forbidden};
+use super::{Change, WriteTask, excel_table};
+use crate::package::{Package, is_forbidden_in_xml};
 use crate::{apostrophe, excel, sheet};
-use diagnostic::{SheetCell, grouped};
+use diagnostic::{SheetCell, format_thousands};
 use roxmltree::{Document, Node};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Write};
@@ -22,12 +23,12 @@ use zip::result::ZipResult;
 
 /// The part that lists formula cells in calculation order. Excel rebuilds it if it is missing, but
 /// rejects one that names a cell without a formula.
-const ORDER: &str = "calcChain.xml";
+const CALC_CHAIN: &str = "calcChain.xml";
 /// The maximum length of a cell in Excel, in UTF-16 code units.
 const CELL_LENGTH_MAX: usize = 32_767;
 /// The elements that can directly precede `calcPr` in the workbook part. Excel insists on the
 /// schema's order.
-const BEFORE_CALCULATION: [&str; 4] = [
+const BEFORE_CALC_PR: [&str; 4] = [
     "sheets",
     "functionGroups",
     "externalReferences",
@@ -36,13 +37,13 @@ const BEFORE_CALCULATION: [&str; 4] = [
 
 /// The ways to store a cell, in order of preference.
 #[derive(Clone, Copy, PartialEq)]
-enum Kind {
+enum CellEncoding {
     /// As a number in a numeric column, and otherwise as text.
-    Fitting,
+    ByColumnType,
     /// As text, in case the cell's format would display the number differently.
     Text,
     /// As text without the cell's format, which may add a prefix or a suffix.
-    Plain,
+    UnstyledText,
 }
 
 /// Returns the changed workbook, or `None` if no encoding reads back as expected.
@@ -50,49 +51,53 @@ enum Kind {
 /// # Errors
 ///
 /// If only a spreadsheet program can make this change.
-pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
-    for (_, text) in task.cells() {
-        check_text(&text)?;
+pub fn write_change(task: &WriteTask<'_>) -> Result<Option<Vec<u8>>, String> {
+    for (_, text) in task.changed_row_cells() {
+        validate_cell_text(&text)?;
     }
 
-    for encoding in [Kind::Fitting, Kind::Text, Kind::Plain] {
-        let Some(mut book) = Book::open(task.bytes) else {
+    for encoding in [
+        CellEncoding::ByColumnType,
+        CellEncoding::Text,
+        CellEncoding::UnstyledText,
+    ] {
+        let Some(mut book) = WorkbookEditor::open(task.bytes) else {
             return Ok(None);
         };
-        let changed = book.change(task, encoding)?;
+        let changed = book.apply_change(task, encoding)?;
         let Some(new_bytes) = book
-            .written()
+            .write_archive()
             .ok()
-            .filter(|new_bytes| task.is_done(new_bytes))
+            .filter(|new_bytes| task.has_expected_content(new_bytes))
         else {
             continue;
         };
 
         let stale = Package::open(&new_bytes)
-            .and_then(|mut package| dependents::find(&mut package, changed));
+            .and_then(|mut package| dependents::find_stale_formulas(&mut package, changed));
         let Ok(stale) = stale else { return Ok(None) };
         if stale.is_empty() {
             return Ok(Some(new_bytes));
         }
-        check_formulas(task, &book.name, &stale)?;
-        book.drop_results(&stale);
-        return Ok(book.written().ok());
+        check_stale_formulas(task, &book.sheet_name, &stale)?;
+        book.clear_cached_results(&stale);
+        return Ok(book.write_archive().ok());
     }
     Ok(None)
 }
 
 /// Rejects a text that would make Excel repair the workbook.
-fn check_text(text: &str) -> Result<(), String> {
-    if let Some(ch) = text.chars().find(|ch| is_forbidden(*ch)) {
+fn validate_cell_text(text: &str) -> Result<(), String> {
+    if let Some(ch) = text.chars().find(|ch| is_forbidden_in_xml(*ch)) {
         let code = u32::from(ch);
         return Err(format!(
             "a workbook cannot hold the invisible character U+{code:04X}: remove it from the text"
         ));
     }
 
-    let length = stored(text).encode_utf16().count();
+    let length = stored_cell_text(text).encode_utf16().count();
     if length > CELL_LENGTH_MAX {
-        let [length, max] = [length, CELL_LENGTH_MAX].map(|it| grouped(it as u64));
+        let [length, max] = [length, CELL_LENGTH_MAX].map(|it| format_thousands(it as u64));
         return Err(format!(
             "this text has {length} characters, and a cell of Excel holds {max}: shorten it, or \
              split the slide"
@@ -103,9 +108,9 @@ fn check_text(text: &str) -> Result<(), String> {
 
 /// Returns the text to store in a cell. A string cell is never taken for a formula, so an
 /// apostrophe is only added if our parser would otherwise strip the text's own.
-fn stored(text: &str) -> std::borrow::Cow<'_, str> {
+fn stored_cell_text(text: &str) -> std::borrow::Cow<'_, str> {
     if text.starts_with('\'') {
-        apostrophe::protect(text)
+        apostrophe::escape_formula(text)
     } else {
         text.into()
     }
@@ -114,20 +119,24 @@ fn stored(text: &str) -> std::borrow::Cow<'_, str> {
 /// Fails if a stale formula computes a numeric setting or a column name, because we cannot
 /// recalculate it. A text without a result only gets a warning, but an empty `hidden` would publish
 /// a slide.
-fn check_formulas(task: &Task<'_>, sheet: &str, stale: &[Formula]) -> Result<(), String> {
-    let header = place(task, task.table.start);
+fn check_stale_formulas(
+    task: &WriteTask<'_>,
+    sheet: &str,
+    stale: &[Formula],
+) -> Result<(), String> {
+    let header = first_cell_of_row(task, task.table.header_start);
     for (column, read) in (header.column + 1..).zip(&task.table.layout) {
         let last = match read {
             Some(read) if read.kind == "string" => header.row + 1,
             Some(_) => ROWS_MAX,
             None => continue,
         };
-        let read = Block::new(sheet, header.row + 1..=last, column..=column);
+        let read = SheetRange::new(sheet, header.row + 1..=last, column..=column);
         if let Some(formula) = stale
             .iter()
             .find(|candidate| candidate.results.overlaps(&read))
         {
-            let name = cell_name(*formula.results.rows.start(), column);
+            let name = cell_address(*formula.results.rows.start(), column);
             return Err(format!(
                 "the formula in {name} depends on this cell, and only your spreadsheet can \
                  calculate it: make this change there, or replace the formula by its result"
@@ -146,62 +155,71 @@ struct NewCell {
 }
 
 /// A workbook with pending changes to some of its parts.
-struct Book<'b> {
+struct WorkbookEditor<'b> {
     package: Package<'b>,
     /// The name of the sheet with the slides, and the path of its part.
-    name: String,
-    path: String,
+    sheet_name: String,
+    sheet_path: String,
     /// The new XML of each changed part; `None` removes the part.
-    changed: BTreeMap<String, Option<String>>,
+    changed_parts: BTreeMap<String, Option<String>>,
 }
 
-impl<'b> Book<'b> {
-    fn open(bytes: &'b [u8]) -> Option<Book<'b>> {
-        let sheets = excel::sheets(bytes, super::LANGUAGE).ok()?;
-        let name = sheet::chosen(&sheets)?.name.clone();
+impl<'b> WorkbookEditor<'b> {
+    fn open(bytes: &'b [u8]) -> Option<WorkbookEditor<'b>> {
+        let sheets = excel::read_sheets(bytes, super::COMPARISON_LANGUAGE).ok()?;
+        let name = sheet::find_slides_sheet(&sheets)?.name.clone();
         let mut package = Package::open(bytes).ok()?;
         let index = sheets.iter().position(|sheet| sheet.name == name)?;
-        let (_, path) = package.sheets().ok()?.into_iter().nth(index)?;
-        Some(Book {
+        let (_, path) = package
+            .sheet_names_and_paths()
+            .ok()?
+            .into_iter()
+            .nth(index)?;
+        Some(WorkbookEditor {
             package,
-            name,
-            path,
-            changed: BTreeMap::new(),
+            sheet_name: name,
+            sheet_path: path,
+            changed_parts: BTreeMap::new(),
         })
     }
 
     /// Returns the XML of a part, including pending changes.
-    fn text(&mut self, path: &str) -> Option<String> {
-        match self.changed.get(path) {
+    fn read_part(&mut self, path: &str) -> Option<String> {
+        match self.changed_parts.get(path) {
             Some(text) => text.clone(),
-            None => self.package.text(path).ok(),
+            None => self.package.read_part(path).ok(),
         }
     }
 
-    fn set(&mut self, path: &str, text: String) {
-        self.changed.insert(path.to_string(), Some(text));
+    fn set_part(&mut self, path: &str, text: String) {
+        self.changed_parts.insert(path.to_string(), Some(text));
     }
 
     /// Transforms a part, if it exists. An unchanged part keeps its compressed bytes.
-    fn edit(&mut self, path: &str, transform: impl FnOnce(&str) -> String) {
-        let Some(text) = self.text(path) else { return };
+    fn edit_part(&mut self, path: &str, transform: impl FnOnce(&str) -> String) {
+        let Some(text) = self.read_part(path) else {
+            return;
+        };
         let new = transform(&text);
         if new != text {
-            self.set(path, new);
+            self.set_part(path, new);
         }
     }
 
     /// Parses a part and applies the edits that `make_edits` returns for it.
-    fn edit_xml(&mut self, path: &str, edits: impl FnOnce(&Document<'_>) -> Edits) {
-        self.edit(path, |text| {
+    fn edit_part_elements(&mut self, path: &str, edits: impl FnOnce(&Document<'_>) -> Edits) {
+        self.edit_part(path, |text| {
             let edits = Document::parse(text).map(|document| edits(&document));
-            edited(text, 0..text.len(), edits.unwrap_or_default())
+            apply_edits(text, 0..text.len(), edits.unwrap_or_default())
         });
     }
 
     /// Returns the paths of the parts that the sheet refers to with these relationship types.
-    fn parts(&mut self, kinds: &[&str]) -> Vec<String> {
-        let links = self.package.relationships(&self.path).unwrap_or_default();
+    fn related_part_paths(&mut self, kinds: &[&str]) -> Vec<String> {
+        let links = self
+            .package
+            .read_relationships(&self.sheet_path)
+            .unwrap_or_default();
         let links = links
             .into_iter()
             .filter(|it| kinds.contains(&it.kind.as_str()));
@@ -209,70 +227,85 @@ impl<'b> Book<'b> {
     }
 
     /// Applies the change, and returns the cells whose values it may have changed.
-    fn change(&mut self, task: &Task<'_>, encoding: Kind) -> Result<Vec<Block>, String> {
-        let header = place(task, task.table.start);
+    fn apply_change(
+        &mut self,
+        task: &WriteTask<'_>,
+        encoding: CellEncoding,
+    ) -> Result<Vec<SheetRange>, String> {
+        let header = first_cell_of_row(task, task.table.header_start);
         let rows: Vec<u32> = task
             .table
             .rows
             .iter()
-            .map(|row| place(task, row.start).row + 1)
+            .map(|row| first_cell_of_row(task, row.start).row + 1)
             .collect();
 
         let (row, shift) = match task.change {
-            Change::Cell { row, .. } => (rows[*row], None),
-            Change::Unhide { row } => {
-                self.unhide(rows[*row]);
+            Change::SetCell { row, .. } => (rows[*row], None),
+            Change::UnhideRow { row } => {
+                self.unhide_row(rows[*row]);
                 return Ok(Vec::new());
             }
-            Change::Rename { .. } => (header.row + 1, None),
-            Change::Remove { row } => (rows[*row], Some(Shift::Remove(rows[*row]))),
-            Change::Move { row, to } => {
+            Change::RenameColumn { .. } => (header.row + 1, None),
+            Change::RemoveRow { row } => (rows[*row], Some(RowShift::Remove(rows[*row]))),
+            Change::MoveRow { row, to } => {
                 let (from, to) = (rows[*row], rows[*to]);
-                (from, Some(Shift::Move { from, to }))
+                (from, Some(RowShift::Move { from, to }))
             }
-            Change::Insert { at: new_row, .. } => {
+            Change::InsertRow { index: new_row, .. } => {
                 let last = rows.last().copied().unwrap_or(header.row + 1);
                 match rows.get(*new_row) {
-                    Some(new) => (*new, Some(Shift::Insert(*new))),
-                    None => (last + 1, Some(Shift::Append(last + 1))),
+                    Some(new) => (*new, Some(RowShift::Insert(*new))),
+                    None => (last + 1, Some(RowShift::Append(last + 1))),
                 }
             }
         };
         let mut changed = Vec::new();
         if let Some(shift) = shift {
-            self.shift(shift)?;
-            changed.push(Block::new(&self.name, 1..=ROWS_MAX, 1..=COLUMNS_MAX));
+            self.shift_rows(shift)?;
+            changed.push(SheetRange::new(
+                &self.sheet_name,
+                1..=ROWS_MAX,
+                1..=COLUMNS_MAX,
+            ));
         }
 
         let mut cells = Vec::new();
-        for (index, text) in task.header() {
+        for (index, text) in task.changed_header_cells() {
             let cell = new_cell(header.row + 1, header, index, text, false);
-            self.name_column(task, index, &cell);
+            self.sync_table_column(task, index, &cell);
             cells.push(cell);
         }
-        for (index, text) in task.cells() {
-            let is_number = encoding == Kind::Fitting
-                && task.kind(&task.after.columns[index]) != "string"
+        for (index, text) in task.changed_row_cells() {
+            let is_number = encoding == CellEncoding::ByColumnType
+                && task.column_type(&task.after.columns[index]) != "string"
                 && text.parse::<f64>().is_ok_and(f64::is_finite);
             cells.push(new_cell(row, header, index, text, is_number));
         }
-        self.write(&cells, encoding)?;
+        self.write_cells(&cells, encoding)?;
 
         for NewCell { row, column, .. } in cells {
-            changed.push(Block::new(&self.name, row..=row, column + 1..=column + 1));
+            changed.push(SheetRange::new(
+                &self.sheet_name,
+                row..=row,
+                column + 1..=column + 1,
+            ));
         }
         Ok(changed)
     }
 
     /// Unhides a row that is hidden, filtered out, or has a height of 0.
-    fn unhide(&mut self, row_number: u32) {
-        self.edit_xml(&self.path.clone(), |document| {
+    fn unhide_row(&mut self, row_number: u32) {
+        self.edit_part_elements(&self.sheet_path.clone(), |document| {
             let mut edits = Edits::new();
-            for (_, row) in excel::rows(document).iter().filter(|it| it.0 == row_number) {
-                edits.extend(without_attribute(*row, "hidden"));
+            for (_, row) in excel::row_elements(document)
+                .iter()
+                .filter(|it| it.0 == row_number)
+            {
+                edits.extend(remove_attribute(*row, "hidden"));
                 if row.attribute("ht").and_then(|it| it.parse().ok()) == Some(0.0) {
-                    edits.extend(without_attribute(*row, "ht"));
-                    edits.extend(without_attribute(*row, "customHeight"));
+                    edits.extend(remove_attribute(*row, "ht"));
+                    edits.extend(remove_attribute(*row, "customHeight"));
                 }
             }
             edits
@@ -280,66 +313,71 @@ impl<'b> Book<'b> {
     }
 
     /// Renumbers the rows of the sheet, and updates the references to them in all parts.
-    fn shift(&mut self, shift: Shift) -> Result<(), String> {
-        let sheet = self.text(&self.path.clone()).unwrap_or_default();
-        if has_formulas(&sheet) || self.is_calculated_with() {
+    fn shift_rows(&mut self, shift: RowShift) -> Result<(), String> {
+        let sheet = self.read_part(&self.sheet_path.clone()).unwrap_or_default();
+        if has_formulas(&sheet) || self.is_referenced_by_other_sheets() {
             return Err(
                 "formulas refer to these rows, so only your spreadsheet can move them: \
                         do it there, or replace the formulas by their results"
                     .to_string(),
             );
         }
-        let name = self.name.clone();
-        self.set(&self.path.clone(), shift::sheet(&sheet, &name, shift)?);
+        let name = self.sheet_name.clone();
+        self.set_part(
+            &self.sheet_path.clone(),
+            shift::shift_sheet_rows(&sheet, &name, shift)?,
+        );
 
-        for path in self.parts(&["vmlDrawing"]) {
-            self.edit(&path, |text| shift::boxes(text, shift));
+        for path in self.related_part_paths(&["vmlDrawing"]) {
+            self.edit_part(&path, |text| shift::shift_comment_boxes(text, shift));
         }
-        for path in self.parts(&["comments", "threadedComment", "table"]) {
-            self.edit(&path, |text| shift::part(text, &name, shift));
+        for path in self.related_part_paths(&["comments", "threadedComment", "table"]) {
+            self.edit_part(&path, |text| shift::shift_related_part(text, &name, shift));
         }
 
         let charts = self
             .package
-            .paths()
+            .part_paths()
             .filter(|it| it.contains("charts/chart"));
         let mut others: Vec<String> = charts.collect();
-        others.extend(self.package.workbook());
+        others.extend(self.package.workbook_path());
         for path in others {
-            self.edit(&path, |text| shift::other(text, &name, shift));
+            self.edit_part(&path, |text| {
+                shift::shift_external_references(text, &name, shift)
+            });
         }
         Ok(())
     }
 
     /// Returns whether another sheet seems to refer to this one, as `Name!A1` or `'Name'!A1`.
-    fn is_calculated_with(&mut self) -> bool {
-        let mut sheets = self.package.sheets().unwrap_or_default();
-        sheets.retain(|(_, path)| *path != self.path);
+    fn is_referenced_by_other_sheets(&mut self) -> bool {
+        let mut sheets = self.package.sheet_names_and_paths().unwrap_or_default();
+        sheets.retain(|(_, path)| *path != self.sheet_path);
         sheets.iter().any(|(_, path)| {
-            let text = self.package.text(path).unwrap_or_default();
-            refers_to_sheet(&text, &self.name)
+            let text = self.package.read_part(path).unwrap_or_default();
+            refers_to_sheet(&text, &self.sheet_name)
         })
     }
 
     /// Updates Excel's tables and filters after the header cell at `index` was renamed or added.
-    fn name_column(&mut self, task: &Task<'_>, index: usize, header_cell: &NewCell) {
-        let cells = task.table.written(task.table.start);
-        let mut paths = self.parts(&["table"]);
+    fn sync_table_column(&mut self, task: &WriteTask<'_>, index: usize, header_cell: &NewCell) {
+        let cells = task.table.raw_cells_at(task.table.header_start);
+        let mut paths = self.related_part_paths(&["table"]);
         if let Some(old) = cells
             .get(index)
             .map(|cell| cell.text(&task.table.source.text))
         {
             for path in paths {
-                self.edit(&path, |text| {
+                self.edit_part(&path, |text| {
                     excel_table::rename_column(text, old, &header_cell.text)
                 });
             }
             return;
         }
 
-        paths.push(self.path.clone());
+        paths.push(self.sheet_path.clone());
         for path in paths {
-            self.edit(&path, |text| {
+            self.edit_part(&path, |text| {
                 excel_table::add_column(
                     text,
                     header_cell.row,
@@ -352,7 +390,7 @@ impl<'b> Book<'b> {
 
     /// Removes the cached results of formulas, and asks Excel to recalculate when it opens the
     /// workbook. LibreOffice does that for every formula without a result.
-    fn drop_results(&mut self, stale: &[Formula]) {
+    fn clear_cached_results(&mut self, stale: &[Formula]) {
         let paths: BTreeSet<&String> = stale.iter().map(|formula| &formula.path).collect();
         for path in paths {
             let formulas = stale.iter().filter(|formula| formula.path == *path);
@@ -360,34 +398,38 @@ impl<'b> Book<'b> {
                 .map(|it| (*it.results.rows.start(), *it.results.columns.start()))
                 .collect();
 
-            self.edit_xml(path, |document| {
+            self.edit_part_elements(path, |document| {
                 let mut edits = Edits::new();
-                for (number, row) in excel::rows(document) {
-                    let cells = shift::cells(row).into_iter();
+                for (number, row) in excel::row_elements(document) {
+                    let cells = shift::cell_elements(row).into_iter();
                     for (_, cell) in cells.filter(|it| positions.contains(&(number, it.0 + 1))) {
                         // `<v>` is the cached value, and `t` is its type.
-                        edits.extend(children(cell, "v").map(|it| (it.range(), String::new())));
-                        edits.extend(without_attribute(cell, "t"));
+                        edits.extend(
+                            children_named(cell, "v").map(|it| (it.range(), String::new())),
+                        );
+                        edits.extend(remove_attribute(cell, "t"));
                     }
                 }
                 edits
             });
         }
 
-        if let Ok(path) = self.package.workbook() {
-            self.edit_xml(&path, |book| calculate_on_load(book).into_iter().collect());
+        if let Ok(path) = self.package.workbook_path() {
+            self.edit_part_elements(&path, |book| {
+                recalculate_on_load_edit(book).into_iter().collect()
+            });
         }
     }
 
     /// Writes cells into existing rows.
-    fn write(&mut self, cells: &[NewCell], encoding: Kind) -> Result<(), String> {
-        let text = self.text(&self.path.clone()).unwrap_or_default();
+    fn write_cells(&mut self, cells: &[NewCell], encoding: CellEncoding) -> Result<(), String> {
+        let text = self.read_part(&self.sheet_path.clone()).unwrap_or_default();
         let Ok(document) = Document::parse(&text) else {
             return Ok(());
         };
-        let sheet = SheetText {
+        let sheet = SheetXml {
             text: &text,
-            rows: excel::rows(&document),
+            rows: excel::row_elements(&document),
         };
 
         let mut edits = Edits::new();
@@ -402,7 +444,7 @@ impl<'b> Book<'b> {
         edits.extend(spans.map(|attribute_node| (attribute_node.range(), String::new())));
 
         for cell in cells {
-            if let Some(formula) = sheet.formula(cell) {
+            if let Some(formula) = sheet.existing_formula(cell) {
                 // A shared or array formula is stored once, in the first cell of its range.
                 if formula
                     .attribute("ref")
@@ -416,37 +458,40 @@ impl<'b> Book<'b> {
                 }
                 has_formula = true;
             }
-            edits.extend(sheet.edit(cell, encoding));
+            edits.extend(sheet.write_cell_edit(cell, encoding));
         }
 
-        self.set(&self.path.clone(), edited(&text, 0..text.len(), edits));
+        self.set_part(
+            &self.sheet_path.clone(),
+            apply_edits(&text, 0..text.len(), edits),
+        );
         if has_formula {
-            self.forget_order();
+            self.remove_calc_chain();
         }
         Ok(())
     }
 
     /// Removes the calculation chain, along with its content type and its relationship.
-    fn forget_order(&mut self) {
-        self.changed.insert(format!("xl/{ORDER}"), None);
+    fn remove_calc_chain(&mut self) {
+        self.changed_parts.insert(format!("xl/{CALC_CHAIN}"), None);
         for path in ["[Content_Types].xml", "xl/_rels/workbook.xml.rels"] {
-            self.edit_xml(path, |document| {
+            self.edit_part_elements(path, |document| {
                 let elements = document.descendants().filter(|node| {
                     let mut attributes = node.attributes();
-                    attributes.any(|attribute| attribute.value().ends_with(ORDER))
+                    attributes.any(|attribute| attribute.value().ends_with(CALC_CHAIN))
                 });
-                without(&elements.collect::<Vec<_>>())
+                remove_elements(&elements.collect::<Vec<_>>())
             });
         }
     }
 
     /// Serializes the workbook. Unchanged parts are copied without recompressing them.
-    fn written(&mut self) -> ZipResult<Vec<u8>> {
+    fn write_archive(&mut self) -> ZipResult<Vec<u8>> {
         let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
         for index in 0..self.package.archive.len() {
             let file = self.package.archive.by_index_raw(index)?;
             let path = file.name()?.into_owned();
-            match self.changed.get(&path) {
+            match self.changed_parts.get(&path) {
                 None => archive.raw_copy_file(file)?,
                 Some(None) => {}
                 Some(Some(text)) => {
@@ -462,30 +507,30 @@ impl<'b> Book<'b> {
 /// Returns whether any cell of a sheet has a formula.
 fn has_formulas(sheet_xml: &str) -> bool {
     Document::parse(sheet_xml).is_ok_and(|document| {
-        let rows = excel::rows(&document).into_iter();
-        let mut cells = rows.flat_map(|(_, row)| children(row, "c"));
-        cells.any(|cell| children(cell, "f").next().is_some())
+        let rows = excel::row_elements(&document).into_iter();
+        let mut cells = rows.flat_map(|(_, row)| children_named(row, "c"));
+        cells.any(|cell| children_named(cell, "f").next().is_some())
     })
 }
 
 /// Returns the edit that makes Excel recalculate all formulas when it opens the workbook.
-fn calculate_on_load(workbook: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
+fn recalculate_on_load_edit(workbook: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
     let (text, root) = (workbook.input_text(), workbook.root_element());
-    if let Some(settings) = children(root, "calcPr").next() {
-        let end = settings.range().start + 1 + shift::name(text, settings).len();
+    if let Some(settings) = children_named(root, "calcPr").next() {
+        let end = settings.range().start + 1 + shift::qualified_tag_name(text, settings).len();
         let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
-        return attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
+        return replace_attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
     }
 
     let mut parts = root.children();
-    let before = parts.rfind(|node| BEFORE_CALCULATION.contains(&node.tag_name().name()))?;
-    let prefix = shift::name(text, root).strip_suffix("workbook")?;
+    let before = parts.rfind(|node| BEFORE_CALC_PR.contains(&node.tag_name().name()))?;
+    let prefix = shift::qualified_tag_name(text, root).strip_suffix("workbook")?;
     let end = before.range().end;
     Some((end..end, format!("<{prefix}calcPr fullCalcOnLoad=\"1\"/>")))
 }
 
 /// Returns the first cell of the row at offset `start` in the source.
-fn place<'t>(task: &Task<'t>, start: usize) -> &'t SheetCell {
+fn first_cell_of_row<'t>(task: &WriteTask<'t>, start: usize) -> &'t SheetCell {
     let cells = &task.table.source.cells;
     &cells[cells.partition_point(|cell| cell.start < start)]
 }
@@ -506,13 +551,13 @@ fn new_cell(
 }
 
 /// The XML of a sheet, with its `<row>` elements by number.
-struct SheetText<'a, 'i> {
+struct SheetXml<'a, 'i> {
     text: &'a str,
     rows: Vec<(u32, Node<'a, 'i>)>,
 }
 
-impl<'a, 'i> SheetText<'a, 'i> {
-    fn row(&self, number: u32) -> Option<Node<'a, 'i>> {
+impl<'a, 'i> SheetXml<'a, 'i> {
+    fn row_element(&self, number: u32) -> Option<Node<'a, 'i>> {
         self.rows
             .iter()
             .find(|row| row.0 == number)
@@ -520,27 +565,31 @@ impl<'a, 'i> SheetText<'a, 'i> {
     }
 
     /// Returns the `<c>` element at a 1-based row and a 0-based column.
-    fn element(&self, row: u32, column: u32) -> Option<Node<'a, 'i>> {
-        shift::cells(self.row(row)?)
+    fn cell_element(&self, row: u32, column: u32) -> Option<Node<'a, 'i>> {
+        shift::cell_elements(self.row_element(row)?)
             .into_iter()
             .find(|cell| cell.0 == column)
             .map(|cell| cell.1)
     }
 
     /// Returns the formula that `cell` would overwrite.
-    fn formula(&self, cell: &NewCell) -> Option<Node<'a, 'i>> {
-        children(self.element(cell.row, cell.column)?, "f").next()
+    fn existing_formula(&self, cell: &NewCell) -> Option<Node<'a, 'i>> {
+        children_named(self.cell_element(cell.row, cell.column)?, "f").next()
     }
 
     /// Returns the edit that replaces the cell's element, or inserts one in column order.
-    fn edit(&self, cell: &NewCell, encoding: Kind) -> Option<(std::ops::Range<usize>, String)> {
-        let row = self.row(cell.row)?;
-        let cell_xml = self.written(cell, row, encoding);
-        if let Some(old) = self.element(cell.row, cell.column) {
+    fn write_cell_edit(
+        &self,
+        cell: &NewCell,
+        encoding: CellEncoding,
+    ) -> Option<(std::ops::Range<usize>, String)> {
+        let row = self.row_element(cell.row)?;
+        let cell_xml = self.serialize_cell(cell, row, encoding);
+        if let Some(old) = self.cell_element(cell.row, cell.column) {
             return Some((old.range(), cell_xml));
         }
 
-        let cells = shift::cells(row);
+        let cells = shift::cell_elements(row);
         let next = cells.iter().find(|other| other.0 > cell.column);
         let end = row.range().start + self.text[row.range()].rfind("</")?;
         let offset = next.map_or(end, |next| next.1.range().start);
@@ -549,17 +598,19 @@ impl<'a, 'i> SheetText<'a, 'i> {
 
     /// Serializes a cell as a `<c>` element, in which `r` is the address, `s` the style index and
     /// `t` the type.
-    fn written(&self, cell: &NewCell, row: Node<'_, '_>, encoding: Kind) -> String {
+    fn serialize_cell(&self, cell: &NewCell, row: Node<'_, '_>, encoding: CellEncoding) -> String {
         // Some programs use a namespace prefix, as in `<x:row>`. New elements need the same one.
-        let prefix = shift::name(self.text, row)
+        let prefix = shift::qualified_tag_name(self.text, row)
             .strip_suffix("row")
             .unwrap_or_default();
-        let address = cell_name(cell.row, cell.column + 1);
-        let style = self.style(cell).filter(|_| encoding != Kind::Plain);
+        let address = cell_address(cell.row, cell.column + 1);
+        let style = self
+            .style_index(cell)
+            .filter(|_| encoding != CellEncoding::UnstyledText);
         let style = style.map_or(String::new(), |style| format!(" s=\"{style}\""));
 
         let start = format!("<{prefix}c r=\"{address}\"{style}");
-        let text = escaped_cell(&stored(&cell.text));
+        let text = escape_cell_text(&stored_cell_text(&cell.text));
         if text.is_empty() {
             format!("{start}/>")
         } else if cell.is_number {
@@ -574,8 +625,8 @@ impl<'a, 'i> SheetText<'a, 'i> {
 
     /// Returns the style index of a cell. A new cell copies it from another row of its column, or
     /// else from its left neighbour.
-    fn style(&self, cell: &NewCell) -> Option<&'a str> {
-        if let Some(own) = self.element(cell.row, cell.column) {
+    fn style_index(&self, cell: &NewCell) -> Option<&'a str> {
+        if let Some(own) = self.cell_element(cell.row, cell.column) {
             return own.attribute("s");
         }
 
@@ -585,9 +636,9 @@ impl<'a, 'i> SheetText<'a, 'i> {
             .rows
             .iter()
             .filter(|row| row.0 != header && cell.row != header);
-        let nearby = rows.find_map(|row| self.element(row.0, cell.column));
+        let nearby = rows.find_map(|row| self.cell_element(row.0, cell.column));
         nearby
-            .or_else(|| self.element(cell.row, cell.column.checked_sub(1)?))?
+            .or_else(|| self.cell_element(cell.row, cell.column.checked_sub(1)?))?
             .attribute("s")
     }
 }
@@ -596,7 +647,7 @@ impl<'a, 'i> SheetText<'a, 'i> {
 fn refers_to_sheet(xml: &str, name: &str) -> bool {
     // LibreOffice escapes quotation marks in XML, and Excel does not.
     let unescape_quotes = |xml: &str| xml.replace("&apos;", "'").replace("&quot;", "\"");
-    let (xml, name) = (unescape_quotes(xml), unescape_quotes(&escaped(name)));
+    let (xml, name) = (unescape_quotes(xml), unescape_quotes(&escape_xml(name)));
 
     // A formula doubles the apostrophes in a quoted name.
     let quoted = name.replace('\'', "''");
@@ -606,15 +657,16 @@ fn refers_to_sheet(xml: &str, name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::change::tests::{
-        COLUMNS, cell, change_and_undo, content, insert, next, random_text, rename,
+        COLUMNS, change_and_undo, insert_row_change, parse_content, random_below, random_text,
+        rename_column_change, set_cell_change,
     };
-    use crate::change::{Change, changed};
+    use crate::change::{Change, apply_change};
     use crate::package::Package;
     use std::io::{Cursor, Write};
     use zip::ZipWriter;
     use zip::write::SimpleFileOptions;
 
-    const SAVED: [&[u8]; 2] = [
+    const SAMPLE_WORKBOOKS: [&[u8]; 2] = [
         include_bytes!("../../../../tests/spreadsheets/libreoffice.xlsx"),
         include_bytes!("../../../../tests/spreadsheets/openpyxl.xlsx"),
     ];
@@ -626,21 +678,24 @@ mod tests {
         ];
         let seed = &mut 1;
         for round in 0..20 {
-            let mut file = SAVED[round % 2].to_vec();
-            for row in 0..next(seed, 3) {
+            let mut file = SAMPLE_WORKBOOKS[round % 2].to_vec();
+            for row in 0..random_below(seed, 3) {
                 let text = format!("a{}", random_text(seed, &letters));
-                let change = insert(row, &[("title", &text)]);
-                file = changed("a.xlsx", &file, &COLUMNS, &change).expect("it fits");
+                let change = insert_row_change(row, &[("title", &text)]);
+                file = apply_change("a.xlsx", &file, &COLUMNS, &change).expect("it fits");
             }
 
             change_and_undo(seed, "a.xlsx", file, &letters, |undone, before| {
-                assert_eq!(content("a.xlsx", undone), content("a.xlsx", before));
+                assert_eq!(
+                    parse_content("a.xlsx", undone),
+                    parse_content("a.xlsx", before)
+                );
             });
         }
     }
 
     /// Builds a workbook from the XML of its rows and the XML that follows `<sheetData>`.
-    fn workbook(rows: &str, below: &str) -> Vec<u8> {
+    fn build_workbook(rows: &str, below: &str) -> Vec<u8> {
         const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
         const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
         const PACKAGE: &str = "http://schemas.openxmlformats.org/package/2006/relationships";
@@ -717,39 +772,39 @@ mod tests {
         archive.finish().expect("there is space").into_inner()
     }
 
-    fn row(number: u32, title: &str) -> String {
+    fn row_xml(number: u32, title: &str) -> String {
         format!("<row r='{number}' ht='9'><c r='A{number}' s='0' t='str'><v>{title}</v></c></row>")
     }
 
     /// Returns the XML of a part after a change, or an empty string if the part is gone.
-    fn after(file: &[u8], change: &Change, path: &str) -> String {
-        let changed = changed("a.xlsx", file, &COLUMNS, change).expect("it can be changed");
+    fn part_after_change(file: &[u8], change: &Change, path: &str) -> String {
+        let changed = apply_change("a.xlsx", file, &COLUMNS, change).expect("it can be changed");
         let mut package = Package::open(&changed).expect("it is an archive");
-        package.text(path).unwrap_or_default()
+        package.read_part(path).unwrap_or_default()
     }
 
     #[test]
     fn a_new_text_has_the_format_of_its_cell() {
-        let file = workbook(&(row(2, "a") + &row(3, "b")), "");
+        let file = build_workbook(&(row_xml(2, "a") + &row_xml(3, "b")), "");
         for (change, expected) in [
             (
-                cell(0, "title", "<x> "),
+                set_cell_change(0, "title", "<x> "),
                 "<c r=\"A2\" s=\"0\" t=\"inlineStr\"><is><t xml:space=\"preserve\">&lt;x&gt; </t></is></c>",
             ),
             (
-                cell(1, "hidden", "1"),
+                set_cell_change(1, "hidden", "1"),
                 "</v></c><c r=\"C3\"><v>1</v></c></row>",
             ),
             (
-                insert(1, &[("title", "x")]),
+                insert_row_change(1, &[("title", "x")]),
                 "<row r=\"3\"><c r=\"A3\" s=\"0\" t=\"inlineStr\"><is><t xml:space=\"preserve\">x</t></is></c></row>",
             ),
             (
-                cell(0, "notes", "x"),
+                set_cell_change(0, "notes", "x"),
                 "<t xml:space=\"preserve\">notes</t></is></c></row>",
             ),
         ] {
-            let sheet = after(&file, &change, "xl/worksheets/one.xml");
+            let sheet = part_after_change(&file, &change, "xl/worksheets/one.xml");
             assert!(sheet.contains(expected), "{change:?} {sheet}");
         }
     }
@@ -758,14 +813,17 @@ mod tests {
     fn what_belongs_to_a_row_moves_with_it() {
         let below = "<mergeCells><mergeCell ref='B3:C3'/></mergeCells><hyperlinks>\
             <hyperlink ref='A2'/><hyperlink ref='A3'/></hyperlinks><filter sqref='A1:C4 A3'/>";
-        let file = workbook(&(row(2, "a") + &row(3, "b") + &row(4, "c")), below);
+        let file = build_workbook(
+            &(row_xml(2, "a") + &row_xml(3, "b") + &row_xml(4, "c")),
+            below,
+        );
 
         for (change, sheet, notes, table) in [
             (
-                Change::Move { row: 1, to: 0 },
-                row(2, "b")
-                    + &row(3, "a")
-                    + &row(4, "c")
+                Change::MoveRow { row: 1, to: 0 },
+                row_xml(2, "b")
+                    + &row_xml(3, "a")
+                    + &row_xml(4, "c")
                     + "</sheetData>"
                     + &below
                         .replace("A2", "A0")
@@ -775,9 +833,9 @@ mod tests {
                 "A1:C4",
             ),
             (
-                Change::Remove { row: 1 },
-                row(2, "a")
-                    + &row(3, "c")
+                Change::RemoveRow { row: 1 },
+                row_xml(2, "a")
+                    + &row_xml(3, "c")
                     + "</sheetData><hyperlinks><hyperlink ref='A2'/>\
                     </hyperlinks><filter sqref='A1:C3'/>",
                 "<commentList></commentList>",
@@ -785,7 +843,7 @@ mod tests {
             ),
         ] {
             let expected = |path, text: &str| {
-                let after = after(&file, &change, path);
+                let after = part_after_change(&file, &change, path);
                 assert!(after.contains(text), "{change:?} {text} {after}");
             };
             expected("xl/worksheets/one.xml", &sheet);
@@ -793,7 +851,11 @@ mod tests {
             expected("xl/tables/one.xml", table);
         }
 
-        let table = after(&file, &rename("hidden", "shown"), "xl/tables/one.xml");
+        let table = part_after_change(
+            &file,
+            &rename_column_change("hidden", "shown"),
+            "xl/tables/one.xml",
+        );
         assert!(table.contains("'shown'"), "{table}");
     }
 
@@ -808,20 +870,25 @@ mod tests {
     #[test]
     fn a_text_takes_the_place_of_a_formula() {
         let formula = |attributes| {
-            let row = row(2, "a").replace("<v>", &format!("<f{attributes}>1</f><v>"));
-            workbook(&(row + &self::row(3, "b")), "")
+            let row = row_xml(2, "a").replace("<v>", &format!("<f{attributes}>1</f><v>"));
+            build_workbook(&(row + &self::row_xml(3, "b")), "")
         };
-        let change = cell(0, "title", "x");
+        let change = set_cell_change(0, "title", "x");
         let file = formula("");
-        assert_eq!(after(&file, &change, "xl/calcChain.xml"), "");
+        assert_eq!(part_after_change(&file, &change, "xl/calcChain.xml"), "");
         assert_eq!(
-            after(&file, &change, "[Content_Types].xml"),
+            part_after_change(&file, &change, "[Content_Types].xml"),
             "<Types><Default/></Types>"
         );
-        assert!(!after(&file, &change, "xl/_rels/workbook.xml.rels").contains("calcChain"));
+        assert!(
+            !part_after_change(&file, &change, "xl/_rels/workbook.xml.rels").contains("calcChain")
+        );
 
-        for (attributes, change) in [("", Change::Remove { row: 1 }), (" ref=\"A2:A3\"", change)] {
-            let error = changed("a.xlsx", &formula(attributes), &COLUMNS, &change);
+        for (attributes, change) in [
+            ("", Change::RemoveRow { row: 1 }),
+            (" ref=\"A2:A3\"", change),
+        ] {
+            let error = apply_change("a.xlsx", &formula(attributes), &COLUMNS, &change);
             let error = error.expect_err("only a spreadsheet can do this");
             assert!(error.contains("your spreadsheet"), "{error}");
         }

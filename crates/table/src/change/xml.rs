@@ -7,7 +7,7 @@ use std::ops::Range;
 pub type Edits = Vec<(Range<usize>, String)>;
 
 /// Returns `xml[range]` with `edits` applied. Their offsets refer to the whole of `xml`.
-pub fn edited(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
+pub fn apply_edits(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
     edits.sort_by_key(|(range, _)| range.start);
 
     let mut text = String::new();
@@ -21,7 +21,7 @@ pub fn edited(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
 }
 
 /// Escapes text for element content or a double-quoted attribute.
-pub fn escaped(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('>', "&gt;")
@@ -30,7 +30,7 @@ pub fn escaped(text: &str) -> String {
 
 /// Escapes the text of a cell. Excel decodes `_x0041_` to `A`, so the underscore that starts such a
 /// sequence is itself written as `_x005F_`.
-pub fn escaped_cell(text: &str) -> String {
+pub fn escape_cell_text(text: &str) -> String {
     let is_escape = |rest: &[u8]| match rest {
         [b'_', b'x', digits @ .., b'_'] => digits.iter().all(u8::is_ascii_hexdigit),
         _ => false,
@@ -46,24 +46,28 @@ pub fn escaped_cell(text: &str) -> String {
         }
         encoded.push(ch);
     }
-    escaped(&encoded)
+    escape_xml(&encoded)
 }
 
 /// Returns the edit that removes an attribute, or `None` if the element lacks it.
-pub fn without_attribute(node: Node<'_, '_>, name: &str) -> Option<(Range<usize>, String)> {
+pub fn remove_attribute(node: Node<'_, '_>, name: &str) -> Option<(Range<usize>, String)> {
     Some((node.attribute_node(name)?.range(), String::new()))
 }
 
 /// Returns the edit that changes an attribute's value, or `None` if the element lacks it.
-pub fn attribute(node: Node<'_, '_>, name: &str, value: &str) -> Option<(Range<usize>, String)> {
+pub fn replace_attribute(
+    node: Node<'_, '_>,
+    name: &str,
+    value: &str,
+) -> Option<(Range<usize>, String)> {
     let attribute = node.attribute_node(name)?;
     // The edit keeps the quotes around the value, which may be single ones.
-    let value = escaped(value).replace('\'', "&apos;");
+    let value = escape_xml(value).replace('\'', "&apos;");
     Some((attribute.range_value(), value))
 }
 
 /// Returns the child elements with this name, ignoring namespaces.
-pub fn children<'a, 'i>(
+pub fn children_named<'a, 'i>(
     node: Node<'a, 'i>,
     name: &'static str,
 ) -> impl Iterator<Item = Node<'a, 'i>> {
@@ -73,7 +77,7 @@ pub fn children<'a, 'i>(
 
 /// Returns the edits that remove `elements`, and any parent that would become empty. Excel rejects
 /// empty list elements, except for `commentList`, which it requires.
-pub fn without(elements: &[Node<'_, '_>]) -> Edits {
+pub fn remove_elements(elements: &[Node<'_, '_>]) -> Edits {
     let mut ranges = Vec::new();
     for element in elements {
         let parent = element.parent_element();
