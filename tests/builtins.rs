@@ -1,5 +1,5 @@
 //! Checks the table of built-in functions against the places that the compiler cannot see: the
-//! player and the language reference. `colours.rs` does the same for the grammar for editors.
+//! player and the language reference. `highlighting.rs` does the same for the grammar for editors.
 
 use std::fs;
 use std::path::Path;
@@ -41,7 +41,7 @@ fn the_player_evaluates_every_function() {
     }
 }
 
-/// `contract.rs` plays these protocols in Rust and in the player, and compares the runs.
+/// `parity.rs` plays these protocols in Rust and in the player, and compares the runs.
 #[test]
 fn every_function_is_compared_between_rust_and_the_player() {
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/player");

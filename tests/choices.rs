@@ -1,14 +1,14 @@
 //! Tests actions that offer a choice: several actions `by hand`, actions with a parameter, and
 //! `any of`.
 
-use crate::foretold::{self, CHOICES, RANKS};
 use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
+use crate::reference_runs::{self, CHOICES, RANKS};
 use std::collections::BTreeSet;
 use synod::checker::finding::Finding;
 use synod::protocol::program::ClaimId;
 use synod::protocol::value::ActorId;
+use synod::scene::authoring::transcript;
 use synod::scene::play::Play;
-use synod::scene::proof;
 use synod::simulation::timeline::{ClickAction, Timeline, Until, play_run};
 use synod::simulation::timing::Timing;
 
@@ -120,7 +120,8 @@ fn choosing_an_actor_preserves_symmetry() {
 
 fn parse_test_scene(extra_toml: &str) -> Play {
     let scene = format!("[scene.a]\nprotocol = \"choices\"\ncast = {{ node = 3 }}\n{extra_toml}");
-    let mut scenes = foretold::parse_scenes("en", &[("choices", CHOICES.into())], scene.as_bytes());
+    let mut scenes =
+        reference_runs::parse_scenes("en", &[("choices", CHOICES.into())], scene.as_bytes());
     scenes
         .remove("a")
         .and_then(|scene| scene.play)
@@ -129,7 +130,7 @@ fn parse_test_scene(extra_toml: &str) -> Play {
 
 /// Returns the options that a reader has at node 1 after the clicks of a link.
 fn options_after_clicks(play: &Play, clicks: &str) -> Vec<ClickAction> {
-    let (_, clicks) = synod::scene::link::decode_run(clicks).expect("it is a run");
+    let (_, clicks) = synod::scene::run::link::decode_run(clicks).expect("it is a run");
     let run = play_to_rest(play, &clicks);
     run.click_options(play.run_config(0), ActorId(0))
         .expect("nothing fails")
@@ -167,7 +168,7 @@ fn an_automatic_action_picks_its_argument_at_random() {
     let busy = parse_test_scene(
         "drive = \"auto\"\nstart = [\"node 1: cast yes\", \"node 1: propose 3\"]\n",
     );
-    let (_, clicks) = synod::scene::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
+    let (_, clicks) = synod::scene::run::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
     let mut shared = BTreeSet::new();
     for seed in 0..20 {
         let timing = Timing::from_seed(seed);
@@ -189,12 +190,12 @@ fn a_story_says_what_is_chosen() {
         { say = \"Help.\", do = \"node 1: help node 3\", until = \"node 3 gets job\" },\n]\n";
     let with_story = parse_test_scene(&format!("story = {story}"));
     assert!(
-        proof::format_transcript(&with_story).contains("- Node 1 helps node 3."),
+        transcript::format_transcript(&with_story).contains("- Node 1 helps node 3."),
         "{}",
-        proof::format_transcript(&with_story)
+        transcript::format_transcript(&with_story)
     );
     let demo = "[\"node 1: cast yes\", \"node 1: propose 2\", \"node 1: help node 3\"]";
-    let draft = proof::draft_story_toml(&parse_test_scene(&format!("demo = {demo}\n")));
+    let draft = transcript::draft_story_toml(&parse_test_scene(&format!("demo = {demo}\n")));
     assert!(draft.contains("do = \"node 1: help node 3\""), "{draft}");
 }
 

@@ -2,7 +2,7 @@
 
 use crate::binary::synod_binary;
 use crate::deck::HEADER;
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 use expect_test::expect_file;
 use std::fs;
 use std::path::Path;

@@ -28,12 +28,13 @@
 //! - in `checker/eventually.rs`: let messages or actions be put off for ever; treat actions by hand
 //!   as certain; let messages without effect stay in flight.
 //!
-//! Faults that are harder to hit by chance have their own small protocols in `tests/verdicts.rs`.
+//! Faults that are harder to hit by chance have their own small protocols in
+//! `tests/verdict_regressions.rs`.
 
-mod generated;
+mod generator;
 mod naive;
 
-use crate::differential::generated::{GeneratedCase, generate_case};
+use crate::differential::generator::{GeneratedCase, generate_case};
 use crate::differential::naive::{
     Exploration, WorldGraph, apply_and_settle, check_claims_in_world, explore_all_worlds,
     has_queued_messages, intermediate_violations, is_possible_claim_violated, next_transitions,
@@ -43,9 +44,11 @@ use crate::suite::quick_or_full;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::ops::Range;
+use synod::checker::breadth_first;
 use synod::checker::finding::{Counterexample, Finding, Lasso, Violation};
-use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::{breadth, counterexample, eventually, random};
+use synod::checker::random_walk;
+use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use synod::checker::{counterexample, eventually};
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
@@ -129,7 +132,7 @@ fn search_breadth_first(spec: &SearchSpec<'_>, states: usize, threads: usize) ->
         infinite_states_max: usize::MAX,
         threads,
     };
-    breadth::search(spec, bounds, &mut |_, _| ControlFlow::Continue(()))
+    breadth_first::search(spec, bounds, &mut |_, _| ControlFlow::Continue(()))
 }
 
 /// Whether a search stopped early without finding a violation.
@@ -438,7 +441,7 @@ fn compare_with_random_walks(spec: &SearchSpec<'_>, exhaustive: &Finding) -> Res
         infinite_states_max: usize::MAX,
         threads: 1,
     };
-    let walks = random::search(
+    let walks = random_walk::search(
         spec,
         1,
         WALKS,
@@ -1003,7 +1006,7 @@ fn a_finite_protocol_is_never_reported_as_unbounded() {
             infinite_states_max: 20,
             threads: 1,
         };
-        let found = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
+        let found = breadth_first::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
         if is_inconclusive(&whole) {
             endless += u32::from(found.unbounded.is_some());
         } else if whole.counterexample.is_none() {

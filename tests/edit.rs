@@ -3,7 +3,7 @@
 use crate::command::create_temp_deck;
 use crate::deck::make_inputs;
 use crate::suite::quick_or_full;
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,7 +12,7 @@ use std::net::TcpStream;
 use std::ops::ControlFlow;
 use std::path::Path;
 use synod::diagnostic::{Diagnostics, report};
-use synod::simulation::chance::SeededRng;
+use synod::simulation::rng::SeededRng;
 use synod::site::{self, Inputs};
 use synod::workspace::Workspace;
 

@@ -4,9 +4,9 @@
 //! server says is compared with the types of the protocol.
 
 use crate::command::synod_command;
-use crate::nonsense::mutate_protocol;
+use crate::fuzz_protocols::mutate_protocol;
 use crate::suite::quick_or_full;
-use crate::watched::TIMEOUT;
+use crate::watch_process::TIMEOUT;
 use gen_lsp_types as lsp;
 use lsp_server::{Message, Notification, Request, Response};
 use serde::Serialize;
@@ -18,7 +18,7 @@ use std::io::BufReader;
 use std::process::{Child, ChildStdin, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
-use synod::simulation::chance::SeededRng;
+use synod::simulation::rng::SeededRng;
 use synod::workspace::ide::code::{CodeRequest, respond};
 use tempfile::TempDir;
 use url::Url;

@@ -500,7 +500,7 @@ fn a_template_without_a_content_security_policy_gets_a_warning() {
 
 #[test]
 fn a_link_may_ask_for_what_a_reader_could_click() {
-    let scenes = crate::foretold::large_scenes();
+    let scenes = crate::reference_runs::large_scenes();
     let play = scenes["automatic"].play.as_ref().expect("it plays");
     for (run, expected) in [
         ("0/0a0.400a1.2000k4.2600r4", true),
@@ -510,10 +510,10 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
         ("0/0x0-2-0", false),
         ("0/700000a0", false),
     ] {
-        let (_, clicks) = synod::scene::link::decode_run(run).expect("it is a run");
+        let (_, clicks) = synod::scene::run::link::decode_run(run).expect("it is a run");
         let allowed = clicks
             .iter()
-            .all(|click| synod::scene::link::is_click_allowed(play, click));
+            .all(|click| synod::scene::run::link::is_click_allowed(play, click));
         assert_eq!(allowed, expected, "{run}");
     }
 }

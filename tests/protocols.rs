@@ -2,18 +2,20 @@
 
 use std::ops::ControlFlow;
 use std::path::Path;
+use synod::checker::breadth_first;
 use synod::checker::compiled::{CompiledExpr, WordState, encode_word};
+use synod::checker::counterexample;
 use synod::checker::finding::{Finding, Violation};
-use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::{breadth, counterexample, random};
+use synod::checker::random_walk;
+use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Claim, Program, RoleId};
 use synod::protocol::value::{ActorId, Value};
-use synod::simulation::chance::SeededRng;
 use synod::simulation::claims;
 use synod::simulation::fault::Fault;
 use synod::simulation::moves::Move;
+use synod::simulation::rng::SeededRng;
 use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress};
@@ -93,7 +95,7 @@ pub fn search_exhaustively(
         possibles,
         reduced,
     };
-    breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
+    breadth_first::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
 impl PaxosSearch {
@@ -120,8 +122,8 @@ impl PaxosSearch {
             reduced: self.reduced,
         };
         let report = match self.walks {
-            0 => breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(())),
-            walks => random::search(&spec, 1, walks, BOUNDS, &mut |_, _| {
+            0 => breadth_first::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(())),
+            walks => random_walk::search(&spec, 1, walks, BOUNDS, &mut |_, _| {
                 ControlFlow::Continue(())
             }),
         };
@@ -222,7 +224,7 @@ fn outcomes_with_dead_acceptors(
         possibles: false,
         reduced: false,
     };
-    let report = random::search(&spec, 1, 3_000, BOUNDS, &mut |_, _| {
+    let report = random_walk::search(&spec, 1, 3_000, BOUNDS, &mut |_, _| {
         ControlFlow::Continue(())
     });
     assert_eq!(

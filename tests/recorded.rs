@@ -1,25 +1,27 @@
 //! Tests that a run that somebody has played becomes a story in `scenes.toml`, and that the build
 //! then finds the same run.
 
-use crate::foretold;
 use crate::lessons::{lesson_folders, read_clean_content};
 use crate::page::read_deck;
+use crate::reference_runs;
 use crate::suite::quick_or_full;
 use synod::diagnostic::reader::Reader;
 use synod::protocol::value::Value;
 use synod::scene::Scene;
-use synod::scene::lines::{Sentence, edit_to_set_labels, edit_to_set_story, read_sentences};
+use synod::scene::authoring::story_source::{
+    Sentence, edit_to_set_labels, edit_to_set_story, read_sentences,
+};
 use synod::scene::play::Play;
 use synod::simulation::timeline::{self, Click, ClickAction, Event, Until};
 use synod::simulation::world::Step;
 use synod::story::RawBeat;
 use synod::story::record::{BeatScript, RecordedBeat, write_beat_scripts};
 use synod::story::solve::solve_story;
-use synod::table::keyed::Spanned;
+use synod::table::toml_reader::Spanned;
 
 /// Parses a file whose only scene is called `a`.
 fn parse_scene(text: &str) -> Scene {
-    let mut scenes = foretold::parse_scenes("en", &[], text.as_bytes());
+    let mut scenes = reference_runs::parse_scenes("en", &[], text.as_bytes());
     scenes.remove("a").expect("it is there")
 }
 
@@ -79,9 +81,10 @@ protocol = "lamport"
 
 #[test]
 fn sentences_that_stay_keep_their_lines() {
-    let protocol = foretold::read_repository_file("lessons/clocks/protocols/lamport.protocol");
+    let protocol =
+        reference_runs::read_repository_file("lessons/clocks/protocols/lamport.protocol");
     let mut scenes =
-        foretold::parse_scenes("en", &[("lamport", protocol)], COMMENTED_STORY.as_bytes());
+        reference_runs::parse_scenes("en", &[("lamport", protocol)], COMMENTED_STORY.as_bytes());
     let scene = scenes.remove("a").expect("it is there");
     let rewrite = |story: &[Sentence]| {
         let (place, new) = edit_to_set_story(&scene, story).expect("there is room");
@@ -296,7 +299,8 @@ fn a_sentence_lets_a_run_go_on_that_never_rests() {
     let scene = "[scene.a]\nprotocol = \"gossip\"\ncast = { node = 3 }\ndrive = \"auto\"
 story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
   { say = \"And on.\", until = \"2 s\" }]";
-    let read = || foretold::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
+    let read =
+        || reference_runs::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
     let (first, second) = (read(), read());
     let play = first["a"].play.as_ref().expect("it plays");
     assert_eq!(
@@ -315,7 +319,7 @@ story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
 fn a_demo_lets_time_pass_in_a_run_that_never_rests() {
     let scene = "[scene.a]\nprotocol = \"gossip\"\ncast = { node = 3 }\ndrive = \"auto\"
 demo = [\"2 s\", \"kill node 1\", \"1 s\"]";
-    let scenes = foretold::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
+    let scenes = reference_runs::parse_scenes("en", &[("gossip", GOSSIP.into())], scene.as_bytes());
     let story = &scenes["a"].play.as_ref().expect("it plays").story;
     let crash = |event: &Event| matches!(event.step, Step::ActorFault(..));
     let at = story.events().iter().position(crash).expect("it happens");
@@ -342,7 +346,7 @@ role server
     let scene = "[scene.a]\nprotocol = \"ask\"\ncast = { client = 1, server = 1 }
 story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
   { say = \"The second comes first.\", do = \"server 1 gets request 2\" }]";
-    let scenes = foretold::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
+    let scenes = reference_runs::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
     let play = scenes["a"].play.as_ref().expect("it plays");
     let got = |event: &Event| event.outcome.sentence.clone();
     let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
@@ -382,7 +386,8 @@ role server
             "[scene.a]\nprotocol = \"ask\"\ncast = {{ client = 1, server = 2 }}\n\
              drive = \"{drive}\"\n{story}"
         );
-        let scenes = foretold::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
+        let scenes =
+            reference_runs::parse_scenes("en", &[("ask", protocol.into())], scene.as_bytes());
         let play = scenes["a"].play.as_ref().expect("it plays");
         let said = |event: &Event| event.outcome.sentence.clone();
         let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();

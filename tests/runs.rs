@@ -2,28 +2,28 @@
 //! messages never appear or disappear without an event, and the deck's scenes open and end as its
 //! slides say.
 
-use crate::foretold::{large_scenes, shipped_scenes};
 use crate::protocols::{BOUNDS, parse_protocol};
+use crate::reference_runs::{large_scenes, shipped_scenes};
 use std::collections::BTreeMap;
 use synod::simulation::fault::Fault;
 
 use std::ops::ControlFlow;
-use synod::checker::breadth;
+use synod::checker::breadth_first;
 use synod::checker::finding::{Counterexample, Finding, Violation};
-use synod::checker::question::{Faults, SearchBounds, SearchSpec};
+use synod::checker::spec::{Faults, SearchBounds, SearchSpec};
 use synod::protocol::cluster::Cluster;
 use synod::protocol::evaluate::ActionChoice;
+use synod::protocol::format;
 use synod::protocol::program::{ClaimId, Program, RoleId};
-use synod::protocol::show;
 use synod::protocol::value::{ActorId, Value};
 use synod::scene::Scene;
 use synod::scene::play::Play;
 use synod::simulation::claims;
 use synod::simulation::moves;
 use synod::simulation::settle::Drive;
+use synod::simulation::story_timing::{self, UnscheduledBeat};
 use synod::simulation::timeline::{Click, ClickAction, RunConfig, Timeline, Until, play_run};
 use synod::simulation::timing::Timing;
-use synod::simulation::told::{self, UnscheduledBeat};
 use synod::simulation::world::{Rules, Step, World};
 
 const PAXOS: &str = include_str!("../content/protocols/paxos.protocol");
@@ -64,7 +64,7 @@ fn play_as_story(spec: &SearchSpec<'_>, moves: &[moves::Move]) -> Timeline {
         reading_ms: 0,
         real_timing: None,
     };
-    let told = told::schedule_story(*rules, start, [beat]).expect("it can be told");
+    let told = story_timing::schedule_story(*rules, start, [beat]).expect("it can be told");
     let timing = Timing::from_seed(7);
     let stage = RunConfig {
         rules: *rules,
@@ -139,7 +139,8 @@ fn what_a_search_reaches_can_be_shown_as_clicks() {
     };
     for drive in [Drive::Step, Drive::Auto] {
         let question = search_spec(rules, drive, true);
-        let report = breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
+        let report =
+            breadth_first::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
         assert!(
             report.goals.len() >= 3,
             "{drive:?}: {:?}",
@@ -167,7 +168,8 @@ fn what_breaks_without_a_line_can_be_shown_as_clicks() {
             cluster: &cluster,
         };
         let question = search_spec(rules, Drive::Step, false);
-        let report = breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
+        let report =
+            breadth_first::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
         let Some(Counterexample {
             violation: Violation::Claim(claim),
             moves,
@@ -334,11 +336,11 @@ fn a_link_determines_the_state_of_all_actors() {
         let role = &scene.program.roles[scene.cluster.role_of(actor)];
         let state = &run.world.actors[usize::from(actor.0)];
         let mut words = vec![
-            show::actor_display_name(&scene.program, &scene.cluster, actor),
+            format::actor_display_name(&scene.program, &scene.cluster, actor),
             state.alive.to_string(),
         ];
         for (register, value) in role.registers.iter().zip(&state.registers) {
-            let raw = show::format_machine_readable(&scene.program, &scene.cluster, value);
+            let raw = format::format_machine_readable(&scene.program, &scene.cluster, value);
             words.extend(register.shown.is_some().then_some(raw));
         }
         words.join(" ")
@@ -437,7 +439,7 @@ fn slide_6_is_in_sync_in_every_world() {
         "it is an invariant"
     );
     let question = search_spec(scene.rules(), scene.drive, false);
-    let report = breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
+    let report = breadth_first::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()));
     assert_eq!((report.counterexample, report.complete), (None, true));
 }
 
@@ -510,7 +512,7 @@ fn search_after_acceptor_crashes(program: &Program, votes_first: bool) -> Findin
         possibles: false,
         reduced: true,
     };
-    breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
+    breadth_first::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use crate::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
-use crate::foretold;
+use crate::reference_runs;
 use synod::protocol::value::Value;
 use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use synod::site::Inputs;
@@ -589,7 +589,8 @@ fn a_split_network_has_two_sides_and_clients_reach_both() {
              drive = \"auto\"\nstart = [\"split server 1, server 2\"]\nfaults = [\"split\"]\n\
              demo = [{demo}]\n"
         );
-        let mut scenes = foretold::parse_scenes("en", &[("p", TALKING.into())], scene.as_bytes());
+        let mut scenes =
+            reference_runs::parse_scenes("en", &[("p", TALKING.into())], scene.as_bytes());
         let play = scenes
             .remove("a")
             .and_then(|scene| scene.play)

@@ -3,12 +3,13 @@
 
 use crate::binary::synod_binary;
 use crate::deck::{HEADER, make_inputs, try_build};
-use crate::foretold::FORKS;
 use crate::protocols::parse_protocol;
-use crate::watched::WatchProcess;
+use crate::reference_runs::FORKS;
+use crate::watch_process::WatchProcess;
 use std::ops::ControlFlow;
-use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::{breadth, timed};
+use synod::checker::breadth_first;
+use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use synod::checker::timed;
 use synod::protocol::cluster::Cluster;
 use synod::simulation::claims;
 use synod::simulation::fault::Fault;
@@ -1428,7 +1429,7 @@ invariant settled
         infinite_states_max: usize::MAX,
         threads: 1,
     };
-    let found = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
+    let found = breadth_first::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
     assert!(found.counterexample.is_some(), "{found:?}");
 }
 

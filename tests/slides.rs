@@ -3,8 +3,8 @@
 use crate::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use std::collections::BTreeMap;
 use synod::deck::caption::{CaptionContext, CaptionRoles};
-use synod::deck::pictures::SceneNames;
 use synod::deck::sanitizer::Sanitizer;
+use synod::deck::slide_scenes::SceneNames;
 use synod::deck::slides::{self, Slide};
 use synod::diagnostic::{Diagnostics, Source};
 

@@ -1,13 +1,14 @@
 //! Tests stories: every sentence of the deck with the events during it, stories of other protocols,
 //! and the effects of small changes and of struck-out lines on a story.
 
-use crate::foretold::{self, built_in_words, read_content_file, read_repository_file};
+use crate::reference_runs::{self, built_in_words, read_content_file, read_repository_file};
 use expect_test::expect_file;
 use std::collections::BTreeMap;
+use synod::protocol::format;
 use synod::protocol::program::RoleId;
-use synod::protocol::show;
+use synod::scene::Scene;
+use synod::scene::authoring::transcript;
 use synod::scene::play::Play;
-use synod::scene::{Scene, proof};
 use synod::simulation::timeline::{RunConfig, Until, play_run};
 use synod::story;
 
@@ -21,13 +22,13 @@ fn narrated_plays(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&st
 
 fn render_transcripts(scenes: &BTreeMap<String, Scene>) -> String {
     narrated_plays(scenes)
-        .map(|(name, play)| format!("[scene.{name}]\n{}", proof::format_transcript(play)))
+        .map(|(name, play)| format!("[scene.{name}]\n{}", transcript::format_transcript(play)))
         .collect()
 }
 
 #[test]
 fn the_deck_tells_what_happens() {
-    let scenes = foretold::shipped_scenes();
+    let scenes = reference_runs::shipped_scenes();
     assert!(narrated_plays(&scenes).count() > 15);
     expect_file!["golden/stories.txt"].assert_eq(&render_transcripts(&scenes));
 }
@@ -48,7 +49,7 @@ fn stories_of_other_protocols_can_be_told() {
             read_repository_file("tests/player/accounts.protocol"),
         ),
     ];
-    let scenes = foretold::parse_scenes(
+    let scenes = reference_runs::parse_scenes(
         "en",
         &texts,
         &read_repository_file("tests/player/stories.toml"),
@@ -77,7 +78,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
         String::from_utf8(read_content_file(&format!("protocols/{name}.protocol")))
             .expect("it is text")
     };
-    let scenes = foretold::shipped_scenes();
+    let scenes = reference_runs::shipped_scenes();
     let promise = "        send promise(s, voted, request) to p";
     let takes_up = "        request = v\n        say \"{self} takes on";
     let idle = "role learner\n    request = none  durable  \"carried out\"\n";
@@ -123,7 +124,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
                 .any(|name| table.starts_with(&format!("{name}]")))
         });
         let tables: String = tables.map(|table| format!("[scene.{table}")).collect();
-        let changed = foretold::parse_scenes("en", &texts, tables.as_bytes());
+        let changed = reference_runs::parse_scenes("en", &texts, tables.as_bytes());
         for scene in names {
             let [before, after] = [&scenes, &changed]
                 .map(|scenes| sentences_by_beat(scenes[scene].play.as_ref().expect("it plays")));
@@ -141,7 +142,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
 /// request.
 #[test]
 fn without_adopt_the_story_of_slide_22_elects_the_other_request() {
-    let scenes = foretold::shipped_scenes();
+    let scenes = reference_runs::shipped_scenes();
     let whole = scenes["large"].play.as_ref().expect("it plays");
     let [struck] = whole.switch_variants.as_slice() else {
         panic!("one line can be struck out")
@@ -159,7 +160,7 @@ fn without_adopt_the_story_of_slide_22_elects_the_other_request() {
             .expect("there is a learner");
         let learnt = &run.world.actors[usize::from(learner.0)].registers[0];
         assert_eq!(
-            show::format_machine_readable(&whole.program, &whole.cluster, learnt),
+            format::format_machine_readable(&whole.program, &whole.cluster, learnt),
             expected
         );
     }
@@ -173,9 +174,11 @@ fn a_translated_story_is_the_same_run() {
         "The vote with the **highest serial** counts. So proposer 1 gives up its own request.";
     assert!(scenes.contains(said));
     let german = "Die Stimme mit der **höchsten Nummer** zählt. Also verzichtet Antragsteller 1 auf seine eigene Anfrage.";
-    let german =
-        foretold::parse_deck_scenes_in_language("de", scenes.replace(said, german).as_bytes());
-    let english = foretold::shipped_scenes();
+    let german = reference_runs::parse_deck_scenes_in_language(
+        "de",
+        scenes.replace(said, german).as_bytes(),
+    );
+    let english = reference_runs::shipped_scenes();
     let steps = |scenes: &BTreeMap<String, Scene>| {
         let play = scenes["large"].play.as_ref().expect("it plays");
         play.story
@@ -197,7 +200,7 @@ fn election_play(scene_toml: &str) -> Play {
     let cast = "cast = { proposer = 2, acceptor = 3, learner = 1 }";
     let scene_toml =
         format!("[scene.it]\nslides = [0]\nprotocol = \"paxos\"\n{cast}\n{scene_toml}");
-    let mut scenes = foretold::parse_scenes("en", &[("paxos", paxos)], scene_toml.as_bytes());
+    let mut scenes = reference_runs::parse_scenes("en", &[("paxos", paxos)], scene_toml.as_bytes());
     scenes
         .remove("it")
         .and_then(|scene_toml| scene_toml.play)
@@ -247,7 +250,7 @@ eventually news_spreads
     let scene = "[scene.it]\nprotocol = \"it\"\ncast = { server = 2 }\nwithout = [\"learn\"]
         story = [{ say = \"Server 2 gets news.\", do = \"server 1\", until = \"rest\" },
           { say = \"It does not listen.\", until = \"news_spreads\" }]";
-    let scenes = foretold::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
+    let scenes = reference_runs::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
     let story = &scenes["it"].play.as_ref().expect("it plays").story;
     assert!(story.verdict_in_beat(0).is_none() && story.verdict_in_beat(1).is_some());
 }
@@ -255,7 +258,7 @@ eventually news_spreads
 /// Returns the sentences that are generated for a scene without a story.
 fn generated_sentences(protocol: &str, scene: &str) -> Vec<String> {
     let scene = format!("[scene.it]\nprotocol = \"it\"\n{scene}");
-    let scenes = foretold::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
+    let scenes = reference_runs::parse_scenes("en", &[("it", protocol.into())], scene.as_bytes());
     let play = scenes["it"].play.as_ref().expect("it plays");
     play.story
         .beats
@@ -347,7 +350,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
         "gossip",
         read_repository_file("tests/protocols/gossip.protocol"),
     )];
-    let scenes = foretold::parse_scenes("en", &texts, scene.as_bytes());
+    let scenes = reference_runs::parse_scenes("en", &texts, scene.as_bytes());
     let story = &scenes["one"].play.as_ref().expect("it plays").story;
     let said = story.events().iter().map(|event| &event.outcome.sentence);
     let know = said.filter(|said| said.ends_with("knows it now.")).count();
@@ -358,7 +361,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
 /// A reader may strike out a line, and then this message may never be sent.
 #[test]
 fn a_sentence_is_true_only_if_its_messages_arrive() {
-    let scenes = foretold::shipped_scenes();
+    let scenes = reference_runs::shipped_scenes();
     let play = scenes["broadcast"].play.as_ref().expect("it plays");
     assert!(matches!(
         &play.story.beats[1].until[..],

@@ -9,7 +9,7 @@ use std::ops::ControlFlow;
 use std::path::Path;
 use synod::archive::{self, Files};
 use synod::diagnostic::Diagnostics;
-use synod::page::policy::PageResources;
+use synod::page::csp::PageResources;
 use synod::site::{self, Folder, Inputs};
 use synod::studio::Studio;
 

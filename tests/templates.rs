@@ -56,7 +56,7 @@ fn a_custom_script_is_inlined_after_the_texts_that_it_uses() {
         .split_once(&format!("}};{own}</script>"))
         .expect("they end before it");
     assert!(words.contains("\"undo\":\"Undo\""), "{words}");
-    let hash = synod::page::policy::csp_hash(&format!("globalThis.words={{{words}}};{own}"));
+    let hash = synod::page::csp::csp_hash(&format!("globalThis.words={{{words}}};{own}"));
     assert!(page.contains(&hash), "its policy allows it: {page}");
     assert_template_error(
         &[("bundles/player.js", "a = '</SCRIPT>'")],
@@ -105,10 +105,7 @@ fn what_browsers_would_not_load_is_a_warning() {
         ("theme/calm.css", theme),
     ]));
     let page = crate::deck::page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
-    assert!(
-        page.contains(&synod::page::policy::csp_hash("a()")),
-        "{page}"
-    );
+    assert!(page.contains(&synod::page::csp::csp_hash("a()")), "{page}");
     for (name, place) in [
         ("logo.png", "page.html:"),
         ("a.woff2", "theme/calm.css:1:24"),

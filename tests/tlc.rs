@@ -2,26 +2,27 @@
 //! and the verdicts must be the same.
 
 use crate::command::{run_synod, stdout_and_stderr};
-use crate::crashes::HIERARCHY;
-use crate::foretold::{CHOICES, GENERALS, INITIAL_VALUES, RANKS, TOKENS};
+use crate::crash_detection::HIERARCHY;
 use crate::protocols::parse_protocol;
+use crate::reference_runs::{CHOICES, GENERALS, INITIAL_VALUES, RANKS, TOKENS};
 use crate::searches::TURNS;
-use crate::textbook;
+use crate::textbook_protocols;
 use expect_test::expect_file;
 use std::fs;
 use std::net::TcpListener;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
+use synod::checker::breadth_first;
+use synod::checker::eventually;
 use synod::checker::finding::Violation;
-use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::{breadth, eventually};
+use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::protocol::ablation::without_labelled_lines;
+use synod::protocol::ast::Runs;
 use synod::protocol::claim::ClaimKind;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Claim, Program, Search};
-use synod::protocol::tree::Runs;
-use synod::simulation::chance::SeededRng;
+use synod::simulation::rng::SeededRng;
 use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, World};
 use synod::tla;
@@ -129,7 +130,7 @@ impl Case {
             infinite_states_max: usize::MAX,
             threads: 2,
         };
-        let report = breadth::search(&spec, bounds, &mut |_, _| {
+        let report = breadth_first::search(&spec, bounds, &mut |_, _| {
             std::ops::ControlFlow::Continue(())
         });
         match report.counterexample.map(|broken| broken.violation) {
@@ -320,7 +321,7 @@ fn tlc_finds_as_many_states_of_protocols_of_textbooks() {
         ("commit", vec![both(without_faults(&[1, 2], &[]))]),
         ("chain", vec![both(without_faults(&[1, 2], &[1]))]),
     ] {
-        let program = parse_protocol(textbook::protocol_source(name));
+        let program = parse_protocol(textbook_protocols::protocol_source(name));
         for case in cases {
             case.assert_same_verdict(&program);
         }
@@ -342,7 +343,7 @@ fn both_refute_a_textbook_without_one_of_its_lines() {
             },
         ),
     ] {
-        let program = parse_protocol(textbook::protocol_source(name));
+        let program = parse_protocol(textbook_protocols::protocol_source(name));
         let label = program.find_label(label).expect("there is such a line");
         let broken = without_labelled_lines(&program, &[label]);
         for verdict in [case.our_verdict(&broken), case.tlc_verdict(&broken)] {
@@ -713,7 +714,8 @@ eventually an_answer
     some c in clients: c.answers = 1
 ";
 
-/// A client that asks until it gets an answer. With room for one message, that is a finite protocol.
+/// A client that asks until it gets an answer. With room for one message, that is a finite
+/// protocol.
 const RETRIED_REQUEST: &str = "role client outside
     answered = no or yes
     action ask

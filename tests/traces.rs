@@ -549,7 +549,7 @@ fn the_pages_follow_a_tool_that_writes_its_trace_again() {
         let page = folder.path().join("seat/dist/state4.html");
         while !fs::read_to_string(&page).is_ok_and(|page| page.contains(name)) {
             assert!(
-                began.elapsed() < crate::watched::TIMEOUT,
+                began.elapsed() < crate::watch_process::TIMEOUT,
                 "{name} does not come"
             );
             std::thread::sleep(Duration::from_millis(20));

@@ -4,7 +4,7 @@
 use crate::command::create_temp_deck;
 use crate::deck::{HEADER, make_inputs, try_build};
 use crate::suite::quick_or_full;
-use crate::watched::{TIMEOUT, WatchProcess};
+use crate::watch_process::{TIMEOUT, WatchProcess};
 use std::borrow::Cow;
 use std::fs;
 use std::io::{Read, Write};

@@ -1,5 +1,5 @@
-//! Checks the workflows in `.github/workflows`, and the one that authors copy from the documentation,
-//! as far as that is possible without GitHub.
+//! Checks the workflows in `.github/workflows`, and the one that authors copy from the
+//! documentation, as far as that is possible without GitHub.
 
 use std::collections::BTreeMap;
 use std::fs;

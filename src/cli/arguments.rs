@@ -1,8 +1,8 @@
 //! The command line: its commands and options, and the help for them.
 
 use crate::deck::settings;
-use crate::scene::link::{self, RunLink};
-use crate::scene::record::RecordingStop;
+use crate::scene::authoring::record::RecordingStop;
+use crate::scene::run::link::{self, RunLink};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use std::path::{Component, Path, PathBuf};

@@ -1,36 +1,19 @@
 //! Turns a command line into files and messages. All input and output happens here.
 
 mod arguments;
-mod browser;
-mod decks;
-mod disk;
-mod export;
-mod files;
+pub mod commands;
+pub mod fs;
 mod lsp;
-mod output;
-mod pdf;
-mod picture;
-mod pixels;
-mod previews;
-mod progress;
-mod record;
-mod recording;
+pub mod render;
 mod search_thread;
-mod starter;
-mod table;
-mod tell;
-mod theme;
-mod trace;
-mod trace_deck;
-mod translate;
+pub mod terminal;
 mod watch;
-mod welcome;
 
 use crate::archive;
 use crate::cli::arguments::{Command, Options};
-use crate::cli::output::{OutputChanges, OutputKind, StagedOutput};
-use crate::cli::progress::{ProgressLine, VerdictFilter};
-use crate::diagnostic::shown::escape_for_terminal;
+use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
+use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
+use crate::diagnostic::escape::escape_for_terminal;
 use crate::diagnostic::{Diagnostics, format_count, has_errors, report};
 use crate::protocol;
 use crate::site::{self, BuildOptions, Inputs, Site};
@@ -80,9 +63,9 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
 
     let cli = arguments::Cli::from_arg_matches(&command.get_matches_mut())
         .unwrap_or_else(|error| error.format(&mut command).exit());
-    let options = &files::options_for_deck(&cli.options, &cli.options.content);
+    let options = &fs::files::options_for_deck(&cli.options, &cli.options.content);
     if is_double_click(options) {
-        return report_and_get_exit_code(welcome::serve_welcome_page(options, &lessons));
+        return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
     }
 
     let result = match cli.command.unwrap_or(Command::Build {
@@ -103,29 +86,35 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
             dir,
             watch,
             open,
-        } => trace::trace_command(options, &file, dir, watch, open),
+        } => commands::trace::trace_command(options, &file, dir, watch, open),
         Command::Completions { shell } => print_shell_completions(command, shell),
         Command::Lsp { .. } => lsp::serve(options),
         Command::Zip { file, notes } => zip_command(options, file, notes),
         Command::Check => check_command(options),
-        Command::Export { name, tla } => export::export_tla_command(options, &name, &tla),
+        Command::Export { name, tla } => {
+            commands::export_tla::export_tla_command(options, &name, &tla)
+        }
         Command::Verify { again } => verify_command(options, again),
         Command::Record { scene, run, stops } => {
-            recording::print_recorded_story(options, &scene, &run, &stops)
+            commands::record_story::print_recorded_story(options, &scene, &run, &stops)
         }
-        Command::Tell { scene } => tell::tell_command(options, scene.as_deref()),
+        Command::Tell { scene } => commands::tell::tell_command(options, scene.as_deref()),
         Command::Picture {
             scene,
             file,
             language,
-        } => picture::picture_command(options, &scene, language.as_deref(), file.as_deref()),
+        } => {
+            render::picture::picture_command(options, &scene, language.as_deref(), file.as_deref())
+        }
         Command::Pdf {
             file,
             print,
             language,
-        } => pdf::pdf_command(options, file, &print, language.as_deref()),
-        Command::Translate { language } => translate::translate_command(options, &language),
-        Command::Theme { name } => theme::theme_command(options, name.as_deref()),
+        } => render::pdf::pdf_command(options, file, &print, language.as_deref()),
+        Command::Translate { language } => {
+            commands::translate::translate_command(options, &language)
+        }
+        Command::Theme { name } => commands::theme::theme_command(options, name.as_deref()),
         Command::Help { topic } => print_help(command, topic),
         Command::New { dir, lesson, .. } => {
             create_deck_or_list_lessons(options, dir, lesson.as_deref(), &lessons)
@@ -139,7 +128,7 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
             if let Some(message) = arguments::duplicate_name_error(&decks) {
                 command.error(UsageError::ValueValidation, message).exit();
             }
-            decks::site_command(options, &decks, &title, notes, studio.as_deref())
+            commands::build_site::site_command(options, &decks, &title, notes, studio.as_deref())
         }
     };
     report_and_get_exit_code(result)
@@ -154,8 +143,8 @@ fn create_deck_or_list_lessons(
 ) -> Result<(), Failure> {
     let lesson = lesson.and_then(|name| lessons.iter().find(|candidate| candidate.name == name));
     let message = dir.map_or_else(
-        || Ok(starter::format_lesson_list(lessons)),
-        |dir| starter::write_new_deck(&dir, lesson),
+        || Ok(commands::new_deck::format_lesson_list(lessons)),
+        |dir| commands::new_deck::write_new_deck(&dir, lesson),
     );
     print_unless_quiet(options, &message?)
 }
@@ -207,9 +196,9 @@ fn print_help(command: clap::Command, topic: Option<String>) -> Result<(), Failu
 
 fn build_command(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
     let started = Instant::now();
-    output::check_no_overlap(&options.out, &[&options.content, options.templates()])?;
+    fs::output::check_no_overlap(&options.out, &[&options.content, options.templates()])?;
     // Once `deck.html` exists, it must not become stale.
-    extras.single |= output::has_single_file_deck(&options.out);
+    extras.single |= fs::output::has_single_file_deck(&options.out);
 
     let (mut site, previous_cache) = build_and_report(options, read_inputs(options, extras)?)?
         .ok_or_else(|| {
@@ -217,8 +206,8 @@ fn build_command(options: &Options, mut extras: BuildOptions) -> Result<(), Fail
             Failure::Content
         })?;
 
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
-    previews::add_preview_images(options, &mut site, true)?;
+    fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    render::previews::add_preview_images(options, &mut site, true)?;
 
     let changes = write_site(options, &site)?;
     print_build_summary(options, &site, &changes, started.elapsed())
@@ -265,7 +254,7 @@ fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<
     };
     let (site, previous_cache) =
         build_and_report(options, read_inputs(options, extras)?)?.ok_or(Failure::Content)?;
-    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
 
     let folder = archive::folder_name_for_title(&site.title);
     let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
@@ -273,7 +262,7 @@ fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<
         .map_err(|error| Failure::System(format!("cannot pack the deck: {error}")))?;
 
     check_replaceable(&file, "an archive", archive::is_synod_archive)?;
-    disk::write_atomically(&file, &bytes)?;
+    fs::disk::write_atomically(&file, &bytes)?;
 
     // The archive also contains the guide.
     let (n_files, kilobytes) = (site.all_files().len() + 1, bytes.len() / 1000);
@@ -290,7 +279,7 @@ fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<
 /// Fails if there is anything at `file` that Synod did not write, because it may be the user's only
 /// copy.
 fn check_replaceable(file: &Path, kind: &str, is_ours: fn(&[u8]) -> bool) -> Result<(), Failure> {
-    match disk::read_output(file)? {
+    match fs::disk::read_output(file)? {
         Some(existing) if !is_ours(&existing) => Err(Failure::System(format!(
             "`{}` is not {kind} that Synod wrote; move it, or name another file",
             file.display()
@@ -303,7 +292,7 @@ fn check_replaceable(file: &Path, kind: &str, is_ours: fn(&[u8]) -> bool) -> Res
 fn read_inputs(options: &Options, extras: BuildOptions) -> Result<Inputs, Failure> {
     Ok(Inputs {
         extras,
-        ..files::read_deck(options)?
+        ..fs::files::read_deck(options)?
     })
 }
 
@@ -324,7 +313,7 @@ fn build_and_report(options: &Options, inputs: Inputs) -> Result<Option<(Site, S
 }
 
 fn verify_command(options: &Options, ignore_cache: bool) -> Result<(), Failure> {
-    let mut inputs = files::read_deck(options)?;
+    let mut inputs = fs::files::read_deck(options)?;
     let previous_cache = std::mem::take(&mut inputs.checks);
     // Without the earlier results, everything is searched again.
     if !ignore_cache {
@@ -342,7 +331,7 @@ fn verify_command(options: &Options, ignore_cache: bool) -> Result<(), Failure> 
     let printed = progress.finish();
     print_diagnostics(options, &diagnostics);
     // The results are saved first, so that a failure to print does not waste the searches.
-    files::save_search_cache(
+    fs::files::save_search_cache(
         &options.content,
         &previous_cache,
         &content.search_cache.write(),
@@ -400,7 +389,7 @@ fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
 
     let mut warnings = Vec::new();
     if let Some(first) = edited.first() {
-        let (path, more) = (path(first), output::more_files_suffix(edited.len()));
+        let (path, more) = (path(first), fs::output::more_files_suffix(edited.len()));
         warnings.push(format!(
             "`{path}` had been changed since Synod wrote it, and has been replaced{more}; to \
              change pages for good, change the deck or its templates"
@@ -452,7 +441,7 @@ fn print_bytes(mut out: impl Write, bytes: &[u8]) -> Result<(), Failure> {
     match out.write_all(bytes).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Failure::System(format!(
             "cannot write the result: {error}; {}",
-            disk::io_error_hint(&error)
+            fs::disk::io_error_hint(&error)
         ))),
         _ => Ok(()),
     }

@@ -6,17 +6,17 @@
 //! page is safe even if a check misses something.
 
 use crate::deck::ROLES;
-use crate::deck::code::{escape_html, highlight_protocol_line};
 use crate::deck::filler::strip_fillers;
-use crate::deck::foreign::{self, MarkupWarning};
+use crate::deck::foreign_markup::{self, MarkupWarning};
 use crate::deck::formula;
+use crate::deck::highlight::{escape_html, highlight_protocol_line};
 use crate::deck::image::Image;
+use crate::deck::links;
 use crate::deck::markdown::{self, PreparedMarkdown};
 use crate::deck::pasted::COLUMN_MARKER;
 use crate::deck::punctuation::PunctuationTracker;
 use crate::deck::quotes::QuoteLocalizer;
 use crate::deck::sanitizer::Sanitizer;
-use crate::deck::web;
 use crate::diagnostic::help::Help;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, Span, suggest};
 use crate::table::translation::Translation;
@@ -148,7 +148,7 @@ pub fn render_caption(
 ) -> Caption {
     let cell = &context.translate_cell(cell);
     let lines = markdown::expand_line_ending_br_tags(cell.text);
-    let (public, warnings) = foreign::blank_hidden_blocks(&lines);
+    let (public, warnings) = foreign_markup::blank_hidden_blocks(&lines);
     diagnostics.extend(warnings.into_iter().map(|warning| {
         Diagnostic::warning(cell.subspan(warning.range), warning.message).help(warning.help)
     }));
@@ -269,7 +269,8 @@ fn render_markdown(
     let events = renderer.parse_events()?;
     let mut html = String::with_capacity(cell.text.len() * 2);
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    let html = web::open_external_links_in_new_tabs(&context.sanitizer.sanitize(&tidy_html(&html)));
+    let html =
+        links::open_external_links_in_new_tabs(&context.sanitizer.sanitize(&tidy_html(&html)));
 
     // Now that the text is sanitized, put the images back.
     let mut parts = html.trim_end().split(IMAGE_PLACEHOLDER);
@@ -342,7 +343,7 @@ impl<'a> CaptionRenderer<'a> {
         options.set(Options::ENABLE_SMART_PUNCTUATION, !self.is_lenient());
         let mut parser = Parser::new_ext(&self.markdown.text, options).into_offset_iter();
         let mut events: Vec<Event<'a>> = Vec::new();
-        for line in foreign::find_unused_link_definitions(
+        for line in foreign_markup::find_unused_link_definitions(
             &self.markdown.text,
             parser.reference_definitions(),
         ) {
@@ -789,12 +790,12 @@ impl<'a> CaptionRenderer<'a> {
         let text = self.markdown.text.as_str();
         // Only the cells of slides are pasted from other programs line by line.
         let has_lines = self.kind == TextKind::Caption && self.context.preserves_line_breaks;
-        let line = has_lines.then(|| foreign::check_line_markup(text, range.start));
+        let line = has_lines.then(|| foreign_markup::check_line_markup(text, range.start));
 
         for warning in line
             .flatten()
             .into_iter()
-            .chain(foreign::check_inline_markup(text, range))
+            .chain(foreign_markup::check_inline_markup(text, range))
         {
             let MarkupWarning {
                 range,
@@ -885,11 +886,11 @@ impl<'a> CaptionRenderer<'a> {
         let page = (self.context.resolve_page)(target.split('#').next().unwrap_or_default());
 
         let (message, help) = match page {
-            None if web::is_external_url(target) && web::has_non_ascii_host(target) => (
+            None if links::is_external_url(target) && links::has_non_ascii_host(target) => (
                 format!("links cannot contain the host of `{target}` in this form"),
                 "open it in a browser, and copy the address from there: it begins with `xn--`",
             ),
-            None if web::is_external_url(target) => return true,
+            None if links::is_external_url(target) => return true,
             None => (
                 format!("`{target}` is not a page of this deck"),
                 "link to a slide by its number or its scene, like `[the promise](16.html)` or \
@@ -1147,7 +1148,7 @@ fn resolve_page_link<'e>(event: Event<'e>, context: &CaptionContext<'_>) -> Even
 fn suggest_tag_replacement(tag: &str) -> Option<&'static str> {
     let tag = tag.trim_start();
     if tag.starts_with("<!--") || tag.contains("aside") && tag.contains("notes") {
-        return Some(foreign::MOVE_NOTES_HINT);
+        return Some(foreign_markup::MOVE_NOTES_HINT);
     }
     let name = tag
         .trim_start_matches(['<', '/'])

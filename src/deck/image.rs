@@ -3,8 +3,9 @@
 //!
 //! An SVG in an `<img>` cannot run scripts or load anything.
 
-use crate::deck::code::escape_html;
-use crate::deck::{drawing, photo};
+use crate::deck::highlight::escape_html;
+use crate::deck::raster_image;
+use crate::deck::svg_image;
 use crate::diagnostic::help::Help;
 use crate::diagnostic::suggest;
 use base64::Engine;
@@ -39,7 +40,7 @@ pub struct Image {
 impl Image {
     /// Loads the image `name` from the files of a deck, or returns an error message and a hint.
     pub fn load(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
-        let path = photo::normalize_to_nfc(&name.replace("%20", " ")).replace('\\', "/");
+        let path = raster_image::normalize_to_nfc(&name.replace("%20", " ")).replace('\\', "/");
         let path = path.trim_start_matches("./");
         let bytes = find_image_file(name, path, files)?;
         let Some(image) = inspect_image(bytes, path, files) else {
@@ -187,7 +188,7 @@ fn inspect_image<'a>(
     files: &BTreeMap<String, Vec<u8>>,
 ) -> Option<SizedImage<'a>> {
     if imagesize::image_type(bytes).is_ok() {
-        let (kind, width, height) = photo::detect_format_and_size(bytes)?;
+        let (kind, width, height) = raster_image::detect_format_and_size(bytes)?;
         return Some(SizedImage {
             media_subtype: kind,
             bytes: bytes.into(),
@@ -197,7 +198,7 @@ fn inspect_image<'a>(
         });
     }
 
-    let drawing = drawing::load_svg(std::str::from_utf8(bytes).ok()?, path, files)?;
+    let drawing = svg_image::load_svg(std::str::from_utf8(bytes).ok()?, path, files)?;
     let (width, height) = drawing.size;
     Some(SizedImage {
         media_subtype: SVG_SUBTYPE,

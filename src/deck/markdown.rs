@@ -14,8 +14,8 @@
 //! a letter or a space, and remove them from the result.
 
 use crate::deck::filler::SPACE;
+use crate::deck::links;
 use crate::deck::pasted::{self, CodeFenceTracker};
-use crate::deck::web;
 use crate::table::cells::NO_BREAK_SPACE;
 use std::borrow::Cow;
 use std::ops::Range;
@@ -105,7 +105,7 @@ impl PreparedMarkdown {
     fn append_with_autolinks(&mut self, lines: &str, part: Range<usize>) {
         let mut done = part.start;
 
-        while let Some(url) = web::find_bare_url(lines, done..part.end) {
+        while let Some(url) = links::find_bare_url(lines, done..part.end) {
             self.text.push_str(&lines[done..url.start]);
             self.append_synthetic_text("<");
             self.text.push_str(&lines[url.clone()]);

@@ -5,32 +5,32 @@
 //! panics.
 
 pub mod caption;
-pub mod code;
 pub mod columns;
-mod drawing;
 mod filler;
-mod foreign;
+mod foreign_markup;
 mod formula;
+pub mod highlight;
 pub mod image;
+mod links;
 pub mod markdown;
-mod pages;
+mod page_names;
 mod pasted;
-pub mod photo;
-pub mod pictures;
 mod punctuation;
 mod quotes;
+pub mod raster_image;
 pub mod sanitizer;
 pub mod settings;
+pub mod slide_scenes;
 pub mod slides;
-mod web;
+mod svg_image;
 
 use crate::deck::caption::{Caption, CaptionContext};
 use crate::deck::image::Image;
-use crate::deck::pictures::SceneNames;
 use crate::deck::settings::Settings;
+use crate::deck::slide_scenes::SceneNames;
 use crate::deck::slides::{Slide, Slides};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::table::keyed::Spanned;
+use crate::table::toml_reader::Spanned;
 use crate::table::tsv::Cell;
 use serde::Serialize;
 use std::collections::BTreeSet;

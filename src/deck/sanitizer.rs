@@ -1,6 +1,7 @@
 //! Sanitizes the HTML of captions with an allow-list.
 
-use crate::deck::{ROLES, web};
+use crate::deck::ROLES;
+use crate::deck::links;
 use ammonia::UrlRelative;
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -51,7 +52,7 @@ impl Sanitizer {
             .tag_attributes(attributes.into_iter().chain(math).collect())
             .generic_attributes(MATH_ATTRIBUTES.split(' ').collect())
             .allowed_classes(classes.collect())
-            .url_schemes(HashSet::from(web::SCHEMES))
+            .url_schemes(HashSet::from(links::SCHEMES))
             .url_relative(UrlRelative::Custom(Box::new(accept_sibling_page_url)))
             .link_rel(None);
 

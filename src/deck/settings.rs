@@ -5,7 +5,7 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, suggest};
 use crate::protocol::analysis::names::default_plural;
 use crate::protocol::program::RoleName;
-use crate::table::keyed::{self, Spanned, TableReader};
+use crate::table::toml_reader::{self, Spanned, TableReader};
 use crate::table::translation::Translation;
 use crate::words;
 use std::sync::Arc;
@@ -98,7 +98,7 @@ pub fn parse_deck_settings(
     languages: &[&str],
     diagnostics: &mut Diagnostics,
 ) -> Option<Settings> {
-    keyed::parse(source, diagnostics, |keys| {
+    toml_reader::parse(source, diagnostics, |keys| {
         parse_settings_table(keys, themes, languages)
     })
     .flatten()

@@ -2,8 +2,8 @@
 
 use crate::deck::caption::{self, Caption, CaptionContext, ImagePlacement};
 use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
-use crate::deck::pages::PageNames;
-use crate::deck::pictures::{self, SceneNames};
+use crate::deck::page_names::PageNames;
+use crate::deck::slide_scenes::{self, SceneNames};
 use crate::diagnostic::{
     Diagnostic, Diagnostics, Source, Span, has_errors, is_limit_reached, truncate_for_message,
 };
@@ -138,7 +138,7 @@ pub fn parse_slides(
     // After an error, a scene may list a slide whose row exists but could not be parsed.
     if !has_errors(&diagnostics[n_before..]) {
         let states = rows.iter().map(|row| row.state).collect();
-        pictures::report_unknown_slides(scenes, &states, source, diagnostics);
+        slide_scenes::report_unknown_slides(scenes, &states, source, diagnostics);
     }
 
     let named = rows.iter().filter_map(|numbered| {
@@ -147,7 +147,7 @@ pub fn parse_slides(
             non_empty_cell(&table, numbered.row, SlideColumn::Scene)?,
         ))
     });
-    let shown = pictures::assign_scenes_to_slides(scenes, named.collect(), diagnostics);
+    let shown = slide_scenes::assign_scenes_to_slides(scenes, named.collect(), diagnostics);
     let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
 
     if order.rows.is_empty() && !order.hidden.is_empty() {

@@ -7,20 +7,22 @@
 //! the most messages in flight. In the SVG, readers who prefer reduced motion also see all the
 //! sentences at once.
 
-use crate::draw::area::{Point, Rect, point};
 use crate::draw::arrangement::Arrangement;
-use crate::draw::courses::{self, Trajectories, Trajectory};
-use crate::draw::history;
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::layout;
 use crate::draw::look::RoleLooks;
+use crate::draw::markup;
 use crate::draw::measure::WordWidths;
 use crate::draw::number::format_number;
-use crate::draw::room::PRINT_FRAME;
-use crate::draw::{connection, figure, measure, stage, to_inline_svg, unstyled};
+use crate::draw::sequence_diagram;
+use crate::draw::trajectories::{self, Trajectories, Trajectory};
+use crate::draw::viewport::PRINT_FRAME;
+use crate::draw::{connection, figure, measure, stage, to_inline_svg};
+use crate::scene::Scene;
 use crate::scene::cast::Actor;
-use crate::scene::frames::snapshot_scene;
+use crate::scene::picture::describe;
+use crate::scene::picture::key_frames::snapshot_scene;
 use crate::scene::play::Play;
-use crate::scene::{Scene, describe};
 use crate::words;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -130,7 +132,7 @@ pub fn draw_animated_svg(
         ));
 
     // XML does not allow control characters, not even escaped.
-    let mut output = unstyled::serialize_svg(&svg, looks);
+    let mut output = markup::serialize_svg(&svg, looks);
     output.retain(|character| character == '\n' || !character.is_control());
     output
 }
@@ -167,7 +169,8 @@ pub fn draw_inline_animation(
 
     // Candidates for the poster frame: the last millisecond of each beat.
     let ends = play.story.times.beat_ends_ms.iter().map(|end| end - 1);
-    let poster_ms = courses::find_busiest_moment(&run.flights.messages, &run.arrangement, ends);
+    let poster_ms =
+        trajectories::find_busiest_moment(&run.flights.messages, &run.arrangement, ends);
     let mut keyframes = Keyframes::new(prefix, end, poster_ms);
 
     let world = run.draw_actors_and_messages(&mut keyframes);
@@ -235,7 +238,7 @@ impl<'a> AnimatedStory<'a> {
                 scale_percent: 100,
             }
         } else {
-            courses::plan_trajectories(
+            trajectories::plan_trajectories(
                 scene,
                 play,
                 &stage::message_placement_area(scene, &arrangement),
@@ -270,7 +273,7 @@ impl<'a> AnimatedStory<'a> {
 
         if let Some(history) = &scene.sequence_diagram {
             let mut group = Group::new().set("class", "history");
-            for part in history::draw_timed_shapes(scene, history, looks, arrangement) {
+            for part in sequence_diagram::draw_timed_shapes(scene, history, looks, arrangement) {
                 let time = part.time.start..part.time.end.min(keyframes.duration_ms);
                 group = group.add(keyframes.show_during(part.shape, &time, false));
             }

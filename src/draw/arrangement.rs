@@ -1,8 +1,8 @@
 //! The result of the layout: the position of everything in a picture, which all drawing uses.
 
-use crate::draw::area::{Point, Rect, Size};
 use crate::draw::card::{Card, FontMetrics};
 use crate::draw::figure;
+use crate::draw::geometry::{Point, Rect, Size};
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 

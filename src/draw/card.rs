@@ -2,7 +2,7 @@
 //! the values. There is room for the longest value that readers may see, so nothing moves during a
 //! run.
 
-use crate::draw::area::{Point, Size, point};
+use crate::draw::geometry::{Point, Size, point};
 use crate::draw::measure;
 use crate::scene::{DisplayRegister, Scene, ValueForm};
 

@@ -5,10 +5,10 @@
 //! column and send to each other have lines beside it, each on its own track. Messages are visible
 //! on the part of the line where they cover no card.
 
-use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::card::FontMetrics;
 use crate::draw::figure::RING_GAP;
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::measure;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;

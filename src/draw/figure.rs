@@ -1,13 +1,14 @@
 //! Turns an actor into its figure: a badge with its initial, its registers, and a speech bubble.
 
-use crate::draw::area::{Point, Rect, point};
 use crate::draw::card::{self, Card, FontMetrics};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::look::{self, RoleLook};
 use crate::draw::measure;
 use crate::draw::number::format_number;
-use crate::protocol::show::{self, replace_none_with_dash};
+use crate::protocol::format::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
-use crate::scene::{DisplayRegister, Scene, ValueForm, describe};
+use crate::scene::picture::describe;
+use crate::scene::{DisplayRegister, Scene, ValueForm};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
 
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
@@ -140,7 +141,7 @@ fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group
     let (role, n_actors) = &scene.cast.roles[actor.role];
     let custom_names = scene.cast.display_names.get(role);
     let custom_name = custom_names.and_then(|custom_names| custom_names.actor_name(actor.number));
-    let mut initial = show::uppercase_initial(
+    let mut initial = format::uppercase_initial(
         custom_name.unwrap_or(&describe::role_display_name(scene, role, 1)),
     );
     if *n_actors > 1 && custom_name.is_none() {

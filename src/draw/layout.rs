@@ -15,17 +15,17 @@
 //! before anything is placed, so the search is branch and bound: it skips every candidate that
 //! cannot beat the best arrangement so far.
 
-use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::card::{CARD_FORMS, Card, CardContents, CardForm, FontMetrics, lay_out_card};
 use crate::draw::connection::{self, CLEARANCE, Routing, Tracks};
 use crate::draw::figure::RING_GAP;
-use crate::draw::history;
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::measure;
-use crate::draw::room::{LEGIBLE_FONT_PX, TALL, Viewport};
+use crate::draw::sequence_diagram;
+use crate::draw::viewport::{LEGIBLE_FONT_PX, TALL, Viewport};
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
-use crate::scene::describe;
+use crate::scene::picture::describe;
 use rustc_hash::FxHashMap;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -192,7 +192,7 @@ fn cached_arrangement(
 /// Arranges a scene for a portrait window: in rows, or in columns if that is cheaper.
 pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
     if let Some(history) = &scene.sequence_diagram {
-        return history::arrange_lifelines(scene, history, TALL);
+        return sequence_diagram::arrange_lifelines(scene, history, TALL);
     }
     cached_arrangement(scene, TALL, arrange_preferring_rows)
 }
@@ -201,7 +201,7 @@ pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
 /// role and it has no connections or at most two actors.
 pub fn arrange_scene(scene: &Scene, viewport: Viewport) -> Arrangement {
     if let Some(history) = &scene.sequence_diagram {
-        return history::arrange_lifelines(scene, history, viewport);
+        return sequence_diagram::arrange_lifelines(scene, history, viewport);
     }
     cached_arrangement(scene, viewport, arrange_preferring_columns)
 }

@@ -10,7 +10,7 @@ use crate::deck::settings::RoleSettings;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::draw::theme;
 use crate::scene::cast::{Actor, Cast};
-use crate::table::keyed::Spanned;
+use crate::table::toml_reader::Spanned;
 use std::collections::BTreeMap;
 use svg::node::element::{Circle, Element, Group, Path, Polygon, Rectangle};
 

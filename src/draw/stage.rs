@@ -4,27 +4,27 @@
 //! One set of figures serves all screens: its attributes position everything for a wide screen, and
 //! the CSS rules in [`Picture`] move it on a phone and beside an open panel.
 
-use crate::draw::area::{Point, Rect, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::card::{Card, FontMetrics};
 use crate::draw::connection;
 use crate::draw::figure;
-use crate::draw::history;
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout;
 use crate::draw::look::RoleLooks;
+use crate::draw::markup;
 use crate::draw::measure;
-use crate::draw::number::format_number;
-use crate::draw::rest::{
+use crate::draw::message_placement::{
     self, MessageToPlace, PlacementArea, point_at_fraction, truncate_polyline,
 };
-use crate::draw::room::{BESIDE_PANEL, LEGIBLE_FONT_PX, PRINT_FRAME, WIDE};
+use crate::draw::number::format_number;
+use crate::draw::sequence_diagram;
 use crate::draw::to_inline_svg;
-use crate::draw::unstyled;
+use crate::draw::viewport::{BESIDE_PANEL, LEGIBLE_FONT_PX, PRINT_FRAME, WIDE};
 use crate::scene::cast::Actor;
-use crate::scene::describe;
-use crate::scene::flight::{Flight, FlightStatus};
-use crate::scene::frames::KeyFrame;
-use crate::scene::history::SequenceDiagram;
+use crate::scene::picture::describe;
+use crate::scene::picture::flight::{Flight, FlightStatus};
+use crate::scene::picture::key_frames::KeyFrame;
+use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::{DisplayRegister, Scene};
 use std::collections::BTreeMap;
 use svg::node::Blob;
@@ -76,7 +76,8 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
         world = world.add(background.set("data-lines", arrangement.message_lines_max));
 
         if let Some(history) = &scene.sequence_diagram {
-            let history = history::draw_sequence_diagram(scene, history, looks, arrangement);
+            let history =
+                sequence_diagram::draw_sequence_diagram(scene, history, looks, arrangement);
             world = world.add(history.set("class", format!("history {class}")));
         }
 
@@ -245,7 +246,7 @@ impl<'a> Backdrop<'a> {
         }
 
         let figure = draw_positioned_actor(scene, looks, self.arrangement, actor);
-        let figure = Blob::new(unstyled::serialize_svg(&figure, looks));
+        let figure = Blob::new(markup::serialize_svg(&figure, looks));
         self.figures.insert(actor, (appearance, figure.clone()));
         figure
     }
@@ -265,7 +266,7 @@ fn draw_still_picture(
 
     match history {
         Some(history) => {
-            world = world.add(history::draw_sequence_diagram(
+            world = world.add(sequence_diagram::draw_sequence_diagram(
                 scene,
                 history,
                 looks,
@@ -497,7 +498,7 @@ fn draw_messages(
         .iter()
         .map(|flight| message_to_place(flight, &space))
         .collect();
-    let (placements, scale) = rest::place_messages(&resting, &space);
+    let (placements, scale) = message_placement::place_messages(&resting, &space);
 
     let mut arrows = Group::new();
     let mut pills = Group::new();

@@ -5,7 +5,7 @@
 //! so that it is copied only into the finished page.
 
 use crate::draw::animation::Subtitle;
-use crate::table::keyed::Spanned;
+use crate::table::toml_reader::Spanned;
 use crate::words;
 use serde::Serialize;
 use std::borrow::Cow;

@@ -5,7 +5,7 @@
 //! readers may toggle carry their label: `<code data-line='adopt'>`. Lines that are `off` are
 //! omitted, unless the scene enables them or lets readers do so.
 
-use crate::deck::code::highlight_protocol_line;
+use crate::deck::highlight::highlight_protocol_line;
 use crate::draw::look::RoleLooks;
 use crate::protocol::program::{LabelId, Program, Rule, Statement};
 use crate::protocol::visit;

@@ -1,25 +1,25 @@
 //! Turns the texts and pictures of a deck into self-contained HTML pages.
 
 pub mod built_in;
-pub mod contents;
+pub mod chunks;
 pub mod context;
+pub mod csp;
+pub mod css_fallbacks;
+mod dedup;
+pub mod deprecations;
 pub mod embed;
 pub mod fit;
-pub mod former;
-pub mod front;
+pub mod front_page;
+pub mod link_preview;
 pub mod links;
 pub mod listing;
-pub mod older;
 mod order;
 pub mod overview;
-pub mod paper;
-pub mod parts;
 pub mod picture;
-pub mod policy;
-pub mod preview;
+pub mod player_features;
+pub mod print;
 pub mod scripts;
 pub mod series;
-mod shared;
 pub mod slide;
 pub mod styles;
 pub mod talk;

@@ -5,7 +5,7 @@ use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
 use crate::page::context::{OverviewEntry, OverviewPage};
-use crate::page::policy::{FinishedPage, insert_policy_with_frames};
+use crate::page::csp::{FinishedPage, insert_policy_with_frames};
 use crate::page::slide::{PageRenderer, rich_text_stylesheet_for};
 use crate::scene::Scene;
 use tera::Value;

@@ -2,33 +2,36 @@
 
 use crate::deck::Deck;
 use crate::deck::caption::Caption;
-use crate::deck::code::escape_html;
 use crate::deck::columns::SlideColumn;
+use crate::deck::highlight::escape_html;
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
-use crate::draw::lanes;
 use crate::draw::look::RoleLooks;
 use crate::draw::number::format_number;
+use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, Picture};
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, DeckContext, EndingContext, ExitLink, HeadingContext,
     NumberContext, OtherLanguage, PageHead, PlayContext, PrintedScene, RedirectPage, SlideContext,
     SlidePage, TextDirection,
 };
-use crate::page::fit::{self, UNIT_PX};
-use crate::page::policy::{
+use crate::page::csp::{
     self, FinishedPage, POLICY_PLACEHOLDER, insert_policy, insert_policy_with_frames,
 };
+use crate::page::fit::{self, UNIT_PX};
+use crate::page::player_features;
 use crate::page::series::{Series, encode_path_segment};
 use crate::page::templates::Templates;
 use crate::page::{
     MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, embed, listing, order,
-    parts, wire,
+    wire,
 };
+use crate::protocol::format;
 use crate::protocol::program::{Claim, LabelId};
-use crate::protocol::show;
+use crate::scene::Scene;
+use crate::scene::picture::describe;
 use crate::scene::play::{DareSolution, Play};
-use crate::scene::{Scene, describe, link};
+use crate::scene::run::link;
 use crate::simulation::claims;
 use crate::story::Beat;
 use crate::words::Words;
@@ -202,7 +205,7 @@ impl<'a> PageRenderer<'a> {
                 preview: self.build_link_preview(slide),
                 ..self.build_page_head(self.window_title(slide), style, scripts.get("first"))
             },
-            script: scripts.get(parts::select_script_bundle(scene, json)),
+            script: scripts.get(player_features::select_script_bundle(scene, json)),
             slide: SlideContext {
                 state: slide.number,
                 page: &slide.page,
@@ -281,7 +284,10 @@ impl<'a> PageRenderer<'a> {
             ("explore", plays || !slide.more.html.is_empty()),
             ("footer", !self.deck.footer.html.is_empty()),
             ("pictured", is_drawn || is_cover),
-            ("parts", scene.is_some_and(parts::needs_full_player)),
+            (
+                "parts",
+                scene.is_some_and(player_features::needs_full_player),
+            ),
             ("playing", plays),
             ("plain", !is_drawn),
             (
@@ -582,7 +588,7 @@ fn font_size_css(heading: &str, caption: &str, scene: Option<&Scene>) -> String 
 
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
 fn embed_style_in_svg(svg: &str, style: &str, style_hashes: &mut Vec<String>) -> String {
-    style_hashes.push(policy::csp_hash(style));
+    style_hashes.push(csp::csp_hash(style));
     svg.replacen('>', &format!("><style>{style}</style>"), 1)
 }
 
@@ -662,7 +668,7 @@ fn build_play_context(
 
     PlayContext {
         judged: judged.collect(),
-        lanes: lanes::draw_space_time_diagram(play, looks, &story),
+        lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: story_sentences(play),
         about: play.introduction_html.clone(),
@@ -675,7 +681,7 @@ fn build_play_context(
         endings: build_ending_contexts(play),
         reveal: play.controls.reveal.map(|(actor, register)| {
             let value = &play.opening.actors[usize::from(actor.0)].registers[register];
-            show::format_value(&play.program, &play.cluster, value)
+            format::format_value(&play.program, &play.cluster, value)
         }),
         numbers: build_number_contexts(play),
         casts,
@@ -712,7 +718,7 @@ fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p st
         _ if holds != holds_without_isolated => "",
         Some(true) => yes,
         Some(false) => no,
-        None => show::MISSING,
+        None => format::MISSING,
     }
 }
 
@@ -801,7 +807,7 @@ fn is_playable_run(play: &Play, run_fragment: &str) -> bool {
     })
 }
 
-/// Formats an outcome from [`claims::outcome_in`] in the language of the page: `learnt 1 and 2`.
+/// Formats an outcome from [`claims::world_outcome`] in the language of the page: `learnt 1 and 2`.
 fn format_outcome(words: &Words, label: &str, outcome: &str) -> String {
     if outcome == claims::NO_VALUE {
         return words.format_text("ends_with_none", &[("word", label)]);

@@ -3,7 +3,8 @@
 
 use crate::diagnostic::Source;
 use crate::page::built_in::{self, TemplateFiles};
-use crate::page::{former, older};
+use crate::page::css_fallbacks;
+use crate::page::deprecations;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -17,14 +18,14 @@ impl Styles {
     /// Collects the style sheets among `files`, with the file at the path `theme` as the theme.
     pub fn new(files: &TemplateFiles, theme_path: &str) -> Styles {
         // Otherwise the built-in rules would come later and override those of the custom file.
-        let is_unsplit = former::has_unsplit_slide_css(files);
+        let is_unsplit = deprecations::has_unsplit_slide_css(files);
         let mut styles = BTreeMap::new();
         for (path, file) in files {
             let name = path.strip_prefix("style/");
             let Some(name) = name.and_then(|name| name.strip_suffix(".css")) else {
                 continue;
             };
-            if !is_unsplit || !former::SPLIT_OFF_STYLES.contains(&name) {
+            if !is_unsplit || !deprecations::SPLIT_OFF_STYLES.contains(&name) {
                 styles.insert(name.to_string(), (file.clone(), OnceLock::new()));
             }
         }
@@ -44,7 +45,7 @@ impl Styles {
             if built_in::is_built_in(file) {
                 prepare_built_in_css(file)
             } else {
-                escape_for_style_element(&older::add_css_fallbacks(
+                escape_for_style_element(&css_fallbacks::add_css_fallbacks(
                     &strip_comments_and_indentation(&file.text),
                 ))
             }
@@ -72,7 +73,7 @@ fn prepare_built_in_css(file: &Source) -> String {
 
     let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let prepared = || {
-        older::add_css_fallbacks(&minify_whitespace(&strip_comments_and_indentation(
+        css_fallbacks::add_css_fallbacks(&minify_whitespace(&strip_comments_and_indentation(
             &file.text,
         )))
     };

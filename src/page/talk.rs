@@ -3,9 +3,9 @@
 
 use crate::diagnostic::Diagnostics;
 use crate::page::context::{Sheet, TalkPage};
+use crate::page::csp::{FinishedPage, insert_policy_with_frames};
+use crate::page::dedup::SharedStrings;
 use crate::page::embed;
-use crate::page::policy::{FinishedPage, insert_policy_with_frames};
-use crate::page::shared::SharedStrings;
 use crate::page::slide::{self, PageRenderer};
 use crate::scene::Scene;
 use serde_json::{Value, json};
@@ -14,7 +14,8 @@ use std::collections::BTreeMap;
 /// The file name of the overview.
 const OVERVIEW: &str = "overview.html";
 
-/// Returns whether a page from [`PageRenderer::render_presenter_page`] was rendered with speaker notes.
+/// Returns whether a page from [`PageRenderer::render_presenter_page`] was rendered with speaker
+/// notes.
 pub fn includes_notes(page: &[u8]) -> bool {
     memchr::memmem::find(page, br#""hasNotes":true"#).is_some()
 }

@@ -2,11 +2,12 @@
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, truncate_for_message};
 use crate::page::built_in::{self, TemplateFiles};
-use crate::page::contents::{self, ChunkWriter, Contents};
-use crate::page::policy::{self, HashCache, PageResources, PageWithoutPolicy};
+use crate::page::chunks::{self, ChunkWriter, Contents};
+use crate::page::csp::{self, HashCache, PageResources, PageWithoutPolicy};
+use crate::page::deprecations;
+use crate::page::links;
 use crate::page::scripts::Scripts;
 use crate::page::styles::Styles;
-use crate::page::{former, links};
 use crate::words::{self, Words};
 use serde::Serialize;
 use std::sync::Arc;
@@ -71,7 +72,7 @@ impl Templates {
         words: &Arc<Words>,
         diagnostics: &mut Diagnostics,
     ) -> Templates {
-        former::warn_about_unknown_words(files, words, diagnostics);
+        deprecations::warn_about_unknown_words(files, words, diagnostics);
         let scripts = Scripts::new(files, words, diagnostics);
 
         let mut tera = Tera::new();
@@ -121,7 +122,7 @@ impl Templates {
         page: &Contents,
         diagnostics: &mut Diagnostics,
     ) {
-        if page.owned_chunks().any(policy::has_policy_meta_tag) {
+        if page.owned_chunks().any(csp::has_policy_meta_tag) {
             return;
         }
 
@@ -157,7 +158,7 @@ impl Templates {
             let texts = names
                 .iter()
                 .filter_map(|name| context.get(name))
-                .filter(|text| !contents::value_as_str(text).is_empty());
+                .filter(|text| !chunks::value_as_str(text).is_empty());
             texts
                 .map(|text| self.hash_cache.get_or_compute(text))
                 .collect()

@@ -1,6 +1,6 @@
 //! Turns a scene into the JSON from which `web/player/` plays it.
 //!
-//! It contains the protocol as [`Program`](crate::protocol::program::Program) serializes it.
+//! It contains the protocol as [`Program`] serializes it.
 //! `WireScene` in `web/player/types.js` describes that, and everything else that
 //! [`serialize_scene`] adds. Every page carries this JSON, so most records are arrays, and empty
 //! fields are left out.
@@ -15,15 +15,15 @@ use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::scene::controls::{Button, Controls};
 use crate::scene::play::{DareSolution, Play};
-use crate::scene::verdict;
+use crate::scene::run::verdict;
 use crate::simulation::claims;
 use crate::simulation::fault::{FAULTS, FaultTarget};
 use crate::simulation::settle::{ACTS_MAX, Drive};
+use crate::simulation::story_timing::TIMED_ACTION_GAP_MS;
 use crate::simulation::timeline::{
     Click, ClickAction, EVENTS_MAX, MESSAGES_MAX, RUN_MS_MAX, TRAVEL_MS,
 };
 use crate::simulation::timing::{FIFO_GAP_MS, LATENCY_MS};
-use crate::simulation::told::TIMED_ACTION_GAP_MS;
 use crate::story::{RunVerdict, Story, Until};
 use serde_json::{Map, Value, json};
 

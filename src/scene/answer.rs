@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, Span, suggest};
 use crate::protocol::claim::{ClaimKind, ClaimScope};
 use crate::protocol::compile_conditions;
 use crate::protocol::program::{Claim, ClaimId, Condition, Program};
-use crate::table::keyed::{Spanned, TableReader};
+use crate::table::toml_reader::{Spanned, TableReader};
 
 /// How many answers a reader can choose from.
 const ANSWER_COUNTS: std::ops::RangeInclusive<usize> = 2..=4;

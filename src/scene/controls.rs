@@ -12,7 +12,7 @@ use crate::scene::schema::{RawButton, RawScene, SceneKey};
 use crate::simulation::timeline::{ClickAction, Timeline};
 use crate::simulation::world::Rules;
 use crate::story::clicks;
-use crate::table::keyed::Spanned;
+use crate::table::toml_reader::Spanned;
 
 /// The controls and texts around a picture that plays.
 #[derive(Debug)]

@@ -1,5 +1,5 @@
 //! The schema of `scenes.toml`: one row for each key of a scene. Turns a TOML table into a
-//! [`RawScene`], whose values have the right types but are not yet checked against each other.
+//! `RawScene`, whose values have the right types but are not yet checked against each other.
 //!
 //! The parser, messages, completion, the variants of a scene, the editor and the test of
 //! `docs/scenes.md` all read this table. Messages list the keys in its order.
@@ -8,7 +8,7 @@ use crate::deck::Group;
 use crate::diagnostic::Span;
 use crate::scene::answer::{self, RawAnswer};
 use crate::story::RawBeat;
-use crate::table::keyed::{NamedStrings, Spanned, TableReader};
+use crate::table::toml_reader::{NamedStrings, Spanned, TableReader};
 
 /// Defines [`SceneKey`], [`RawScene`] and its parser from the same rows, so that none of them can
 /// miss a key. The name of the field is the name of the key, and its type selects the parser.

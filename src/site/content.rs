@@ -2,27 +2,30 @@
 //! templates with the built-in ones.
 
 use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles, ImagePlacement};
-use crate::deck::pictures::SceneNames;
 use crate::deck::sanitizer::Sanitizer;
 use crate::deck::settings::{self, RoleSettings, Settings};
+use crate::deck::slide_scenes::SceneNames;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest};
 use crate::draw::look::RoleLooks;
-use crate::page::{built_in, former, templates};
+use crate::page::deprecations;
+use crate::page::{built_in, templates};
 use crate::protocol;
 use crate::protocol::analysis::names::legacy_plural;
 use crate::protocol::program::{Program, RoleName};
 use crate::scene::cast::RoleNames;
 use crate::scene::play::{Play, Protocols};
-use crate::scene::{self, Scene, guess};
+use crate::scene::run::guess;
+use crate::scene::{self, Scene};
 use crate::site::{Folder, Inputs, Progress, ProgressCallback};
-use crate::table::keyed::Spanned;
 use crate::table::sheet;
+use crate::table::toml_reader::Spanned;
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
 use crate::verify::cache::ResultCache;
+use crate::verify::coverage;
 use crate::verify::session::{SearchEvent, Verdict};
-use crate::verify::{self, Verification, outside, unsearched};
+use crate::verify::{self, Verification, outside};
 use crate::words::{self, Words};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -193,7 +196,7 @@ fn parse_deck(
         is_complete: slides.is_complete,
     };
 
-    let has_numbered_pages = former::assumes_numbered_pages(files);
+    let has_numbered_pages = deprecations::assumes_numbered_pages(files);
     deck::parse_deck(
         settings,
         slides.table,
@@ -240,7 +243,7 @@ fn run_searches(
     guess::shuffle_answers(scenes);
 
     if inputs.extras.advice && !has_errors(diagnostics) {
-        unsearched::warn_about_unchecked_claims(protocols, scenes, diagnostics);
+        coverage::warn_about_unchecked_claims(protocols, scenes, diagnostics);
         outside::warn_about_crashing_clients(protocols, scenes, diagnostics);
     }
     verified
@@ -305,7 +308,7 @@ fn load_scenes(
         return Vec::new();
     };
     let source = Source::from_bytes(&format!("{}/scenes.toml", content.name), bytes, diagnostics);
-    scene::read::parse_scenes(&source, protocols, words, role_names, diagnostics)
+    scene::parse::scenes::parse_scenes(&source, protocols, words, role_names, diagnostics)
 }
 
 /// Adds the translations of the protocols' symbolic values to `words`.

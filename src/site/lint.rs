@@ -13,8 +13,8 @@ use crate::draw::stage;
 use crate::draw::theme::parse_theme_colours;
 use crate::page::fit;
 use crate::page::slide::{count_incremental_items, length_class};
+use crate::protocol::format;
 use crate::protocol::program::{Rule, Trigger};
-use crate::protocol::show;
 use crate::protocol::value::{ActorId, Value};
 use crate::scene::Scene;
 use crate::scene::answer::Answer;
@@ -219,7 +219,7 @@ fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Opti
         .filter(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }))
         .find_map(Rule::action_name)?;
 
-    let name = show::actor_source_name(&play.program, &play.cluster, actor);
+    let name = format::actor_source_name(&play.program, &play.cluster, actor);
     Some(format!("{name}: {action}"))
 }
 
@@ -241,7 +241,7 @@ fn mentioned_idle_actors(play: &Play, beat_index: usize) -> Vec<String> {
         !beat.look.contains(actor) && !events.any(|event| is_involved_in_event(*actor, event))
     });
     let text = beat.text.to_lowercase();
-    idle.map(|actor| show::actor_display_name(&play.program, &play.cluster, actor))
+    idle.map(|actor| format::actor_display_name(&play.program, &play.cluster, actor))
         .filter(|name| contains_whole_word(&text, &name.to_lowercase()))
         .collect()
 }

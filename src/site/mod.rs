@@ -1,9 +1,9 @@
 //! Turns the files of a deck into the files of a site: all of them, or none if there is an error.
 
 pub mod content;
+mod first_use;
 mod lint;
 pub mod preview;
-mod seen;
 
 use crate::checker::threads;
 use crate::deck::slides::Slide;
@@ -11,19 +11,19 @@ use crate::deck::{self, Deck, settings};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, has_errors, suggest};
 use crate::draw::animation;
 use crate::page::built_in;
-use crate::page::contents::Contents;
+use crate::page::chunks::Contents;
 use crate::page::context::{Card, OtherLanguage};
-use crate::page::front;
+use crate::page::csp::FinishedPage;
+use crate::page::front_page;
 use crate::page::overview;
 use crate::page::picture;
-use crate::page::policy::FinishedPage;
 use crate::page::series::Series;
 use crate::page::slide::PageRenderer;
 use crate::page::templates::{self, Templates};
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::site::content::Content;
-use crate::site::seen::{FirstUse, FirstUseIndex};
+use crate::site::first_use::{FirstUse, FirstUseIndex};
 use crate::table::translation::Translation;
 use crate::verify::SearchMode;
 use crate::verify::cache::ResultCache;
@@ -388,7 +388,7 @@ pub fn build_front_page(
     let theme = first.map_or(deck::settings::DEFAULT_THEME, |card| &card.theme);
     let templates = Templates::new(&files, theme, &words, diagnostics);
 
-    let page = front::render_front_page(&templates, title, cards, diagnostics)?;
+    let page = front_page::render_front_page(&templates, title, cards, diagnostics)?;
     let files = [("index.html".to_string(), page)].into();
     let site = Site {
         title: title.to_string(),

@@ -6,7 +6,7 @@
 
 use crate::diagnostic::{Diagnostics, has_errors};
 use crate::page::built_in::TemplateFiles;
-use crate::page::contents::Contents;
+use crate::page::chunks::Contents;
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
 use crate::page::wire::SceneMode;

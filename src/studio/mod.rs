@@ -12,7 +12,7 @@ pub mod api;
 mod import;
 
 use crate::archive::{self, Files};
-use crate::deck::photo;
+use crate::deck::raster_image;
 use crate::diagnostic::{Diagnostics, Severity};
 use crate::site::{self, BuildOptions, Inputs, Progress};
 use crate::studio::api::{ExportFormat, StudioEvent, StudioRequest, StudioResponse};
@@ -146,7 +146,7 @@ impl Studio {
         self.workspace.update_inputs(|inputs| {
             for (path, bytes) in removed.chain(changed) {
                 // A Mac stores `ö` as two characters, and authors type it as one.
-                let path = photo::normalize_to_nfc(&path);
+                let path = raster_image::normalize_to_nfc(&path);
                 if let Some(name) = path.strip_prefix(TEMPLATES_FOLDER) {
                     if is_style_or_words(name) {
                         set_file(&mut inputs.templates.files, name, bytes);

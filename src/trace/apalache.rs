@@ -1,8 +1,8 @@
 //! Extracts the verdict from a trace of Apalache. Its files do not state it: the loop of a run and
 //! the violated property are encoded in variables that Apalache adds to those of the model.
 
+use crate::trace::raw::{RawTrace, State, TraceEnd, TraceVerdict};
 use crate::trace::value::Value;
-use crate::trace::written::{RawTrace, State, TraceEnd, TraceVerdict};
 
 /// The variable that is true in the states of the loop.
 const IN_LOOP_VARIABLE: &str = "__InLoop";

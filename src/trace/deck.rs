@@ -1,14 +1,14 @@
 //! Turns snapshots into the files of a deck: one slide and one scene for each.
 
-use crate::protocol::show::replace_none_with_dash;
+use crate::protocol::format::replace_none_with_dash;
 use crate::table::apostrophe;
 use crate::trace::message::Message;
-use crate::trace::moment::Snapshot;
 use crate::trace::names::replace_control_chars;
+use crate::trace::narrate::{self, StepText};
 use crate::trace::plan::{DisplayPlan, DisplayedValue, TEXT_MAX, truncate_label};
-use crate::trace::say::{self, StepText};
+use crate::trace::raw::{TraceEnd, TraceVerdict};
 use crate::trace::settings::TraceSettings;
-use crate::trace::written::{TraceEnd, TraceVerdict};
+use crate::trace::snapshot::Snapshot;
 use std::collections::BTreeMap;
 
 /// The role of the only card, if there are no actors.
@@ -195,9 +195,10 @@ impl DeckGenerator<'_> {
         if previous.down != current.down {
             text.push_str(&self.dead_actors_toml(current));
         }
-        text.push_str(
-            &self.messages_toml(current, say::newly_sent_messages(previous, current).len()),
-        );
+        text.push_str(&self.messages_toml(
+            current,
+            narrate::newly_sent_messages(previous, current).len(),
+        ));
 
         let mut registers = Vec::new();
         for (index, (old, new)) in previous
@@ -372,7 +373,7 @@ impl DeckGenerator<'_> {
     fn snapshot_slide_row(&self, snapshot_index: usize) -> SlideRow {
         let current = &self.snapshots[snapshot_index];
         let wording = if let Some(before) = snapshot_index.checked_sub(1) {
-            say::narrate_step(
+            narrate::narrate_step(
                 self.plan,
                 &self.settings.say,
                 &self.snapshots[before],

@@ -6,8 +6,8 @@
 
 use crate::trace::message;
 use crate::trace::names::split_into_words;
+use crate::trace::raw::State;
 use crate::trace::value::Value;
-use crate::trace::written::State;
 use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
 

@@ -1,8 +1,8 @@
 //! Decodes values of the Informal Trace Format (ITF), which are records with special fields. See
 //! <https://apalache-mc.org/docs/adr/015adr-trace.html>.
 
-use crate::trace::drawing;
 use crate::trace::parse::{make_sorted_set, make_tagged_value};
+use crate::trace::svg_text;
 use crate::trace::value::Value;
 
 /// The value that Apalache and Quint write for a variant without a payload.
@@ -13,9 +13,9 @@ const UNIT: &str = "U_OF_UNIT";
 pub fn decode_itf_value(value: Value) -> Value {
     let decode_all = |items: Vec<Value>| items.into_iter().map(decode_itf_value).collect();
     match value {
-        Value::Atom(text) => {
-            Value::Atom(drawing::extract_svg_text(&text).unwrap_or_else(|| strip_type_suffix(text)))
-        }
+        Value::Atom(text) => Value::Atom(
+            svg_text::extract_svg_text(&text).unwrap_or_else(|| strip_type_suffix(text)),
+        ),
         Value::Set(items) => make_sorted_set(decode_all(items)),
         Value::List(items) => Value::List(decode_all(items)),
         Value::Map(pairs) => {

@@ -4,7 +4,7 @@ use crate::diagnostic::Source;
 use crate::trace::apalache;
 use crate::trace::parse::{ParseError, Parser};
 use crate::trace::quint::parse_field_ranges;
-use crate::trace::written::{NameInterner, RawState, RawTrace, TraceEnd, TraceVerdict};
+use crate::trace::raw::{NameInterner, RawState, RawTrace, TraceEnd, TraceVerdict};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::sync::Arc;

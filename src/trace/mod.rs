@@ -5,32 +5,32 @@
 //! puts the differences into words, and [`generate_deck`] writes slides and scenes.
 
 mod apalache;
+mod cleanup;
 pub mod deck;
 pub mod draft;
-mod drawing;
 pub mod guess;
 mod itf;
 mod json;
 pub mod message;
-pub mod moment;
 pub mod names;
+pub mod narrate;
 mod parse;
-mod passed_on;
 pub mod plan;
 mod quint;
+pub mod raw;
 pub mod read;
 mod records;
-pub mod say;
 pub mod settings;
+pub mod snapshot;
+mod svg_text;
 mod tlc;
 pub mod value;
-pub mod written;
 
 use crate::diagnostic::{Diagnostics, has_errors};
 use crate::trace::deck::DeckGenerator;
 use crate::trace::plan::DisplayPlan;
+use crate::trace::raw::{RawTrace, State};
 use crate::trace::settings::TraceSettings;
-use crate::trace::written::{RawTrace, State};
 use std::collections::BTreeMap;
 
 /// The maximum number of slides for steps. Of a longer trace, the deck shows the first state and
@@ -65,7 +65,7 @@ pub fn generate_deck(
         return None;
     }
 
-    let mut snapshots = moment::build_snapshots(&plan, &states);
+    let mut snapshots = snapshot::build_snapshots(&plan, &states);
     if snapshots.len() > SLIDES_MAX && settings.from.is_none() {
         snapshots.drain(1..=snapshots.len() - SLIDES_MAX);
     }
@@ -80,7 +80,7 @@ pub fn generate_deck(
     let (end, verdict) = if shows_end {
         (written.end, &written.verdict)
     } else {
-        (written::TraceEnd::Open, &written::TraceVerdict::NoViolation)
+        (raw::TraceEnd::Open, &raw::TraceVerdict::NoViolation)
     };
 
     let generator = DeckGenerator {

@@ -2,12 +2,12 @@
 
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::scene::cast::ACTORS_PER_ROLE_MAX;
-use crate::table::keyed::Spanned;
+use crate::table::toml_reader::Spanned;
 use crate::trace::guess::{self, CandidatePaths, ValuePath};
 use crate::trace::names::{humanize_name, replace_control_chars};
+use crate::trace::raw::State;
 use crate::trace::settings::TraceSettings;
 use crate::trace::value::Value;
-use crate::trace::written::State;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of characters in the name or the value of a register.

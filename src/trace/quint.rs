@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Source;
 use crate::trace::parse::{ParseError, Parser};
-use crate::trace::written::{
+use crate::trace::raw::{
     NameInterner, RawState, RawTrace, TraceVerdict, VariableRanges, strip_module_prefix,
 };
 use std::sync::Arc;

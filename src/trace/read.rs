@@ -1,9 +1,9 @@
 //! Detects the format of a trace, and locates its states.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::trace::cleanup::restore_tool_output;
 use crate::trace::parse::ParseError;
-use crate::trace::passed_on::restore_tool_output;
-use crate::trace::written::{RawTrace, parse_error_diagnostic};
+use crate::trace::raw::{RawTrace, parse_error_diagnostic};
 use crate::trace::{json, quint, records, tlc};
 use std::borrow::Cow;
 use std::sync::Arc;

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::Source;
 use crate::trace::parse::{ParseError, Parser};
-use crate::trace::written::{NameInterner, RawState, RawTrace, TraceVerdict};
+use crate::trace::raw::{NameInterner, RawState, RawTrace, TraceVerdict};
 use std::sync::Arc;
 
 /// The field in which the Toolbox keeps the number of a state and its action.

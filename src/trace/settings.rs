@@ -1,7 +1,7 @@
 //! Parses `trace.toml`, in which an author sets names, sentences and the values to show.
 
 use crate::diagnostic::{Diagnostics, Source};
-use crate::table::keyed::{self, Spanned, TableReader};
+use crate::table::toml_reader::{self, Spanned, TableReader};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ pub struct TraceSettings {
 
 /// Parses the settings. Adds errors to `diagnostics`.
 pub fn parse_trace_settings(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> TraceSettings {
-    keyed::parse(source, diagnostics, parse_settings_table).unwrap_or_default()
+    toml_reader::parse(source, diagnostics, parse_settings_table).unwrap_or_default()
 }
 
 fn parse_settings_table(mut keys: TableReader<'_>) -> TraceSettings {

@@ -2,7 +2,7 @@
 //! `-difftrace`, which omits unchanged variables.
 
 use crate::diagnostic::Source;
-use crate::trace::written::{NameInterner, RawState, RawTrace, TraceEnd, TraceVerdict};
+use crate::trace::raw::{NameInterner, RawState, RawTrace, TraceEnd, TraceVerdict};
 use std::sync::Arc;
 
 /// Parses TLC's output. If it has several traces, the last one counts.

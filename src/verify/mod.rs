@@ -10,12 +10,12 @@
 
 use crate::diagnostic::Diagnostics;
 use crate::protocol::ablation;
+use crate::protocol::ast::Runs;
 use crate::protocol::program::ClaimId;
-use crate::protocol::tree::Runs;
 use crate::scene::Scene;
 use crate::scene::answer::Answer;
-use crate::scene::findings::SceneSearchResults;
 use crate::scene::play::Protocols;
+use crate::scene::run::search_results::SceneSearchResults;
 use crate::verify::cache::ResultCache;
 use crate::verify::protocols::SearchJob;
 use crate::verify::session::{SearchCallback, Session, Verdict};
@@ -23,12 +23,12 @@ use std::collections::BTreeSet;
 
 pub mod cache;
 mod costs;
-mod kept;
+mod counterexample_scene;
+pub mod coverage;
 pub mod outside;
 mod protocols;
 mod scenes;
 pub mod session;
-pub mod unsearched;
 mod violations;
 
 /// The state limit for the first, short pass of each exhaustive search.

@@ -1,19 +1,20 @@
 //! Runs the searches that the `search` lines of protocols declare.
 
 use crate::checker::finding::{Counterexample, Finding};
-use crate::checker::question::{Faults, ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::checker::result::SearchResult;
+use crate::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::diagnostic::Diagnostic;
+use crate::protocol::ast::Runs;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::program::{Program, Search};
-use crate::protocol::tree::Runs;
 use crate::simulation::settle::Drive;
 use crate::simulation::world::{Rules, World};
-use crate::story::mistakes;
+use crate::story::errors;
 use crate::verify::cache::cache_key;
+use crate::verify::counterexample_scene;
 use crate::verify::session::{BYTES_MAX, STATES_MAX, Session, describe_bounds, resource_limits};
-use crate::verify::{costs, kept, violations};
+use crate::verify::{costs, violations};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The memory limit in bytes for a search with an explicit `states` limit, which is meant to be
@@ -106,7 +107,7 @@ impl Session<'_, '_> {
             };
 
             if let Err(fault) = World::initial(rules) {
-                let error = mistakes::runtime_error_diagnostic(program, &fault, &search.span);
+                let error = errors::runtime_error_diagnostic(program, &fault, &search.span);
                 self.diagnostics.push(error);
                 self.failed_protocols.insert(protocol_name.to_string());
                 continue;
@@ -323,7 +324,7 @@ impl Session<'_, '_> {
         let broken = shorter.as_ref().unwrap_or(broken);
         let mut error =
             violations::counterexample_error(spec, broken, &job.search.span, is_shortest);
-        error.scene = kept::counterexample_to_toml(spec, job.protocol_name, broken);
+        error.scene = counterexample_scene::counterexample_to_toml(spec, job.protocol_name, broken);
         self.diagnostics.push(error);
     }
 

@@ -2,8 +2,8 @@
 
 use crate::checker;
 use crate::checker::finding::Finding;
-use crate::checker::question::{ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::checker::result::SearchResult;
+use crate::checker::spec::{ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
 use crate::diagnostic::{Diagnostics, format_count};
 use crate::verify::cache::ResultCache;
 use std::collections::BTreeSet;

@@ -4,17 +4,17 @@
 use crate::checker;
 use crate::checker::finding::{Counterexample, Lasso, Violation};
 use crate::checker::growth::{Grows, Unbounded};
-use crate::checker::question::{SearchMethod, SearchSpec};
-use crate::checker::reads;
+use crate::checker::read_sets;
 use crate::checker::result::{SearchResult, describe_violated_claim};
+use crate::checker::spec::{SearchMethod, SearchSpec};
 use crate::diagnostic::{Diagnostic, Span, with_article};
 use crate::protocol::ablation::retain_claims;
 use crate::protocol::claim::{ClaimKind, ClaimScope};
+use crate::protocol::format;
 use crate::protocol::program::{Claim, ClaimId, Program, Search, Trigger};
-use crate::protocol::show;
 use crate::protocol::value::{ActorId, Value};
 use crate::protocol::visit;
-use crate::scene::verdict;
+use crate::scene::run::verdict;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{Move, replay_moves};
 use crate::simulation::settle::Drive;
@@ -191,7 +191,7 @@ fn liveness_error(
     if !members.is_empty() {
         let members = members
             .iter()
-            .map(|value| show::format_value(rules.program, rules.cluster, value));
+            .map(|value| format::format_value(rules.program, rules.cluster, value));
         message.push_str(&format!(" for {}", members.collect::<Vec<_>>().join(", ")));
     }
 
@@ -431,7 +431,7 @@ fn format_numbered_steps(sentences: &[String], repeats_from: Option<usize>) -> S
 fn format_claim_registers(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     let mut text = String::new();
 
-    for (role, registers) in reads::registers_read_by(claim) {
+    for (role, registers) in read_sets::registers_read_by(claim) {
         for actor in rules.cluster.actors_of_role(role) {
             let state = &end.actors[actor];
             let values = registers.iter().map(|register| {
@@ -439,7 +439,7 @@ fn format_claim_registers(rules: Rules<'_>, claim: &Claim, end: &World) -> Strin
                 let value = &state.registers[*register];
                 format!(
                     "{name} {}",
-                    show::format_value(rules.program, rules.cluster, value)
+                    format::format_value(rules.program, rules.cluster, value)
                 )
             });
 
@@ -628,7 +628,7 @@ fn default_move_sentence(rules: Rules<'_>, checker_move: &Move) -> String {
             let carried = message
                 .carries
                 .iter()
-                .map(|value| show::format_value(rules.program, rules.cluster, value))
+                .map(|value| format::format_value(rules.program, rules.cluster, value))
                 .collect::<Vec<_>>()
                 .join(", ");
             let message = format!("{}({carried})", rules.program.messages[message.name]);
@@ -663,7 +663,7 @@ fn default_action_sentence(
     let action = rule
         .and_then(|rule| role.rules[rule].action_name())
         .map(str::to_string);
-    let chosen = chosen.map(|value| show::format_parameter(rules.program, rules.cluster, value));
+    let chosen = chosen.map(|value| format::format_parameter(rules.program, rules.cluster, value));
 
     let mut suffix: Vec<String> = action.into_iter().chain(chosen).collect();
     if !suffix.is_empty() {
@@ -674,5 +674,5 @@ fn default_action_sentence(
 }
 
 fn actor_name(rules: Rules<'_>, actor: ActorId) -> String {
-    show::actor_display_name(rules.program, rules.cluster, actor)
+    format::actor_display_name(rules.program, rules.cluster, actor)
 }

@@ -1,10 +1,10 @@
 //! Turns the pages of a deck into pages with live reload: they show errors, reload after a change,
 //! and can be edited. `web/live.js` is the other side.
 
-use crate::deck::code::escape_html;
+use crate::deck::highlight::escape_html;
 use crate::diagnostic::{Diagnostics, report};
-use crate::page::contents::Contents;
-use crate::page::policy;
+use crate::page::chunks::Contents;
+use crate::page::csp;
 use crate::site::preview::{self, Preview};
 use crate::site::{Inputs, Site};
 use crate::workspace::rebuild::ErrorReport;
@@ -173,7 +173,7 @@ fn inject_live_script(name: &str, hash: &str, token: &str, page: &str) -> String
     } else {
         ("'self' ", format!(" data-token=\"{token}\""))
     };
-    let live_source = policy::csp_hash(LIVE_SCRIPT);
+    let live_source = csp::csp_hash(LIVE_SCRIPT);
     let directives = format!("connect-src 'self'; script-src {editor_source}{live_source} ");
     // The page of a translation is named after its file, which may have any name.
     let name = escape_html(name).replace('"', "&quot;");

@@ -4,7 +4,7 @@
 use crate::deck::columns::{Presence, SlideColumn};
 use crate::diagnostic::Source;
 use crate::site::Inputs;
-use crate::table::keyed::quote_string;
+use crate::table::toml_reader::quote_string;
 use crate::table::toml_syntax::{Section, sections};
 use crate::verify::SearchMode;
 use std::collections::BTreeSet;

@@ -11,7 +11,7 @@ use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::{Change, apply_change};
 use crate::table::header::Column;
-use crate::table::strings::{Edit, KeyValue, set_key_edit};
+use crate::table::toml_patch::{Edit, KeyValue, set_key_edit};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::path_in_deck;
 use crate::workspace::slice::{self, SCENES_FILE};
@@ -241,7 +241,7 @@ fn missing_file_error(file: &str) -> EditError {
 mod tests {
     use super::{FileChange, Transaction};
     use crate::site::Inputs;
-    use crate::table::strings::KeyValue;
+    use crate::table::toml_patch::KeyValue;
     use crate::workspace::error::EditError;
 
     const SETTINGS: &str = "\u{feff}title = 'A' # mine\r\n";

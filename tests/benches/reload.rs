@@ -12,15 +12,15 @@ mod deck;
 #[path = "../browser/engine.rs"]
 #[allow(dead_code, reason = "the tests use all of it")]
 mod engine;
-#[path = "../watched.rs"]
+#[path = "../watch_process.rs"]
 #[allow(dead_code, reason = "the tests use all of it")]
-mod watched;
+mod watch_process;
 
 use deck::{HEADER, repository_root};
 use engine::{Browser, CHROMIUM, Scripts};
 use std::fs;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use watched::WatchProcess;
+use watch_process::WatchProcess;
 
 const N_SAVES: usize = 40;
 /// The time between two saves, unless a change takes longer to appear.

@@ -14,14 +14,14 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
-use synod::checker::breadth;
+use synod::checker::breadth_first;
 use synod::checker::finding::Finding;
-use synod::checker::question::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use synod::diagnostic::{Diagnostics, Source};
 use synod::protocol;
+use synod::protocol::ast::Runs;
 use synod::protocol::cluster::Cluster;
 use synod::protocol::program::{Program, Search};
-use synod::protocol::tree::Runs;
 use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, World};
 use synod::tla;
@@ -240,7 +240,7 @@ fn time_our_search(program: &Program, cast: Cast, threads: usize, reduced: bool)
         threads,
     };
     let started = Instant::now();
-    let report = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
+    let report = breadth_first::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
     let seconds = started.elapsed().as_secs_f64();
     assert!(
         report.complete && report.counterexample.is_none(),

@@ -3,7 +3,7 @@
 use crate::deck::file_url;
 use crate::engine::Browser;
 use crate::player;
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 
 /// The shadow root of the editor.
 const EDITOR: &str = "document.querySelector('#code .listing + div')?.shadowRoot";

@@ -1,6 +1,6 @@
 //! Tests dares: games in which readers choose which message arrives next, to violate a claim.
 
-use crate::access;
+use crate::accessibility;
 use crate::deck::{file_url, lesson_output_dir, page_file_name};
 use crate::engine::Browser;
 use crate::player::open_slide;
@@ -36,7 +36,7 @@ pub async fn seat_is_sold_twice_in_two_moves(browser: &mut Browser) {
         browser.eval(STATUS).await,
         json!("✕ Ada and Ben have both been told that the seat is theirs.")
     );
-    assert_eq!(access::load_and_run_axe(browser).await, json!([]));
+    assert_eq!(accessibility::load_and_run_axe(browser).await, json!([]));
     // Nothing follows, however quickly readers click.
     browser.eval(&deliver_script("customer 1", 0)).await;
     assert_eq!(browser.eval(MOVES).await, json!("✓ 2 moves possible in 2"));

@@ -7,7 +7,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, OnceLock};
-use synod::page::{embed, policy};
+use synod::page::csp;
+use synod::page::embed;
 
 /// Scenes of Paxos with many actors.
 const LARGE: &str = include_str!("../player/large.toml");
@@ -162,7 +163,7 @@ fn build_for_engine(content: &Path, name: &str, with_error_listener: bool) -> Pa
 /// Adds the error listener to a page, and allows it in the content security policy. Does the same
 /// for pages that are embedded as JSON.
 pub fn inject_error_listener(html: &str) -> String {
-    let allowed = format!("script-src {} ", policy::csp_hash(ERROR_LISTENER));
+    let allowed = format!("script-src {} ", csp::csp_hash(ERROR_LISTENER));
     let with_script = format!("\n<script>{ERROR_LISTENER}</script><style>");
     let as_json = embed::to_script_safe_json(&json!(with_script));
     html.replace("script-src 'none'", "script-src ")

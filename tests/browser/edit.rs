@@ -3,7 +3,7 @@
 use crate::deck::file_url;
 use crate::engine::Browser;
 use crate::player;
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 use serde_json::json;
 use std::fs;
 
@@ -50,8 +50,8 @@ pub fn press(words: &str) -> String {
     )
 }
 
-/// A click, a word and Enter change the file, and then the page. The next page is edited, too, until
-/// the author is done.
+/// A click, a word and Enter change the file, and then the page. The next page is edited, too,
+/// until the author is done.
 pub async fn edit_texts_in_place(browser: &mut Browser) {
     let watched = watch_sample_deck();
     browser.open(&watched.page_url("one.html")).await;

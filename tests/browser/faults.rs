@@ -1,11 +1,11 @@
 //! Tests the menus of faults and choices, and runs that pause when they violate a claim.
 
-use crate::access::load_and_run_axe;
+use crate::accessibility::load_and_run_axe;
 use crate::controls::RUN_TIME_MS;
 use crate::deck::{self, HEADER, file_url};
 use crate::engine::Browser;
-use crate::foretold::CHOICES;
 use crate::player::{actor_element_script, click_actor, click_element, seek_to_end, select_tab};
+use crate::reference_runs::CHOICES;
 use fantoccini::actions::{
     InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions,
 };
@@ -226,8 +226,8 @@ pub async fn fault_menu_works_by_mouse_keyboard_and_touch(browser: &mut Browser)
         .await;
 }
 
-/// A click offers all actions by hand. If one of them is about another actor, the next click chooses
-/// that one. Tested by mouse and keyboard.
+/// A click offers all actions by hand. If one of them is about another actor, the next click
+/// chooses that one. Tested by mouse and keyboard.
 pub async fn reader_chooses_an_action_and_its_target(browser: &mut Browser) {
     let name = format!("choices-{}", browser.engine.name);
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tC\t1\t1\t1\t1\n");

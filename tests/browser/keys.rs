@@ -3,7 +3,7 @@
 use crate::deck::{HEADER, build_with_protocols, file_url};
 use crate::engine::Browser;
 use crate::player::click_menu_item;
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 use fantoccini::key::Key;
 use serde_json::json;
 

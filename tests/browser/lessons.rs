@@ -1,11 +1,11 @@
 //! Opens, plays and inspects every deck in `lessons/`.
 
-use crate::access;
+use crate::accessibility;
 use crate::deck::{
     build_lesson_site, file_url, lesson_output_dir, list_lessons, page_file_name, slide_url,
 };
 use crate::engine::Browser;
-use crate::peers::FIND_OVERLAPS;
+use crate::peer_layout::FIND_OVERLAPS;
 use crate::player::{PICTURE_STATE, seek_to_end};
 use crate::suite::quick_or_full;
 use serde_json::json;
@@ -215,9 +215,9 @@ pub async fn every_lesson_passes_axe(browser: &mut Browser) {
     }
     for address in pages {
         browser.open(&address).await;
-        access::load_axe(browser).await;
+        accessibility::load_axe(browser).await;
         for theme in ["light", "dark"] {
-            let found = access::run_axe_in_theme(browser, theme).await;
+            let found = accessibility::run_axe_in_theme(browser, theme).await;
             assert_eq!(found, json!([]), "{address}, {theme}");
         }
     }

@@ -1,7 +1,7 @@
 //! Tests the numbers that readers can change, such as the size of a cluster: the picture and the
 //! search result follow.
 
-use crate::access;
+use crate::accessibility;
 use crate::deck::{lesson_output_dir, slide_url};
 use crate::engine::Browser;
 use serde_json::json;
@@ -47,7 +47,7 @@ pub async fn changing_a_number_updates_picture_and_result(browser: &mut Browser)
     browser
         .wait_for(&format!("{NUMBERS_AND_RESULT} === '5,4,2,2,✕'"))
         .await;
-    assert_eq!(access::load_and_run_axe(browser).await, json!([]));
+    assert_eq!(accessibility::load_and_run_axe(browser).await, json!([]));
 
     // On paper, the slide is as it is written.
     let printed = "(dispatchEvent(new Event('beforeprint')), \

@@ -3,7 +3,7 @@
 
 use crate::deck::{HEADER, build_with_protocols, file_url, large_output_dir, page_file_name};
 use crate::engine::Browser;
-use crate::foretold;
+use crate::reference_runs;
 use crate::suite::quick_or_full;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
@@ -320,16 +320,16 @@ pub async fn story_can_be_left_at_an_earlier_time(browser: &mut Browser) {
 }
 
 /// Compares many runs with those of Rust, event by event, in a page opened from disk, because
-/// engines may compute differently. `tests/contract.rs` compares thousands more in Node.
+/// engines may compute differently. `tests/parity.rs` compares thousands more in Node.
 pub async fn player_matches_the_reference_runs(browser: &mut Browser) {
     // Rust plays the runs once for all engines. There are only a few of each scene because some
     // engines would need minutes for more.
     static LINES: LazyLock<(String, u32)> =
-        LazyLock::new(|| foretold::sample_reference_runs(quick_or_full(5, 25)));
+        LazyLock::new(|| reference_runs::sample_reference_runs(quick_or_full(5, 25)));
     let (lines, runs) = &*LINES;
     let compare = bundle_with_esbuild("tests/player/compare.mjs");
-    let words =
-        serde_json::to_string(&foretold::built_in_words("en").to_json()).expect("words are JSON");
+    let words = serde_json::to_string(&reference_runs::built_in_words("en").to_json())
+        .expect("words are JSON");
     let folder = TempDir::new().expect("a folder can be made");
     let page = folder.path().join("foretold.html");
     let lines = lines.replace("</", "<\\/");

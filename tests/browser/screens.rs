@@ -201,8 +201,8 @@ fn build_screens_deck(text_size: &str) -> PathBuf {
     )
 }
 
-/// The problems of the open page. On a phone that is held sideways, eleven actors leave a little less
-/// than 12 pixels for letters.
+/// The problems of the open page. On a phone that is held sideways, eleven actors leave a little
+/// less than 12 pixels for letters.
 async fn find_layout_problems(browser: &Browser, is_sideways_phone: bool) -> Vec<String> {
     let min_font_px = if is_sideways_phone { 10.75 } else { 11.95 };
     let requirements = json!({ "fills": {}, "scrolls": "y", "letters": min_font_px });

@@ -1,7 +1,7 @@
 //! Lines that a reader strikes out: the page plays without them, says so, and shows what goes
 //! wrong.
 
-use crate::access;
+use crate::accessibility;
 use crate::engine::Browser;
 use crate::player::{open_large_slide, seek_to_end, select_tab};
 use serde_json::{Value, json};
@@ -51,7 +51,7 @@ pub async fn line_can_be_struck_out_and_restored(browser: &mut Browser) {
             .is_some_and(|told| told.starts_with("Without adopt. ")),
         "{told}"
     );
-    assert_eq!(access::load_and_run_axe(browser).await, json!([]));
+    assert_eq!(accessibility::load_and_run_axe(browser).await, json!([]));
 
     browser.click(".found button").await;
     browser

@@ -7,7 +7,7 @@ use crate::deck::{
 use crate::engine::{Browser, TIMEOUT};
 use crate::player::click_actor;
 use crate::suite::quick_or_full;
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 use fantoccini::key::Key;
 use fantoccini::wd::WindowHandle;
 use serde_json::{Value, json};

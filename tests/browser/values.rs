@@ -1,7 +1,7 @@
 //! Tests the table of values beside a picture, buttons that trigger several actions at once, and
 //! the display of a message's payload.
 
-use crate::access::load_and_run_axe;
+use crate::accessibility::load_and_run_axe;
 use crate::deck::{self, HEADER, file_url};
 use crate::engine::Browser;
 use crate::player::{click_element, seek_to_end};

@@ -3,7 +3,7 @@
 use crate::deck::{HEADER, file_url};
 use crate::engine::Browser;
 use crate::player::{click_actor, select_tab};
-use crate::watched::WatchProcess;
+use crate::watch_process::WatchProcess;
 use serde_json::json;
 
 const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\

@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use synod::checker::finding::Violation;
-use synod::checker::question::{Faults, SearchSpec};
+use synod::checker::spec::{Faults, SearchSpec};
 use synod::protocol::claim::ClaimKind;
 use synod::protocol::evaluate::{Message, Registers, RuntimeError};
 use synod::protocol::program::{ClaimId, Condition, Trigger};
@@ -815,8 +815,8 @@ impl WorldGraph {
                 .map(|actor| actor.inbox.len())
                 .sum()
         };
-        // A search does not distinguish a message in flight from one that has arrived and waits, and
-        // it ignores steps that change nothing.
+        // A search does not distinguish a message in flight from one that has arrived and waits,
+        // and it ignores steps that change nothing.
         let obligations = |index: usize| {
             let changes = move |to: usize| to != index && waiting(to) <= waiting(index);
             let edges = self.edges[index]

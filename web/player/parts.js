@@ -1,4 +1,4 @@
-/** The parts of the player that only some slides need. src/page/parts.rs knows which slides do. */
+/** The parts of the player that only some slides need. src/page/player_features.rs knows which slides do. */
 import "./simulation/lists.js";
 import { startButtons } from "./buttons.js";
 import { dareOf } from "./dare.js";

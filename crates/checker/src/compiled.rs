@@ -3,9 +3,9 @@
 //! Claims that look into lists are not compiled. [`simulation::claims::condition_holds`] defines
 //! what a claim means.
 
+use protocol::ast::{Operator, Quantifier};
 use protocol::cluster::Cluster;
 use protocol::program::{BinaryFunction, Expr, Function};
-use protocol::tree::{Operator, Quantifier};
 use protocol::value::{ActorId, Value};
 use std::ops::Range;
 

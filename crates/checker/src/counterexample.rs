@@ -4,11 +4,11 @@
 //! the names that actors had at the start. So the permutations that sorted the actors along the
 //! path are composed, and each step is translated back to the original names.
 
-use crate::explored::{StateId, StateSpace};
 use crate::finding::Violation;
 use crate::interchangeable::{permute_message, permute_value};
 use crate::model::Model;
-use crate::question::SearchSpec;
+use crate::spec::SearchSpec;
+use crate::state_space::{StateId, StateSpace};
 use protocol::claim::ClaimScope;
 use protocol::evaluate::Channel;
 use protocol::program::{Claim, ClaimId};

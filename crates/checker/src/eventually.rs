@@ -4,7 +4,7 @@
 //! A run is **weakly fair** if nothing that stays enabled is postponed forever (Lamport, "The
 //! temporal logic of actions", 1994). In particular, an action that does not wait for a click
 //! happens if its guards stay true, and a message arrives. Each of these is a
-//! [`FairnessObligation`]. Nobody has to click, and faults stop at some point. Where messages may
+//! `FairnessObligation`. Nobody has to click, and faults stop at some point. Where messages may
 //! get lost, they may also stay in flight forever, which makes no difference; but if a claim asks
 //! about a message, it does arrive or get lost.
 //!
@@ -40,10 +40,10 @@
 //! which this search does not check.
 
 use crate::finding::{Counterexample, Finding, Lasso, Violation};
-use crate::local::InFlight;
+use crate::local_state::InFlight;
 use crate::model::{Edge, Model, Successors};
 use crate::properties::observe_row;
-use crate::question::{Faults, OnProgress, ResourceLimits, SearchSpec};
+use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
 use crate::visited::StateSet;
 use protocol::claim::ClaimKind;
 use protocol::evaluate::EvalResult;
@@ -51,8 +51,8 @@ use protocol::program::{Claim, ClaimId, Condition, MessageId, Program};
 use protocol::value::{ActorId, Value};
 use protocol::visit::observed_message_mask;
 use rustc_hash::{FxHashMap, FxHashSet};
-use simulation::beginnings::InitialStates;
 use simulation::claims::evaluate_per_binding;
+use simulation::initial_states::InitialStates;
 use simulation::moves::Move;
 use simulation::world::Rules;
 use std::cmp::Reverse;

@@ -4,14 +4,14 @@
 //! The [crate documentation](crate) explains why it is sound to permute them.
 
 use crate::hash::PortableHasher;
-use crate::local::{InFlight, LocalState};
+use crate::local_state::{InFlight, LocalState};
+use protocol::ast::Quantifier;
 use protocol::cluster::Cluster;
 use protocol::evaluate::{Message, Registers};
 use protocol::order;
 use protocol::program::{
     Claim, Expr, Function, Instruction, Program, RegisterId, RoleId, Rule, Statement, TextPart,
 };
-use protocol::tree::Quantifier;
 use protocol::value::{ActorId, Value, actors_in_set};
 use protocol::visit;
 use simulation::world::{Envelope, World};

@@ -153,7 +153,7 @@
 //! permutation maps the start onto itself, the renamed run is a run too. (For verdicts and goals
 //! any permutation would do, because claims do not see names.)
 //!
-//! **Dead messages** ([`dead_messages`]) are removed from a state. A message is dead if, at its
+//! **Dead messages** (`dead_messages`) are removed from a state. A message is dead if, at its
 //! receiver, each rule for it can never run again or only says something. A rule can never run
 //! again if it requires a carried number to be at least, more than, or equal to a register that is
 //! larger and is declared never to decrease; or if it requires a register to be `none` that is not
@@ -172,30 +172,30 @@
 //! may crash, and claims look at most registers, so hardly any delivery qualifies.
 
 use crate::finding::Finding;
-use crate::question::{OnProgress, ResourceLimits, SearchMethod, SearchSpec};
+use crate::spec::{OnProgress, ResourceLimits, SearchMethod, SearchSpec};
 
-pub mod breadth;
+pub mod breadth_first;
 pub mod compiled;
 pub mod counterexample;
-mod dead;
-mod ends;
+mod dead_messages;
 pub mod eventually;
-mod explored;
 pub mod finding;
-mod found;
 pub mod growth;
 mod hash;
 mod interchangeable;
-pub mod local;
+pub mod local_state;
 mod model;
+mod outcomes;
 mod possible;
 pub mod properties;
-pub mod question;
-pub mod random;
-pub mod reads;
+pub mod random_walk;
+pub mod read_sets;
 pub mod result;
 mod row;
-mod steps;
+pub mod spec;
+mod state_space;
+mod step_invariants;
+mod successor_batch;
 pub mod symmetry;
 pub mod threads;
 pub mod timed;
@@ -214,11 +214,13 @@ pub fn search(
     on_progress: &mut OnProgress<'_>,
 ) -> Finding {
     match method {
-        SearchMethod::Exhaustive => breadth::search(spec, limits, on_progress),
+        SearchMethod::Exhaustive => breadth_first::search(spec, limits, on_progress),
         SearchMethod::Liveness { fair_losses } => {
             eventually::search(spec, fair_losses, limits, on_progress)
         }
-        SearchMethod::RandomWalks(walks) => random::search(spec, SEED, walks, limits, on_progress),
+        SearchMethod::RandomWalks(walks) => {
+            random_walk::search(spec, SEED, walks, limits, on_progress)
+        }
         SearchMethod::TimedRuns(runs) => timed::search(spec, SEED, runs, limits, on_progress),
     }
 }

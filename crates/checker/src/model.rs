@@ -5,10 +5,10 @@
 //! the state is expanded again. As long as no miss is resolved, a row has the same successors on
 //! every thread.
 
-use crate::dead::DeadMessageCache;
-use crate::local::{InFlight, LocalState};
-use crate::question::{Faults, SearchSpec};
+use crate::dead_messages::DeadMessageCache;
+use crate::local_state::{InFlight, LocalState};
 use crate::row::RowLayout;
+use crate::spec::{Faults, SearchSpec};
 use crate::symmetry::{SortBuffers, Symmetry};
 use crate::transitions::{
     CacheMiss, DEFERRED, NO_EFFECT, Transition, TransitionId, TransitionTable, to_actor_id,

@@ -26,12 +26,12 @@
 //! a state leads to the goal if and only if its image does, whether or not the start is its own
 //! image.
 
-use crate::explored::{StateId, StateSpace};
 use crate::finding::{Counterexample, Violation};
 use crate::model::{Edge, Model};
 use crate::properties::CompiledCondition;
-use crate::question::{Faults, OnProgress, ResourceLimits, SearchSpec};
 use crate::row::RowLayout;
+use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
+use crate::state_space::{StateId, StateSpace};
 use crate::symmetry::SortBuffers;
 use crate::threads;
 use crate::transitions::{CacheMiss, TransitionTable};

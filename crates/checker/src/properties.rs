@@ -8,13 +8,13 @@
 
 use crate::compiled::{CompiledExpr, Word, WordState};
 use crate::finding::Violation;
-use crate::reads::{GROUP_BITS, ReadGroup, ReadSet};
+use crate::read_sets::{GROUP_BITS, ReadGroup, ReadSet};
 use crate::row::RowLayout;
 use crate::transitions::{TransitionTable, to_actor_id};
 use hashbrown::HashTable;
 use protocol::claim::ClaimKind;
+use protocol::eval_expr::InFlightMessage;
 use protocol::evaluate::{EvalResult, Message};
-use protocol::frame::InFlightMessage;
 use protocol::program::{Claim, ClaimId, Condition};
 use protocol::value::{ACTORS_MAX, ActorId, Value};
 use protocol::visit;

@@ -4,11 +4,11 @@
 pub use std::thread::scope;
 
 #[cfg(target_family = "wasm")]
-pub use in_turns::scope;
+pub use sequential::scope;
 
 /// The interface of [`std::thread::scope`], on one thread.
 #[cfg(target_family = "wasm")]
-mod in_turns {
+mod sequential {
     use std::convert::Infallible;
 
     /// Runs the task, and each job as soon as it is spawned.
@@ -19,15 +19,15 @@ mod in_turns {
     pub struct Scope;
 
     impl Scope {
-        pub fn spawn<T>(&self, job: impl FnOnce() -> T) -> Finished<T> {
-            Finished(job())
+        pub fn spawn<T>(&self, job: impl FnOnce() -> T) -> JoinHandle<T> {
+            JoinHandle(job())
         }
     }
 
     /// The result of a job that has already run.
     pub struct JoinHandle<T>(T);
 
-    impl<T> Finished<T> {
+    impl<T> JoinHandle<T> {
         pub fn join(self) -> Result<T, Infallible> {
             Ok(self.0)
         }

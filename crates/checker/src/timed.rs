@@ -13,15 +13,15 @@
 
 use crate::compiled::{CompiledExpr, Word, WordState, encode_word};
 use crate::finding::{Counterexample, Finding, Unit, Violation};
-use crate::question::{OnProgress, ResourceLimits, SearchSpec};
+use crate::spec::{OnProgress, ResourceLimits, SearchSpec};
 use crate::threads;
 use protocol::claim::ClaimKind;
 use protocol::evaluate::EvalResult;
 use protocol::program::{Claim, ClaimId};
 use protocol::value::ActorId;
-use simulation::chance::SeededRng;
 use simulation::claims;
 use simulation::fault::Fault;
+use simulation::rng::SeededRng;
 use simulation::settle::Drive;
 use simulation::timeline::{
     Click, ClickAction, EVENTS_MAX, Event, RunConfig, Timeline, Until, play_run,

@@ -6,17 +6,17 @@
 
 use crate::compiled::{Word, encode_word};
 use crate::interchangeable::SymmetryClasses;
-use crate::local::{InFlight, LocalState};
-use crate::question::SearchSpec;
-use crate::reads::{
+use crate::local_state::{InFlight, LocalState};
+use crate::read_sets::{
     ReadGroup, ReadSet, affected_groups_mask, computed_step_invariants, group_claims,
     message_groups_mask,
 };
+use crate::spec::SearchSpec;
 use hashbrown::HashTable;
+use protocol::eval_expr::RegisterLookup;
 use protocol::evaluate::{
     Effect, EvalResult, Message, OutgoingMessage, RuleEvaluator, RuntimeError, initial_registers,
 };
-use protocol::frame::RegisterLookup;
 use protocol::program::{ClaimId, MessageId, Program, RoleId, Rule, Trigger};
 use protocol::value::{ActorId, Value};
 use rustc_hash::{FxBuildHasher, FxHashMap};
@@ -74,7 +74,7 @@ const OBSERVED_ACTORS_MAX: usize = 16;
 /// The local states of all actors: the cache key for actions that read other actors.
 pub type AllLocalStates = [u16; OBSERVED_ACTORS_MAX];
 
-/// An absent cache entry, which [`crate::model::Model::resolve_miss`] can compute.
+/// An absent cache entry, which `Model::resolve_miss` can compute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CacheMiss {
     /// The effect of a message on its receiver in a local state.

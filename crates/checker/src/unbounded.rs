@@ -11,10 +11,10 @@
 //! may be missed: then a search continues until it reaches its own limit.
 
 use crate::counterexample::{moves_to_state, respects_channel_capacity};
-use crate::explored::StateSpace;
 use crate::growth::{Grows, Unbounded};
 use crate::model::Model;
-use crate::question::SearchSpec;
+use crate::spec::SearchSpec;
+use crate::state_space::StateSpace;
 use crate::transitions::LOCALS_MAX;
 use protocol::evaluate::{Message, Registers};
 use protocol::program::{Expr, Instruction, MessageId, Program, RegisterId};
@@ -491,7 +491,7 @@ fn merge_identical_messages(spec: &SearchSpec<'_>, world: &World) -> World {
 mod tests {
     use super::{Run, STEPS_MAX};
     use crate::model::Model;
-    use crate::question::{Faults, SearchBounds, SearchSpec};
+    use crate::spec::{Faults, SearchBounds, SearchSpec};
     use diagnostic::{Diagnostics, Source};
     use protocol::cluster::Cluster;
     use protocol::value::ActorId;

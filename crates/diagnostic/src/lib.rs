@@ -5,10 +5,10 @@
 //! it.
 
 mod encoding;
+pub mod escape;
 pub mod help;
 pub mod reader;
 pub mod report;
-pub mod shown;
 pub mod suggest;
 
 use crate::help::Help;

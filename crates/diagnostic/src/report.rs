@@ -1,6 +1,6 @@
 //! Turns diagnostics into text for the author, in the style of rustc.
 
-use crate::shown::{escape_for_terminal, escape_single_line};
+use crate::escape::{escape_for_terminal, escape_single_line};
 use crate::{Diagnostic, Severity, Span};
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use std::ops::Range;

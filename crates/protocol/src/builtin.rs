@@ -8,7 +8,7 @@
 //! The names of the variants are a stored format. The player looks functions up by them, and they
 //! are part of the keys in `.checks`.
 
-use crate::tree::Quantifier;
+use crate::ast::Quantifier;
 use serde::Serialize;
 
 /// The functions that a protocol can call by name, in the order in which messages suggest them.

@@ -4,11 +4,11 @@
 //! looks at others sees their registers.
 
 use crate::cluster::Cluster;
-use crate::frame::{EvalContext, InFlightMessage, RegisterLookup, collection_members};
+use crate::eval_expr::{EvalContext, InFlightMessage, RegisterLookup, collection_members};
+use crate::format;
 use crate::program::{
     Expr, Guard, Instruction, MessageId, Program, Rule, Statement, TextPart, Trigger,
 };
-use crate::show;
 use crate::value::{ActorId, Value, actors_in_set};
 use serde::Serialize;
 use std::ops::Range;
@@ -447,7 +447,7 @@ impl<'a> RuleEvaluator<'a> {
         frame: &mut EvalContext<'_>,
     ) -> Result<String, String> {
         if self.needs_sentences {
-            return show::interpolate(self.program, self.cluster, parts, frame);
+            return format::interpolate(self.program, self.cluster, parts, frame);
         }
 
         for part in parts {
@@ -467,7 +467,7 @@ impl<'a> RuleEvaluator<'a> {
         let mut texts = texts.iter().filter(|_| self.needs_labels);
         let text = texts.find(|(condition, _)| frame.eval_bool(condition) == Ok(true));
         text.map_or(String::new(), |(_, parts)| {
-            show::interpolate_lossy(self.program, self.cluster, parts, frame)
+            format::interpolate_lossy(self.program, self.cluster, parts, frame)
         })
     }
 

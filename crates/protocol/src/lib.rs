@@ -1,32 +1,32 @@
 //! Compiles the source of a protocol into a program, and evaluates the program's rules.
 //!
 //! The language is described in `LANGUAGE.md` in this package. [`outline`] tokenizes the lines and
-//! groups them by indentation, [`parse_protocol`] builds the AST, [`analysis`] resolves names, checks types
-//! and lowers the AST to a [`Program`], and [`evaluate`] runs its rules. This package knows nothing
-//! about worlds, time or pictures.
+//! groups them by indentation, [`compile`] builds the AST, [`analysis`] resolves names, checks
+//! types and lowers the AST to a [`Program`], and [`evaluate`] runs its rules. This package knows
+//! nothing about worlds, time or pictures.
 
 pub mod ablation;
 pub mod analysis;
+pub mod ast;
 pub mod builtin;
 pub mod claim;
 pub mod cluster;
+pub mod eval_expr;
 pub mod evaluate;
 pub mod foreign_syntax;
-pub mod frame;
+pub mod format;
+pub mod highlight;
+pub mod lexer;
 pub mod order;
 pub mod outline;
 pub mod parse;
 pub mod program;
-pub mod show;
-pub mod token;
-pub mod tree;
 pub mod value;
 pub mod visit;
-pub mod words;
 
 use crate::analysis::uses::NameUse;
+use crate::lexer::{SpannedToken, Token};
 use crate::program::{Claim, Program};
-use crate::token::{SpannedToken, Token};
 use diagnostic::{Diagnostic, Diagnostics, Source, Span};
 use std::ops::Range;
 use std::sync::Arc;
@@ -68,7 +68,7 @@ pub fn string_literals(source: &Source) -> Vec<(Range<usize>, String)> {
     let mut start = 0;
 
     for line in source.text.split('\n') {
-        for SpannedToken { token, range } in token::tokenize(source, start..start + line.len()) {
+        for SpannedToken { token, range } in lexer::tokenize(source, start..start + line.len()) {
             if let Token::Text(text) = token {
                 texts.push((range.start + 1..range.end - 1, text));
             }

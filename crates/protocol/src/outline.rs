@@ -1,7 +1,7 @@
 //! Turns the source of a protocol into an outline: lines of tokens, each with the lines indented
 //! below it.
 
-use crate::token::{SpannedToken, Token, report_lex_errors, tokenize};
+use crate::lexer::{SpannedToken, Token, report_lex_errors, tokenize};
 use diagnostic::Diagnostic;
 use diagnostic::reader::Reader;
 use std::ops::Range;

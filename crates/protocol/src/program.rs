@@ -6,8 +6,8 @@
 //! [`crate::ablation::without_texts`] removes. So the names of fields and variants are a stored
 //! format, and a new field changes every key unless it is skipped while it has its default.
 
+use crate::ast::{Ast, Operator, Quantifier, Runs};
 use crate::claim::{ClaimKind, ClaimScope, Never};
-use crate::tree::{Ast, Operator, Quantifier, Runs};
 use crate::value::Value;
 use diagnostic::{Source, Span};
 use serde::{Deserialize, Serialize, Serializer};
@@ -447,10 +447,10 @@ pub struct Claim {
 /// A condition or a value in a claim, for each member that the claim names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition {
-    /// The expression, inside one [`Expr::Quantifier`] for each set of names, the first outermost. These
+    /// The expression, inside one [`Expr::Each`] for each set of names, the first outermost. These
     /// sets do not depend on registers.
     pub body: Expr,
-    /// The number of these [`Expr::Quantifier`].
+    /// The number of these [`Expr::Each`].
     pub depth: usize,
     /// Where a runtime error in it is reported: at the name of the claim.
     pub range: Range<usize>,

@@ -1,11 +1,11 @@
 //! Traverses a program: the rules for a message, the statements of a block, and subexpressions.
 
+use crate::ast::{Operator, Quantifier};
 use crate::builtin::{Fails, HiddenInput};
 use crate::program::{
     BinaryFunction, Claim, Expr, Instruction, MessageId, Program, RegisterId, Role, RoleId, Rule,
     Statement, Trigger,
 };
-use crate::tree::{Operator, Quantifier};
 
 /// Visits every statement of a block, including those below an `if` or a `for`.
 pub fn walk_statements<'p>(block: &'p [Statement], visit: &mut dyn FnMut(&'p Statement)) {

@@ -3,10 +3,10 @@
 use crate::world::{Rules, World};
 use protocol::claim::Never;
 use protocol::cluster::Cluster;
+use protocol::eval_expr::{EvalContext, InFlightMessage, collection_members};
 use protocol::evaluate::{EvalResult, RuntimeError};
-use protocol::frame::{EvalContext, InFlightMessage, collection_members};
+use protocol::format;
 use protocol::program::{BinaryFunction, Claim, Condition, Expr, Instruction, RoleId, Statement};
-use protocol::show;
 use protocol::value::{ActorId, LIST_MAX, Value};
 use protocol::visit;
 use std::collections::BTreeSet;
@@ -85,7 +85,7 @@ pub const VALUE_SEPARATOR: &str = " and ";
 pub fn format_outcome<'v>(rules: Rules<'_>, values: impl Iterator<Item = &'v Value>) -> String {
     let distinct: BTreeSet<String> = values
         .filter(|value| **value != Value::None)
-        .map(|value| show::format_untranslated(rules.program, rules.cluster, value))
+        .map(|value| format::format_untranslated(rules.program, rules.cluster, value))
         .collect();
 
     if distinct.is_empty() {

@@ -4,16 +4,16 @@
 //! Nothing here is specific to one protocol: the program defines how a world behaves. This crate
 //! plays one run at a time, for a reader; the model checker searches all runs.
 
-pub mod beginnings;
-pub mod chance;
 pub mod claims;
 pub mod fault;
-pub mod forever;
+pub mod initial_states;
+pub mod lasso;
 pub mod limit;
 pub mod moves;
+pub mod rng;
 pub mod settle;
+pub mod story_timing;
 pub mod timeline;
+mod timers;
 pub mod timing;
-pub mod told;
-mod waits;
 pub mod world;

@@ -6,8 +6,8 @@
 
 use crate::fault::Fault;
 use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, run_until_idle};
+use crate::timers::{Timer, Timers};
 use crate::timing::Timing;
-use crate::waits::{Timer, Timers};
 use crate::world::{Activity, Envelope, EnvelopeId, Rules, Step, StepOutcome, World};
 use protocol::evaluate::{ActionChoice, Channel, EvalResult, RuntimeError};
 use protocol::program::{Rule, Trigger};

@@ -1,6 +1,6 @@
 //! Derives the latencies and timer durations of a run from its seed.
 
-use crate::chance::{NUMBER_MAX, TABLE_LEN, random_table, table_index};
+use crate::rng::{NUMBER_MAX, TABLE_LEN, random_table, table_index};
 use protocol::value::ActorId;
 
 /// The minimum and maximum latency of a message, in milliseconds.

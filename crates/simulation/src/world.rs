@@ -3,13 +3,13 @@
 use crate::fault::Fault;
 use protocol::ablation;
 use protocol::cluster::Cluster;
+use protocol::eval_expr::RegisterLookup;
 use protocol::evaluate::{
     ActionChoice, Channel, Effect, EvalResult, Message, OutgoingMessage, Registers, RuleEvaluator,
     initial_registers,
 };
-use protocol::frame::RegisterLookup;
+use protocol::format;
 use protocol::program::{Program, RegisterId, Role, Rule, Trigger};
-use protocol::show;
 use protocol::value::{ActorId, Value};
 use serde::{Serialize, Serializer};
 
@@ -42,7 +42,7 @@ impl<'a> Rules<'a> {
         let Rules { program, cluster } = self;
         cluster
             .actors()
-            .map(move |actor| (actor, show::actor_source_name(program, cluster, actor)))
+            .map(move |actor| (actor, format::actor_source_name(program, cluster, actor)))
     }
 }
 
@@ -492,7 +492,7 @@ impl World {
             let Rules { program, cluster } = rules;
             let before = &self.actors[actor].registers;
             effect.sentence =
-                show::describe_changes(program, cluster, actor, before, &effect.registers);
+                format::describe_changes(program, cluster, actor, before, &effect.registers);
         }
         self.apply_effect(rules, actor, effect, base)
     }

@@ -4,13 +4,13 @@ use diagnostic::help::Help;
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Span, suggest, with_article};
 use protocol::evaluate::ActionChoice;
+use protocol::format;
 use protocol::program::{Program, Rule};
-use protocol::show;
 use protocol::value::{ActorId, Value};
 use simulation::fault::{FAULTS, Fault, FaultInfo, FaultTarget};
 use simulation::timeline::{ClickAction, RUN_MS_MAX, Timeline};
 use simulation::world::{Activity, Rules, Step, World};
-use table::keyed::Spanned;
+use table::toml_reader::Spanned;
 
 /// The effect of a click, before it is resolved against the state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -147,7 +147,7 @@ fn click_syntax_help(rules: Rules<'_>) -> String {
     format!("write \"{first}\", {action}{}", faults.join(", "))
 }
 
-/// Returns the first [`CLICKS_MAX`] clicks, and reports an error if there are more.
+/// Returns the first `CLICKS_MAX` clicks, and reports an error if there are more.
 pub fn limit_clicks<'c>(clicks: &'c [Spanned<String>], reader: &Reader) -> &'c [Spanned<String>] {
     if let Some(extra) = clicks.get(CLICKS_MAX) {
         let message = format!("more than {CLICKS_MAX} clicks");
@@ -228,7 +228,7 @@ pub(super) fn unknown_actor_error(
     let names: Vec<(String, String)> = rules
         .actor_names()
         .map(|(actor, known)| {
-            let display_name = show::actor_display_name(rules.program, rules.cluster, actor);
+            let display_name = format::actor_display_name(rules.program, rules.cluster, actor);
             (known, display_name)
         })
         .collect();
@@ -306,7 +306,7 @@ pub fn explain_failed_guard(rules: Rules<'_>, world: &World, act: &RawAct) -> St
 
 /// Returns whether `text` is how a scene writes `value`.
 pub fn parameter_matches_text(rules: Rules<'_>, value: &Value, text: &str) -> bool {
-    show::format_parameter(rules.program, rules.cluster, value) == show::with_minus_sign(text)
+    format::format_parameter(rules.program, rules.cluster, value) == format::with_minus_sign(text)
 }
 
 /// Returns the clicks that are available on an actor, as a scene writes them: `node 1` or, if there
@@ -316,7 +316,7 @@ pub fn format_available_clicks(rules: Rules<'_>, world: &World, actor: ActorId) 
         .next_activity(rules, actor, |_| true)
         .unwrap_or_default();
     let offers = world.reader_options(rules, actor, next).unwrap_or_default();
-    let name = show::actor_source_name(rules.program, rules.cluster, actor);
+    let name = format::actor_source_name(rules.program, rules.cluster, actor);
     let role = &rules.program.roles[rules.cluster.role_of(actor)];
 
     // The name alone is enough, unless there is a choice or the action picks an initial value.
@@ -344,7 +344,7 @@ pub fn format_available_clicks(rules: Rules<'_>, world: &World, actor: ActorId) 
             let parameter = parameters
                 .get(*index)
                 .and_then(|locals| locals.last())
-                .map(|value| show::format_parameter(rules.program, rules.cluster, value));
+                .map(|value| format::format_parameter(rules.program, rules.cluster, value));
             let action = role.rules[*rule].action_name().unwrap_or_default();
             let text = format!("{name}: {action} {}", parameter.unwrap_or_default());
             format!("`{}`", text.trim_end())

@@ -1,7 +1,7 @@
 //! Turns an author's story into a run in which each sentence comes true, and runs into sentences.
 //!
 //! A beat is one sentence and what happens during it: interventions from outside (`do`), and the
-//! conditions that the run then reaches by itself (`until`). [`parse`] resolves these against the
+//! conditions that the run then reaches by itself (`until`). `parse` resolves these against the
 //! protocol, and [`solve`] searches for a run. If there is none, [`errors`] explains why, at the
 //! sentence. So if a change to the protocol makes a sentence false, the build fails.
 //!
@@ -10,22 +10,22 @@
 
 pub mod beats;
 pub mod clicks;
-pub mod mistakes;
-pub mod perform;
-mod read;
+pub mod errors;
+mod parse;
+pub mod playback;
 pub mod record;
 pub mod sentences;
 pub mod solve;
 
 use crate::clicks::RawClick;
 use protocol::evaluate::Message;
+use protocol::format;
 use protocol::program::{Claim, ClaimId, MessageId};
-use protocol::show;
 use protocol::value::ActorId;
+use simulation::story_timing::RealTiming;
 use simulation::timeline::{Event, StorySchedule, Timeline};
-use simulation::told::RealTiming;
 use simulation::world::{Rules, Step};
-use table::keyed::Spanned;
+use table::toml_reader::Spanned;
 
 /// A beat as the scene file has it, before its names are resolved.
 #[derive(Clone, Debug)]
@@ -115,7 +115,7 @@ fn format_message_arguments(rules: Rules<'_>, message: &Message) -> String {
     message
         .carries
         .iter()
-        .map(|value| show::format_parameter(rules.program, rules.cluster, value))
+        .map(|value| format::format_parameter(rules.program, rules.cluster, value))
         .collect::<Vec<String>>()
         .join(", ")
 }

@@ -9,26 +9,26 @@
 //! in the order of independent events.
 
 use crate::clicks::parse_duration_ms;
-use crate::read::{self, ParsedBeat};
+use crate::parse::{self, ParsedBeat};
 use crate::solve::Solver;
 use crate::{RawBeat, format_message_arguments};
 use diagnostic::Source;
 use diagnostic::reader::Reader;
 use protocol::claim::ClaimKind;
 use protocol::evaluate::Message;
+use protocol::format;
 use protocol::program::{Claim, Trigger};
-use protocol::show;
 use protocol::value::{ActorId, Value, actors_in_set};
 use simulation::claims::condition_holds_in_world;
 use simulation::fault::Fault;
 use simulation::settle::{Drive, is_immediate};
+use simulation::story_timing::will_arrive;
 use simulation::timeline::{Event, RunConfig};
-use simulation::told::will_arrive;
 use simulation::world::{Rules, Step, StepOutcome, World, is_queued};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display, Formatter};
 use std::slice::from_ref;
-use table::keyed::Spanned;
+use table::toml_reader::Spanned;
 
 /// The budget of solver steps for a story. Once it is used up, we settle for a longer script.
 const STEPS_MAX: usize = 20_000;
@@ -263,7 +263,7 @@ pub fn phrase_for_event(rules: Rules<'_>, event: &Event) -> Option<EventPhrase> 
         outcome: happened,
         ..
     } = event;
-    let name = |actor| show::actor_source_name(rules.program, rules.cluster, actor);
+    let name = |actor| format::actor_source_name(rules.program, rules.cluster, actor);
     let (who, role) = (name(happened.actor), rules.role(happened.actor));
 
     let mut phrase = match (step, &happened.envelope) {
@@ -310,11 +310,11 @@ fn phrase_for_action(rules: Rules<'_>, happened: &StepOutcome) -> Option<EventPh
     let role = rules.role(happened.actor);
     let rule = &role.rules[happened.rule?];
     let name = rule.action_name()?;
-    let who = show::actor_source_name(rules.program, rules.cluster, happened.actor);
+    let who = format::actor_source_name(rules.program, rules.cluster, happened.actor);
     let short = format!("{who}: {name}");
     let text = match &happened.argument {
         Some(value) => {
-            let chosen = show::format_parameter(rules.program, rules.cluster, value);
+            let chosen = format::format_parameter(rules.program, rules.cluster, value);
             format!("{short} {chosen}")
         }
         None => short.clone(),
@@ -667,7 +667,7 @@ impl<'a> ScriptWriter<'a, '_> {
         let Rules { program, cluster } = self.config.rules;
         match value {
             Value::None | Value::Number(_) | Value::Word(_) => {
-                Some(show::format_machine_readable(program, cluster, value))
+                Some(format::format_machine_readable(program, cluster, value))
             }
             Value::List(items) => {
                 let items: Option<Vec<String>> =
@@ -729,7 +729,7 @@ impl<'a> ScriptWriter<'a, '_> {
             .entry([does, until].map(<[String]>::to_vec));
         let parsed = entry.or_insert_with(|| {
             let (sentence, reader) = build_raw_beat(does, until);
-            read::parse_story(&[sentence], self.config.rules, &reader)?.pop()?
+            parse::parse_story(&[sentence], self.config.rules, &reader)?.pop()?
         });
         parsed.clone()
     }

@@ -1,7 +1,7 @@
 //! Turns a run into sentences: what happens to each actor at each moment.
 
 use crate::RunVerdict;
-use protocol::show;
+use protocol::format;
 use protocol::value::ActorId;
 use protocol::visit;
 use simulation::timeline::Event;
@@ -87,7 +87,7 @@ fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) 
         return Some(happened.sentence.clone());
     }
 
-    let name = |actor| show::actor_display_name(rules.program, rules.cluster, actor);
+    let name = |actor| format::actor_display_name(rules.program, rules.cluster, actor);
     let who = name(happened.actor);
 
     let mut message = String::new();
@@ -137,7 +137,7 @@ fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) 
                 .map_or_else(String::new, |value| {
                     format!(
                         " {}",
-                        show::format_parameter(rules.program, rules.cluster, value)
+                        format::format_parameter(rules.program, rules.cluster, value)
                     )
                 });
             Some(format!("{who}: {action}{chosen}."))

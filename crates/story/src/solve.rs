@@ -7,18 +7,18 @@
 //! are broken by position, so the same story always gives the same run.
 
 use crate::clicks::{self, RawAct};
-use crate::mistakes::{self, PastWait, SearchFailure};
-use crate::read::{self, ParsedBeat};
+use crate::errors::{self, PastWait, SearchFailure};
+use crate::parse::{self, ParsedBeat};
 use crate::{Beat, Beats, Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::{ReadResult, Reader};
 use protocol::evaluate::{EvalResult, Message, RuntimeError};
 use protocol::program::{ClaimId, Trigger};
 use protocol::value::{ActorId, Value};
 use simulation::claims::condition_holds_in_world;
-use simulation::forever;
+use simulation::lasso;
 use simulation::settle::{ACTS_MAX, Drive};
+use simulation::story_timing::{RealTiming, will_arrive, will_be_lost};
 use simulation::timeline::{self, ClickAction, Event, RunConfig, Timeline, hash_world};
-use simulation::told::{RealTiming, will_arrive, will_be_lost};
 use simulation::world::{Activity, Envelope, Rules, Step, StepOutcome, World, is_queued};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -47,7 +47,7 @@ pub fn solve_story(
     run_continues: bool,
     reader: &Reader,
 ) -> Option<(Beats, Option<LivenessViolation>)> {
-    let parsed_beats = read::parse_story(story, config.rules, reader)?;
+    let parsed_beats = parse::parse_story(story, config.rules, reader)?;
     let mut solver = Solver::new(config);
 
     let mut beats = Vec::new();
@@ -165,7 +165,7 @@ impl<'a> Solver<'a> {
         let rules = self.rules;
         let span = &raw.say.span;
         let report = |error: RuntimeError| {
-            reader.report(mistakes::runtime_error_diagnostic(
+            reader.report(errors::runtime_error_diagnostic(
                 rules.program,
                 &error,
                 span,
@@ -185,7 +185,7 @@ impl<'a> Solver<'a> {
         };
         if let Some(ineffective) = ineffective.map_err(report)? {
             let (intervention, raw) = (&does[ineffective], &raw.does[ineffective]);
-            let diagnostic = mistakes::ineffective_intervention_error(
+            let diagnostic = errors::ineffective_intervention_error(
                 rules,
                 &self.world,
                 intervention,
@@ -201,7 +201,7 @@ impl<'a> Solver<'a> {
             let before = self.world.clone();
             if let Err(failure) = self.play_until(until) {
                 let diagnostic = match self.find_overshooting_wait(&failure, until) {
-                    Some(earlier) => mistakes::overshot_condition_error(beat_number, raw, earlier),
+                    Some(earlier) => errors::overshot_condition_error(beat_number, raw, earlier),
                     None => failure.into_diagnostic(rules, &self.world, beat_number, raw),
                 };
                 return Err(reader.report(diagnostic));
@@ -238,7 +238,7 @@ impl<'a> Solver<'a> {
             if let Until::Holds(claim, expected) = until
                 && condition_holds_in_world(rules, &claim.condition, &self.world) != Ok(*expected)
             {
-                return Err(reader.report(mistakes::reverted_condition_error(
+                return Err(reader.report(errors::reverted_condition_error(
                     beat_number,
                     raw,
                     *expected,
@@ -513,7 +513,7 @@ impl<'a> Solver<'a> {
         let earlier = self.steps.clone();
         let definition = &rules.program.claims[claim];
         let loop_start =
-            |steps: &[Step]| forever::find_lasso_start(definition, rules, opening, steps);
+            |steps: &[Step]| lasso::find_lasso_start(definition, rules, opening, steps);
 
         self.search_and_advance(|nodes, index| {
             let steps = [&earlier[..], &path_to_node(nodes, index)].concat();

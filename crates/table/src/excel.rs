@@ -4,11 +4,11 @@
 //! apply the formats here. Dates are numbers too: days since the workbook's epoch. `calamine` reads
 //! values and styles; hidden rows and rich text come from the XML directly.
 
-use crate::package::{Package, ReadError, parse_xml};
-use crate::shown::{
+use crate::displayed_cell::{
     DisplayedCell, Sheet, lost_link_warning, merged_cell_warning, text_style_warning,
     uncalculated_formula_warning,
 };
+use crate::package::{Package, ReadError, parse_xml};
 use calamine::{CellType, Data, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
 use diagnostic::CellWarning;
 use num_format::Locale;

@@ -3,18 +3,18 @@
 //!
 //! This crate knows the file formats, but not what the values mean.
 
+mod ambiguous_quotes;
 pub mod apostrophe;
 pub mod cells;
 pub mod change;
+mod displayed_cell;
 mod excel;
 pub mod header;
-pub mod keyed;
 mod open_document;
 mod package;
-mod quotation;
 pub mod sheet;
-mod shown;
-pub mod strings;
+pub mod toml_patch;
+pub mod toml_reader;
 pub mod toml_syntax;
 pub mod translation;
 pub mod tsv;

@@ -4,11 +4,11 @@
 //! cell, so we need not apply number formats. Cells have no addresses: positions follow from their
 //! order, and a run of identical rows or cells is stored once, with a repeat count.
 
-use crate::package::{Package, ReadError, parse_xml};
-use crate::shown::{
+use crate::displayed_cell::{
     DisplayedCell, Sheet, lost_link_warning, merged_cell_warning, text_style_warning,
     uncalculated_formula_warning,
 };
+use crate::package::{Package, ReadError, parse_xml};
 use roxmltree::{Document, Node};
 
 /// The cap on repeat counts. Programs pad a sheet with empty rows and cells up to its maximum size.

@@ -2,8 +2,8 @@
 //!
 //! A cell's text is what the spreadsheet displays: `99.9%`, not the 0.999 that the file stores.
 
+use crate::displayed_cell::Sheet;
 use crate::package::ReadError;
-use crate::shown::Sheet;
 use crate::{excel, open_document};
 use diagnostic::{Diagnostic, Diagnostics, SheetCell, Source};
 use std::collections::BTreeMap;

@@ -5,7 +5,7 @@
 
 use crate::change::Change;
 use crate::header::Column;
-use crate::keyed::Spanned;
+use crate::toml_reader::Spanned;
 use crate::tsv::{self, Cell};
 use crate::{apostrophe, cells};
 use diagnostic::report::RENDERED_MAX;

@@ -4,9 +4,9 @@
 //! commas, semicolons or `|`, or come from a spreadsheet. Empty rows and unnamed columns are
 //! skipped.
 
+use crate::ambiguous_quotes;
 use crate::cells::{self, RawCell};
 use crate::header::{self, Column, Header};
-use crate::quotation;
 use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostic, Diagnostics, Source, Span, format_count};
 use std::ops::Range;
@@ -112,7 +112,7 @@ impl Table {
         // Quotes that span lines may be a quotation across several slides rather than one cell. If
         // so, only the first line is this row.
         let is_several_rows = self.ambiguous_row_text(&cells).is_some_and(|row| {
-            cells.len() != self.layout.len() || quotation::is_several_rows(row, &self.layout)
+            cells.len() != self.layout.len() || ambiguous_quotes::is_several_rows(row, &self.layout)
         });
         if is_several_rows && start != self.header_start {
             cells::split_ignoring_quotes(source_text, start, self.separator)
@@ -125,7 +125,7 @@ impl Table {
     fn ambiguous_row_text(&self, cells: &[RawCell]) -> Option<&str> {
         let row = &self.source.text[cells[0].range.start..cells[cells.len() - 1].range.end];
         let has_tabs = self.separator == '\t' && self.source.cells.is_empty();
-        (has_tabs && quotation::is_ambiguous_row(row, self.layout.len())).then_some(row)
+        (has_tabs && ambiguous_quotes::is_ambiguous_row(row, self.layout.len())).then_some(row)
     }
 
     /// Returns the cell of `row` in the requested column at `column_index`, or `None` if the table

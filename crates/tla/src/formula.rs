@@ -1,8 +1,8 @@
 //! Turns a condition of a protocol into a TLA+ formula, laid out in lists if it is long.
 
 use crate::term::{Precedence, Term, TermScope, Translator, join_with_commas};
+use protocol::ast::{Operator, Quantifier};
 use protocol::program::{Expr, Function};
-use protocol::tree::{Operator, Quantifier};
 use protocol::value::Value;
 
 /// The maximum length of a line, in characters, before a formula is split.

@@ -1,9 +1,9 @@
 //! Finds out which values are sets and which are lists: TLA+ counts them, and sends to them, in
 //! different ways.
 
+use protocol::ast::Quantifier;
 use protocol::builtin::ResultKind;
 use protocol::program::{BinaryFunction, Expr, Program, Register, Role, Rule, Trigger};
-use protocol::tree::Quantifier;
 use protocol::value::Value;
 use protocol::visit;
 

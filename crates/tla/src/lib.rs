@@ -45,10 +45,10 @@ mod term;
 use crate::term::Translator;
 use diagnostic::{Diagnostic, Diagnostics};
 use protocol::ablation;
+use protocol::ast::Runs;
 use protocol::claim::ClaimKind;
 use protocol::order::are_iterations_independent;
 use protocol::program::{Instruction, Program};
-use protocol::tree::Runs;
 use protocol::visit;
 
 /// The files of a module: their names and texts, the module first.

@@ -3,9 +3,9 @@
 use crate::definitions::Definition;
 use crate::kinds::{Kinds, KindsInScope, ValueKind, expr_kind};
 use crate::names::ModuleNames;
-use checker::question;
+use checker::spec;
+use protocol::ast::{Operator, Quantifier};
 use protocol::program::{BinaryFunction, Expr, Function, MessageId, Program, RegisterId, Trigger};
-use protocol::tree::{Operator, Quantifier};
 use protocol::value::Value;
 use std::collections::BTreeSet;
 
@@ -164,7 +164,7 @@ impl<'a> Translator<'a> {
             program,
             names: ModuleNames::from_program(program),
             kinds: Kinds::infer(program),
-            tracks_crashes: question::observes_crashes(program) || program.loses_nothing,
+            tracks_crashes: spec::observes_crashes(program) || program.loses_nothing,
             used_definitions: BTreeSet::new(),
         };
 

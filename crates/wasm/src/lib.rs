@@ -1,4 +1,4 @@
-//! Exposes [`synod::studio`] to the web worker in `web/studio/worker.js`.
+//! Exposes `synod::studio` to the web worker in `web/studio/worker.js`.
 
 #![cfg(target_family = "wasm")]
 

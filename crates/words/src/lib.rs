@@ -12,7 +12,7 @@ use intl_pluralrules::{PluralCategory, PluralRuleType, PluralRules};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use table::keyed::{self, Spanned, TableReader};
+use table::toml_reader::{self, Spanned, TableReader};
 use unic_langid::LanguageIdentifier;
 
 /// The fallback if there are no texts in the deck's language.
@@ -293,7 +293,7 @@ type SpannedWordings = BTreeMap<String, (Span, Wording)>;
 
 /// Parses a language file into its texts and their spans.
 fn parse_language_file(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> SpannedWordings {
-    keyed::parse(source, diagnostics, read_wordings).unwrap_or_default()
+    toml_reader::parse(source, diagnostics, read_wordings).unwrap_or_default()
 }
 
 /// Reads the plain texts in `[words]` and the plural forms in `[counted]`.

@@ -2,8 +2,8 @@
 //! its searches in the background, and publishes its diagnostics.
 
 use crate::cli::arguments::Options;
-use crate::cli::files;
-use crate::cli::lsp::open::OpenFiles;
+use crate::cli::fs::files;
+use crate::cli::lsp::open_files::OpenFiles;
 use crate::cli::lsp::to_lsp::{diagnostics_by_uri, diagnostics_notification};
 use crate::cli::search_thread::SearchThread;
 use crate::diagnostic::Diagnostics;

@@ -2,7 +2,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::lsp::lines::byte_offset;
-use crate::cli::lsp::open::{DeckFile, OpenFiles};
+use crate::cli::lsp::open_files::{DeckFile, OpenFiles};
 use crate::cli::lsp::to_lsp::{Converter, code_actions, semantic_tokens};
 use crate::workspace::Workspace;
 use crate::workspace::ide::highlight::highlight;

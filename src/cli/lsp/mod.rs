@@ -7,7 +7,7 @@ mod capabilities;
 mod check;
 mod handlers;
 mod lines;
-mod open;
+mod open_files;
 mod to_lsp;
 
 use crate::cli::Failure;
@@ -15,7 +15,7 @@ use crate::cli::arguments::Options;
 use crate::cli::lsp::capabilities::{can_watch_files, server_capabilities, watch_files_request};
 use crate::cli::lsp::check::Checker;
 use crate::cli::lsp::handlers::Snapshot;
-use crate::cli::lsp::open::OpenFiles;
+use crate::cli::lsp::open_files::OpenFiles;
 use gen_lsp_types::{InitializeParams, LspRequestMethod};
 use lsp_server::{Connection, Message, Request};
 

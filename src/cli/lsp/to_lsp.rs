@@ -1,9 +1,9 @@
 //! Turns the results of [`crate::workspace::ide`] into the types of the Language Server Protocol.
 
 use crate::cli::lsp::lines::lsp_range;
-use crate::cli::lsp::open::OpenFiles;
+use crate::cli::lsp::open_files::OpenFiles;
 use crate::diagnostic::{Diagnostic, Severity, Source, Span};
-use crate::protocol::words::Highlight;
+use crate::protocol::highlight::Highlight;
 use crate::workspace::ide::TextEdit;
 use crate::workspace::ide::complete::Completion;
 use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};

@@ -9,16 +9,17 @@ mod save;
 pub mod serve;
 
 use crate::cli::arguments::{Options, WatchOptions};
+use crate::cli::commands::trace_deck::TraceDeck;
+use crate::cli::fs::disk;
+use crate::cli::fs::files;
+use crate::cli::fs::output;
+use crate::cli::render::previews;
 use crate::cli::search_thread::SearchThread;
-use crate::cli::trace_deck::TraceDeck;
 use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
-use crate::cli::{
-    Failure, disk, eprint_styled, files, open_in_browser, output, previews, print_unless_quiet,
-    write_site,
-};
-use crate::diagnostic::shown::escape_for_terminal;
+use crate::cli::{Failure, eprint_styled, open_in_browser, print_unless_quiet, write_site};
+use crate::diagnostic::escape::escape_for_terminal;
 use crate::diagnostic::{Diagnostic, format_count, report};
 use crate::page::talk;
 use crate::site::{BuildOptions, Folder, Inputs, Site};

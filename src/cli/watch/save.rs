@@ -3,8 +3,9 @@
 //! Only files inside the deck are written, and each atomically: a reader gets either the old or the
 //! new contents.
 
+use crate::cli::Failure;
 use crate::cli::arguments::Options;
-use crate::cli::{Failure, disk};
+use crate::cli::fs::disk;
 use crate::workspace::api::Response;
 use crate::workspace::error::EditError;
 use crate::workspace::transaction::FileChange;

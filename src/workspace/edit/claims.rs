@@ -2,15 +2,15 @@
 
 use crate::diagnostic::{Diagnostics, Source, Span};
 use crate::protocol;
+use crate::protocol::format;
 use crate::protocol::program::{Program, RegisterId};
-use crate::protocol::show;
 use crate::protocol::value::ActorId;
 use crate::scene::Scene;
+use crate::scene::authoring::record;
 use crate::scene::play::Play;
-use crate::scene::record;
 use crate::scene::schema::SceneKey;
 use crate::simulation::world::World;
-use crate::table::strings::{KeyValue, find_strings};
+use crate::table::toml_patch::{KeyValue, find_strings};
 use crate::words::capitalize_sentences;
 use crate::workspace::edit::slides::{append_scene_copy, insert_scene_slide};
 use crate::workspace::edit::suggest::{Condition, Suggestions, generate_conditions};
@@ -154,7 +154,7 @@ fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition
             let value = &world.actors[actor].registers[id];
             if register.shown.is_some() && opening.registers[id] != *value {
                 let text =
-                    show::format_untranslated(rules.program, rules.cluster, value).to_lowercase();
+                    format::format_untranslated(rules.program, rules.cluster, value).to_lowercase();
                 changed.push((words.contains(&text.as_str()), (actor, id)));
             }
         }

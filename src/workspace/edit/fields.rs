@@ -3,18 +3,19 @@
 //! A page does not know where its texts come from. The editor finds the field that was clicked by
 //! comparing rendered texts. So templates and published pages need no markers.
 
-use crate::deck::code::escape_html;
 use crate::deck::columns::SlideColumn;
+use crate::deck::highlight::escape_html;
 use crate::deck::slides::Slide;
 use crate::deck::{Deck, Group, markdown};
 use crate::diagnostic::{Span, has_errors};
 use crate::protocol;
 use crate::protocol::program::Program;
-use crate::scene::picture_keys::{split_message, split_register};
+use crate::scene::Scene;
+use crate::scene::parse::picture_keys::{split_message, split_register};
+use crate::scene::picture::describe;
 use crate::scene::schema::SceneKey;
-use crate::scene::{Scene, describe};
 use crate::site::Inputs;
-use crate::table::strings::{KeyedString, find_strings};
+use crate::table::toml_patch::{KeyedString, find_strings};
 use crate::table::translation::Translation;
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};

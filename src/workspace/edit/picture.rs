@@ -3,7 +3,7 @@
 use crate::draw::look;
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
-use crate::table::strings::{KeyValue, find_strings};
+use crate::table::toml_patch::{KeyValue, find_strings};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;

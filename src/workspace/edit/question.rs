@@ -1,9 +1,9 @@
 //! Gives a slide a question about a run, with its answers.
 
 use crate::deck::columns::SlideColumn;
-use crate::scene::record::run_from_address;
+use crate::scene::authoring::record::run_from_address;
 use crate::scene::schema::SceneKey;
-use crate::table::strings::KeyValue;
+use crate::table::toml_patch::KeyValue;
 use crate::workspace::edit::fields::find_cell_field;
 use crate::workspace::edit::story::write_run_as_story;
 use crate::workspace::edit::text::write_field;

@@ -3,10 +3,10 @@
 //! The search is that of a scene with `find`. It runs on a patched deck, which is rolled back.
 
 use crate::protocol;
+use crate::protocol::ast::Runs;
+use crate::protocol::format;
+use crate::protocol::lexer::{Token, tokenize};
 use crate::protocol::program::{Program, RegisterId, Search};
-use crate::protocol::show;
-use crate::protocol::token::{Token, tokenize};
-use crate::protocol::tree::Runs;
 use crate::scene::play::Play;
 use crate::scene::schema::SceneKey;
 use crate::simulation::timeline::Event;
@@ -14,7 +14,7 @@ use crate::simulation::world::{Step, World};
 use crate::site::Inputs;
 use crate::story::record::phrase_for_event;
 use crate::story::sentences::describe_event;
-use crate::table::strings::{Edit, KeyValue};
+use crate::table::toml_patch::{Edit, KeyValue};
 use crate::workspace::edit::claims::{ConditionPurpose, append_claim};
 use crate::workspace::edit::model_check::search_scene;
 use crate::workspace::edit::suggest::{Condition, generate_conditions};
@@ -156,7 +156,7 @@ fn forbid_event(
     let (old, new) = (&before.actors[actor], &last.actors[actor]);
 
     if old.alive && !new.alive {
-        let name = show::actor_source_name(rules.program, rules.cluster, actor);
+        let name = format::actor_source_name(rules.program, rules.cluster, actor);
         let is_alive = format!(
             "alive({}({}))",
             role.name,

@@ -7,7 +7,7 @@ use crate::diagnostic::Source;
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::Change;
-use crate::table::strings::{KeyValue, TableCopy, append_table_copy_edit, find_strings};
+use crate::table::toml_patch::{KeyValue, TableCopy, append_table_copy_edit, find_strings};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, SlideTable};

@@ -1,14 +1,14 @@
 //! Lists and edits the story of a slide, and turns a played run into a story or an opening.
 
 use crate::scene::Scene;
-use crate::scene::lines::{self, Sentence};
+use crate::scene::authoring::record::{self, RecordingStop};
+use crate::scene::authoring::story_source::{self, Sentence};
 use crate::scene::play::Play;
-use crate::scene::record::{self, RecordingStop};
 use crate::scene::schema::SceneKey;
 use crate::simulation::timeline::ClickAction;
 use crate::story::record::{BeatScript, RecordError};
 use crate::story::sentences::describe_event;
-use crate::table::strings::{KeyValue, find_strings};
+use crate::table::toml_patch::{KeyValue, find_strings};
 use crate::workspace::edit::{Edit, Outcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
@@ -82,7 +82,7 @@ pub fn list_beats(deck: &ParsedDeck, page: &str) -> Vec<StoryBeat> {
     let Ok((scene, play)) = deck.find_playing_scene(page) else {
         return Vec::new();
     };
-    let sentences = lines::read_sentences(scene).into_iter().enumerate();
+    let sentences = story_source::read_sentences(scene).into_iter().enumerate();
     let beats = sentences.map(|(index, Sentence { say, wording })| StoryBeat {
         say,
         does: wording.does,
@@ -225,7 +225,7 @@ fn remove_beats_until(
     play: &Play,
     time_ms: u32,
 ) -> Result<(), EditError> {
-    let sentences = lines::read_sentences(scene);
+    let sentences = story_source::read_sentences(scene);
     if sentences.is_empty() {
         return Ok(());
     }
@@ -247,6 +247,7 @@ fn write_sentences(
     scene: &Scene,
     sentences: &[Sentence],
 ) -> Result<(), EditError> {
-    let edit = lines::edit_to_set_story(scene, sentences).map_err(EditError::from_message)?;
+    let edit =
+        story_source::edit_to_set_story(scene, sentences).map_err(EditError::from_message)?;
     transaction.edit_spans(vec![edit])
 }

@@ -5,8 +5,8 @@
 //! It is stated for exactly the selected actors, for some actors, or for all actors of a role.
 
 use crate::diagnostic::with_article;
+use crate::protocol::format;
 use crate::protocol::program::{RegisterId, RoleId};
-use crate::protocol::show;
 use crate::protocol::value::{ActorId, Value, actors_in_set};
 use crate::simulation::world::{Rules, World};
 use crate::workspace::edit::template::Template;
@@ -704,8 +704,8 @@ impl<'w> Selection<'w> {
     fn display_value(&self, value: &Value) -> String {
         let Rules { program, cluster } = self.rules;
         match value {
-            Value::Actor(actor) => show::actor_source_name(program, cluster, *actor),
-            _ => show::format_untranslated(program, cluster, value),
+            Value::Actor(actor) => format::actor_source_name(program, cluster, *actor),
+            _ => format::format_untranslated(program, cluster, value),
         }
     }
 

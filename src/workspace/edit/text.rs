@@ -5,7 +5,7 @@ use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
 use crate::site::content::{self, TRANSLATIONS_DIR};
 use crate::table::change::Change;
-use crate::table::strings::{self, KeyValue, find_strings, minimal_edit, quote_like};
+use crate::table::toml_patch::{self, KeyValue, find_strings, minimal_edit, quote_like};
 use crate::table::translation;
 use crate::workspace::edit::fields::{TextField, TextLocation, list_fields, relocate_field};
 use crate::workspace::edit::{Edit, Outcome};
@@ -137,7 +137,7 @@ pub(super) fn write_field(
 }
 
 /// Returns the edit that replaces the string at `offset` in a protocol or in a TOML file.
-fn replace_string(source: &Arc<Source>, offset: usize, text: &str) -> strings::Edit {
+fn replace_string(source: &Arc<Source>, offset: usize, text: &str) -> toml_patch::Edit {
     if source.path.ends_with(".protocol") {
         let mut ranges = protocol::string_literals(source)
             .into_iter()

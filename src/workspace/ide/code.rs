@@ -5,7 +5,7 @@
 //! text, as JavaScript does.
 
 use crate::diagnostic::{Diagnostics, Severity, Source};
-use crate::protocol::words::Highlight;
+use crate::protocol::highlight::Highlight;
 use crate::site::{self, Inputs};
 use crate::verify::SearchMode;
 use crate::workspace::ide::TextEdit;

@@ -8,11 +8,11 @@
 use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
 use crate::protocol::analysis::uses::NameUse;
+use crate::protocol::ast::STATEMENT_KEYWORDS;
 use crate::protocol::builtin::function_names;
+use crate::protocol::highlight::{KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS};
+use crate::protocol::lexer::Token;
 use crate::protocol::parse::item_keywords;
-use crate::protocol::token::Token;
-use crate::protocol::tree::STATEMENT_KEYWORDS;
-use crate::protocol::words::{KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS};
 use crate::site::{self, Inputs};
 use crate::table::toml_syntax::{WordContext, word_context};
 use crate::workspace::ide::syntax::{

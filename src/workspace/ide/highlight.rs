@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Source;
 use crate::protocol;
-use crate::protocol::words::{Highlight, highlight_line};
+use crate::protocol::highlight::{Highlight, highlight_line};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;

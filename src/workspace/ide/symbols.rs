@@ -3,7 +3,7 @@
 use crate::diagnostic::{Source, Span};
 use crate::protocol;
 use crate::protocol::analysis::uses::NameUse;
-use crate::protocol::token::Token;
+use crate::protocol::lexer::Token;
 use crate::site::Inputs;
 use crate::table::toml_syntax::string_contents;
 use crate::workspace::ide::is_protocol;

@@ -3,9 +3,9 @@
 
 use crate::diagnostic::Source;
 use crate::diagnostic::reader::Reader;
+use crate::protocol::highlight::{Highlight, highlight_line};
+use crate::protocol::lexer::{Token, tokenize};
 use crate::protocol::outline::{OutlineNode, parse_outline};
-use crate::protocol::token::{Token, tokenize};
-use crate::protocol::words::{Highlight, highlight_line};
 use std::ops::Range;
 use std::sync::Arc;
 

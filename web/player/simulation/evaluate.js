@@ -1,5 +1,5 @@
 /**
- * Evaluates expressions and rules, in the same way as crates/protocol/src/frame.rs and evaluate.rs.
+ * Evaluates expressions and rules, in the same way as crates/protocol/src/eval_expr.rs and evaluate.rs.
  *
  * An actor is an object from `scene.actors`, a set is an array of them in order, and a list is an
  * array. Nothing is represented by null. A record is an array of its fields with the flag
@@ -76,7 +76,7 @@ const numbers = (does) => (a, b) => does(numeric(a), numeric(b));
 
 /** @typedef {Record<string, (a: any, b: any, scene: Scene) => Value>} Functions */
 
-/** The operators, by their names in crates/protocol/src/tree.rs. @type {Functions} */
+/** The operators, by their names in crates/protocol/src/ast.rs. @type {Functions} */
 const OPERATORS = {
   Equal: same,
   Unequal: (a, b) => !same(a, b),
@@ -365,7 +365,7 @@ const joined = (all) =>
     : `${all[0]}`;
 
 /**
- * A value in a sentence, formatted as in crates/protocol/src/show.rs: actors of the same role share
+ * A value in a sentence, formatted as in crates/protocol/src/format.rs: actors of the same role share
  * its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
  * @type {(value: any) => string}
  */
@@ -402,7 +402,7 @@ export const text = (parts, frame, instead) =>
       expr ? attempt(() => spoken(value(expr, frame)), () => instead) : words)
     .join("");
 
-/** The text for a value that cannot be computed; the same as in crates/protocol/src/show.rs. */
+/** The text for a value that cannot be computed; the same as in crates/protocol/src/format.rs. */
 export const MISSING = "—";
 
 /** A text as the picture shows it, with a dash for each `none`. @type {(text: string) => string} */

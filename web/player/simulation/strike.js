@@ -63,7 +63,7 @@ function actorsOf({ program, cast }) {
   program.roles.forEach(({ name, called, registers, rules, outside, plural }, role) => {
     const { one, many, names: own = [] } = called || { one: name, many: plural };
     for (let number = 1; number <= cast[role]; number++) {
-      // Like crates/protocol/src/show.rs: if there is only one Alice, her name has no number.
+      // Like crates/protocol/src/format.rs: if there is only one Alice, her name has no number.
       const isUnique = called && cast[role] === 1;
       const numbered = isUnique ? one : `${one} ${number}`;
       const names = { name: own[number - 1] || numbered, plural: many };

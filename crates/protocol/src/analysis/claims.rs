@@ -3,12 +3,12 @@
 use crate::analysis::expressions::Scope;
 use crate::analysis::names::{Analyzer, index_to_u8};
 use crate::analysis::types::Type;
-use crate::claim::{ClaimKind, ClaimScope, Never};
-use crate::program::{Claim, Condition, Expr, RegisterId, RoleId, Search, TextPart};
-use crate::tree::{
+use crate::ast::{
     self, Ast, ClaimNode, ExprKind, ExprNode, Ident, Label, Operator, Quantifier, Runs, Text,
     TextPartNode,
 };
+use crate::claim::{ClaimKind, ClaimScope, Never};
+use crate::program::{Claim, Condition, Expr, RegisterId, RoleId, Search, TextPart};
 use crate::value::ACTORS_MAX;
 use crate::visit;
 use diagnostic::{Span, suggest};
@@ -246,7 +246,7 @@ impl Analyzer {
     /// Checks the `for` clause of a claim, and adds its variables to the scope.
     fn check_for_clause(
         &mut self,
-        bindings: &tree::Bindings,
+        bindings: &ast::Bindings,
         scope: &mut Scope,
     ) -> Option<Vec<ClaimLoop>> {
         let mut domains = Vec::new();
@@ -288,7 +288,7 @@ impl Analyzer {
             .collect()
     }
 
-    fn check_search(&self, search: &tree::SearchNode, tree: &Ast) -> Option<Search> {
+    fn check_search(&self, search: &ast::SearchNode, tree: &Ast) -> Option<Search> {
         let span = self.span(&search.range);
         let cast = self.check_search_cast(search)?;
         let (limits, states, clicks) = self.check_search_limits(search, tree);
@@ -301,7 +301,7 @@ impl Analyzer {
             Runs::Timed(count) => Runs::Timed(self.check_run_count(count, &span)),
         };
 
-        let tree::SearchNode {
+        let ast::SearchNode {
             crashes,
             duplicates,
             losses,
@@ -335,7 +335,7 @@ impl Analyzer {
     }
 
     /// Checks the cast of a search, and returns the number of actors of each role.
-    fn check_search_cast(&self, search: &tree::SearchNode) -> Option<Vec<u8>> {
+    fn check_search_cast(&self, search: &ast::SearchNode) -> Option<Vec<u8>> {
         let span = self.span(&search.range);
         let mut cast = vec![0u8; self.roles.len()];
 
@@ -378,7 +378,7 @@ impl Analyzer {
     }
 
     /// Reports options of a search that make no sense.
-    fn check_search_options(&self, search: &tree::SearchNode, tree: &Ast, states: Option<u32>) {
+    fn check_search_options(&self, search: &ast::SearchNode, tree: &Ast, states: Option<u32>) {
         let report = |message: &str, help: &str| {
             self.report_error(self.span(&search.range), message, help);
         };
@@ -431,7 +431,7 @@ impl Analyzer {
     }
 
     /// Reports options about lost messages that make no sense.
-    fn check_loss_options(&self, search: &tree::SearchNode, tree: &Ast) {
+    fn check_loss_options(&self, search: &ast::SearchNode, tree: &Ast) {
         let report = |message: &str, help: &str| {
             self.report_error(self.span(&search.range), message, help);
         };
@@ -497,7 +497,7 @@ impl Analyzer {
     /// states and of clicks. A limit of the protocol that is called `clicks` takes precedence.
     fn check_search_limits(
         &self,
-        search: &tree::SearchNode,
+        search: &ast::SearchNode,
         tree: &Ast,
     ) -> (Vec<i32>, Option<u32>, Option<u16>) {
         let mut limits: Vec<i32> = tree.limits.iter().map(|(_, number)| *number).collect();

@@ -5,9 +5,9 @@ use crate::analysis::names::{
     owned_names,
 };
 use crate::analysis::types::{self, Container, Type, TypeId};
+use crate::ast::{self, ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text};
 use crate::builtin::{BUILTINS, Builtin, Signature, ValueType, find_function};
 use crate::program::{BinaryFunction, Expr, Function, MessageId, RegisterId, RoleId, TextPart};
-use crate::tree::{self, ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text};
 use crate::value::Value;
 use diagnostic::reader::ErrorReported;
 use diagnostic::{Span, format_count};
@@ -1108,8 +1108,8 @@ impl Analyzer {
 
         for part in &text.parts {
             parts.push(match part {
-                tree::TextPartNode::Words(words) => TextPart::Words(words.clone()),
-                tree::TextPartNode::Value(expr) => {
+                ast::TextPartNode::Words(words) => TextPart::Words(words.clone()),
+                ast::TextPartNode::Value(expr) => {
                     let any = self.types.fresh_variable();
                     TextPart::Value(self.check_and_unify(any, expr, scope)?)
                 }

@@ -14,9 +14,9 @@ pub mod uses;
 use crate::analysis::names::{Analyzer, ROLES_MAX, RecordSymbol, index_to_u8, owned_names};
 use crate::analysis::types::Type;
 use crate::analysis::uses::NameUse;
+use crate::ast::{Ast, RuleHead};
 use crate::claim::{ClaimKind, Never};
 use crate::program::{LabelId, Program, Record, Role, RoleId};
-use crate::tree::{Ast, RuleHead};
 use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::sync::Arc;
 

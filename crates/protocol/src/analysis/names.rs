@@ -2,10 +2,10 @@
 
 use crate::analysis::types::{TypeId, TypeNames, TypeTable};
 use crate::analysis::uses::SymbolIndex;
+use crate::ast::{Ast, Ident, Label, RecordNode, RegisterNode, RoleNode, STATEMENT_KEYWORDS};
 use crate::builtin::{Signature, find_function};
 use crate::foreign_syntax;
 use crate::program::{LabelId, MessageId, RegisterId, RoleId, index};
-use crate::tree::{Ast, Ident, Label, RecordNode, RegisterNode, RoleNode, STATEMENT_KEYWORDS};
 use diagnostic::help::Help;
 use diagnostic::reader::ErrorReported;
 use diagnostic::{Diagnostic, Diagnostics, Source, Span, has_errors, suggest, with_article};

@@ -6,13 +6,13 @@ use crate::analysis::names::{
     plural_of_role,
 };
 use crate::analysis::types::{Type, TypeId};
+use crate::ast::{
+    self, ExprKind, ExprNode, Ident, RegisterNode, RoleNode, RuleHead, StatementKind,
+    StatementNode, Target,
+};
 use crate::program::{
     BinaryFunction, Duration, Expr, Function, Guard, Instruction, MessageId, Register, RegisterId,
     RegisterText, Role, RoleId, Rule, Statement, TextPart, Trigger,
-};
-use crate::tree::{
-    self, ExprKind, ExprNode, Ident, RegisterNode, RoleNode, RuleHead, StatementKind,
-    StatementNode, Target,
 };
 use crate::value::Value;
 use crate::visit;
@@ -211,7 +211,7 @@ impl Analyzer {
         Some(Expr::Table(role, Box::new(first?)))
     }
 
-    fn check_rule(&mut self, role: RoleId, node: &RoleNode, rule: &tree::RuleNode) -> Option<Rule> {
+    fn check_rule(&mut self, role: RoleId, node: &RoleNode, rule: &ast::RuleNode) -> Option<Rule> {
         let mut scope = Scope {
             role: Some(role),
             actions: collect_actions(node),
@@ -388,9 +388,9 @@ impl Analyzer {
     fn check_wait_range(
         &mut self,
         action_name: &Ident,
-        bounds: &[tree::Duration; 2],
+        bounds: &[ast::Duration; 2],
     ) -> Option<[Duration; 2]> {
-        if let [tree::Duration::Ms(shortest), tree::Duration::Ms(longest)] = bounds
+        if let [ast::Duration::Ms(shortest), ast::Duration::Ms(longest)] = bounds
             && (*shortest < 1 || longest < shortest || *longest > WAIT_MS_MAX)
         {
             let message = format!("a wait cannot be {shortest} to {longest} ms");
@@ -402,10 +402,10 @@ impl Analyzer {
         Some([shortest?, longest?])
     }
 
-    fn check_duration(&mut self, time: &tree::Duration) -> Option<Duration> {
+    fn check_duration(&mut self, time: &ast::Duration) -> Option<Duration> {
         let name = match time {
-            tree::Duration::Ms(ms) => return Some(Duration::Ms(ms.max(&1).unsigned_abs())),
-            tree::Duration::Limit(name) => name,
+            ast::Duration::Ms(ms) => return Some(Duration::Ms(ms.max(&1).unsigned_abs())),
+            ast::Duration::Limit(name) => name,
         };
 
         let Some(index) = index_by_name(&self.limits, &name.text) else {
@@ -697,7 +697,7 @@ impl Analyzer {
         name: &Ident,
         carried: &[ExprNode],
         to: &ExprNode,
-        texts: &[(Option<ExprNode>, tree::Text)],
+        texts: &[(Option<ExprNode>, ast::Text)],
         scope: &mut Scope,
     ) -> Option<Instruction> {
         if !carried.iter().any(is_any_of) {
@@ -822,7 +822,7 @@ impl Analyzer {
         name: &Ident,
         carried: &[ExprNode],
         to: &ExprNode,
-        texts: &[(Option<ExprNode>, tree::Text)],
+        texts: &[(Option<ExprNode>, ast::Text)],
         scope: &mut Scope,
     ) -> Option<Instruction> {
         let message = self.intern_message(name, carried.len());

@@ -2,7 +2,7 @@
 //! it.
 
 use crate::analysis::types::{self, TypeId, TypeTable};
-use crate::tree::Ident;
+use crate::ast::Ident;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

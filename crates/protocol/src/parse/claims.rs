@@ -1,12 +1,12 @@
 //! Parses claims: the properties that a protocol claims of its runs.
 
 use crate::analysis::names::plural_of_role;
+use crate::ast::{Ast, Bindings, ClaimNode, ExprKind, ExprNode, Ident, Text};
 use crate::claim::{ClaimKind, Never};
+use crate::lexer::Token;
 use crate::outline::OutlineNode;
 use crate::parse::cursor::{self, Cursor, reject_indented_lines};
 use crate::parse::expression::{parse_bindings, parse_expression, parse_interpolated_string};
-use crate::token::Token;
-use crate::tree::{Ast, Bindings, ClaimNode, ExprKind, ExprNode, Ident, Text};
 use diagnostic::reader::{ReadResult, Reader};
 
 /// The keywords that begin a claim.

@@ -1,9 +1,9 @@
 //! A cursor over the tokens of one line, with the primitives of the parser.
 
+use crate::ast::{Ident, Label};
 use crate::foreign_syntax;
+use crate::lexer::{SpannedToken, Token};
 use crate::outline::OutlineNode;
-use crate::token::{SpannedToken, Token};
-use crate::tree::{Ident, Label};
 use diagnostic::help::Help;
 use diagnostic::reader::{ErrorReported, ReadResult, Reader};
 use std::ops::Range;

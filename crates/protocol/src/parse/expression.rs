@@ -1,11 +1,11 @@
 //! Parses expressions by recursive descent, and string literals with interpolated values.
 
-use crate::builtin::{Signature, find_function};
-use crate::parse::cursor::{Cursor, parse_name_list};
-use crate::token::{Token, report_lex_errors, tokenize};
-use crate::tree::{
+use crate::ast::{
     ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text, TextPartNode,
 };
+use crate::builtin::{Signature, find_function};
+use crate::lexer::{Token, report_lex_errors, tokenize};
+use crate::parse::cursor::{Cursor, parse_name_list};
 use diagnostic::reader::ReadResult;
 use std::ops::Range;
 

@@ -6,13 +6,13 @@ mod cursor;
 mod expression;
 mod rule;
 
+use crate::ast::{
+    Ast, ExprKind, ExprNode, Ident, RecordNode, RegisterNode, RoleNode, RuleNode, Runs, SearchNode,
+};
+use crate::lexer::Token;
 use crate::outline::{OutlineNode, parse_outline};
 use crate::parse::cursor::{Cursor, parse_name_list, reject_indented_lines};
 use crate::parse::expression::{parse_any_of_values, parse_expression, parse_interpolated_string};
-use crate::token::Token;
-use crate::tree::{
-    Ast, ExprKind, ExprNode, Ident, RecordNode, RegisterNode, RoleNode, RuleNode, Runs, SearchNode,
-};
 use diagnostic::reader::{ErrorReported, ReadResult, Reader};
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use std::ops::Range;

@@ -1,15 +1,15 @@
 //! Parses the lines of a rule: its head, its guards and its statements.
 
+use crate::ast::{
+    Duration, ExprNode, GuardNode, Ident, Label, RuleHead, RuleNode, STATEMENT_KEYWORDS,
+    StatementKind, StatementNode, Target, Text,
+};
+use crate::lexer::Token;
 use crate::outline::OutlineNode;
 use crate::parse::cursor::{self, Cursor, parse_name_list, reject_indented_lines};
 use crate::parse::expression::{
     parse_additive, parse_domain, parse_expression, parse_expression_list,
     parse_interpolated_string,
-};
-use crate::token::Token;
-use crate::tree::{
-    Duration, ExprNode, GuardNode, Ident, Label, RuleHead, RuleNode, STATEMENT_KEYWORDS,
-    StatementKind, StatementNode, Target, Text,
 };
 use diagnostic::reader::{ErrorReported, ReadResult};
 use diagnostic::suggest;

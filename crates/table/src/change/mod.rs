@@ -4,11 +4,11 @@
 //! encoded in several ways, and none works for every table. So the writers try them in order of
 //! preference, parse the result, and keep the first one that has exactly the expected content.
 
+mod delimited;
 mod dependents;
 mod excel_table;
 mod formula;
 mod shift;
-mod text;
 mod workbook;
 mod xml;
 
@@ -112,7 +112,7 @@ pub fn apply_change(
         let new_bytes = if is_workbook(path) {
             workbook::write_change(&task)?
         } else {
-            text::write_change(&task)
+            delimited::write_change(&task)
         };
         if let Some(new_bytes) = new_bytes {
             return Ok(new_bytes);
@@ -388,7 +388,7 @@ fn change_variants(change: &Change, table: &Table) -> Vec<Change> {
     }
 
     let single_line = map_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
-    if text::is_hand_typed(table) {
+    if delimited::is_hand_typed(table) {
         vec![single_line, exact]
     } else {
         vec![exact, single_line]

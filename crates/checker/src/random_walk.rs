@@ -1,0 +1,817 @@
+//! Random walks: many seeded runs through the states of a cast that is too large for a full search.
+//!
+//! Random latencies would hardly ever produce the orders that break a protocol; here, anything that
+//! can happen may happen next. Each walk has its own random number generator, so that walks do not
+//! depend on the number of threads. If several walks find a violation, the first of them is
+//! reported.
+
+use crate::counterexample;
+use crate::finding::{Counterexample, Finding, Unit, Violation};
+use crate::model::{Edge, Model};
+use crate::outcomes::OutcomeCounter;
+use crate::properties::{ClaimResults, StateChecker};
+use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
+use crate::step_invariants::StepInvariantChecker;
+use crate::threads;
+use crate::transitions::{CacheMiss, DEFERRED, NO_EFFECT, TransitionId, TransitionTable};
+use protocol::evaluate::{EvalResult, RuntimeError};
+use protocol::program::ClaimId;
+use simulation::initial_states::InitialStates;
+use simulation::moves::Move;
+use simulation::rng::SeededRng;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+/// The maximum number of steps in a walk.
+const STEPS_MAX: usize = 600;
+/// The maximum number of walks between two progress reports.
+const PROGRESS_INTERVAL: usize = 4_096;
+/// Out of this many draws, one is a crash or restart (0), one is a loss (1), and one duplicates a
+/// message (2).
+const FAULT_ODDS: u32 = 40;
+/// How likely a message is to arrive next, compared with others. Each message draws one of these
+/// weights when it is sent, so that some are overtaken by many others.
+const MESSAGE_WEIGHTS: [u32; 4] = [1, 8, 64, 64];
+/// The weights for timed actions. Each walk draws one, so walks differ in how early timeouts fire.
+const TIMED_ACTION_WEIGHTS: [u32; 4] = [1, 1, 2, 8];
+/// The weight of all other actions, and of the messages that are in flight at the start.
+const DEFAULT_WEIGHT: u32 = 64;
+
+/// Takes `walks` random walks, or fewer if one finds a violation.
+pub fn search(
+    spec: &SearchSpec<'_>,
+    seed: u32,
+    walks: u32,
+    limits: ResourceLimits,
+    progress: &mut OnProgress<'_>,
+) -> Finding {
+    let threads = u32::try_from(limits.threads.max(1)).expect("a machine has fewer");
+    let mut walkers = Vec::new();
+    for _ in 0..threads {
+        match Walker::new(spec, seed, limits.bytes_max / threads as usize) {
+            Ok(walker) => walkers.push(walker),
+            Err(error) => return Counterexample::from(error).into(),
+        }
+    }
+
+    let chunk_size = spec
+        .progress_interval(PROGRESS_INTERVAL * STEPS_MAX)
+        .div_ceil(STEPS_MAX);
+    let chunk_size = u32::try_from(chunk_size).unwrap_or(u32::MAX);
+    let mut first = 0;
+    let mut failure = None;
+
+    while first < walks && failure.is_none() {
+        let end = walks.min(first.saturating_add(chunk_size));
+        threads::scope(|scope| {
+            for (thread, walker) in (0..).zip(&mut walkers) {
+                let walks = (first + thread..end).step_by(threads as usize);
+                scope.spawn(move || walker.run_walks(walks));
+            }
+        });
+
+        let found = walkers
+            .iter_mut()
+            .filter_map(|walker| walker.failure.take());
+        failure = found.min_by_key(|failed| failed.0);
+        first = end;
+
+        let steps = walkers.iter().map(|walker| walker.finding.transitions);
+        if progress(u64::from(first), steps.sum()).is_break() {
+            break;
+        }
+    }
+
+    let mut finding = Finding {
+        unit: Unit::Walks,
+        ..Finding::default()
+    };
+
+    let mut goals = BTreeMap::<ClaimId, (u32, Vec<Move>)>::new();
+    for walker in &mut walkers {
+        walker.flush_outcomes();
+        finding.merge(std::mem::take(&mut walker.finding));
+        for (goal, found) in std::mem::take(&mut walker.goals) {
+            if goals.get(&goal).is_none_or(|earliest| found.0 < earliest.0) {
+                goals.insert(goal, found);
+            }
+        }
+    }
+
+    finding.complete = failure.is_none() && first == walks;
+    finding.counterexample = failure.map(|(_, violation, moves)| {
+        let moves = counterexample::minimize_run(spec, moves, &|spec, fewer| {
+            counterexample::reproduces_violation(spec, &violation, fewer)
+        });
+        Counterexample::new(violation, moves)
+    });
+
+    for (goal, (_, moves)) in goals {
+        let moves = counterexample::minimize_run(spec, moves, &|spec, fewer| {
+            counterexample::claim_holds_after(spec, goal, fewer) == Some(true)
+        });
+        finding.goals.insert(goal, moves);
+    }
+
+    finding
+}
+
+/// The state of one thread that takes walks.
+struct Walker<'a> {
+    model: Model<'a>,
+    initial_states: InitialStates,
+    state_checker: StateChecker,
+    step_checker: StepInvariantChecker,
+    outcomes: OutcomeCounter,
+    seed: u32,
+    bytes_max: usize,
+    finding: Finding,
+    /// For each goal, the index of the first walk that reached it, and its moves.
+    goals: BTreeMap<ClaimId, (u32, Vec<Move>)>,
+    /// The index of the walk that found a violation, the violation, and the moves to it.
+    failure: Option<(u32, Violation, Vec<Move>)>,
+}
+
+/// A message in flight. Where channels keep order, messages are listed in the order in which they
+/// were sent, and a lost one has weight 0 until one behind it arrives (unless a claim asks what is
+/// in flight: then it is removed at once).
+#[derive(Clone, Copy)]
+struct WeightedMessage {
+    message: u32,
+    weight: u32,
+}
+
+/// The details of an arrival that an [`Edge`] does not record in a walk: whether a copy stays in
+/// flight, and how many messages ahead of it are lost.
+#[derive(Clone, Copy, Default)]
+struct Arrival {
+    keeps_copy: bool,
+    n_ahead: usize,
+}
+
+/// The current state of a walk.
+struct RandomWalk {
+    rng: SeededRng,
+    /// The local states only. The messages are in `flying`, because they need weights.
+    row: Vec<u64>,
+    flying: Vec<WeightedMessage>,
+    /// The total weight of all messages in flight.
+    message_weight: u32,
+    /// For each actor, the total weight of its actions.
+    action_weights: Vec<u32>,
+    timed_action_weight: u32,
+    /// The moves that chose the initial values.
+    initial_moves: Vec<Move>,
+    history: Vec<(Edge, Arrival)>,
+}
+
+impl<'a> Walker<'a> {
+    fn new(spec: &'a SearchSpec<'a>, seed: u32, bytes_max: usize) -> EvalResult<Walker<'a>> {
+        let model = Model::new(spec)?;
+        Ok(Walker {
+            initial_states: InitialStates::from_world(spec.rules, &spec.start)?,
+            state_checker: StateChecker::new(&model.table),
+            step_checker: StepInvariantChecker::new(&model.table),
+            outcomes: OutcomeCounter::new(&model.table),
+            model,
+            seed,
+            bytes_max,
+            finding: Finding::default(),
+            goals: BTreeMap::new(),
+            failure: None,
+        })
+    }
+
+    /// Discards all interned states and caches, before their numbers run out or they take too much
+    /// memory.
+    fn reset_caches(&mut self) -> EvalResult<()> {
+        self.flush_outcomes();
+        let fresh = Walker::new(self.model.spec, self.seed, self.bytes_max)?;
+        (self.model, self.state_checker, self.outcomes) =
+            (fresh.model, fresh.state_checker, fresh.outcomes);
+        self.step_checker = fresh.step_checker;
+        Ok(())
+    }
+
+    fn flush_outcomes(&mut self) {
+        self.outcomes
+            .add_counts_to(&self.model, &mut self.finding.outcomes);
+        self.outcomes = OutcomeCounter::new(&self.model.table);
+    }
+
+    fn run_walks(&mut self, walk_indices: impl Iterator<Item = u32>) {
+        for walk_index in walk_indices {
+            if self.are_caches_full() {
+                self.reset_caches()
+                    .expect("the start could be numbered before");
+            }
+
+            let mut walk = match self.start_walk(walk_index) {
+                Ok(walk) => walk,
+                Err((error, moves)) => {
+                    self.failure = Some((walk_index, Violation::Error(error), moves));
+                    return;
+                }
+            };
+
+            if let Err(violation) = self.run_walk(walk_index, &mut walk) {
+                self.failure = Some((walk_index, violation, self.walk_to_moves(&walk)));
+                return;
+            }
+        }
+    }
+
+    /// Whether to reset the caches before the next walk. A quarter of the memory is left for that
+    /// walk.
+    fn are_caches_full(&self) -> bool {
+        self.model.table.is_nearly_full() || self.model.memory_bytes() > self.bytes_max / 4 * 3
+    }
+
+    /// Starts a walk in a random initial state. On an error, also returns the moves that lead to
+    /// it.
+    fn start_walk(&mut self, walk_index: u32) -> Result<RandomWalk, (RuntimeError, Vec<Move>)> {
+        let mut rng = SeededRng::new([self.seed, walk_index, 0, 3]);
+        let mut initial_moves = Vec::new();
+        let mut start = self.model.start.clone();
+        if !self.initial_states.is_deterministic() {
+            let spec = self.model.spec;
+            let first = &spec.start;
+            let pick = |n_values| rng.next_below(len_to_u32(n_values)) as usize;
+            let initial_states = &self.initial_states;
+            let (moves, world) = initial_states.build_state(spec.rules, spec.drive, first, pick);
+
+            match world.and_then(|world| self.model.encode_world(&world)) {
+                Ok((row, _)) => start = row,
+                Err(error) => return Err((error, moves)),
+            }
+            initial_moves = moves;
+        }
+
+        let Model { layout, table, .. } = &self.model;
+        let mut flying: Vec<WeightedMessage> = layout
+            .messages_in_flight(&start)
+            .map(|message| WeightedMessage {
+                message,
+                weight: DEFAULT_WEIGHT,
+            })
+            .collect();
+        if self.model.spec.keeps_order() {
+            flying.sort_by_key(|flying| table.message(flying.message).copy);
+        }
+
+        Ok(RandomWalk {
+            timed_action_weight: TIMED_ACTION_WEIGHTS[rng.next_below(4) as usize],
+            rng,
+            row: start[..layout.local_words].to_vec(),
+            message_weight: flying.iter().map(|flying| flying.weight).sum(),
+            flying,
+            action_weights: vec![0; table.n_actors()],
+            initial_moves,
+            history: Vec::new(),
+        })
+    }
+
+    fn run_walk(&mut self, walk_index: u32, walk: &mut RandomWalk) -> Result<(), Violation> {
+        self.check_and_record_goals(walk_index, !0, walk)?;
+        let Model { table, layout, .. } = &self.model;
+        if let Some(violation) = self
+            .step_checker
+            .check_initial_state(table, *layout, &walk.row)
+        {
+            return Err(violation);
+        }
+
+        let mut is_at_rest = false;
+        for actor in 0..self.model.table.n_actors() {
+            self.update_action_weight(actor, walk)?;
+        }
+
+        for _ in 0..STEPS_MAX {
+            if self.model.memory_bytes() > self.bytes_max {
+                break;
+            }
+
+            let Some((edge, arrival)) = self.pick_next_step(walk)? else {
+                is_at_rest = true;
+                break;
+            };
+
+            let (actor, id) = self.model.actor_and_transition(edge);
+            let records_every_arrival =
+                self.model.has_counted_messages || self.model.spec.keeps_order();
+            let is_arrival = matches!(edge, Edge::Receive(..) | Edge::Lose(_));
+            let has_room = is_arrival || self.respects_channel_capacity(id, None, walk);
+            if id == DEFERRED || (id == NO_EFFECT && !records_every_arrival) || !has_room {
+                continue;
+            }
+
+            walk.history.push((edge, arrival));
+            self.finding.transitions += 1;
+            if id == NO_EFFECT {
+                self.check_and_record_goals(walk_index, self.model.table.message_groups, walk)?;
+            } else {
+                self.apply_transition(walk_index, actor, id, walk)?;
+            }
+        }
+
+        self.finding.states += 1;
+        let depth = u32::try_from(walk.history.len()).expect("walks are short");
+        self.finding.depth = self.finding.depth.max(depth);
+        // A walk that is cut off could have continued and ended differently.
+        if is_at_rest {
+            self.outcomes
+                .count_final_state(self.model.layout, &walk.row);
+        }
+        Ok(())
+    }
+
+    /// Applies a transition: changes the actor's local state, sends messages, and checks the
+    /// claims.
+    fn apply_transition(
+        &mut self,
+        walk_index: u32,
+        actor: usize,
+        id: TransitionId,
+        walk: &mut RandomWalk,
+    ) -> Result<(), Violation> {
+        let transition = self.model.table.transition(id);
+        for message in &transition.sends {
+            let weight = MESSAGE_WEIGHTS[walk.rng.next_below(4) as usize];
+            walk.message_weight += weight;
+            walk.flying.push(WeightedMessage {
+                message: *message,
+                weight,
+            });
+        }
+
+        if let Some(violated) = transition.violated_claim {
+            return Err(Violation::Claim(violated));
+        }
+
+        if transition.affects_step_invariants {
+            let table = &self.model.table;
+            let layout = self.model.layout;
+            let mut before = walk.row.clone();
+            let mut after = walk.row.clone();
+            let intermediate = transition.intermediates.iter().map(|(local, _)| *local);
+            for local in intermediate.chain([transition.local]) {
+                layout.set_local_state(&mut after, actor, local);
+                if let Some(violated) = self.step_checker.check_step(table, layout, &before, &after)
+                {
+                    return Err(violated);
+                }
+                layout.set_local_state(&mut before, actor, local);
+            }
+        }
+
+        let local = transition.local;
+        let is_click = transition.is_click;
+        let affected_groups = transition.affected_groups | self.model.table.message_groups;
+
+        if !transition.intermediates.is_empty() {
+            let sends = transition.sends.len();
+            for (intermediate, sent) in transition.intermediates.clone() {
+                self.model
+                    .layout
+                    .set_local_state(&mut walk.row, actor, intermediate);
+                self.check_state(!0, walk, sends - sent)?;
+            }
+        }
+
+        self.model
+            .layout
+            .set_local_state(&mut walk.row, actor, local);
+        self.update_action_weight(actor, walk)?;
+        self.update_observer_weights(walk)?;
+
+        // The bound on clicks may now block the manual actions of all actors.
+        if is_click && self.model.spec.within.clicks.is_some() {
+            let clicks_slot = walk.action_weights.len();
+            let clicks = self.model.layout.local_state(&walk.row, clicks_slot) + 1;
+            self.model
+                .layout
+                .set_local_state(&mut walk.row, clicks_slot, clicks);
+            for actor in 0..clicks_slot {
+                self.update_action_weight(actor, walk)?;
+            }
+        }
+
+        if affected_groups == 0 {
+            return Ok(());
+        }
+        self.check_and_record_goals(walk_index, affected_groups, walk)
+    }
+
+    /// Checks a state, and records the goals that hold there.
+    fn check_and_record_goals(
+        &mut self,
+        walk_index: u32,
+        affected_groups: u64,
+        walk: &RandomWalk,
+    ) -> Result<(), Violation> {
+        for goal in self.check_state(affected_groups, walk, 0)? {
+            let moves = self.walk_to_moves(walk);
+            self.goals.insert(goal, (walk_index, moves));
+        }
+        Ok(())
+    }
+
+    /// Checks a state, and returns the goals that hold there for the first time. The last
+    /// `n_unsent` messages in flight count as not sent yet, for an intermediate state.
+    fn check_state(
+        &mut self,
+        affected_groups: u64,
+        walk: &RandomWalk,
+        n_unsent: usize,
+    ) -> Result<Vec<ClaimId>, Violation> {
+        let row = match affected_groups & self.model.table.message_groups {
+            0 => Cow::Borrowed(&walk.row),
+            _ => Cow::Owned(self.row_with_messages(walk, n_unsent)?),
+        };
+
+        let mut violation = None;
+        let mut reached = Vec::new();
+        let mut record = |results: &ClaimResults| {
+            violation = violation.take().or_else(|| results.violation.clone());
+            let goals = results.goals.iter();
+            reached.extend(goals.filter(|goal| !self.goals.contains_key(goal)));
+        };
+        let Model { table, layout, .. } = &self.model;
+        let checker = &mut self.state_checker;
+        checker.check_state(affected_groups, table, *layout, &row, &mut record);
+
+        violation.map_or(Ok(reached), Err)
+    }
+
+    /// Returns the full row of the current state, without the last `n_unsent` messages in flight.
+    fn row_with_messages(
+        &mut self,
+        walk: &RandomWalk,
+        n_unsent: usize,
+    ) -> Result<Vec<u64>, Violation> {
+        let flying = &walk.flying[..walk.flying.len() - n_unsent];
+        let first_copy = |flying: &WeightedMessage| {
+            let before = self.model.table.message(flying.message).copy;
+            (0..before).fold(flying.message, |message, _| {
+                self.model.table.previous_copy(message)
+            })
+        };
+        let flying: Vec<u32> = flying.iter().map(first_copy).collect();
+
+        loop {
+            let mut row = walk.row.clone();
+            row.resize(self.model.layout.width, 0);
+            match self.model.send_messages(&mut row, &flying) {
+                Ok(()) => return Ok(row),
+                Err(miss) => self.model.resolve_miss(miss)?,
+            };
+        }
+    }
+
+    /// Recomputes the total weight of an actor's actions.
+    fn update_action_weight(
+        &mut self,
+        actor: usize,
+        walk: &mut RandomWalk,
+    ) -> Result<(), Violation> {
+        let local = self.model.layout.local_state(&walk.row, actor);
+        let [clicks, immediate, timed] =
+            self.lookup_or_compute(|table| table.lookup_action_counts(actor, local))?;
+        let may_click = self.model.may_click(&walk.row);
+        let clicks = if may_click { clicks } else { 0 };
+        walk.action_weights[actor] =
+            (clicks + immediate) * DEFAULT_WEIGHT + timed * walk.timed_action_weight;
+
+        if self.model.table.observes_others(actor) {
+            let layout = self.model.layout;
+            let local = |other| layout.local_state(&walk.row, other);
+            self.lookup_or_compute(|table| {
+                table.lookup_observing_actions(actor, local).map(|_| ())
+            })?;
+            let table = &self.model.table;
+            let timed_weight = walk.timed_action_weight;
+
+            let observing = self
+                .observing_actions(actor, walk)
+                .iter()
+                .filter(|id| may_click || !table.transition(**id).is_click);
+            let weights: u32 = observing
+                .map(|id| action_weight(table, *id, timed_weight))
+                .sum();
+            walk.action_weights[actor] += weights;
+        }
+        Ok(())
+    }
+
+    /// Returns an actor's actions that read other actors. They must be cached already.
+    fn observing_actions(&self, actor: usize, walk: &RandomWalk) -> &[TransitionId] {
+        let Model { table, layout, .. } = &self.model;
+        let actions =
+            table.lookup_observing_actions(actor, |other| layout.local_state(&walk.row, other));
+        actions.expect("they were weighed")
+    }
+
+    /// Recomputes the weights of all actors that read other actors, after one actor has changed.
+    fn update_observer_weights(&mut self, walk: &mut RandomWalk) -> Result<(), Violation> {
+        for actor in 0..self.model.table.n_actors() {
+            if self.model.table.observes_others(actor) {
+                self.update_action_weight(actor, walk)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Picks the next step at random, with the details of its arrival. `None` if the walk ends.
+    fn pick_next_step(
+        &mut self,
+        walk: &mut RandomWalk,
+    ) -> Result<Option<(Edge, Arrival)>, Violation> {
+        let Faults {
+            crashes,
+            duplicates,
+            losses,
+            ..
+        } = self.model.spec.faults;
+        let keeps_order = self.model.spec.keeps_order();
+        let fault_roll = walk.rng.next_below(FAULT_ODDS);
+
+        if fault_roll == 0 && crashes {
+            let actor = walk.rng.next_below(len_to_u32(walk.action_weights.len())) as usize;
+            if let Some(edge) = self.crash_or_restart_edge(actor, walk)? {
+                return Ok(Some((edge, Arrival::default())));
+            }
+        }
+
+        if fault_roll == 1 && losses && !walk.flying.is_empty() {
+            let lost = walk.rng.next_below(len_to_u32(walk.flying.len())) as usize;
+            if self.model.has_counted_messages {
+                return Ok(Some(self.lose_message(lost, walk)));
+            }
+            // Unless messages are counted, a loss is not a step, so go on to pick one.
+            walk.message_weight -= if keeps_order {
+                std::mem::take(&mut walk.flying[lost].weight)
+            } else {
+                walk.flying.swap_remove(lost).weight
+            };
+        }
+
+        let total = walk.message_weight + walk.action_weights.iter().sum::<u32>();
+        if total == 0 {
+            return Ok(self
+                .pick_final_restart(walk)?
+                .map(|edge| (edge, Arrival::default())));
+        }
+
+        let mut drawn = walk.rng.next_below(total);
+        if drawn < walk.message_weight {
+            let mut index = 0;
+            while drawn >= walk.flying[index].weight {
+                drawn -= walk.flying[index].weight;
+                index += 1;
+            }
+            if keeps_order {
+                return self.deliver_channel_head(index, walk).map(Some);
+            }
+
+            let WeightedMessage { message, weight } = walk.flying[index];
+            let keeps_copy = duplicates && fault_roll == 2;
+            let receiver = self.model.table.receiver(message);
+            let local = self.model.layout.local_state(&walk.row, receiver);
+
+            let mut id = self.lookup_or_compute(|table| table.lookup_receive(local, message))?;
+            if !self.respects_channel_capacity(id, (!keeps_copy).then_some(index), walk) {
+                id = DEFERRED;
+            }
+            if !keeps_copy && id != DEFERRED {
+                walk.flying.swap_remove(index);
+                walk.message_weight -= weight;
+            }
+            let arrival = Arrival {
+                keeps_copy,
+                n_ahead: 0,
+            };
+            return Ok(Some((Edge::Receive(message, id), arrival)));
+        }
+
+        drawn -= walk.message_weight;
+        Ok(Some((self.select_action(drawn, walk), Arrival::default())))
+    }
+
+    /// Loses the message at `index`, as a step of its own.
+    fn lose_message(&self, index: usize, walk: &mut RandomWalk) -> (Edge, Arrival) {
+        let table = &self.model.table;
+        let WeightedMessage { message, weight } = walk.flying.remove(index);
+        walk.message_weight -= weight;
+
+        let n_ahead = if self.model.spec.keeps_order() {
+            let channel = table.message_channel(message);
+            walk.flying[..index]
+                .iter()
+                .filter(|other| table.message_channel(other.message) == channel)
+                .count()
+        } else {
+            0
+        };
+        (
+            Edge::Lose(message),
+            Arrival {
+                keeps_copy: false,
+                n_ahead,
+            },
+        )
+    }
+
+    /// Delivers the first message that is not lost on the channel of the one at `drawn_index`.
+    fn deliver_channel_head(
+        &mut self,
+        drawn_index: usize,
+        walk: &mut RandomWalk,
+    ) -> Result<(Edge, Arrival), Violation> {
+        let table = &self.model.table;
+        let channel = table.message_channel(walk.flying[drawn_index].message);
+        let is_on_channel =
+            |flying: &WeightedMessage| table.message_channel(flying.message) == channel;
+        let on_channel = walk.flying.iter().copied().filter(is_on_channel);
+        let n_ahead = on_channel
+            .clone()
+            .take_while(|flying| flying.weight == 0)
+            .count();
+        let WeightedMessage { message, weight } = on_channel
+            .clone()
+            .nth(n_ahead)
+            .expect("one of them was drawn");
+
+        let local = self
+            .model
+            .layout
+            .local_state(&walk.row, table.receiver(message));
+        let id = self.lookup_or_compute(|table| table.lookup_receive(local, message))?;
+
+        let table = &self.model.table;
+        let is_on_channel =
+            |flying: &WeightedMessage| table.message_channel(flying.message) == channel;
+        if !self.respects_channel_capacity(id, walk.flying.iter().position(is_on_channel), walk) {
+            return Ok((Edge::Receive(message, DEFERRED), Arrival::default()));
+        }
+
+        let mut n_to_remove = n_ahead + 1;
+        walk.flying.retain(|flying| {
+            let is_removed = n_to_remove > 0 && is_on_channel(flying);
+            n_to_remove -= usize::from(is_removed);
+            !is_removed
+        });
+        walk.message_weight -= weight;
+        Ok((
+            Edge::Receive(message, id),
+            Arrival {
+                keeps_copy: false,
+                n_ahead,
+            },
+        ))
+    }
+
+    /// Whether a transition, which consumes the message at `consumed_index`, overfills no channel.
+    fn respects_channel_capacity(
+        &self,
+        id: TransitionId,
+        consumed_index: Option<usize>,
+        walk: &RandomWalk,
+    ) -> bool {
+        let Some(capacity) = self.model.spec.within.per_channel else {
+            return true;
+        };
+        let table = &self.model.table;
+        let mut occupied = Vec::new();
+        for (index, flying) in walk.flying.iter().enumerate() {
+            if Some(index) != consumed_index {
+                occupied.push(table.message_channel(flying.message));
+            }
+        }
+
+        let sends = &table.transition(id).sends;
+        let channels: Vec<usize> = sends
+            .iter()
+            .map(|sent| table.message_channel(*sent))
+            .collect();
+        occupied.extend(&channels);
+        let count = |channel: &usize| occupied.iter().filter(|used| *used == channel).count();
+        channels
+            .iter()
+            .all(|used| count(used) <= usize::from(capacity))
+    }
+
+    /// Returns the action that a random number below the total weight of all actions selects.
+    fn select_action(&self, mut drawn: u32, walk: &RandomWalk) -> Edge {
+        let table = &self.model.table;
+        for (actor, candidates) in walk.action_weights.iter().enumerate() {
+            if drawn >= *candidates {
+                drawn -= candidates;
+                continue;
+            }
+
+            let local = self.model.layout.local_state(&walk.row, actor);
+            let may_click = self.model.may_click(&walk.row);
+            let actions = table
+                .lookup_actions(actor, local)
+                .expect("they were weighed");
+            let observing = if table.observes_others(actor) {
+                self.observing_actions(actor, walk)
+            } else {
+                &[]
+            };
+
+            let candidates = actions.iter().chain(observing);
+            for id in candidates.filter(|id| may_click || !table.transition(**id).is_click) {
+                let weight = action_weight(table, *id, walk.timed_action_weight);
+                if drawn < weight {
+                    return Edge::Act(actor, *id);
+                }
+                drawn -= weight;
+            }
+        }
+        unreachable!("the weights add up")
+    }
+
+    /// Crashes an actor that is up, or restarts one that is down.
+    fn crash_or_restart_edge(
+        &mut self,
+        actor: usize,
+        walk: &RandomWalk,
+    ) -> Result<Option<Edge>, Violation> {
+        let local = self.model.layout.local_state(&walk.row, actor);
+        let table = &self.model.table;
+        if table.is_alive(table.role(actor), local) {
+            let id = self.lookup_or_compute(|table| table.lookup_crash(actor, local))?;
+            return Ok((id != NO_EFFECT).then_some(Edge::Crash(actor, id)));
+        }
+
+        if !self.model.spec.faults.restarts {
+            return Ok(None);
+        }
+
+        let id = self.lookup_or_compute(|table| table.lookup_restart(actor, local))?;
+        Ok((id != NO_EFFECT).then_some(Edge::Restart(actor, id)))
+    }
+
+    /// Called when nothing else can happen. If restarts are allowed, restarts a crashed actor half
+    /// of the time; otherwise the walk ends, and the actor stays down.
+    fn pick_final_restart(&mut self, walk: &mut RandomWalk) -> Result<Option<Edge>, Violation> {
+        if !self.model.spec.faults.restarts {
+            return Ok(None);
+        }
+        let table = &self.model.table;
+        let down: Vec<usize> = (0..walk.action_weights.len())
+            .filter(|actor| {
+                let local = self.model.layout.local_state(&walk.row, *actor);
+                !table.is_alive(table.role(*actor), local)
+            })
+            .collect();
+        if down.is_empty() || walk.rng.next_below(2) == 0 {
+            return Ok(None);
+        }
+
+        let actor = down[walk.rng.next_below(len_to_u32(down.len())) as usize];
+        self.crash_or_restart_edge(actor, walk)
+    }
+
+    /// Runs a lookup, resolving its cache misses until it succeeds.
+    #[inline]
+    fn lookup_or_compute<T>(
+        &mut self,
+        lookup: impl Fn(&TransitionTable<'_>) -> Result<T, CacheMiss>,
+    ) -> EvalResult<T> {
+        loop {
+            match lookup(&self.model.table) {
+                Ok(value) => return Ok(value),
+                Err(miss) => self.model.table.resolve_miss(miss)?,
+            }
+        }
+    }
+
+    fn walk_to_moves(&self, walk: &RandomWalk) -> Vec<Move> {
+        let mut moves = walk.initial_moves.clone();
+        for (edge, arrival) in &walk.history {
+            let mut mv = self.model.edge_to_move(*edge);
+            if let Move::Receive { keeps_copy, .. } = &mut mv {
+                *keeps_copy = arrival.keeps_copy;
+            }
+            if let Move::Receive { n_ahead, .. } | Move::Lose { n_ahead, .. } = &mut mv {
+                *n_ahead = arrival.n_ahead;
+            }
+            moves.push(mv);
+        }
+        moves
+    }
+}
+
+fn action_weight(table: &TransitionTable<'_>, id: TransitionId, timed_weight: u32) -> u32 {
+    if table.transition(id).is_timed {
+        timed_weight
+    } else {
+        DEFAULT_WEIGHT
+    }
+}
+
+fn len_to_u32(len: usize) -> u32 {
+    u32::try_from(len).expect("a walk has fewer")
+}

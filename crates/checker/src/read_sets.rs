@@ -1,0 +1,148 @@
+//! Computes which registers each claim reads, so that a search rechecks it only after a step that
+//! changes one of them.
+
+use crate::local_state::LocalState;
+use protocol::claim::ClaimScope;
+use protocol::program::{Claim, ClaimId, Expr, Program, RegisterId, RoleId};
+use protocol::visit;
+use std::collections::BTreeMap;
+
+/// The width of a mask of groups. The last bit stands for all remaining groups.
+pub const GROUP_BITS: usize = 64;
+
+/// Claims that read the same registers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReadGroup {
+    /// The claims.
+    pub claims: Vec<ClaimId>,
+    /// The registers that they read.
+    pub reads: ReadSet,
+}
+
+/// The parts of a state that a claim reads.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ReadSet {
+    /// The registers of each role, in ascending order.
+    pub registers: BTreeMap<usize, Vec<RegisterId>>,
+    /// Whether it uses `alive(a)`: then every actor matters.
+    pub alive: bool,
+    /// Whether it asks what is in flight: then every step matters.
+    pub messages: bool,
+}
+
+impl ReadSet {
+    /// Computes the read set of a claim's main condition.
+    pub fn from_claim(claim: &Claim, program: &Program) -> ReadSet {
+        let mut reads = ReadSet::default();
+        collect_reads(&claim.condition.body, &mut reads);
+
+        if reads.alive {
+            for role in 0..program.roles.len() {
+                reads.registers.entry(role).or_default();
+            }
+        }
+        reads
+    }
+
+    /// Whether two local states of a role differ in anything that is read.
+    pub fn distinguishes(&self, role: usize, before: &LocalState, after: &LocalState) -> bool {
+        let Some(registers) = self.registers.get(&role) else {
+            return false;
+        };
+
+        let differs =
+            |register: &RegisterId| before.registers[*register] != after.registers[*register];
+        registers.iter().any(differs) || (self.alive && before.alive != after.alive)
+    }
+}
+
+/// Groups the claims that are checked in each state by their read sets.
+pub fn group_claims(program: &Program) -> Vec<ReadGroup> {
+    let mut groups: Vec<ReadGroup> = Vec::new();
+    for (id, claim) in program.claims_with_ids() {
+        if claim.kind.scope() != ClaimScope::States {
+            continue;
+        }
+
+        let reads = ReadSet::from_claim(claim, program);
+        match groups.iter_mut().find(|group| group.reads == reads) {
+            Some(group) => group.claims.push(id),
+            None => groups.push(ReadGroup {
+                claims: vec![id],
+                reads,
+            }),
+        }
+    }
+    groups
+}
+
+/// Returns the registers that any condition of a claim reads, by role.
+pub fn registers_read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
+    let mut reads = ReadSet::default();
+    for condition in claim.conditions() {
+        collect_reads(&condition.body, &mut reads);
+    }
+
+    let registers = reads.registers.into_iter();
+    registers
+        .map(|(role, registers)| (RoleId(role as u8), registers))
+        .collect()
+}
+
+/// Adds everything that an expression reads to a read set.
+fn collect_reads(expr: &Expr, reads: &mut ReadSet) {
+    visit::walk_expressions(expr, &mut |expr| match expr {
+        Expr::Each(_, _, _, domain, _) => {
+            if let Expr::Everyone(role) = **domain {
+                // An entry without registers still records that the claim ranges over this role.
+                reads.registers.entry(usize::from(role.0)).or_default();
+            }
+        }
+        Expr::RegisterOf(_, role, register) => {
+            let registers = reads.registers.entry(usize::from(role.0)).or_default();
+            if let Err(index) = registers.binary_search(register) {
+                registers.insert(index, *register);
+            }
+        }
+        _ if expr.reads_crashes() => reads.alive = true,
+        Expr::UnderWay(_) => reads.messages = true,
+        _ => {}
+    });
+}
+
+/// Returns a bit mask of the groups that a change of an actor's local state affects.
+pub fn affected_groups_mask(
+    groups: &[ReadGroup],
+    role: usize,
+    before: &LocalState,
+    after: &LocalState,
+) -> u64 {
+    let mut mask = 0;
+    for (index, group) in groups.iter().enumerate() {
+        if group.reads.distinguishes(role, before, after) {
+            mask |= 1 << index.min(GROUP_BITS - 1);
+        }
+    }
+    mask
+}
+
+/// Returns a bit mask of the groups that ask what is in flight.
+pub fn message_groups_mask(groups: &[ReadGroup]) -> u64 {
+    let mut mask = 0;
+    for (index, group) in groups.iter().enumerate() {
+        if group.reads.messages {
+            mask |= 1 << index.min(GROUP_BITS - 1);
+        }
+    }
+    mask
+}
+
+/// Returns the step invariants about computed values, with their read sets. Those about a single
+/// register are left out.
+pub fn computed_step_invariants(program: &Program) -> Vec<(ClaimId, ReadSet)> {
+    let claims = program.claims_with_ids();
+    claims
+        .filter(|(_, claim)| claim.watches_computed_value())
+        .map(|(id, claim)| (id, ReadSet::from_claim(claim, program)))
+        .collect()
+}

@@ -1,0 +1,228 @@
+//! Builds the diagnostics for a story or a click that cannot be played.
+
+use crate::{Intervention, Until, clicks};
+use diagnostic::{Diagnostic, Span, format_count, format_thousands};
+use protocol::claim::ClaimKind;
+use protocol::evaluate::RuntimeError;
+use protocol::program::Program;
+use simulation::settle::ENDLESS_LOOP_MESSAGE;
+use simulation::world::{Rules, World};
+use table::toml_reader::Spanned;
+
+/// A condition that an earlier beat waited for, kept so that a later failure can be traced to it.
+#[derive(Clone)]
+pub(super) struct PastWait {
+    /// The 1-based number of the beat.
+    pub beat_number: usize,
+    /// The condition as written.
+    pub raw: Spanned<String>,
+    /// The parsed condition.
+    pub until: Until,
+    /// The state before the wait.
+    pub before: World,
+}
+
+/// The maximum length of a list on one line, in characters.
+const LINE_MAX: usize = 100;
+/// How many clicks per actor a long list shows.
+const CHOICES_MAX: usize = 3;
+
+/// Why a search did not reach a beat's condition.
+pub(super) enum SearchFailure {
+    /// The search ran out of states after visiting this many.
+    Exhausted(usize),
+    /// The search hit this limit on the number of states.
+    TooManyStates(usize),
+    /// A rule failed.
+    Error(RuntimeError),
+}
+
+impl From<RuntimeError> for SearchFailure {
+    fn from(error: RuntimeError) -> SearchFailure {
+        SearchFailure::Error(error)
+    }
+}
+
+impl SearchFailure {
+    /// Builds the error for a beat that waited for `condition`, starting from `world`.
+    pub fn into_diagnostic(
+        self,
+        rules: Rules<'_>,
+        world: &World,
+        beat_number: usize,
+        condition: &Spanned<String>,
+    ) -> Diagnostic {
+        let (program, text) = (rules.program, &condition.value);
+        let claim = program.find_claim(text).map(|claim| &program.claims[claim]);
+        let is_liveness_claim = claim.is_some_and(|claim| claim.kind == ClaimKind::Eventually);
+
+        let (message, help) = match self {
+            SearchFailure::Error(error) => {
+                return runtime_error_diagnostic(program, &error, &condition.span);
+            }
+            SearchFailure::Exhausted(_) if is_liveness_claim => (
+                format!(
+                    "sentence {beat_number} is not true: no run goes on forever without `{text}`"
+                ),
+                "the run has to return to an earlier state. On the way, every actor that can \
+                 act by itself has to act, and every message has to arrive"
+                    .to_string(),
+            ),
+
+            SearchFailure::Exhausted(states) => {
+                let states = format_count(states, "state");
+                let available = describe_available_actions(rules, world);
+                (
+                    format!("sentence {beat_number} is not true: `{text}` is never reached"),
+                    format!("everything that can follow was searched ({states}); {available}"),
+                )
+            }
+
+            SearchFailure::TooManyStates(states) => {
+                let states = format_thousands(states as u64);
+                (
+                    format!("`{text}` was not reached in sentence {beat_number}"),
+                    format!(
+                        "it is not among the first {states} states; add what happens before it"
+                    ),
+                )
+            }
+        };
+
+        Diagnostic::error(condition.span.clone(), message).help(help)
+    }
+}
+
+/// Builds the error for an item of `do` that has no effect in `world`.
+pub(super) fn ineffective_intervention_error(
+    rules: Rules<'_>,
+    world: &World,
+    intervention: &Intervention,
+    beat_number: usize,
+    raw: &Spanned<String>,
+) -> Diagnostic {
+    let reason = match intervention {
+        Intervention::Click(click) => clicks::explain_failed_guard(rules, world, &click.act),
+        Intervention::Deliver(..) => String::new(),
+    };
+
+    let message = format!("`{}` does nothing in sentence {beat_number}", raw.value);
+    Diagnostic::error(raw.span.clone(), message)
+        .help(reason + &describe_available_actions(rules, world))
+}
+
+/// Builds the error for a condition that was still reachable before the `earlier` wait, but not
+/// after it.
+pub(super) fn overshot_condition_error(
+    beat_number: usize,
+    condition: &Spanned<String>,
+    earlier: &PastWait,
+) -> Diagnostic {
+    let (first, waited, what) = (earlier.beat_number, &earlier.raw, &condition.value);
+    let message = format!("sentence {first} goes too far: after it, `{what}` no longer happens");
+    let n_actors = match &earlier.until {
+        Until::Gets(n_actors, ..) | Until::Does(n_actors, ..) => n_actors.len(),
+        _ => 1,
+    };
+
+    // Often, a sentence waits for a whole role although one of its actors is enough.
+    let is_role = |text: &str| !text.contains([' ', ':']);
+    let help = match waited.value.split_once([' ', ':']) {
+        Some((role, _)) if n_actors > 1 && is_role(role) => format!(
+            "`{}` waits for all {n_actors} of them; to wait for one, write `{}`",
+            waited.value,
+            waited.value.replacen(role, &format!("{role} 1"), 1)
+        ),
+        _ => format!("let sentence {first} wait for something that happens earlier"),
+    };
+
+    let label = format!("sentence {beat_number} waits for this");
+    Diagnostic::error(waited.span.clone(), message)
+        .with_related_span(condition.span.clone(), label)
+        .help(help)
+}
+
+/// Builds the error for a condition that reached its `expected` value, but lost it again before the
+/// beat ended.
+pub(super) fn reverted_condition_error(
+    beat_number: usize,
+    condition: &Spanned<String>,
+    expected: bool,
+) -> Diagnostic {
+    let (was, again) = if expected {
+        ("no longer holds", "false")
+    } else {
+        ("holds again", "true")
+    };
+    let message = format!(
+        "`{}` {was} when sentence {beat_number} ends",
+        condition.value
+    );
+    let help = format!(
+        "what happens after it makes it {again} again: tell that in the next sentence, or choose a \
+         condition that still holds then"
+    );
+    Diagnostic::error(condition.span.clone(), message).help(help)
+}
+
+/// Describes which actors could act in `world`, for a help text.
+fn describe_available_actions(rules: Rules<'_>, world: &World) -> String {
+    let actors = rules.cluster.actors();
+    let clicks_by_actor: Vec<Vec<String>> = actors
+        .map(|actor| clicks::format_available_clicks(rules, world, actor))
+        .collect();
+    if clicks_by_actor.iter().all(Vec::is_empty) {
+        "no actor can do anything at this point".to_string()
+    } else {
+        format!(
+            "at this point, these actors can act:{}",
+            format_click_list(&clicks_by_actor)
+        )
+    }
+}
+
+/// Formats the available clicks: on one line if they fit, or else with a line per actor.
+pub(super) fn format_click_list(clicks_by_actor: &[Vec<String>]) -> String {
+    let in_one_line = clicks_by_actor.concat().join(", ");
+    if in_one_line.chars().count() <= LINE_MAX {
+        return format!(" {in_one_line}");
+    }
+
+    let mut lines = String::new();
+
+    for actor in clicks_by_actor.iter().filter(|clicks| !clicks.is_empty()) {
+        let (first, others) = actor.split_at(actor.len().min(CHOICES_MAX));
+        lines.push_str(&format!("\n  {}", first.join(", ")));
+        if !others.is_empty() {
+            lines.push_str(&format!(" and {} more", others.len()));
+        }
+    }
+
+    lines
+}
+
+/// Converts a runtime error into a diagnostic at the failing rule. An error without a source range
+/// concerns the whole run, and is reported at `run_span`.
+pub fn runtime_error_diagnostic(
+    program: &Program,
+    error: &RuntimeError,
+    run_span: &Span,
+) -> Diagnostic {
+    let concerns_whole_run = error.range.is_empty();
+    let span = if concerns_whole_run {
+        run_span.clone()
+    } else {
+        program.source.span(error.range.clone())
+    };
+
+    let help = if error.message.ends_with(ENDLESS_LOOP_MESSAGE) {
+        "let time pass before it acts again, `action NAME after 800`, or add a guard that \
+             stops it: `when …`"
+    } else if concerns_whole_run {
+        "use a smaller cast, tell less, or add a guard to whatever never stops: `when …`"
+    } else {
+        "add a guard so that it only happens when it can: `when …`, `if …`"
+    };
+
+    Diagnostic::error(span, error.message.clone()).help(help)
+}

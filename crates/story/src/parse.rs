@@ -1,0 +1,413 @@
+//! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
+
+use crate::clicks::{self, RawAct};
+use crate::{Intervention, MessagePattern, RawBeat, Until};
+use diagnostic::reader::Reader;
+use diagnostic::{Span, suggest};
+use protocol::claim::ClaimKind;
+use protocol::format;
+use protocol::program::{Claim, Expr, MessageId};
+use protocol::value::{ActorId, Value};
+use protocol::{compile_conditions, visit};
+use simulation::fault::Fault;
+use simulation::timeline::{ClickAction, RUN_MS_MAX};
+use simulation::world::Rules;
+use std::collections::BTreeSet;
+use table::toml_reader::Spanned;
+
+/// The maximum number of sentences in a story.
+const BEATS_MAX: usize = 40;
+
+/// A beat whose names are resolved.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ParsedBeat {
+    /// The interventions from outside.
+    pub does: Vec<Intervention>,
+    /// The conditions to wait for, in order.
+    pub until: Vec<Until>,
+    /// The highlighted actors.
+    pub look: Vec<ActorId>,
+}
+
+/// Parses all beats of a story, and reports errors to `reader`.
+///
+/// A beat with an error in `do` or `look` is `None`, so that the beats before it can still be
+/// played and checked. Any other error makes the whole result `None`.
+pub(super) fn parse_story(
+    story: &[RawBeat],
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Vec<Option<ParsedBeat>>> {
+    if let Some(extra) = story.get(BEATS_MAX) {
+        let message = format!("this story has more than {BEATS_MAX} sentences");
+        let help = "tell it on two slides";
+        return reader.error(&extra.say.span, message, help).into_none();
+    }
+
+    // Parse everything before giving up, so that all errors are reported in one build.
+    let until = parse_all_conditions(story, rules, reader);
+    let does: Vec<Option<Vec<Intervention>>> = story
+        .iter()
+        .map(|beat| {
+            beat.does
+                .iter()
+                .map(|raw| parse_intervention(raw, rules, reader))
+                .collect()
+        })
+        .collect();
+
+    let looks: Vec<Option<Vec<ActorId>>> = story
+        .iter()
+        .map(|beat| {
+            beat.look
+                .iter()
+                .map(|name| clicks::resolve_actor(&name.value, name, rules, reader))
+                .collect()
+        })
+        .collect();
+
+    let mut has_sentences = true;
+    for beat in story.iter().filter(|beat| beat.say.value.trim().is_empty()) {
+        let help = "say in one sentence what happens, or remove the beat";
+        reader.error(&beat.say.span, "this sentence is empty", help);
+        has_sentences = false;
+    }
+
+    let until = until.filter(|_| has_sentences)?;
+    check_endless_beat_is_last(story, &until, reader)?;
+    check_durations_and_click_times(story, &until, &does, reader)?;
+
+    let mut parsed_beats = Vec::new();
+    for ((until, does), look) in until.into_iter().zip(does).zip(looks) {
+        let parsed = does.zip(look).map(|(does, mut look)| {
+            if look.is_empty() {
+                look = default_highlighted_actors(rules, &until, &does);
+            }
+            ParsedBeat { does, until, look }
+        });
+        parsed_beats.push(parsed);
+    }
+
+    Some(parsed_beats)
+}
+
+/// Reports an `eventually` claim in any beat but the last. Nothing can follow a run that repeats
+/// forever.
+fn check_endless_beat_is_last(
+    story: &[RawBeat],
+    until: &[Vec<Until>],
+    reader: &Reader,
+) -> Option<()> {
+    let mut is_valid = true;
+    for (beat, until) in story.iter().zip(until).rev().skip(1) {
+        let mut conditions = until.iter().zip(&beat.until);
+        let endless = conditions.find(|(condition, _)| matches!(condition, Until::Never(_)));
+        let Some((_, raw)) = endless else { continue };
+
+        let message = format!("`{}` can only end a story", raw.value);
+        let help = "move it to the last sentence: what repeats forever has nothing after it";
+        reader.error(&raw.span, message, help);
+        is_valid = false;
+    }
+    is_valid.then_some(())
+}
+
+/// Reports a duration that is not the last condition of its beat. Warns about click times in beats
+/// without a duration, where they have no effect.
+fn check_durations_and_click_times(
+    story: &[RawBeat],
+    until: &[Vec<Until>],
+    does: &[Option<Vec<Intervention>>],
+    reader: &Reader,
+) -> Option<()> {
+    let mut is_valid = true;
+    for ((beat, until), does) in story.iter().zip(until).zip(does) {
+        let time = until
+            .iter()
+            .position(|condition| matches!(condition, Until::Time(_)));
+        if let Some(time) = time.filter(|time| time + 1 < until.len()) {
+            let raw = &beat.until[time];
+            let message = format!("`{}` is not the last thing that this waits for", raw.value);
+            reader.error(&raw.span, message, "write it at the end of the list");
+            is_valid = false;
+        }
+
+        let clicks = does.iter().flatten().zip(&beat.does);
+        for (intervention, raw) in clicks.filter(|_| time.is_none()) {
+            if matches!(intervention, Intervention::Click(click) if click.at.is_some()) {
+                let help = "remove `@ …`: the build works out when things happen";
+                reader.warning(&raw.span, "a story needs no times", help);
+            }
+        }
+    }
+    is_valid.then_some(())
+}
+
+/// Parses an item of `do`: either `ACTOR gets MESSAGE` or a click.
+fn parse_intervention(
+    raw: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Intervention> {
+    if let Some((who, message)) = raw.value.split_once(" gets ") {
+        let who = resolve_actor_or_role(who.trim(), raw, rules, reader);
+        let (message, from) = parse_message_and_sender(message, raw, rules, reader)?;
+        return Some(Intervention::Deliver(who?, message, from));
+    }
+
+    clicks::parse_click(raw, rules, reader).map(Intervention::Click)
+}
+
+/// Parses a message and its optional sender: `vote`, `vote 3`, or `vote from acceptor 2`. Errors
+/// point at `context`, the string that contains `text`.
+fn parse_message_and_sender(
+    text: &str,
+    context: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<(MessagePattern, Option<ActorId>)> {
+    let (message, from) = match text.split_once(" from ") {
+        Some((name, from)) => {
+            let from = clicks::resolve_actor(from.trim(), context, rules, reader)?;
+            (name.trim(), Some(from))
+        }
+        None => (text.trim(), None),
+    };
+
+    // In `vote and answer`, the rest is not an argument: the author means two messages.
+    let value = message
+        .split_once(' ')
+        .filter(|(_, values)| !values.starts_with("and "));
+    let (name, values) = value.unwrap_or((message, ""));
+
+    let message_names = &rules.program.messages;
+    let Some(message) = message_names.iter().position(|known| known == name) else {
+        let message = format!("no message is called `{name}`");
+
+        let help = if context.value.contains(" and ") {
+            let list = context.value.replace(" and ", "\", \"");
+            format!("if you mean several things, write a list: `[\"{list}\"]`").into()
+        } else {
+            suggest::unknown_name_help(name, message_names.iter().map(String::as_str))
+        };
+        return reader.error(&context.span, message, help).into_none();
+    };
+
+    let message = MessagePattern {
+        name: MessageId(u8::try_from(message).ok()?),
+        arguments: format::with_minus_sign(values.trim()),
+    };
+    Some((message, from))
+}
+
+/// Parses the `until` lists of all beats. Expressions are compiled in one batch, because each
+/// compilation needs the whole protocol.
+fn parse_all_conditions(
+    story: &[RawBeat],
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Vec<Vec<Until>>> {
+    let mut expressions: Vec<(&str, Span)> = Vec::new();
+    let mut is_valid = true;
+    let mut per_beat: Vec<Vec<Option<Until>>> = Vec::new();
+
+    for beat in story {
+        let mut slots = Vec::new();
+        for until in &beat.until {
+            match parse_until_condition(until, rules, reader) {
+                Some(Some(known)) => slots.push(Some(known)),
+                Some(None) => {
+                    expressions.push((&until.value, until.span.clone()));
+                    slots.push(None);
+                }
+                None => is_valid = false,
+            }
+        }
+
+        per_beat.push(slots);
+    }
+
+    let mut conditions = compile_conditions(rules.program, &expressions)
+        .map_err(|errors| reader.report_all(errors))
+        .ok()?
+        .into_iter();
+
+    // Fill the empty slots with the compiled expressions, which are in the same order.
+    let mut filled = Vec::new();
+    for slots in per_beat {
+        let slots = slots.into_iter().map(|until| match until {
+            Some(known) => Some(known),
+            None => Some(Until::Holds(Box::new(conditions.next()?), true)),
+        });
+        filled.push(slots.collect::<Option<Vec<Until>>>()?);
+    }
+
+    is_valid.then_some(filled)
+}
+
+/// Parses an item of `until`. Returns `Some(None)` for an expression in the protocol language,
+/// which the caller compiles, and `None` after an error.
+fn parse_until_condition(
+    until: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Option<Until>> {
+    let text = until.value.trim();
+    if text == "rest" {
+        if rules.program.find_claim(text).is_some() {
+            let help = "rename the claim, and wait for its new name";
+            let message = "this waits until no message is under way, not for the claim `rest`";
+            reader.warning(&until.span, message, help);
+        }
+        return Some(Some(Until::Rest));
+    }
+
+    if let Some(ms) = clicks::parse_duration_ms(text).filter(|ms| *ms <= RUN_MS_MAX) {
+        return Some(Some(Until::Time(ms)));
+    }
+
+    if let Some((who, message)) = text.split_once(" gets ") {
+        let who = resolve_actor_or_role(who.trim(), until, rules, reader);
+        let (message, from) = parse_message_and_sender(message, until, rules, reader)?;
+        let who = who?;
+
+        if let Some(first) = who.first()
+            && let Some((message, help)) = wrong_receiver_error(*first, message.name, rules)
+        {
+            return reader.error(&until.span, message, help).into_none();
+        }
+        return Some(Some(Until::Gets(who, message, from)));
+    }
+
+    if let Some((who, action)) = text.split_once(':')
+        && starts_with_role_name(who, rules)
+    {
+        let who = resolve_actor_or_role(who.trim(), until, rules, reader)?;
+        let mut parameter = String::new();
+        for actor in &who {
+            (_, parameter) = clicks::parse_action(*actor, action, until, rules, reader)?;
+        }
+
+        let name = action.trim().split(' ').next().unwrap_or_default();
+        return Some(Some(Until::Does(
+            who,
+            name.to_string(),
+            format::with_minus_sign(&parameter),
+        )));
+    }
+
+    let Some(id) = rules.program.find_claim(text) else {
+        return Some(None);
+    };
+
+    let claim = &rules.program.claims[id];
+    // Naming a claim means waiting for its noteworthy outcome: an invariant breaks, a goal is
+    // reached.
+    Some(match claim.kind {
+        ClaimKind::Eventually => Some(Until::Never(id)),
+        ClaimKind::Invariant => Some(Until::Holds(Box::new(claim.clone()), false)),
+        ClaimKind::Goal | ClaimKind::Judge { .. } => {
+            Some(Until::Holds(Box::new(claim.clone()), true))
+        }
+        _ => None,
+    })
+}
+
+/// Returns an error message and a help text if only other roles have a rule for `message`.
+fn wrong_receiver_error(
+    receiver: ActorId,
+    message: MessageId,
+    rules: Rules<'_>,
+) -> Option<(String, String)> {
+    let roles = &rules.program.roles;
+    let role = &roles[rules.cluster.role_of(receiver)];
+    if role.rules_for(message).next().is_some() {
+        return None;
+    }
+
+    let to = roles
+        .iter()
+        .find(|role| role.rules_for(message).next().is_some())?;
+    let name = &rules.program.messages[message];
+    let error = format!("`{name}` goes to {}, not to {}", to.plural, role.plural);
+    let help = format!("write `{} gets {name}`, or choose another message", to.name);
+    Some((error, help))
+}
+
+/// Returns whether `text` starts with the name of a role. This tells `node 1: help` from an
+/// expression with a colon, such as `all a in acceptors: …`.
+fn starts_with_role_name(text: &str, rules: Rules<'_>) -> bool {
+    let role = text.trim().split(' ').next().unwrap_or_default();
+    rules.program.find_role(role).is_some()
+}
+
+/// Resolves the name of an actor to that actor, and the name of a role to all its actors.
+fn resolve_actor_or_role(
+    who: &str,
+    context: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<Vec<ActorId>> {
+    if let Some(role) = rules.program.find_role(who) {
+        return Some(rules.cluster.actors_of_role(role).collect());
+    }
+
+    let known = rules.actor_names().find(|(_, name)| name == who);
+    if let Some((actor, _)) = known {
+        return Some(vec![actor]);
+    }
+
+    let mut error = clicks::unknown_actor_error(who, context, rules);
+    // Roles are valid here too, so the quick fix offers them.
+    if let Some(suggestion) = error.help.as_mut().and_then(|help| help.instead.as_mut()) {
+        let roles = rules.program.roles.iter().map(|role| role.name.clone());
+        suggestion.known.extend(roles);
+    }
+    reader.report(error).into_none()
+}
+
+/// Returns the actors to highlight in a beat without `look`: those that its conditions single out,
+/// or else those that act, receive, crash or restart in its `do`.
+fn default_highlighted_actors(
+    rules: Rules<'_>,
+    until: &[Until],
+    does: &[Intervention],
+) -> Vec<ActorId> {
+    let mut actors = BTreeSet::new();
+    for until in until {
+        match until {
+            Until::Gets(who, ..) | Until::Does(who, ..) if who.len() == 1 => actors.extend(who),
+            Until::Holds(claim, _) => actors.extend(actors_named_in_claim(rules, claim)),
+            _ => {}
+        }
+    }
+
+    if actors.is_empty() {
+        actors.extend(does.iter().filter_map(|intervention| match intervention {
+            Intervention::Deliver(who, ..) => (who.len() == 1).then(|| who[0]),
+            Intervention::Click(click) => match &click.act {
+                RawAct::Do(who, ..)
+                | RawAct::Act(
+                    ClickAction::Act(who)
+                    | ClickAction::ActorFault(Fault::Kill, who)
+                    | ClickAction::ActorFault(Fault::Restart, who),
+                ) => Some(*who),
+                _ => None,
+            },
+        }));
+    }
+    actors.into_iter().collect()
+}
+
+/// Returns the actors that a claim names by number, as in `proposer(1).request = 1`.
+fn actors_named_in_claim(rules: Rules<'_>, claim: &Claim) -> Vec<ActorId> {
+    let mut actors = Vec::new();
+    visit::walk_expressions(&claim.condition.body, &mut |expr| {
+        if let Expr::Actor(role, number) = expr
+            && let Expr::Value(Value::Number(number)) = **number
+        {
+            actors.extend(rules.cluster.find_actor(*role, number));
+        }
+    });
+    actors
+}

@@ -1,0 +1,326 @@
+//! Lists the strings of a TOML file, and computes edits that change its values.
+//!
+//! The edits preserve everything else: comments, key order and whitespace.
+
+use crate::toml_reader::{Spanned, escape_string};
+use diagnostic::{Source, Span};
+use serde::Deserialize;
+use std::ops::Range;
+use std::sync::Arc;
+use toml::de::{DeTable, DeValue};
+use toml_edit::{Array, DocumentMut, InlineTable, Item, Table};
+
+/// A TOML string with its key path. An array index counts as a key.
+#[derive(Clone, Debug)]
+pub struct KeyedString {
+    /// The key path, such as `scene`, `one`, `story`, `0`, `say`.
+    pub keys: Vec<String>,
+    /// The string.
+    pub text: Spanned<String>,
+}
+
+/// A byte range and the text that replaces it.
+pub type Edit = (Range<usize>, String);
+
+/// Returns all strings of a file in source order, or none if it is not valid TOML.
+pub fn find_strings(source: &Arc<Source>) -> Vec<KeyedString> {
+    let (table, errors) = DeTable::parse_recoverable(&source.text);
+    let mut found = Vec::new();
+    if errors.is_empty() {
+        collect_table_strings(source, table.get_ref(), &mut Vec::new(), &mut found);
+    }
+    found.sort_by_key(|string| string.text.span.range.start);
+    found
+}
+
+fn collect_table_strings(
+    source: &Arc<Source>,
+    table: &DeTable<'_>,
+    keys: &mut Vec<String>,
+    found: &mut Vec<KeyedString>,
+) {
+    for (key, value) in table {
+        keys.push(key.get_ref().to_string());
+        collect_value_strings(source, value, keys, found);
+        keys.pop();
+    }
+}
+
+fn collect_value_strings(
+    source: &Arc<Source>,
+    value: &toml::Spanned<DeValue<'_>>,
+    keys: &mut Vec<String>,
+    found: &mut Vec<KeyedString>,
+) {
+    match value.get_ref() {
+        DeValue::String(text) => found.push(KeyedString {
+            keys: keys.clone(),
+            text: Spanned {
+                value: text.to_string(),
+                span: source.span(value.span()),
+            },
+        }),
+        DeValue::Array(items) => {
+            for (index, item) in items.iter().enumerate() {
+                keys.push(index.to_string());
+                collect_value_strings(source, item, keys, found);
+                keys.pop();
+            }
+        }
+        DeValue::Table(table) => collect_table_strings(source, table, keys, found),
+        _ => {}
+    }
+}
+
+/// Serializes `text` as a replacement for the string at `original`, in the same quoting style if
+/// possible.
+pub fn quote_like(text: &str, original: &Span) -> String {
+    let old_literal = &original.source.text[original.range.clone()];
+    // Single-quoted strings have no escapes, so they cannot hold every text.
+    let fits_literal_string = |delimiter: &str| {
+        let is_control = |ch: char| ch.is_control() && ch != '\n';
+        !text.contains(delimiter) && !text.ends_with('\'') && !text.contains(is_control)
+    };
+
+    if old_literal.starts_with("\"\"\"") || old_literal.starts_with("'''") {
+        // TOML drops a line break right after the opening quotes, so a text that starts with one
+        // needs another.
+        let has_break = old_literal[3..].starts_with('\n') || text.starts_with('\n');
+        let start = if has_break { "\n" } else { "" };
+        if old_literal.starts_with('\'') && fits_literal_string("'''") {
+            return format!("'''{start}{text}'''");
+        }
+        return format!("\"\"\"{start}{}\"\"\"", escape_string(text, true));
+    }
+    if old_literal.starts_with('\'') && fits_literal_string("'") && !text.contains('\n') {
+        return format!("'{text}'");
+    }
+    format!("\"{}\"", escape_string(text, false))
+}
+
+/// Returns the edit that sets or removes the value at `key_path`, creating parent tables as needed.
+/// Returns `None` if the file is invalid or a parent is not a table.
+pub fn set_key_edit(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
+    let mut document: DocumentMut = source.text.parse().ok()?;
+    let (last, tables) = key_path.split_last()?;
+
+    let mut table: &mut dyn toml_edit::TableLike = document.as_table_mut();
+    for key in tables {
+        let item = table.entry(key).or_insert_with(|| {
+            let mut new = Table::new();
+            // `[role.client]` needs no `[role]` above it.
+            new.set_implicit(true);
+            Item::Table(new)
+        });
+        table = item.as_table_like_mut()?;
+    }
+
+    let Some(mut new) = value.to_toml() else {
+        table.remove(last);
+        return Some(minimal_edit(&source.text, &document.to_string()));
+    };
+    // Keep the comments and whitespace around the old value.
+    if let Some(Item::Value(old)) = table.get_mut(last) {
+        *new.decor_mut() = old.decor().clone();
+        *old = new;
+    } else {
+        table.insert(last, Item::Value(new));
+    }
+    Some(minimal_edit(&source.text, &document.to_string()))
+}
+
+/// Describes which table to copy, and under which name.
+pub struct TableCopy<'a> {
+    /// The file to copy from.
+    pub source: &'a Source,
+    /// The key of its parent table, such as `scene`.
+    pub parent: &'a str,
+    /// The name of the original.
+    pub name: &'a str,
+    /// The name of the copy.
+    pub new_name: &'a str,
+    /// The keys to leave out of the copy.
+    pub omitted_keys: &'a [&'a str],
+}
+
+/// Returns the edit that appends a copy of a table to `source`, or `None` if there is no such
+/// table.
+pub fn append_table_copy_edit(source: &Source, spec: &TableCopy<'_>) -> Option<Edit> {
+    let from: DocumentMut = spec.source.text.parse().ok()?;
+    let table = from.get(spec.parent)?.get(spec.name)?;
+
+    let mut copy = DocumentMut::new();
+    let mut parent_table = Table::new();
+    parent_table.set_implicit(true);
+    let mut table = table.clone().into_table().ok()?;
+    for key in spec.omitted_keys {
+        table.remove(key);
+    }
+    parent_table.insert(spec.new_name, Item::Table(table));
+    copy.insert(spec.parent, Item::Table(parent_table));
+
+    let end = source.text.len();
+    let gap = match source.text.as_str() {
+        "" => "",
+        text if text.ends_with('\n') => "\n",
+        _ => "\n\n",
+    };
+    let copy = copy.to_string();
+    Some((end..end, format!("{gap}{}\n", copy.trim())))
+}
+
+/// A new value for a TOML key.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(untagged)]
+pub enum KeyValue {
+    /// `true` or `false`.
+    Truth(bool),
+    /// An integer.
+    Number(i64),
+    /// A string.
+    Text(String),
+    /// A list of strings.
+    List(Vec<String>),
+    /// A list of inline tables, each on its own line.
+    Tables(Vec<Vec<(String, KeyValue)>>),
+    /// No value: removes the key.
+    Nothing,
+}
+
+impl KeyValue {
+    fn to_toml(&self) -> Option<toml_edit::Value> {
+        Some(match self {
+            KeyValue::Truth(flag) => (*flag).into(),
+            KeyValue::Number(number) => (*number).into(),
+            KeyValue::Text(text) => text.as_str().into(),
+            KeyValue::List(texts) => texts.iter().collect::<Array>().into(),
+            KeyValue::Tables(tables) => {
+                let mut list = Array::new();
+                for table in tables {
+                    let table: InlineTable = table
+                        .iter()
+                        .filter_map(|(key, value)| Some((key.as_str(), value.to_toml()?)))
+                        .collect();
+                    list.push_formatted(toml_edit::Value::from(table).decorated("\n  ", ""));
+                }
+                list.set_trailing("\n");
+                list.set_trailing_comma(true);
+                list.into()
+            }
+            KeyValue::Nothing => return None,
+        })
+    }
+}
+
+/// Returns one edit that turns `before` into `after`, leaving out their common prefix and suffix.
+pub fn minimal_edit(before: &str, after: &str) -> Edit {
+    let prefix_len: usize = before
+        .char_indices()
+        .zip(after.char_indices())
+        .take_while(|(one, other)| one.1 == other.1)
+        .map(|((_, ch), _)| ch.len_utf8())
+        .sum();
+
+    let (old, new) = (&before[prefix_len..], &after[prefix_len..]);
+    let suffix_len: usize = old
+        .chars()
+        .rev()
+        .zip(new.chars().rev())
+        .take_while(|(one, other)| one == other)
+        .map(|(ch, _)| ch.len_utf8())
+        .sum();
+    let range = prefix_len..before.len() - suffix_len;
+    (
+        range,
+        after[prefix_len..after.len() - suffix_len].to_string(),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{KeyValue, find_strings, quote_like, set_key_edit};
+    use diagnostic::Source;
+
+    /// Returns `file` with its first string replaced by `text`.
+    fn replace_first_string(file: &str, text: &str) -> String {
+        let source = Source::new("a.toml", file);
+        let span = find_strings(&source).remove(0).text.span;
+        let mut file = file.to_string();
+        file.replace_range(span.range.clone(), &quote_like(text, &span));
+        file
+    }
+
+    #[test]
+    fn a_string_keeps_its_quotation_marks() {
+        for (file, text, expected) in [
+            ("a = \"x\" # y", "z", "a = \"z\" # y"),
+            ("a = 'x'", "say \"no\"", "a = 'say \"no\"'"),
+            ("a = 'x'", "it's", "a = \"it's\""),
+            (
+                "a = \"x\"",
+                "$\\frac 1 2$\n- b",
+                "a = \"$\\\\frac 1 2$\\n- b\"",
+            ),
+            (
+                "a = \"\"\"\nx\ny\"\"\"",
+                "1\n\"\"\"",
+                "a = \"\"\"\n1\n\\\"\\\"\\\"\"\"\"",
+            ),
+            ("a = '''x'''", "\n1", "a = '''\n\n1'''"),
+        ] {
+            assert_eq!(replace_first_string(file, text), expected);
+        }
+    }
+
+    #[test]
+    fn quoted_strings_round_trip() {
+        let texts = [
+            "",
+            "a",
+            "\"",
+            "'",
+            "\\",
+            "\n",
+            "\ta\n\n'''b",
+            "\"\"\"",
+            "é\u{7f}\u{1}'",
+            "'\n",
+        ];
+        for file in ["a = \"\"", "a = ''", "a = \"\"\"\"\"\"", "a = '''\n'''"] {
+            for text in texts {
+                let file = replace_first_string(file, text);
+                let source = Source::new("a.toml", file.as_str());
+                assert_eq!(find_strings(&source)[0].text.value, text, "{file}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_new_key_changes_nothing_else() {
+        let text = |text: &str| KeyValue::Text(text.to_string());
+        for (file, expected) in [
+            ("a = 1 # b\n", "a = 1 # b\n\n[role.client]\nname = \"x\"\n"),
+            (
+                "[role.client] # c\nshape = 'box'\n\n# d\n[role.other]\n",
+                "[role.client] # c\nshape = 'box'\nname = \"x\"\n\n# d\n[role.other]\n",
+            ),
+            (
+                "role.client = { name = \"y\" } # e\n",
+                "role.client = { name = \"x\" } # e\n",
+            ),
+            (
+                "[role.client]\n# f\nname = \"y\" # g\n",
+                "[role.client]\n# f\nname = \"x\" # g\n",
+            ),
+        ] {
+            let source = Source::new("a.toml", file);
+            let edit = set_key_edit(&source, &["role", "client", "name"], &text("x"));
+            let (range, new) = edit.expect("there is room for it");
+            let mut after = file.to_string();
+            after.replace_range(range, &new);
+            assert_eq!(after, expected);
+        }
+        let source = Source::new("a.toml", "role = 1\n");
+        assert!(set_key_edit(&source, &["role", "client"], &text("x")).is_none());
+    }
+}

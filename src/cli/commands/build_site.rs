@@ -1,0 +1,315 @@
+//! Turns several decks into one folder each and a front page that links to them. Writes everything
+//! or nothing.
+
+use crate::archive::{self, Files};
+use crate::cli::arguments::{DeckFolder, Options};
+use crate::cli::fs::disk;
+use crate::cli::fs::files;
+use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
+use crate::cli::render::previews;
+use crate::cli::{
+    Failure, build_and_report, eprint_escaped, format_changed_files, print_diagnostics,
+    print_unless_quiet, publish_output, read_inputs, stage_site,
+};
+use crate::deck::image;
+use crate::deck::raster_image;
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count};
+use crate::page::context::Card;
+use crate::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, studio_copy_url};
+use crate::site::{self, BuildOptions, Folder, Inputs, Site};
+use crate::table::sheet;
+use crate::words;
+use crate::workspace::deck_files::to_project_files;
+use percent_encoding::percent_decode_str;
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::Instant;
+
+/// The files of the studio, as `src/studio/build` makes them.
+const STUDIO_FILES: [&str; 9] = [
+    "code.js",
+    "edit.js",
+    "index.html",
+    "lessons.tar.xz",
+    "loader.js",
+    "main.js",
+    "service.js",
+    "synod.wasm.xz",
+    "worker.js",
+];
+/// Their maximum size, in bytes.
+const STUDIO_BYTES_MAX: u64 = 1 << 24;
+
+/// Builds the decks into folders inside `--out`, and a front page called `title`. If there is a
+/// `studio`, it is copied beside them, and readers can change the decks that allow it.
+pub fn site_command(
+    options: &Options,
+    decks: &[DeckFolder],
+    title: &str,
+    notes: bool,
+    studio: Option<&Path>,
+) -> Result<(), Failure> {
+    let started = Instant::now();
+    let studio = studio.map(read_studio_files).transpose()?;
+    let deck_options: Vec<Options> = decks
+        .iter()
+        .map(|deck| options_for_deck(options, deck))
+        .collect();
+    for deck_options in &deck_options {
+        output::check_no_overlap(
+            &options.out,
+            &[&deck_options.content, deck_options.templates()],
+        )?;
+        disk::reject_symlink(&deck_options.out)?;
+    }
+
+    let extras = BuildOptions {
+        notes,
+        ..BuildOptions::default()
+    };
+    let inputs = read_series_inputs(&deck_options, decks, extras, studio.is_some())?;
+    for inputs in inputs.iter().filter(|_| studio.is_some()) {
+        print_diagnostics(options, &warn_about_scripts(&inputs.templates));
+    }
+    let sites = build_all_decks(&deck_options, inputs)?;
+
+    let cards: Vec<(String, Card)> = decks
+        .iter()
+        .zip(&sites)
+        .map(|(deck, site)| (deck.name.clone(), site.card.clone()))
+        .collect();
+    let templates = files::read_deck(&deck_options[0])?.templates;
+    let mut diagnostics = Diagnostics::new();
+    let page = site::build_front_page(&templates, title, &cards, &mut diagnostics);
+    print_diagnostics(options, &diagnostics);
+    let page = page.ok_or(Failure::Content)?;
+
+    // The folder around the others comes first, so that two commands that build the same decks in a
+    // different order cannot wait for each other.
+    let front = stage_site(options, &page)?;
+    let staged = deck_options
+        .iter()
+        .zip(&sites)
+        .map(|(deck_options, site)| stage_site(deck_options, site))
+        .collect::<Result<Vec<_>, Failure>>()?;
+
+    let mut text = String::new();
+    for (((deck, deck_options), site), staged) in
+        decks.iter().zip(&deck_options).zip(&sites).zip(staged)
+    {
+        let changes = publish_output(deck_options, staged)?;
+        text.push_str(&format_changed_files(deck_options, &changes));
+        text.push_str(&format!(
+            "{}: {}\n",
+            deck.name,
+            build_summary(site, &changes)
+        ));
+        if site.card.change {
+            text.push_str(&format!(
+                "  {SOURCE_ARCHIVE} is public, with your notes and hidden slides\n"
+            ));
+        }
+    }
+    if let Some(files) = studio {
+        let studio_folder = options.out.join(STUDIO_FOLDER);
+        StagedOutput::prepare(
+            &studio_folder,
+            OutputKind::Deck,
+            archive::file_entries(&files),
+            options.quiet,
+        )?
+        .publish()?;
+    }
+    let changes = publish_output(options, front)?;
+    text.push_str(&format_changed_files(options, &changes));
+
+    let (n_decks, out) = (format_count(decks.len(), "deck"), options.out.display());
+    let ms = started.elapsed().as_secs_f64() * 1000.0;
+    print_unless_quiet(options, &format!("{text}{n_decks} in {out}, {ms:.1} ms\n"))
+}
+
+/// Reads the files of the studio.
+fn read_studio_files(folder: &Path) -> Result<Files, Failure> {
+    let mut files = Files::new();
+    for name in STUDIO_FILES {
+        let bytes = disk::read_input(&folder.join(name), STUDIO_BYTES_MAX)?.ok_or_else(|| {
+            let folder = folder.display();
+            Failure::System(format!(
+                "`{folder}` has no {name}; unpack the studio of a release there, or build it with \
+                 `src/studio/build {folder}`"
+            ))
+        })?;
+        files.insert(name.to_string(), bytes);
+    }
+    Ok(files)
+}
+
+/// Returns how many slides a deck has, and how many files were written and removed.
+fn build_summary(site: &Site, changes: &OutputChanges) -> String {
+    let slides = format_count(site.card.n_slides, "slide");
+    let written = format_count(changes.written.len(), "file");
+    let removed = changes.removed.len();
+    format!("{slides}, {written} written, {removed} removed")
+}
+
+/// Reads the inputs of all decks, and gives each the title and folder of the next one.
+fn read_series_inputs(
+    deck_options: &[Options],
+    decks: &[DeckFolder],
+    extras: BuildOptions,
+    has_studio: bool,
+) -> Result<Vec<Inputs>, Failure> {
+    let mut inputs = deck_options
+        .iter()
+        .map(|options| {
+            let single = output::has_single_file_deck(&options.out);
+            read_inputs(options, BuildOptions { single, ..extras })
+        })
+        .collect::<Result<Vec<Inputs>, Failure>>()?;
+
+    let titles: Vec<Option<String>> = inputs.iter().map(site::parse_deck_title).collect();
+    for (index, inputs) in inputs.iter_mut().enumerate() {
+        let next = decks
+            .get(index + 1)
+            .zip(titles.get(index + 1).cloned().flatten())
+            .map(|(deck, title)| (deck.name.clone(), title));
+        let studio = if has_studio {
+            studio_copy_url(&decks[index].name)
+        } else {
+            String::new()
+        };
+        inputs.series = Some(Series {
+            nth: index,
+            next,
+            studio,
+        });
+    }
+    Ok(inputs)
+}
+
+/// Returns the options for building one of the decks.
+fn options_for_deck(options: &Options, deck: &DeckFolder) -> Options {
+    let mut options = files::options_for_deck(options, &deck.content);
+    options.out.push(&deck.name);
+    options
+}
+
+/// Builds all decks, and reports the errors of each. If any has some, nothing is written.
+fn build_all_decks(deck_options: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> {
+    let sites = deck_options
+        .iter()
+        .zip(inputs)
+        .map(|(deck_options, inputs)| build_deck(deck_options, inputs));
+    // The first failure must not keep the others from being built.
+    let sites: Vec<Result<Site, Failure>> = sites.collect();
+
+    let sites: Result<Vec<Site>, Failure> = sites.into_iter().collect();
+    sites.inspect_err(|failure| {
+        if matches!(failure, Failure::Content) {
+            eprint_escaped("nothing was written\n");
+        }
+    })
+}
+
+fn build_deck(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
+    let mut public = inputs.clone();
+    let (mut site, previous_cache) = build_and_report(options, inputs)?.ok_or(Failure::Content)?;
+    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+
+    if site.card.change {
+        remove_unused_files(&mut public.content.files);
+        let archive = archive::pack(
+            &archive::folder_name_for_title(&site.title),
+            &to_project_files(&public),
+        )
+        .map_err(|error| Failure::System(error.to_string()))?;
+        site.files
+            .insert(SOURCE_ARCHIVE.to_string(), archive.into());
+    }
+    previews::add_preview_images(options, &mut site, true)?;
+    Ok(site)
+}
+
+/// Removes what a deck does not need, because `lesson.zip` is public: the images that no text
+/// names, such as the solutions of an exam, and the empty stand-ins for files that were not read.
+fn remove_unused_files(files: &mut BTreeMap<String, Vec<u8>>) {
+    let mut texts = String::new();
+    for (path, bytes) in files.iter() {
+        let ignored = &mut Diagnostics::new();
+        let source = if sheet::EXTENSIONS
+            .iter()
+            .any(|extension| path.ends_with(extension))
+        {
+            sheet::read_spreadsheet(path, bytes, words::DEFAULT_LANGUAGE, ignored)
+        } else if !image::has_image_extension(path) || path.ends_with(".svg") {
+            Some(Source::from_bytes(path, bytes, ignored))
+        } else {
+            None
+        };
+        // Markdown and SVG may write a name as `my%20figure.png`.
+        let decoded = source.map(|source_file| {
+            percent_decode_str(&source_file.text)
+                .decode_utf8_lossy()
+                .to_string()
+        });
+        texts.extend(decoded.map(|text| raster_image::normalize_to_nfc(&text)));
+    }
+
+    let is_named = |path: &str| {
+        let name = path.rsplit('/').next().unwrap_or_default();
+        texts.contains(&*percent_decode_str(name).decode_utf8_lossy())
+    };
+    files.retain(|path, bytes| {
+        !bytes.is_empty() && (!image::has_image_extension(path) || is_named(path))
+    });
+}
+
+/// Warns about the templates that run scripts on the same website as the studio.
+fn warn_about_scripts(templates: &Folder) -> Diagnostics {
+    let paths = templates.files.keys();
+    let first = paths
+        .filter(|path| path.ends_with(".js") || path.ends_with(".html"))
+        .take(1);
+    let warn = |path| {
+        let file = Source::new(format!("{}/{path}", templates.name), "");
+        let message = "published beside the studio, a deck's own templates and scripts can read \
+                       all lessons that a reader has stored there";
+        let help = "read them first if somebody else wrote them, or publish the studio elsewhere";
+        Diagnostic::warning(file.span(0..0), message).help(help)
+    };
+    first.map(warn).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::site::Folder;
+
+    #[test]
+    fn only_the_files_that_a_deck_uses_are_public() {
+        let files = [
+            ("a/b/exam.png", "x"),
+            ("a/b/my figure.png", "x"),
+            ("exam.png", "x"),
+            ("slides.tsv", "![x](a/b/my%20figure.png)"),
+            ("todo.txt", ""),
+        ];
+        let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
+        super::remove_unused_files(&mut files);
+        assert!(files.keys().eq(["a/b/my figure.png", "slides.tsv"]));
+    }
+
+    #[test]
+    fn scripts_beside_the_studio_are_reported_but_themes_are_not() {
+        for (path, expected) in [
+            ("bundles/first.js", 1),
+            ("page.html", 1),
+            ("theme/a.css", 0),
+        ] {
+            let templates = Folder {
+                name: "templates".into(),
+                files: [(path.into(), Vec::new())].into(),
+            };
+            assert_eq!(super::warn_about_scripts(&templates).len(), expected);
+        }
+    }
+}

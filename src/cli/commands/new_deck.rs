@@ -1,0 +1,79 @@
+//! Writes a deck to start from: a small one, or a lesson.
+
+use crate::cli::Failure;
+use crate::cli::fs::disk::{self, io_failure};
+use crate::workspace::starter::{Lesson, new_deck_files};
+use std::fs;
+use std::path::Path;
+
+/// Lists the lessons, one per line.
+pub fn format_lesson_list(lessons: &[Lesson]) -> String {
+    let width = lessons
+        .iter()
+        .map(|lesson| lesson.name.len())
+        .max()
+        .unwrap_or_default();
+    let line = |lesson: &Lesson| format!("{:<width$}  {}\n", lesson.name, lesson.title());
+    let lines: String = lessons.iter().map(line).collect();
+
+    format!("{lines}\nTo start from one of them:\n\n  synod new DIR --lesson NAME\n")
+}
+
+/// Writes a deck to `dir`: `lesson` if given, otherwise a small one. Returns a message about what
+/// to do next. Fails if the folder is not empty. If the deck cannot be written completely, the
+/// folder stays empty.
+pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
+    disk::create_folder(dir)?;
+    disk::remove_stale_drafts(dir);
+
+    let mut entries = fs::read_dir(dir).map_err(|error| io_failure("read", dir, &error))?;
+    if entries.next().is_some() {
+        return Err(Failure::System(format!(
+            "`{}` already exists; choose a new folder",
+            dir.display()
+        )));
+    }
+
+    let description = match lesson {
+        None => "a lesson of five slides".to_string(),
+        Some(lesson) => format!("the lesson \u{201c}{}\u{201d}", lesson.title()),
+    };
+
+    let draft =
+        disk::create_drafts_folder(dir).map_err(|error| io_failure("write", dir, &error))?;
+    for (name, bytes) in new_deck_files(lesson) {
+        disk::write_draft(&draft, dir, &Path::new("content").join(name), &bytes)?;
+    }
+
+    disk::write_draft(
+        &draft,
+        dir,
+        Path::new("dist/.gitignore"),
+        b"*\n!.gitignore\n",
+    )?;
+
+    // The deck comes last: once it is there, everything is.
+    for name in ["dist", "content"] {
+        let path = dir.join(name);
+        let moved = disk::rename_with_retry(&draft.path().join(name), &path);
+        moved.map_err(|error| io_failure("write", &path, &error))?;
+    }
+
+    Ok(format!(
+        "{description} is in {}. To see it change while you write:\n\n  cd {} && synod watch --open\n",
+        dir.display(),
+        shell_quote(&dir.to_string_lossy())
+    ))
+}
+
+/// Quotes a word if necessary, so that it can be pasted into a shell.
+fn shell_quote(word: &str) -> String {
+    let is_plain = |letter: char| letter.is_alphanumeric() || "/._-+@%:,".contains(letter);
+    if word.chars().all(is_plain) {
+        word.to_string()
+    } else if cfg!(windows) {
+        format!("\"{word}\"")
+    } else {
+        format!("'{}'", word.replace('\'', "'\\''"))
+    }
+}

@@ -1,0 +1,52 @@
+//! Prints a run that an author has played as a story.
+
+use crate::cli::arguments::Options;
+use crate::cli::fs::files;
+use crate::cli::{Failure, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostic, Diagnostics, has_errors};
+use crate::scene::authoring::record::{RecordingStop, record_story};
+use crate::scene::run::link::RunLink;
+use crate::site::{self, content::find_playable_scene};
+use crate::verify::SearchMode;
+use std::ops::ControlFlow;
+
+/// Prints the lines that make this run the story of a scene.
+pub fn print_recorded_story(
+    options: &Options,
+    scene_name: &str,
+    run: &RunLink,
+    stops: &[RecordingStop],
+) -> Result<(), Failure> {
+    let mut inputs = files::read_deck(options)?;
+    inputs.searches = SearchMode::CachedOnly;
+    let mut diagnostics = Diagnostics::new();
+    let content = site::load_content(
+        &inputs,
+        &mut |_| ControlFlow::Continue(()),
+        &mut diagnostics,
+    );
+
+    let scene = if has_errors(&diagnostics) {
+        None
+    } else {
+        find_playable_scene(
+            &content.scenes,
+            scene_name,
+            &inputs.content,
+            &mut diagnostics,
+        )
+    };
+    let edits = scene.and_then(|(scene, play)| {
+        let recorded = record_story(scene, play, run, stops).map_err(|error| error.to_string());
+        let edits = recorded.and_then(|recording| recording.to_edits(scene));
+        let to_diagnostic = |message| Diagnostic::error(scene.span.clone(), message);
+        edits
+            .map_err(|message| diagnostics.push(to_diagnostic(message)))
+            .ok()
+    });
+
+    print_diagnostics(options, &diagnostics);
+    let edits = edits.ok_or(Failure::Content)?;
+    let lines: Vec<&str> = edits.iter().map(|(_, text)| text.trim_start()).collect();
+    print_unless_quiet(options, &(lines.join("\n") + "\n"))
+}

@@ -1,0 +1,36 @@
+//! Writes the built-in theme, for authors who want to make their own from it.
+
+use crate::cli::arguments::Options;
+use crate::cli::fs::disk;
+use crate::cli::{Failure, print_bytes, print_unless_quiet};
+use crate::deck::settings;
+use crate::page::built_in;
+
+/// Writes a copy of the built-in theme to the deck's own templates, as the theme `name`, or prints
+/// it.
+pub fn theme_command(options: &Options, name: Option<&str>) -> Result<(), Failure> {
+    let text = &built_in::template_files()[&format!("theme/{}.css", settings::DEFAULT_THEME)].text;
+    let Some(name) = name else {
+        return print_bytes(std::io::stdout(), text.as_bytes());
+    };
+
+    let folder = options.templates().join("theme");
+    let file = folder.join(format!("{name}.css"));
+
+    if disk::read_output(&file)?.is_some() {
+        let file = file.display();
+        return Err(Failure::System(format!(
+            "`{file}` already exists; choose another name"
+        )));
+    }
+
+    disk::create_folder(&folder)?;
+    disk::write_atomically(&file, text.as_bytes())?;
+
+    let (file, settings) = (file.display(), options.content.join("deck.toml"));
+    let hint = format!(
+        "To use it, write in {}:\n\n  theme = \"{name}\"\n",
+        settings.display()
+    );
+    print_unless_quiet(options, &format!("the theme is in {file}. {hint}"))
+}

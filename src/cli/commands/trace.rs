@@ -1,0 +1,57 @@
+//! Turns the trace of another tool into pages, once or whenever it changes.
+
+use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
+use crate::cli::commands::trace_deck::TraceDeck;
+use crate::cli::watch;
+use crate::cli::{Failure, build_command, open_in_browser, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostics, format_count};
+use crate::site::BuildOptions;
+use std::path::{Path, PathBuf};
+
+/// Writes a deck that narrates the trace in `file`, and builds its pages. Keeps rebuilding it if
+/// `should_watch`, and opens it in a browser if `should_open`.
+pub fn trace_command(
+    options: &Options,
+    file: &Path,
+    folder: Option<PathBuf>,
+    should_watch: bool,
+    should_open: bool,
+) -> Result<(), Failure> {
+    let trace_deck = TraceDeck::new(options, file, folder);
+    let options = trace_deck.options.clone();
+
+    if should_watch {
+        let watch_options = WatchOptions {
+            open: should_open,
+            port: DEFAULT_PORT,
+            poll: false,
+            notes: false,
+        };
+        return watch::watch(&options, &watch_options, Some(trace_deck), &[]);
+    }
+
+    let mut diagnostics = Diagnostics::new();
+    let deck = trace_deck.write_content(&mut diagnostics)?;
+    print_diagnostics(&options, &diagnostics);
+    let (n_states, narrated) = deck.ok_or(Failure::Content)?.state_counts;
+
+    build_command(&options, BuildOptions::default())?;
+    let index = options.out.join("index.html");
+
+    let states = format_count(n_states, "state");
+    let narrated = if narrated < n_states {
+        format!("{narrated} of {states}")
+    } else {
+        states
+    };
+
+    let (page, settings) = (index.display(), trace_deck.settings.display());
+    let text =
+        format!("{narrated} in {page}. To tell them better, edit {settings} and run this again\n");
+    print_unless_quiet(&options, &text)?;
+
+    if should_open {
+        open_in_browser(&index);
+    }
+    Ok(())
+}

@@ -1,0 +1,89 @@
+//! Writes the texts of a deck that have no translation yet to the table in which its author
+//! translates them.
+
+use crate::cli::arguments::Options;
+use crate::cli::fs::disk;
+use crate::cli::fs::files;
+use crate::cli::{Failure, print_bytes, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::{Diagnostics, Segment, Source, format_count, has_errors};
+use crate::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use crate::site::{self, Inputs};
+use crate::verify::SearchMode;
+
+/// The byte order mark. Without it, Excel takes a table for text in a legacy encoding.
+const BYTE_ORDER_MARK: char = '\u{FEFF}';
+
+/// Adds all texts without a translation into `language` to the end of its table. A spreadsheet is
+/// not changed: its rows are printed, to be copied.
+pub fn translate_command(options: &Options, language: &str) -> Result<(), Failure> {
+    let inputs = Inputs {
+        searches: SearchMode::CachedOnly,
+        ..files::read_deck(options)?
+    };
+
+    let mut diagnostics = Diagnostics::new();
+    let texts = site::find_missing_translations(&inputs, language, &mut diagnostics);
+
+    if has_errors(&diagnostics) {
+        print_diagnostics(options, &diagnostics);
+        return Err(Failure::Content);
+    }
+
+    let name = |extension| format!("{TRANSLATIONS_DIR}{language}.{extension}");
+    let existing = TABLE_EXTENSIONS
+        .map(name)
+        .into_iter()
+        .find(|name| inputs.content.files.contains_key(name));
+    let name = existing
+        .clone()
+        .unwrap_or_else(|| name(TABLE_EXTENSIONS[0]));
+    let path = options.content.join(&name);
+    let display_path = path.display();
+
+    if texts.n_texts == 0 {
+        return print_unless_quiet(
+            options,
+            &format!("every text has its translation in {display_path}\n"),
+        );
+    }
+
+    if !texts.rows.is_empty() {
+        if existing.is_some() && !name.ends_with(".tsv") {
+            print_unless_quiet(
+                options,
+                &format!("copy these rows to the end of {display_path}:\n\n"),
+            )?;
+            return print_bytes(anstream::stdout(), texts.rows.as_bytes());
+        }
+
+        let before = inputs.content.files.get(&name);
+        let before = before.map_or(texts.header.as_bytes(), Vec::as_slice);
+        disk::create_folder(&options.content.join(TRANSLATIONS_DIR))?;
+        disk::overwrite_keeping_permissions(&path, &append_rows(before, &texts.rows))?;
+    }
+
+    let n_texts = format_count(texts.n_texts, "text");
+    print_unless_quiet(
+        options,
+        &format!("{display_path} has {n_texts} to translate, in the column `translation`\n"),
+    )
+}
+
+/// Appends rows to a table, in its encoding and with its line ends.
+fn append_rows(table: &[u8], rows: &str) -> Vec<u8> {
+    let text = &Source::from_bytes("", table, &mut Diagnostics::new()).text;
+    let line_end = if text.ends_with('\n') { "" } else { "\n" };
+    let parts = [
+        Segment::OriginalFrom(0),
+        Segment::New(line_end),
+        Segment::New(rows),
+    ];
+    let table = Source::assemble(table, &parts).expect("it was read without a mistake");
+
+    match String::from_utf8(table) {
+        Ok(text) if text.starts_with(BYTE_ORDER_MARK) => text.into_bytes(),
+        Ok(text) => format!("{BYTE_ORDER_MARK}{text}").into_bytes(),
+        // UTF-16 always has a mark.
+        Err(other) => other.into_bytes(),
+    }
+}

@@ -1,0 +1,379 @@
+//! Turns files in memory into files in a folder: all of them or none, and never in place of a file
+//! that somebody else wrote.
+//!
+//! New files are first written as drafts. Until these are complete, nothing else in the folder
+//! changes. Then the manifest gets the new files, and files only need to be renamed or removed.
+//! Whenever a command is killed, it therefore leaves only files that the next one recognizes as
+//! ours.
+//!
+//! In an existing folder, we rename each file. Replacing the whole folder at once is faster and
+//! avoids the intermediate states, but a server or container that has the folder open would keep
+//! seeing the old one. So we only do that with a folder that the command itself has just made.
+
+use crate::cli::fs::disk::{self, io_failure};
+use crate::cli::fs::manifest::Manifest;
+use crate::cli::{Failure, eprint_escaped};
+use same_file::Handle;
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::fs::{self, File, TryLockError};
+use std::io;
+use std::path::{Component, Path, PathBuf};
+use tempfile::TempDir;
+
+/// The texts by which we recognize our own files if there is no manifest: pages, archives of decks,
+/// TLA+ modules, and their configurations.
+const GENERATOR_MARKS: [&str; 4] = [
+    "<meta name=\"generator\" content=\"Synod\">",
+    "/content/deck.toml",
+    "\\* Written by `synod export",
+    "\\* search ",
+];
+
+/// The note on a failure that happens before the first change.
+const UNCHANGED: &str = "nothing was changed";
+
+/// The file that contains all slides.
+const SINGLE_FILE: &str = "deck.html";
+
+/// The use of an output folder, which decides what happens to its earlier files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OutputKind {
+    /// The pages of a deck. Those that it no longer has are removed, and edited ones are replaced.
+    Deck,
+    /// Exported protocols. Earlier ones stay, and edited ones are not replaced, because people
+    /// continue to work on them.
+    Export,
+}
+
+impl OutputKind {
+    /// Returns the name of the manifest in the folder.
+    fn manifest_name(self) -> &'static str {
+        match self {
+            OutputKind::Deck => ".synod",
+            OutputKind::Export => ".synod-export",
+        }
+    }
+}
+
+/// The changes that a command makes to a folder.
+#[derive(Debug, Default)]
+pub struct OutputChanges {
+    /// Files that are new or have changed.
+    pub written: Vec<String>,
+    /// Those of them that somebody had edited.
+    pub edited: Vec<String>,
+    /// Files that Synod wrote earlier and that are no longer needed.
+    pub removed: Vec<String>,
+    /// Files that are no longer needed but are kept, because somebody has edited them.
+    pub kept: Vec<String>,
+}
+
+impl OutputChanges {
+    /// Marks the files that are no longer part of a deck as removed, or as kept if they were
+    /// edited.
+    fn add_stale_files(&mut self, folder: &Path, earlier: &Manifest, stale: &Manifest) {
+        for name in stale.file_names() {
+            match read_without_following_links(folder, name) {
+                Ok(None) => {}
+                Ok(Some(existing)) if earlier.has_file_with_contents(name, &existing) => {
+                    self.removed.push(name.to_string());
+                }
+                _ => self.kept.push(name.to_string()),
+            }
+        }
+    }
+}
+
+/// Files that are ready to be moved to their folder.
+pub struct StagedOutput {
+    changes: OutputChanges,
+    folder: PathBuf,
+    /// Whether this command has made the folder, and no other one has written to it first.
+    is_new: bool,
+    purpose: OutputKind,
+    /// The manifests before and after the command.
+    manifests: [Manifest; 2],
+    drafts: TempDir,
+    _lock: Option<Handle>,
+}
+
+impl StagedOutput {
+    /// Writes drafts of those files that the folder does not have yet. Creates the folder if
+    /// necessary, and waits until no other command writes to it.
+    pub fn prepare<'f>(
+        folder: &Path,
+        purpose: OutputKind,
+        files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
+        quiet: bool,
+    ) -> Result<StagedOutput, Failure> {
+        let was_created = disk::create_folder(folder)?;
+        let lock = lock_folder(folder, quiet);
+        disk::remove_stale_drafts(folder);
+        let is_new =
+            was_created && fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none());
+
+        let manifest =
+            disk::read_output(&folder.join(purpose.manifest_name()))?.unwrap_or_default();
+        let earlier = Manifest::parse(&String::from_utf8_lossy(&manifest));
+        let drafts = disk::create_drafts_folder(folder)
+            .map_err(|error| io_failure("write", folder, &error).with_note(UNCHANGED))?;
+        let mut output = StagedOutput {
+            changes: OutputChanges::default(),
+            folder: folder.to_path_buf(),
+            is_new,
+            purpose,
+            manifests: [earlier, Manifest::default()],
+            drafts,
+            _lock: lock,
+        };
+
+        // Each file is in memory only until its draft is on the disk.
+        let mut foreign = Vec::new();
+        for (name, bytes) in files {
+            output.stage_file(name, &bytes, &mut foreign)?;
+        }
+        reject_foreign_files(&foreign)?;
+
+        output.reconcile_earlier_files();
+        if !is_new {
+            output.create_subfolders()?;
+        }
+        Ok(output)
+    }
+
+    /// Writes a draft of a file, unless the folder has the same one. If it would replace one that
+    /// somebody else wrote, that one is added to `foreign`.
+    fn stage_file(
+        &mut self,
+        name: String,
+        bytes: &[u8],
+        foreign: &mut Vec<PathBuf>,
+    ) -> Result<(), Failure> {
+        let [earlier, next] = &mut self.manifests;
+        next.add_file(&name, bytes);
+
+        let existing = if self.is_new {
+            None
+        } else {
+            read_without_following_links(&self.folder, &name)?
+        };
+        match existing {
+            Some(existing) if existing == bytes => return Ok(()),
+            Some(existing)
+                if earlier.has_file(&name) && !earlier.has_file_with_contents(&name, &existing) =>
+            {
+                match self.purpose {
+                    OutputKind::Deck => self.changes.edited.push(name.clone()),
+                    OutputKind::Export => foreign.push(self.folder.join(&name)),
+                }
+            }
+            Some(existing) if !earlier.has_file(&name) && !has_generator_mark(&existing) => {
+                foreign.push(self.folder.join(&name));
+            }
+            _ => {}
+        }
+
+        let drafted = disk::write_draft(&self.drafts, &self.folder, Path::new(&name), bytes);
+        drafted.map_err(|failure| failure.with_note(UNCHANGED))?;
+        self.changes.written.push(name);
+        Ok(())
+    }
+
+    /// Decides what becomes of earlier files that are not among the new ones.
+    fn reconcile_earlier_files(&mut self) {
+        let [earlier, next] = &mut self.manifests;
+        let others = earlier.without_files_in(next);
+        match self.purpose {
+            OutputKind::Export => *next = others.union(next),
+            OutputKind::Deck => self.changes.add_stale_files(&self.folder, earlier, &others),
+        }
+    }
+
+    /// Makes the folders inside the folder. The pages of a translation have one of their own.
+    fn create_subfolders(&self) -> Result<(), Failure> {
+        let names = self.changes.written.iter();
+        let subfolders = names.filter_map(|name| Some(name.rsplit_once('/')?.0));
+
+        for folder in subfolders.collect::<BTreeSet<&str>>() {
+            disk::create_folder(&self.folder.join(folder))?;
+        }
+        Ok(())
+    }
+
+    /// Moves the files to their final paths, and removes those that are no longer needed.
+    pub fn publish(self) -> Result<OutputChanges, Failure> {
+        let suggest_retry =
+            |failure: Failure| failure.with_note("then run the command again to complete it");
+        let [earlier, next] = &self.manifests;
+        if self.changes.written.is_empty() && earlier == next {
+            return Ok(self.changes);
+        }
+
+        // A new folder may have got files by now, such as the decks of a site.
+        if self.is_new {
+            if self.replace_folder().is_ok() {
+                return Ok(self.changes);
+            }
+            self.create_subfolders()?;
+        }
+
+        // Until everything has been moved, the manifest lists both the old files and the new ones.
+        self.write_manifest(&earlier.union(next))
+            .map_err(suggest_retry)?;
+
+        for name in &self.changes.written {
+            let path = self.folder.join(name);
+            let moved = disk::rename_with_retry(&self.drafts.path().join(name), &path);
+            moved.map_err(|error| suggest_retry(io_failure("write", &path, &error)))?;
+        }
+
+        for name in &self.changes.removed {
+            let path = self.folder.join(name);
+            disk::remove_with_retry(&path).map_err(suggest_retry)?;
+            // With its last page, a translation loses its folder. `remove_dir` fails until then.
+            let parent = path.parent().filter(|parent| *parent != self.folder);
+            parent.map(fs::remove_dir);
+        }
+
+        self.write_manifest(next).map_err(suggest_retry)?;
+        Ok(self.changes)
+    }
+
+    /// Puts the folder of drafts in the place of an empty one. Fails if there is anything in it, or
+    /// if the system cannot do that. Then nothing has changed.
+    fn replace_folder(&self) -> io::Result<()> {
+        let drafts = self.drafts.path();
+        let [_, next] = &self.manifests;
+        fs::write(drafts.join(self.purpose.manifest_name()), next.serialize())?;
+        // The folder must end up with the permissions that it was created with.
+        fs::set_permissions(drafts, fs::metadata(&self.folder)?.permissions())?;
+
+        // The drafts are inside the folder, so they first have to leave it.
+        let beside = disk::create_drafts_folder(disk::parent_folder(&self.folder))?;
+        let moved = beside.path().join("new");
+        // Only the way back is retried: Windows never replaces a folder, and moving the files one
+        // by one is quicker than waiting.
+        fs::rename(drafts, &moved)?;
+        fs::rename(&moved, &self.folder).inspect_err(|_| {
+            let _ = disk::rename_with_retry(&moved, drafts);
+        })
+    }
+
+    fn write_manifest(&self, manifest: &Manifest) -> Result<(), Failure> {
+        disk::write_atomically(
+            &self.folder.join(self.purpose.manifest_name()),
+            manifest.serialize().as_bytes(),
+        )
+    }
+}
+
+/// Fails if a command would replace files that somebody else wrote.
+fn reject_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure> {
+    let Some(first) = foreign.first() else {
+        return Ok(());
+    };
+    Err(Failure::System(format!(
+        "`{}` was not written by Synod, or has been changed since{}; move it away, or choose \
+         another folder",
+        first.display(),
+        more_files_suffix(foreign.len())
+    )))
+}
+
+/// Reads a file in an output folder, or returns `None` if there is none. Fails if a link leads to
+/// it.
+fn read_without_following_links(folder: &Path, name: &str) -> Result<Option<Vec<u8>>, Failure> {
+    for ancestor in Path::new(name).ancestors().skip(1) {
+        if !ancestor.as_os_str().is_empty() {
+            disk::reject_symlink(&folder.join(ancestor))?;
+        }
+    }
+    disk::read_output(&folder.join(name))
+}
+
+/// Returns whether an earlier build has made `deck.html`. Then the next ones keep it up to date,
+/// because somebody may want to send it.
+pub fn has_single_file_deck(folder: &Path) -> bool {
+    let bytes = disk::read_output(&folder.join(OutputKind::Deck.manifest_name()))
+        .ok()
+        .flatten()
+        .unwrap_or_default();
+    let manifest = Manifest::parse(&String::from_utf8_lossy(&bytes));
+    manifest.file_names().contains(SINGLE_FILE) && folder.join(SINGLE_FILE).exists()
+}
+
+/// Returns whether the contents of a file show that Synod wrote it.
+fn has_generator_mark(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes);
+    let [page, archive, module, configuration] = GENERATOR_MARKS;
+    // Every ZIP file begins with `PK`, and stores the names of its files uncompressed.
+    let is_archive = text.starts_with("PK") && text.contains(archive);
+    text.contains(page) || is_archive || text.contains(module) || text.starts_with(configuration)
+}
+
+/// Returns the suffix for a message that names only the first of `n_files`.
+pub fn more_files_suffix(n_files: usize) -> String {
+    if n_files < 2 {
+        String::new()
+    } else {
+        format!(" (and {} more like it)", n_files - 1)
+    }
+}
+
+/// Locks a folder, waiting if necessary. Some file systems cannot lock folders. On those, commands
+/// do not wait for each other.
+fn lock_folder(folder: &Path, quiet: bool) -> Option<Handle> {
+    let file = File::open(folder).ok()?;
+    if let Err(TryLockError::WouldBlock) = file.try_lock() {
+        if !quiet {
+            let folder = folder.display();
+            eprint_escaped(&format!(
+                "waiting for another command that writes to `{folder}`…\n"
+            ));
+        }
+        file.lock().ok()?;
+    }
+
+    // Another command may have replaced the folder since we opened it.
+    let locked = Handle::from_file(file).ok()?;
+    if Handle::from_path(folder).is_ok_and(|current| current != locked) {
+        return lock_folder(folder, quiet);
+    }
+    Some(locked)
+}
+
+/// Fails if the output folder contains an input folder, because removing old files could then
+/// remove inputs, or if it lies inside one, because it would then be read as input.
+pub fn check_no_overlap(folder: &Path, inputs: &[&Path]) -> Result<(), Failure> {
+    let out = resolve_path(folder)?;
+    for input in inputs {
+        let real = resolve_path(input)?;
+        if input.exists() && (out.starts_with(&real) || real.starts_with(&out)) {
+            return Err(Failure::System(format!(
+                "one of the folders `{}` (output) and `{}` (input) contains the other; choose \
+                 another --out",
+                folder.display(),
+                input.display()
+            )));
+        }
+    }
+
+    Ok(())
+}
+
+/// Returns the absolute path without `..`, with links resolved as far as the path exists.
+fn resolve_path(path: &Path) -> Result<PathBuf, Failure> {
+    let path = std::path::absolute(path).map_err(|error| io_failure("find", path, &error))?;
+
+    let mut real = PathBuf::new();
+    for part in path.components() {
+        match part {
+            Component::ParentDir => drop(real.pop()),
+            part => real.push(part),
+        }
+        real = real.canonicalize().unwrap_or(real);
+    }
+
+    Ok(real)
+}

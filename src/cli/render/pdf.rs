@@ -1,0 +1,145 @@
+//! Prints the deck to a PDF file, with a browser that is installed on this machine.
+
+use crate::archive;
+use crate::cli::arguments::Options;
+use crate::cli::fs::disk;
+use crate::cli::fs::files;
+use crate::cli::render::browser::Browser;
+use crate::cli::render::picture::{append_signature, has_valid_signature};
+use crate::cli::{Failure, build_and_report, check_replaceable, print_unless_quiet, read_inputs};
+use crate::page::links;
+use crate::site::BuildOptions;
+use std::path::PathBuf;
+
+/// The document that contains the deck for paper.
+const PRINT_PAGE: &str = "print.html";
+/// The countries that use the paper size Letter, as listed in Unicode's CLDR. All others use A4.
+const LETTER_COUNTRIES: [&str; 14] = [
+    "BZ", "CA", "CL", "CO", "CR", "GT", "MX", "NI", "PA", "PH", "PR", "SV", "US", "VE",
+];
+
+/// Prints the deck in one of the layouts that the printable document offers, in the language of the
+/// deck or in another one.
+pub fn pdf_command(
+    options: &Options,
+    file: Option<PathBuf>,
+    layout: &str,
+    language: Option<&str>,
+) -> Result<(), Failure> {
+    let extras = BuildOptions {
+        notes: layout == "notes",
+        ..BuildOptions::default()
+    };
+    let (mut site, previous_cache) =
+        build_and_report(options, read_inputs(options, extras)?)?.ok_or(Failure::Content)?;
+    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+
+    if let Some(language) = language {
+        site = site
+            .translations
+            .remove(language)
+            .ok_or_else(|| missing_translation_error(language))?;
+    }
+
+    let file = file
+        .unwrap_or_else(|| format!("{}.pdf", archive::folder_name_for_title(&site.title)).into());
+    check_replaceable(&file, "a document", has_valid_signature)?;
+
+    let mut browser = Browser::find(&file)?;
+    let page = links::make_links_absolute(&site.files[PRINT_PAGE].text(), &site.address);
+    // Without a window, browsers know no printer, and use Letter everywhere.
+    let page = page.replacen(
+        "<html ",
+        &format!("<html data-paper=\"{}\" ", system_paper_size()),
+        1,
+    );
+    browser.write_page(PRINT_PAGE, with_spaces_in_bookmarks(&page).as_bytes())?;
+    let document = append_signature(&browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?);
+
+    disk::write_atomically(&file, &document)?;
+    print_unless_quiet(
+        options,
+        &format!("{}, {} kB\n", file.display(), document.len() / 1000),
+    )
+}
+
+/// Chromium makes a bookmark from the characters that it draws for a heading, and draws no space
+/// where a line breaks. So the style preserves spaces in `[data-bookmark]`, and we collapse them.
+fn with_spaces_in_bookmarks(page: &str) -> String {
+    let mut page = page.to_string();
+    // In a quiz, the questions are the headings.
+    for (tag, class) in [("h1", ""), ("h2", ""), ("p", " class=\"question\"")] {
+        let (open, close) = (format!("<{tag}{class}>"), format!("</{tag}>"));
+        let mut parts = page.split(&open);
+        let mut marked = parts.next().unwrap_or_default().to_string();
+        for part in parts {
+            let Some((heading, rest)) = part.split_once(&close) else {
+                marked.extend([&open, part]);
+                continue;
+            };
+            let words: Vec<&str> = heading.split_ascii_whitespace().collect();
+            let heading = words
+                .join(" ")
+                .replace("<br> ", "<br>")
+                .replace(" <br>", "<br>");
+            let heading = heading.replace("<br>", " <br>");
+            marked += &format!("<{tag}{class} data-bookmark>{heading}{close}{rest}");
+        }
+        page = marked;
+    }
+    page
+}
+
+/// Returns the paper size of the country that this machine is set up for.
+fn system_paper_size() -> &'static str {
+    let named = ["LC_ALL", "LC_PAPER"]
+        .map(std::env::var)
+        .into_iter()
+        .flatten()
+        .find(|name| !name.is_empty());
+    paper_size_for_locale(&named.or_else(sys_locale::get_locale).unwrap_or_default())
+}
+
+/// Returns the paper size of a locale, such as `en_US.UTF-8` or `en-US`.
+fn paper_size_for_locale(locale: &str) -> &'static str {
+    let mut parts = locale.split(['_', '-', '.', '@']);
+    if parts.any(|part| LETTER_COUNTRIES.contains(&part)) {
+        "letter"
+    } else {
+        "A4"
+    }
+}
+
+fn missing_translation_error(language: &str) -> Failure {
+    Failure::System(format!(
+        "the deck is not translated into `{language}`; `synod translate {language}` begins with it"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{paper_size_for_locale, with_spaces_in_bookmarks};
+
+    #[test]
+    fn headings_have_one_space_wherever_a_line_may_break() {
+        let page = with_spaces_in_bookmarks("<h1> a  b<br>\nc</h1><p>d  e<h2>f</h2><h2>");
+        assert_eq!(
+            page,
+            "<h1 data-bookmark>a b <br>c</h1><p>d  e<h2 data-bookmark>f</h2><h2>"
+        );
+    }
+
+    #[test]
+    fn a_document_has_the_paper_of_the_country() {
+        for (locale, paper) in [
+            ("en_US.UTF-8", "letter"),
+            ("es-MX", "letter"),
+            ("de_DE@euro", "A4"),
+            ("en-GB", "A4"),
+            ("C.UTF-8", "A4"),
+            ("", "A4"),
+        ] {
+            assert_eq!(paper_size_for_locale(locale), paper, "{locale}");
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! Writes a scene of the deck as an animated picture, or the end of its story as a still one.
+
+use crate::cli::arguments::Options;
+use crate::cli::fs::disk;
+use crate::cli::fs::files;
+use crate::cli::fs::manifest::sha256_hex;
+use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
+use crate::cli::render::pixels::{Animation, Pixels};
+use crate::cli::{Failure, check_replaceable, print_bytes, print_diagnostics, print_unless_quiet};
+use crate::diagnostic::Diagnostics;
+use crate::site::{self, AnimatedSvg};
+use crate::verify::SearchMode;
+use std::path::Path;
+
+/// The text before and after the hash in the last line of a file.
+const SIGNATURE_AFFIXES: (&str, &str) = ("<!-- synod picture ", " -->\n");
+
+/// How long each frame of a GIF file lasts, in hundredths of a second, the unit of that format.
+const FRAME_CENTISECONDS: u16 = 12;
+/// How many frames are drawn in one run of the browser.
+const BATCH_FRAMES_MAX: usize = 56;
+/// The style that pauses a picture at the time in `--at`, in light colours.
+const PAUSED_STYLE: &str = ":root{color-scheme:light!important}svg{display:block}.timed{\
+                     animation-delay:var(--at)!important;animation-play-state:paused!important}";
+/// How long before its end a story is drawn as a still picture, in milliseconds.
+const STILL_BEFORE_END_MS: u32 = 500;
+
+/// Writes a scene's story to a file, in the format that its extension names, or as an SVG to
+/// standard output. Its texts are in the language of the deck, or in another one.
+pub fn picture_command(
+    options: &Options,
+    scene: &str,
+    language: Option<&str>,
+    file: Option<&Path>,
+) -> Result<(), Failure> {
+    let mut inputs = files::read_deck(options)?;
+    inputs.searches = SearchMode::CachedOnly;
+    let mut diagnostics = Diagnostics::new();
+    let picture = site::render_scene_animation(&inputs, (scene, language), &mut diagnostics);
+    print_diagnostics(options, &diagnostics);
+    let picture = picture.ok_or(Failure::Content)?;
+
+    let Some(file) = file else {
+        return print_bytes(std::io::stdout(), &append_signature(picture.svg.as_bytes()));
+    };
+    check_replaceable(file, "a picture", has_valid_signature)?;
+
+    let extension = file
+        .extension()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .to_lowercase();
+    let bytes = match extension.as_str() {
+        "png" => render_final_png(&picture, file)?,
+        "gif" => render_gif(&picture, file)?,
+        _ => picture.svg.clone().into_bytes(),
+    };
+
+    let bytes = append_signature(&bytes);
+    disk::write_atomically(file, &bytes)?;
+
+    let (seconds, kilobytes) = (picture.length_ms.div_ceil(1000), bytes.len() / 1000);
+    let description = if extension == "png" {
+        "the end of the story".into()
+    } else {
+        format!("{seconds} s")
+    };
+    print_unless_quiet(
+        options,
+        &format!("{description} in {}, {kilobytes} kB\n", file.display()),
+    )
+}
+
+/// Renders the end of the story as a PNG file, large enough for a projector.
+fn render_final_png(picture: &AnimatedSvg, file: &Path) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find(file)?;
+    let size = svg_size(&picture.svg);
+    let end = frame_html(
+        &picture.svg,
+        picture.length_ms.saturating_sub(STILL_BEFORE_END_MS),
+    );
+    let page = browser::contact_sheet_html(&[end], size, PAUSED_STYLE);
+    browser.write_page("still.html", page.as_bytes())?;
+
+    // The window is a little higher than the picture, and has twice as many pixels.
+    let extra_flags = [
+        "--force-device-scale-factor=2",
+        "--default-background-color=00000000",
+    ];
+
+    let window = Size {
+        height: size.height + WINDOW_CHROME_HEIGHT,
+        ..size
+    };
+    let drawn = browser.screenshot("still.html", window, &extra_flags)?;
+    let rect = [0, 0, 2 * size.width as usize, 2 * size.height as usize];
+
+    let still = Pixels::decode_png(&drawn).and_then(|drawn| drawn.crop(rect)?.encode_png());
+    still.ok_or_else(bad_screenshot_error)
+}
+
+/// Renders the story as a GIF file.
+fn render_gif(picture: &AnimatedSvg, file: &Path) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find(file)?;
+    let frames: Vec<u32> = (0..picture.length_ms)
+        .step_by(usize::from(FRAME_CENTISECONDS) * 10)
+        .collect();
+
+    let mut film = Animation::default();
+    for frames in frames.chunks(BATCH_FRAMES_MAX) {
+        let frames: Vec<String> = frames
+            .iter()
+            .map(|ms| frame_html(&picture.svg, *ms))
+            .collect();
+        for drawn in browser.screenshot_elements(&frames, svg_size(&picture.svg), PAUSED_STYLE)? {
+            film.add_frame(drawn.ok_or_else(bad_screenshot_error)?, FRAME_CENTISECONDS);
+        }
+    }
+    film.encode_gif().ok_or_else(bad_screenshot_error)
+}
+
+fn bad_screenshot_error() -> Failure {
+    let message = "the browser has drawn something else; write the picture as `.svg` instead";
+    Failure::System(message.to_string())
+}
+
+/// Returns HTML that shows the picture at a time. A negative delay makes its animations start
+/// there.
+fn frame_html(svg: &str, time_ms: u32) -> String {
+    format!(
+        "<div style=\"--at:-{}.{:03}s\">{svg}</div>",
+        time_ms / 1000,
+        time_ms % 1000
+    )
+}
+
+/// Returns the width and the height at which a picture is displayed, in pixels.
+fn svg_size(svg: &str) -> Size {
+    let tag = svg.split('>').next().unwrap_or_default();
+    Size {
+        width: numeric_attribute(tag, "width").unwrap_or(900),
+        height: numeric_attribute(tag, "height").unwrap_or(600),
+    }
+}
+
+/// Parses the attribute `name` of a tag, if it is a number.
+fn numeric_attribute(tag: &str, name: &str) -> Option<u32> {
+    let (_, value) = tag.split_once(&format!(" {name}=\""))?;
+    value.split('"').next()?.parse().ok()
+}
+
+/// Appends a line with a hash, by which the file is recognized as ours. Programs ignore what comes
+/// after the end of a picture or a document.
+pub fn append_signature(file: &[u8]) -> Vec<u8> {
+    let mark = format!(
+        "\n{}{}{}",
+        SIGNATURE_AFFIXES.0,
+        sha256_hex(file),
+        SIGNATURE_AFFIXES.1
+    );
+    [file, mark.as_bytes()].concat()
+}
+
+/// Returns whether Synod wrote this file, and nobody has changed it since.
+pub fn has_valid_signature(bytes: &[u8]) -> bool {
+    // The last line always has the same length.
+    let end = bytes.len().checked_sub(append_signature(b"").len());
+    end.is_some_and(|end| append_signature(&bytes[..end]) == bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{append_signature, has_valid_signature, svg_size};
+
+    #[test]
+    fn a_picture_is_ours_until_somebody_changes_it() {
+        let ours = append_signature(b"<svg/>");
+        assert!(has_valid_signature(&ours));
+        let text = String::from_utf8(ours).expect("it is text");
+        for other in [
+            "",
+            "<svg/>",
+            &text.replace("<svg/>", "<svg></svg>"),
+            &format!("{text}\n"),
+        ] {
+            assert!(!has_valid_signature(other.as_bytes()), "{other}");
+        }
+    }
+
+    #[test]
+    fn a_picture_says_how_large_it_is() {
+        let size = svg_size("<svg height=\"582\" viewBox=\"0 0 9 9\" width=\"900\"><g/>");
+        assert_eq!((size.width, size.height), (900, 582));
+    }
+}

@@ -1,0 +1,119 @@
+//! Adds a picture of each slide to a site, which chats and social networks show beside a link.
+
+use crate::cli::arguments::Options;
+use crate::cli::fs::disk;
+use crate::cli::render::browser::{Browser, Size};
+use crate::cli::{Failure, print_warning};
+use crate::page::chunks::Contents;
+use crate::page::link_preview::{self, HEIGHT, WIDTH};
+use crate::site::Site;
+
+/// How many slides are drawn at once.
+const BATCH_SLIDES_MAX: usize = 24;
+/// The size of a file in bytes above which WhatsApp shows no picture, less a margin.
+const BYTES_MAX: usize = 290_000;
+
+/// Adds the pictures that the pages of a site and of its translations name.
+pub fn add_preview_images(
+    options: &Options,
+    site: &mut Site,
+    render_missing: bool,
+) -> Result<(), Failure> {
+    add_previews_in_folder(options, "", site, render_missing)?;
+    for (language, site) in &mut site.translations {
+        add_previews_in_folder(options, language, site, render_missing)?;
+    }
+    Ok(())
+}
+
+/// Adds the pictures for one language, whose pages are in this subfolder of the output. If a page
+/// there is unchanged, its picture is reused. The others are drawn if `render_missing`, and
+/// otherwise left out until the next build.
+fn add_previews_in_folder(
+    options: &Options,
+    folder: &str,
+    site: &mut Site,
+    render_missing: bool,
+) -> Result<(), Failure> {
+    let folder = options.out.join(folder);
+    let mut missing = Vec::new();
+
+    for page in site.previews.clone() {
+        let name = link_preview::preview_image_name(&page);
+        let previous = disk::read_output(&folder.join(&page))?;
+        let current = site.files.get(&page).map(Contents::bytes);
+        let is_same = previous.as_deref() == current.as_deref();
+
+        match disk::read_output(&folder.join(&name))?.filter(|_| is_same) {
+            Some(picture) => drop(site.files.insert(name, picture.into())),
+            None => missing.push(page),
+        }
+    }
+
+    if missing.is_empty() || !render_missing {
+        return Ok(());
+    }
+
+    disk::create_folder(&options.out)?;
+    // The name `page` does not matter: the browser gets its temporary folder beside it.
+    let drawn = Browser::find(&options.out.join("page")).and_then(|mut browser| {
+        missing
+            .chunks(BATCH_SLIDES_MAX)
+            .map(|pages| render_previews(&mut browser, site, pages))
+            .collect::<Result<Vec<_>, Failure>>()
+    });
+
+    match drawn {
+        Ok(drawn) => {
+            let drawn = drawn.into_iter().flatten();
+            site.files
+                .extend(drawn.map(|(name, picture)| (name, picture.into())));
+        }
+        Err(failure) => {
+            let reason = failure.into_message();
+            print_warning(
+                options,
+                &format!("links to this deck are shown without a picture: {reason}"),
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Renders the pictures of these pages, and returns them with their file names.
+fn render_previews(
+    browser: &mut Browser,
+    site: &Site,
+    pages: &[String],
+) -> Result<Vec<(String, Vec<u8>)>, Failure> {
+    let mut frames = Vec::new();
+
+    for page in pages {
+        let contents = &site.files[page];
+        browser.write_page(page, &contents.bytes())?;
+
+        // A slide in a frame with this name shows neither controls nor later sentences. A beat
+        // beyond the last one reveals all points that appear one by one.
+        let has_points = contents.text().contains("\" data-points>");
+        let fragment = if has_points { "#beat=99" } else { "" };
+        frames.push(format!(
+            "<iframe name=\"synod-preview\" src=\"{page}{fragment}\"></iframe>"
+        ));
+    }
+
+    let style = "iframe{width:100%;height:100%;border:0}";
+    let size = Size {
+        width: WIDTH,
+        height: HEIGHT,
+    };
+    let drawn = browser.screenshot_elements(&frames, size, style)?;
+    let pictures = pages.iter().zip(drawn);
+    Ok(pictures
+        .filter_map(|(page, pixels)| {
+            Some((
+                link_preview::preview_image_name(page),
+                pixels?.encode_png_within(BYTES_MAX)?,
+            ))
+        })
+        .collect())
+}

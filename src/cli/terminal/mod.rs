@@ -1,0 +1,4 @@
+//! Turns the progress and the verdicts of searches into text for a terminal.
+
+pub(crate) mod progress;
+pub(crate) mod verdict_report;

@@ -1,0 +1,213 @@
+//! Makes an author's SVG self-contained by embedding the raster images that it links to, because
+//! browsers load no resources for an SVG in an `<img>`.
+
+use crate::deck::raster_image;
+use percent_encoding::percent_decode_str;
+use std::collections::BTreeMap;
+use svg::node::Attributes;
+use svg::parser::{Event, Parser};
+
+/// The namespace of SVG.
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
+/// The size that browsers give to an SVG that does not declare one.
+const DEFAULT_SIZE: (f64, f64) = (300.0, 150.0);
+
+/// A self-contained SVG.
+pub struct SvgImage {
+    /// Its text.
+    pub text: String,
+    /// Its width and height in pixels.
+    pub size: (f64, f64),
+    /// The URLs of linked images that are not among the files of the deck.
+    pub missing_images: Vec<String>,
+}
+
+/// Parses the SVG at `path`, and embeds its linked images. Returns `None` if `text` is not SVG.
+pub fn load_svg(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<SvgImage> {
+    let text = text.trim_start_matches('\u{FEFF}');
+    let mut tags = Parser::new(text).filter_map(|event| match event {
+        Event::Tag(name, _, attributes) => Some(Some((name, attributes))),
+        Event::Error(_) => Some(None),
+        _ => None,
+    });
+    let (name, attributes) = tags.next()??;
+
+    // The names may have a prefix: `<svg:svg xmlns:svg="…">`.
+    let (prefix, name) = name.rsplit_once(':').unwrap_or(("", name));
+    let namespace = if prefix.is_empty() {
+        "xmlns"
+    } else {
+        &format!("xmlns:{prefix}")
+    };
+
+    // Some programs write the namespace as an entity: `&ns_svg;`.
+    let is_svg_namespace = attributes
+        .get(namespace)
+        .is_some_and(|value| **value == *SVG_NAMESPACE || value.starts_with('&'));
+    if name != "svg" || !is_svg_namespace {
+        return None;
+    }
+
+    let mut drawing = SvgImage {
+        // Git may check an SVG out with CRLF on Windows. The page must be the same everywhere.
+        text: text.replace("\r\n", "\n"),
+        size: svg_dimensions(&attributes),
+        missing_images: vec![],
+    };
+
+    for (name, attributes) in tags.flatten() {
+        if !matches!(name.rsplit(':').next(), Some("image" | "feImage")) {
+            continue;
+        }
+
+        let url = ["href", "xlink:href"]
+            .iter()
+            .find_map(|name| attributes.get(*name));
+        let Some(url) =
+            url.filter(|value| !value.starts_with(['#']) && !value.starts_with("data:"))
+        else {
+            continue;
+        };
+
+        match linked_image_data_url(url, path, files) {
+            Some(data_url) => {
+                for quote in ['"', '\''] {
+                    let quoted = format!("{quote}{url}{quote}");
+                    drawing.text = drawing
+                        .text
+                        .replace(&quoted, &format!("{quote}{data_url}{quote}"));
+                }
+            }
+            None => drawing.missing_images.push(url.to_string()),
+        }
+    }
+
+    Some(drawing)
+}
+
+/// Returns the image that an SVG links to, as a `data:` URL. Drawing programs often write its
+/// absolute path on the author's machine, so any file of the same name will do.
+fn linked_image_data_url(
+    url: &str,
+    svg_path: &str,
+    files: &BTreeMap<String, Vec<u8>>,
+) -> Option<String> {
+    let url = raster_image::normalize_to_nfc(&percent_decode_str(url).decode_utf8_lossy())
+        .replace('\\', "/");
+
+    // A URL is relative to the folder of the SVG.
+    let mut folders: Vec<&str> = svg_path.split('/').collect();
+    folders.pop();
+    for part in url.split('/') {
+        match part {
+            "." => {}
+            ".." => drop(folders.pop()),
+            part => folders.push(part),
+        }
+    }
+
+    let name = url.rsplit('/').next();
+    let is_named = |path: &String| path.rsplit('/').next() == name;
+    let bytes = files.get(&folders.join("/")).or_else(|| {
+        files
+            .iter()
+            .find(|(path, _)| is_named(path))
+            .map(|entry| entry.1)
+    })?;
+    raster_image::to_data_url(bytes)
+}
+
+/// Returns the size of an SVG: its `width` and `height`, or else that of its `viewBox`.
+fn svg_dimensions(attributes: &Attributes) -> (f64, f64) {
+    let own = |name: &str| {
+        attributes
+            .get(name)
+            .and_then(|value| parse_pixel_length(value))
+    };
+    if let Some(size) = own("width").zip(own("height")) {
+        return size;
+    }
+
+    let view = attributes.get("viewBox").map_or("", |view| &**view);
+    let numbers: Vec<f64> = view
+        .split(|c: char| c == ',' || c.is_whitespace())
+        .filter_map(|number| number.parse().ok())
+        .collect();
+    match numbers[..] {
+        [_, _, width, height] if is_plausible_length(width) && is_plausible_length(height) => {
+            (width, height)
+        }
+        _ => DEFAULT_SIZE,
+    }
+}
+
+fn parse_pixel_length(text: &str) -> Option<f64> {
+    let length = text.trim_end_matches("px").parse().ok()?;
+    is_plausible_length(length).then_some(length)
+}
+
+fn is_plausible_length(length: f64) -> bool {
+    (1.0..1e6).contains(&length)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SVG_NAMESPACE, load_svg};
+    use std::collections::BTreeMap;
+
+    #[test]
+    fn an_svg_has_its_size_however_it_is_written() {
+        for (written, expected) in [
+            (
+                format!("<svg xmlns=\"{SVG_NAMESPACE}\" viewBox=\"0 0\n40\t30\"/>"),
+                Some((40.0, 30.0)),
+            ),
+            (
+                format!("<s:svg xmlns:s='{SVG_NAMESPACE}' width='4px' height='3'/>"),
+                Some((4.0, 3.0)),
+            ),
+            (
+                "<svg xmlns=\"&ns;\" viewBox=\"0,0,4,3\"/>".to_string(),
+                Some((4.0, 3.0)),
+            ),
+            (
+                format!("<svg xmlns=\"{SVG_NAMESPACE}\"/>"),
+                Some((300.0, 150.0)),
+            ),
+            ("<svg/>".to_string(), None),
+            (
+                "<html xmlns=\"http://www.w3.org/1999/xhtml\"/>".to_string(),
+                None,
+            ),
+            ("nothing".to_string(), None),
+        ] {
+            let drawing = load_svg(&written, "a.svg", &BTreeMap::new());
+            assert_eq!(drawing.map(|drawing| drawing.size), expected, "{written}");
+        }
+    }
+
+    #[test]
+    fn linked_images_are_embedded() {
+        let gif = b"GIF89a\x01\0\x01\0\0\0\0".to_vec();
+        let names = ["pictures/two words.gif", "über.gif"];
+        let files = BTreeMap::from(names.map(|name| (name.to_string(), gif.clone())));
+        for (address, is_there) in [
+            ("two%20words.gif", true),
+            ("../%C3%BCber.gif", true),
+            ("file:///home/ann/u%CC%88ber.gif", true),
+            ("C:\\photos\\two words.gif", true),
+            ("other.gif", false),
+            ("https://example.org/a.gif", false),
+            ("data:image/gif;base64,", true),
+        ] {
+            let text =
+                format!("<svg xmlns='{SVG_NAMESPACE}'><image xlink:href=\"{address}\"/></svg>");
+            let drawing = load_svg(&text, "pictures/a.svg", &files).expect("it is one");
+            assert_eq!(drawing.missing_images.is_empty(), is_there, "{address}");
+            assert_eq!(
+                drawing.text.contains("href=\"data:image/gif;base64,"),
+                is_there
+            );
+        }
+    }
+}

@@ -1,0 +1,755 @@
+//! Draws a run as a sequence diagram in the picture of a slide: a lifeline for each actor, with the
+//! values that change at each event, and an arrow for each message. Time runs to the right, or
+//! downwards in a portrait window.
+//!
+//! The time axis is ordinal: each moment gets a slot, however long it takes until the next. Several
+//! values of one event are stacked. If not all events fit, the earliest are dropped, because
+//! smaller text would be illegible.
+//!
+//! `web/player/draw/history.js` draws the same for the run that a reader plays.
+
+use crate::draw::arrangement::Arrangement;
+use crate::draw::card::{self, FontMetrics};
+use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::look::RoleLooks;
+use crate::draw::viewport::Viewport;
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use crate::scene::picture::sequence_diagram::{EventMark, MessageArrow, SequenceDiagram};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use svg::node::element::{Circle, Group, Path, Text};
+
+/// The minimum number of steps that the time axis is scaled for, so that nothing moves during the
+/// first events.
+const STEPS_MIN: i32 = 6;
+/// The offsets of successive events, in percent of a step. With even spacing, an arrow that passes
+/// a lifeline would often seem to end at an event there.
+const JITTER_PERCENT: [i32; 4] = [0, 20, 5, 25];
+/// The positions to try for the label of a message, in percent of its arrow, best first.
+const LABEL_POSITIONS: [i32; 7] = [35, 45, 27, 55, 65, 20, 75];
+/// The separator between the values in a mark.
+const VALUE_SEPARATOR: &str = " · ";
+/// The labels of messages keep the font size divided by this from other texts.
+const LABEL_MARGIN_DIVISOR: i32 = 5;
+/// The radius of an event.
+const EVENT_RADIUS: i32 = 7;
+/// The length of an arrowhead, and half its width.
+const ARROWHEAD_SIZE: (f64, f64) = (18.0, 7.0);
+/// The length of an arm of the cross that marks a crash or a lost message.
+const CROSS_ARM: i32 = 9;
+/// The margin at the edges.
+const MARGIN: i32 = 9;
+/// The largest font size.
+const FONT_SIZE_MAX: i32 = 30;
+/// The highest cost of a font that is still easy to read (see [`Viewport::fonts`]).
+const FONT_COST_MAX: i32 = 100;
+/// The largest distance between two lifelines.
+const PITCH_MAX: i32 = 180;
+
+/// A part of the diagram, and the interval in which it is visible, in milliseconds.
+pub struct TimedShape {
+    pub time: Range<u32>,
+    pub shape: Group,
+}
+
+/// Places the actors of a scene at the starts of their lifelines, with the cheapest font and height
+/// at which everything fits, or else the most expensive.
+pub fn arrange_lifelines(
+    scene: &Scene,
+    history: &SequenceDiagram,
+    viewport: Viewport,
+) -> Arrangement {
+    // Larger text would dominate the diagram.
+    let font = viewport
+        .fonts
+        .iter()
+        .filter(|(value, _, cost)| *value <= FONT_SIZE_MAX && *cost <= FONT_COST_MAX);
+
+    let mut candidates: Vec<(i32, FontMetrics, i32)> = Vec::new();
+    for &(value, row, font_cost) in font {
+        let row = value * row / 100;
+        let font = FontMetrics {
+            value_size: value,
+            row_height: row,
+        };
+        for (height, height_cost) in viewport.heights {
+            candidates.push((
+                font_cost + height_cost,
+                font,
+                viewport.height * height / 100,
+            ));
+        }
+    }
+    candidates.sort_by_key(|(cost, ..)| *cost);
+
+    let mut last = None;
+
+    for (_, font, height) in candidates {
+        let (fits, arrangement) =
+            arrange_with_font(scene, history, font, Viewport { height, ..viewport });
+        if fits {
+            return arrangement;
+        }
+        last = Some(arrangement);
+    }
+
+    last.expect("a room has letters")
+}
+
+/// Places the actors with this font. Also returns whether everything fits.
+fn arrange_with_font(
+    scene: &Scene,
+    history: &SequenceDiagram,
+    font: FontMetrics,
+    viewport: Viewport,
+) -> (bool, Arrangement) {
+    let Viewport {
+        width,
+        height,
+        is_tall,
+        ..
+    } = viewport;
+    let size = Size { width, height };
+    let (along, across) = swap_if_vertical(is_tall, width, height);
+
+    // The outermost lifelines keep away from the edges, so that their values have room.
+    let font_size = font.value_size;
+    let radius = font.percent_of_value_size(130);
+
+    let mut widest = 0;
+    let mut highest = font_size;
+    for mark in &history.marks {
+        let text = ValueLabel::measure(mark, font_size);
+        widest = widest.max(text.width);
+        highest = highest.max(text.height);
+    }
+
+    let edge = font_size + if is_tall { widest } else { highest };
+    let edge = edge.max(radius + MARGIN);
+
+    let count = i32::try_from(scene.cast.actors().count()).expect("a cast is small");
+    let pitch = ((across - 2 * edge) / (count - 1).max(1)).min(PITCH_MAX);
+
+    let badge = Size {
+        width: 2 * radius,
+        height: 2 * radius,
+    };
+
+    let at = (0..).zip(scene.cast.actors()).map(|(index, actor)| {
+        let offset = (2 * index + 1 - count) * pitch / 2;
+        let (x, y) = swap_if_vertical(is_tall, radius + MARGIN - along / 2, offset);
+        (actor, Rect::from_centre(point(x, y), badge))
+    });
+    let used = (2 * edge + (count - 1) * pitch).min(height);
+
+    let arrangement = Arrangement {
+        font,
+        cards: vec![card::badge_only_card(radius); scene.cast.roles.len()],
+        actor_rects: at.collect(),
+        connections: Vec::new(),
+        name_positions: Vec::new(),
+        cluster: Some(Rect {
+            x: 0,
+            y: 0,
+            width,
+            height: if is_tall { height } else { used },
+        }),
+        message_lines_max: 1,
+        size,
+        is_tall,
+    };
+
+    let pitch_min = if is_tall {
+        widest + 2 * font_size
+    } else {
+        highest + font_size * 5 / 2
+    };
+    let grid = TimeAxis::new(&arrangement, history);
+    let fits = (count == 1 || pitch >= pitch_min.max(badge.width + MARGIN))
+        && grid.moment_positions(history).len() == history.moments.len();
+    (fits, arrangement)
+}
+
+/// Converts coordinates along and across the lifelines to x and y, or back.
+fn swap_if_vertical(is_vertical: bool, along: i32, across: i32) -> (i32, i32) {
+    if is_vertical {
+        (across, along)
+    } else {
+        (along, across)
+    }
+}
+
+/// Estimates the width of a text, at 0.6em per character.
+fn estimate_text_width(text: &str, font_size: i32) -> i32 {
+    i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 1000) * font_size * 3 / 5
+}
+
+/// The values at an event, stacked, with their size.
+struct ValueLabel<'a> {
+    lines: Vec<&'a str>,
+    width: i32,
+    height: i32,
+}
+
+impl ValueLabel<'_> {
+    fn measure(mark: &EventMark, font_size: i32) -> ValueLabel<'_> {
+        let lines: Vec<&str> = mark.changed_values.split(VALUE_SEPARATOR).collect();
+        let count = i32::try_from(lines.len()).expect("an actor shows few values");
+        let widths = lines
+            .iter()
+            .map(|line| estimate_text_width(line, font_size));
+        ValueLabel {
+            width: widths.max().unwrap_or(0),
+            height: font_size + (count - 1) * line_height(font_size),
+            lines,
+        }
+    }
+
+    /// Returns the extent along the lifeline.
+    fn extent_along_lifeline(&self, is_vertical: bool) -> i32 {
+        if is_vertical { self.height } else { self.width }
+    }
+}
+
+/// Returns the distance between two stacked values.
+fn line_height(font_size: i32) -> i32 {
+    font_size * 6 / 5
+}
+
+/// The mapping from moments to coordinates along the lifelines.
+#[derive(Clone, Copy)]
+struct TimeAxis {
+    is_vertical: bool,
+    /// The coordinates of the actors' centres, of the start of time, and of its end.
+    actor_centre: i32,
+    start: i32,
+    end: i32,
+    font_size: i32,
+    /// The minimum distance between two moments.
+    step: i32,
+    /// The length that the story needs.
+    story_length: i32,
+}
+
+impl TimeAxis {
+    fn new(arrangement: &Arrangement, history: &SequenceDiagram) -> TimeAxis {
+        let Arrangement {
+            is_tall: is_vertical,
+            font,
+            size,
+            ..
+        } = *arrangement;
+        let font_size = font.value_size;
+        let first = arrangement
+            .actor_rects
+            .values()
+            .next()
+            .expect("a cast has an actor");
+        let (from, _) = swap_if_vertical(is_vertical, first.x, first.y);
+
+        // Marks without a time hold the initial values, which need room before the first event.
+        let initial_extents = history
+            .marks
+            .iter()
+            .filter(|mark| mark.at.is_none())
+            .map(|mark| ValueLabel::measure(mark, font_size).extent_along_lifeline(is_vertical));
+        let initial_space = (initial_extents.max().unwrap_or(0) + font_size) / 2;
+
+        let step = if is_vertical {
+            font_size * 5 / 2
+        } else {
+            3 * font_size
+        };
+        let last = packed_moment_offsets(history, font_size, step, is_vertical)
+            .last()
+            .copied();
+        let (length, _) = swap_if_vertical(is_vertical, size.width, size.height);
+        TimeAxis {
+            is_vertical,
+            actor_centre: from,
+            start: from + first.width / 2 + initial_space,
+            end: length / 2 - MARGIN,
+            font_size,
+            step,
+            story_length: last.map_or(0, |last| last + 2 * step),
+        }
+    }
+
+    /// Returns the coordinate of each moment. If not all fit, the earliest are left out.
+    fn moment_positions(self, history: &SequenceDiagram) -> BTreeMap<u32, i32> {
+        let TimeAxis {
+            start, end, step, ..
+        } = self;
+        let distances = packed_moment_offsets(history, self.font_size, step, self.is_vertical);
+        let Some(last) = distances.last() else {
+            return BTreeMap::new();
+        };
+
+        let available = end - start;
+        // `begins[i]` is where the axis starts if moment `i` is the first one shown. Only if that
+        // is moment 0 are the initial values shown too, which takes another step.
+        let mut begins: Vec<i32> = distances.iter().map(|distance| distance - step).collect();
+        begins[0] = -step;
+        let first = begins
+            .iter()
+            .position(|begin| last - begin + step <= available)
+            .unwrap_or(distances.len() - 1);
+
+        let begin = begins[first];
+        let length = self.story_length.max(STEPS_MIN * step).min(available);
+
+        let mut positions = BTreeMap::new();
+        for (index, (moment, distance)) in history
+            .moments
+            .iter()
+            .zip(&distances)
+            .skip(first)
+            .enumerate()
+        {
+            let jitter = step * JITTER_PERCENT[(index + 1) % JITTER_PERCENT.len()] / 100;
+            positions.insert(
+                *moment,
+                start + (distance - begin) * available / length + jitter,
+            );
+        }
+        positions
+    }
+}
+
+/// Returns the offset of each moment when they are packed as tightly as the labels on each lifeline
+/// allow. Events of other actors may lie between two events of one actor.
+fn packed_moment_offsets(
+    history: &SequenceDiagram,
+    font_size: i32,
+    step: i32,
+    is_vertical: bool,
+) -> Vec<i32> {
+    let mut latest: BTreeMap<Actor, (i32, i32)> = BTreeMap::new();
+    let mut offset = -step;
+    let mut offsets = Vec::new();
+    let moments = history.moments.iter().copied().map(Some);
+
+    for moment in std::iter::once(None).chain(moments) {
+        let here: Vec<(Actor, i32)> = history
+            .marks
+            .iter()
+            .filter(|mark| mark.at == moment && !mark.changed_values.is_empty())
+            .map(|mark| {
+                (
+                    mark.actor,
+                    ValueLabel::measure(mark, font_size).extent_along_lifeline(is_vertical),
+                )
+            })
+            .collect();
+
+        if moment.is_some() {
+            // The previous event may be shifted by up to a quarter of a step (`JITTER_PERCENT`).
+            let minimums = here.iter().filter_map(|(actor, length)| {
+                let (before, other) = latest.get(actor)?;
+                Some(before + (length + other + font_size) / 2 + step / 4)
+            });
+            offset = minimums.fold(offset + step, i32::max);
+            offsets.push(offset);
+        }
+
+        for (actor, length) in here {
+            latest.insert(actor, (offset, length));
+        }
+    }
+
+    offsets
+}
+
+/// Draws the parts of a diagram, and tracks the space that its labels take.
+struct DiagramPainter<'a> {
+    arrangement: &'a Arrangement,
+    history: &'a SequenceDiagram,
+    axis: TimeAxis,
+    positions: BTreeMap<u32, i32>,
+    /// The rectangles that labels cover so far.
+    label_rects: Vec<Rect>,
+}
+
+/// Draws the diagram as it is at `history.now`.
+pub fn draw_sequence_diagram(
+    scene: &Scene,
+    history: &SequenceDiagram,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+) -> Group {
+    let axis = TimeAxis::new(arrangement, history);
+    let TimeAxis {
+        actor_centre: from,
+        start,
+        end,
+        font_size,
+        step,
+        story_length,
+        ..
+    } = axis;
+
+    // The player reads these attributes to draw on the same axis.
+    let numbers =
+        [from, start, end, font_size, step, story_length].map(|number| number.to_string());
+    let lines: Vec<String> = scene
+        .cast
+        .actors()
+        .map(|actor| {
+            let area = &arrangement.actor_rects[&actor];
+            swap_if_vertical(axis.is_vertical, area.x, area.y)
+                .1
+                .to_string()
+        })
+        .collect();
+
+    let group = Group::new()
+        .set("class", "history")
+        .set("data-down", i32::from(axis.is_vertical))
+        .set("data-grid", numbers.join(" "))
+        .set("data-across", lines.join(" "));
+
+    let visible = draw_timed_shapes(scene, history, looks, arrangement)
+        .into_iter()
+        .filter(|part| part.time.contains(&history.now));
+    visible.fold(group, |group, part| group.add(part.shape))
+}
+
+/// Draws all parts of the diagram in painting order, each with the time when it is visible.
+pub fn draw_timed_shapes(
+    scene: &Scene,
+    history: &SequenceDiagram,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+) -> Vec<TimedShape> {
+    let axis = TimeAxis::new(arrangement, history);
+    let positions = axis.moment_positions(history);
+    let mut painter = DiagramPainter {
+        arrangement,
+        history,
+        axis,
+        positions,
+        label_rects: Vec::new(),
+    };
+
+    let class = |actor: Actor| looks.look_of_actor(&scene.cast, actor).class;
+    let mut parts = Vec::new();
+    for actor in scene.cast.actors() {
+        parts.extend(painter.draw_lifeline_versions(actor));
+    }
+
+    // Values claim their space before the labels of messages, but are painted over the arrows.
+    let marks: Vec<TimedShape> = history
+        .marks
+        .iter()
+        .filter_map(|mark| painter.draw_event(mark, class(mark.actor)))
+        .collect();
+
+    let mut labels = Vec::new();
+    for arrow in &history.arrows {
+        parts.extend(painter.draw_message_arrow(arrow, class(arrow.from), &mut labels));
+    }
+
+    parts.extend(marks);
+    parts.extend(labels);
+    parts
+}
+
+impl DiagramPainter<'_> {
+    fn lifeline_offset(&self, actor: Actor) -> i32 {
+        let Rect { x, y, .. } = self.arrangement.actor_rects[&actor];
+        swap_if_vertical(self.axis.is_vertical, x, y).1
+    }
+
+    /// Returns the coordinate of a moment on the time axis. Dropped moments are at its start.
+    fn time_coordinate(&self, moment: Option<u32>) -> i32 {
+        moment
+            .and_then(|moment| self.positions.get(&moment))
+            .copied()
+            .unwrap_or(self.axis.start)
+    }
+
+    fn point_on_lifeline(&self, actor: Actor, coordinate: i32) -> Point {
+        let (x, y) = swap_if_vertical(
+            self.axis.is_vertical,
+            coordinate,
+            self.lifeline_offset(actor),
+        );
+        point(x, y)
+    }
+
+    /// Whether a moment has not been dropped. `None` stands for the initial state.
+    fn is_moment_visible(&self, moment: Option<u32>) -> bool {
+        match moment {
+            Some(moment) => self.positions.contains_key(&moment),
+            None => self.positions.len() == self.history.moments.len(),
+        }
+    }
+
+    /// Draws the lifeline of an actor, in one version for each crash or restart so far. It is
+    /// dashed while the actor is down, with a cross where it crashes.
+    fn draw_lifeline_versions(&self, actor: Actor) -> Vec<TimedShape> {
+        let transitions: Vec<(u32, bool)> = self
+            .history
+            .crashes_and_restarts
+            .iter()
+            .filter(|(who, ..)| *who == actor)
+            .map(|(_, time_ms, is_up)| (*time_ms, *is_up))
+            .collect();
+
+        let mut parts = Vec::new();
+        for count in 0..=transitions.len() {
+            let since = count.checked_sub(1).map_or(0, |last| transitions[last].0);
+            let until = transitions
+                .get(count)
+                .map_or(u32::MAX, |(time_ms, _)| *time_ms);
+
+            if since < until {
+                parts.push(TimedShape {
+                    time: since..until,
+                    shape: self.draw_lifeline(actor, &transitions[..count]),
+                });
+            }
+        }
+
+        parts
+    }
+
+    /// Draws a lifeline after these transitions: times, and whether the actor is up afterwards.
+    fn draw_lifeline(&self, actor: Actor, transitions: &[(u32, bool)]) -> Group {
+        let mut shape = Group::new();
+        let mut from = self.axis.actor_centre;
+        let mut is_up = true;
+        for &(time_ms, is_up_after) in transitions {
+            // An actor that is down from the start gets no cross.
+            let to = if time_ms == 0 {
+                self.axis.actor_centre
+            } else {
+                self.time_coordinate(Some(time_ms))
+            };
+            shape = shape.add(self.draw_lifeline_segment(actor, from..to, is_up));
+            if !is_up_after && time_ms > 0 {
+                shape = shape.add(draw_cross(self.point_on_lifeline(actor, to)));
+            }
+            (from, is_up) = (to, is_up_after);
+        }
+        shape.add(self.draw_lifeline_segment(actor, from..self.axis.end, is_up))
+    }
+
+    fn draw_lifeline_segment(&self, actor: Actor, extent: Range<i32>, is_up: bool) -> Path {
+        let data = segment_path_data(
+            self.point_on_lifeline(actor, extent.start),
+            self.point_on_lifeline(actor, extent.end),
+        );
+        let class = if is_up { "time" } else { "time gone" };
+        Path::new().set("class", class).set("d", data)
+    }
+
+    /// Draws an event, and the values that it has changed on the side with fewer arrows.
+    fn draw_event(&mut self, mark: &EventMark, class: &str) -> Option<TimedShape> {
+        let EventMark {
+            actor,
+            at,
+            changed_values: holds,
+        } = mark;
+        if !self.is_moment_visible(*at) || (at.is_none() && holds.is_empty()) {
+            return None;
+        }
+
+        // The sign says on which side most of its arrows begin or end.
+        let mut arrow_balance = 0;
+
+        for letter in self.history.arrows.iter().filter(|_| at.is_some()) {
+            let other = match (letter.from == *actor, letter.to == *actor) {
+                (true, false) if letter.sent_at == *at => letter.to,
+                (false, true) if letter.arrives_at == *at => letter.from,
+                _ => *actor,
+            };
+            arrow_balance += (self.lifeline_offset(other) - self.lifeline_offset(*actor)).signum();
+        }
+
+        let side = if arrow_balance < 0 { 1 } else { -1 };
+
+        let Point { x, y } = self.point_on_lifeline(*actor, self.time_coordinate(*at));
+        let mut shape = Group::new().set("class", class);
+
+        if at.is_some() {
+            shape = shape.add(
+                Circle::new()
+                    .set("cx", x)
+                    .set("cy", y)
+                    .set("r", EVENT_RADIUS),
+            );
+        }
+
+        if holds.is_empty() {
+            return Some(TimedShape {
+                time: at.unwrap_or(0)..u32::MAX,
+                shape,
+            });
+        }
+
+        let letter = self.axis.font_size;
+        let ValueLabel {
+            lines,
+            width,
+            height,
+        } = ValueLabel::measure(mark, letter);
+
+        let centre = if self.axis.is_vertical {
+            point(x + side * (width / 2 + letter * 3 / 4), y)
+        } else {
+            point(x, y + side * (height + letter) / 2)
+        };
+
+        self.label_rects
+            .push(Rect::from_centre(centre, Size { width, height }));
+        let top = centre.y - (height - letter) / 2;
+
+        for (index, value) in (0..).zip(lines) {
+            shape = shape.add(centred_text(
+                value,
+                point(centre.x, top + index * line_height(letter)),
+            ));
+        }
+
+        Some(TimedShape {
+            time: at.unwrap_or(0)..u32::MAX,
+            shape,
+        })
+    }
+
+    /// Draws the arrow of a message, which reaches only as far as its label while the message is in
+    /// flight. The label is added to `labels`, to be painted last.
+    fn draw_message_arrow(
+        &mut self,
+        arrow: &MessageArrow,
+        class: &str,
+        labels: &mut Vec<TimedShape>,
+    ) -> Vec<TimedShape> {
+        let MessageArrow {
+            from,
+            to,
+            sent_at: left,
+            arrives_at: arrives,
+            is_lost,
+            ..
+        } = arrow;
+        if arrives.is_some() && !self.is_moment_visible(*arrives) {
+            return Vec::new();
+        }
+
+        // The arrival time is unknown, so the arrow aims a little beyond the last moment.
+        let along = if arrives.is_some() {
+            self.time_coordinate(*arrives)
+        } else {
+            let last = self.positions.values().last().copied();
+            let later = last.unwrap_or(self.axis.start) + 4 * self.axis.font_size;
+            later.min(self.axis.end)
+        };
+
+        let start = self.point_on_lifeline(*from, self.time_coordinate(*left));
+        let end = self.point_on_lifeline(*to, along);
+        let middle = self.place_label(&arrow.label, start, end);
+
+        let (left, arrives) = (left.unwrap_or(0), arrives.unwrap_or(u32::MAX));
+        let group = || Group::new().set("class", class);
+        labels.push(TimedShape {
+            time: left..u32::MAX,
+            shape: group().add(centred_text(&arrow.label, middle)),
+        });
+
+        let stroke = Path::new()
+            .set("class", "sent")
+            .set("d", segment_path_data(start, middle));
+        let mut shapes = vec![TimedShape {
+            time: left..arrives,
+            shape: group().add(stroke),
+        }];
+
+        if arrives < u32::MAX {
+            let stroke = Path::new().set("d", segment_path_data(start, end));
+            let shape = if *is_lost {
+                group()
+                    .add(stroke.set("class", "sent lost"))
+                    .add(draw_cross(end))
+            } else {
+                group()
+                    .add(stroke.set("class", "sent"))
+                    .add(draw_arrowhead(start, end))
+            };
+            shapes.push(TimedShape {
+                time: arrives..u32::MAX,
+                shape,
+            });
+        }
+        shapes
+    }
+
+    /// Finds the first position on an arrow where its label covers no other, and reserves it.
+    fn place_label(&mut self, label: &str, start: Point, end: Point) -> Point {
+        let size = Size {
+            width: estimate_text_width(label, self.axis.font_size),
+            height: self.axis.font_size,
+        };
+        let rect = |percent: i32| {
+            let x = start.x + (end.x - start.x) * percent / 100;
+            let y = start.y + (end.y - start.y) * percent / 100;
+            Rect::from_centre(point(x, y), size)
+        };
+
+        let margin = size.height / LABEL_MARGIN_DIVISOR;
+        let mut candidates = LABEL_POSITIONS.into_iter().map(rect);
+        let free = candidates.find(|rect| {
+            !self
+                .label_rects
+                .iter()
+                .any(|other| rect.overlaps(*other, margin))
+        });
+        let rect = free.unwrap_or_else(|| rect(LABEL_POSITIONS[0]));
+        self.label_rects.push(rect);
+        rect.centre()
+    }
+}
+
+fn centred_text(content: &str, centre: Point) -> Text {
+    Text::new(content)
+        .set("x", centre.x)
+        .set("y", centre.y)
+        .set("dy", ".35em")
+}
+
+fn segment_path_data(from: Point, to: Point) -> String {
+    format!("M{} {}L{} {}", from.x, from.y, to.x, to.y)
+}
+
+fn draw_cross(centre: Point) -> Path {
+    let (left, top, arm) = (centre.x - CROSS_ARM, centre.y - CROSS_ARM, 2 * CROSS_ARM);
+    let data = format!("M{left} {top}l{arm} {arm}m0 -{arm}l-{arm} {arm}");
+    Path::new().set("class", "cross").set("d", data)
+}
+
+/// Draws the head of an arrow, with its tip at the edge of the event's dot.
+fn draw_arrowhead(start: Point, end: Point) -> Path {
+    let (x, y) = (f64::from(end.x - start.x), f64::from(end.y - start.y));
+    let length = (x * x + y * y).sqrt().max(1.0);
+    let (x, y) = (x / length, y / length);
+
+    // Halves are rounded up, as in the player. `f64::round` rounds them away from zero.
+    let round = |coordinate: f64| (coordinate + 0.5).floor() as i32;
+    let corner = |back: f64, aside: f64| {
+        let across = round(f64::from(end.x) - x * back + -y * aside);
+        let down = round(f64::from(end.y) - y * back + x * aside);
+        format!("{across} {down}")
+    };
+
+    let (head_length, half_width) = ARROWHEAD_SIZE;
+    let tip = f64::from(EVENT_RADIUS);
+    let a = corner(tip, 0.0);
+    let b = corner(tip + head_length, half_width);
+    let c = corner(tip + head_length, -half_width);
+
+    Path::new()
+        .set("class", "head")
+        .set("d", format!("M{a}L{b}L{c}z"))
+}

@@ -1,0 +1,291 @@
+//! Turns the messages of a run into trajectories for an animated picture: the position of each over
+//! time. A message travels to a resting position about halfway, waits there, and moves on in time
+//! to arrive.
+
+use crate::draw::arrangement::Arrangement;
+use crate::draw::connection;
+use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::message_placement::{
+    self, MessageToPlace, Placement, PlacementArea, Polyline, point_at_fraction,
+};
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use crate::scene::picture::labels::message_label;
+use crate::scene::picture::sequence_diagram::{self, MessageOutcomes};
+use crate::scene::play::Play;
+use crate::simulation::timeline::TRAVEL_MS;
+use crate::simulation::world::Envelope;
+use std::cmp::Reverse;
+use std::ops::Range;
+
+/// The number of straight steps that approximate each half of a line with corners.
+const STEPS_PER_BENT_HALF: u32 = 8;
+
+/// The movement of a message in flight, or the position of one that has just been lost.
+#[derive(Debug)]
+pub struct Trajectory {
+    pub from: Actor,
+    /// Its text, or the first letter if there is no room for more.
+    pub label: String,
+    pub is_lost: bool,
+    /// When it is visible, in milliseconds.
+    pub time: Range<u32>,
+    /// Its positions over time. It moves linearly between them.
+    pub waypoints: Vec<Waypoint>,
+    /// The size of its pill.
+    pub size: Size,
+    /// Its line, if the picture shows that only for this message.
+    pub line: Option<Polyline>,
+}
+
+/// A time in milliseconds, and the position of a message at that time.
+pub type Waypoint = (u32, Point);
+
+impl Trajectory {
+    /// Returns the rectangle that the message covers at `time_ms`.
+    pub fn rect_at(&self, time_ms: u32) -> Rect {
+        Rect::from_centre(interpolate_position(&self.waypoints, time_ms), self.size)
+    }
+}
+
+/// The trajectories of all messages of a run.
+#[derive(Debug)]
+pub struct Trajectories {
+    /// The trajectories, in the order of sending.
+    pub messages: Vec<Trajectory>,
+    /// The scale at which the messages are drawn.
+    pub scale_percent: i32,
+}
+
+/// Computes the trajectories of all messages. Lost ones stay visible for `lost_ms`.
+pub fn plan_trajectories(
+    scene: &Scene,
+    play: &Play,
+    space: &PlacementArea<'_>,
+    lost_ms: u32,
+) -> Trajectories {
+    let mut trips = Vec::new();
+    for trip in self::collect_trips(scene, play) {
+        // A lost message stays for a while where it was lost.
+        let lost = trip.is_lost.then(|| MessageTrip {
+            label: format!("✕\u{a0}{}", trip.label),
+            time: trip.time.end..trip.time.end + lost_ms,
+            ..trip
+        });
+        trips.push(MessageTrip {
+            is_lost: false,
+            ..trip
+        });
+        trips.extend(lost);
+    }
+
+    let mut messages = Vec::new();
+    let mut are_shown = Vec::new();
+
+    for trip in &trips {
+        let arrangement = space.arrangement;
+        let size = connection::measure_message_pill(
+            &trip.label,
+            arrangement.font,
+            arrangement.message_lines_max,
+        );
+        let (line, is_shown) = space.line_between(trip.from, trip.to, size.width);
+
+        let (preferred_fraction, time) = if trip.is_lost {
+            (1.0, trip.time.clone())
+        } else {
+            (0.5, resting_interval(&trip.time))
+        };
+
+        are_shown.push(is_shown);
+        messages.push(MessageToPlace {
+            ends: (trip.from, trip.to),
+            line,
+            size,
+            preferred_fraction,
+            time,
+        });
+    }
+
+    let (placements, scale) = message_placement::place_messages(&messages, space);
+    let lines = messages.into_iter().map(|message| message.line);
+
+    let mut planned = Vec::new();
+    for (((trip, line), is_shown), placement) in
+        trips.into_iter().zip(lines).zip(are_shown).zip(placements)
+    {
+        let stops = if trip.is_lost {
+            vec![(trip.time.start, placement.rect.centre())]
+        } else {
+            compute_waypoints(&line, &placement, &trip.time)
+        };
+
+        planned.push(Trajectory {
+            from: trip.from,
+            label: placement.abbreviate_if_needed(&trip.label),
+            is_lost: trip.is_lost,
+            time: trip.time,
+            waypoints: stops,
+            size: placement.rect.size(),
+            line: (!is_shown).then_some(line),
+        });
+    }
+
+    Trajectories {
+        messages: planned,
+        scale_percent: scale,
+    }
+}
+
+/// Returns the last of `moments` at which the most messages are in flight and readable. All times
+/// are in milliseconds.
+pub fn find_busiest_moment(
+    trajectories: &[Trajectory],
+    arrangement: &Arrangement,
+    moments: impl Iterator<Item = u32>,
+) -> u32 {
+    let moments =
+        moments.max_by_key(|time_ms| readability_score(trajectories, arrangement, *time_ms));
+    moments.unwrap_or(0)
+}
+
+/// Ranks a moment: more readable messages win, then fewer covered ones, then the later time.
+fn readability_score(
+    trajectories: &[Trajectory],
+    arrangement: &Arrangement,
+    time_ms: u32,
+) -> (usize, Reverse<usize>, u32) {
+    let flying = trajectories
+        .iter()
+        .filter(|trajectory| trajectory.time.contains(&time_ms) && !trajectory.is_lost);
+    let pills: Vec<Rect> = flying
+        .map(|trajectory| trajectory.rect_at(time_ms))
+        .collect();
+
+    let mut covered = 0;
+
+    for (index, pill) in pills.iter().enumerate() {
+        let others = pills
+            .iter()
+            .enumerate()
+            .filter(|(other, _)| *other != index)
+            .map(|(_, other)| other);
+        let mut all = arrangement.actor_rects.values().chain(others);
+        covered += usize::from(all.any(|other| pill.overlaps(*other, 0)));
+    }
+
+    (pills.len() - covered, Reverse(covered), time_ms)
+}
+
+/// Returns the interval in which a message rests, given that in which it is in flight.
+fn resting_interval(flight_time: &Range<u32>) -> Range<u32> {
+    let half = TRAVEL_MS.min(flight_time.end - flight_time.start) / 2;
+    flight_time.start + half..flight_time.end - half
+}
+
+/// Returns the waypoints of a message from its sender to its resting position, and from there to
+/// its receiver.
+fn compute_waypoints(line: &Polyline, placement: &Placement, time: &Range<u32>) -> Vec<Waypoint> {
+    let rests = resting_interval(time);
+    let approach_ms = rests.start - time.start;
+    let departure_ms = time.end - rests.end;
+    let steps = if line.len() > 2 {
+        STEPS_PER_BENT_HALF
+    } else {
+        1
+    };
+    let (from, to) = placement.free_range;
+
+    let mut stops = Vec::new();
+    for index in 0..=steps {
+        let share = f64::from(index) / f64::from(steps);
+        stops.push((
+            time.start + approach_ms * index / steps,
+            position_towards_rest(line, placement, from, share),
+        ));
+    }
+
+    for index in (0..=steps).rev() {
+        let share = f64::from(index) / f64::from(steps);
+        stops.push((
+            time.end - departure_ms * index / steps,
+            position_towards_rest(line, placement, to, share),
+        ));
+    }
+
+    stops
+}
+
+/// Returns the position of a message that has covered `progress` (0 to 1) of the way from the
+/// fraction `end` of its line to its resting position, which may be beside the line.
+fn position_towards_rest(line: &Polyline, placement: &Placement, end: f64, progress: f64) -> Point {
+    let middle = point_at_fraction(line, placement.fraction);
+    let right = f64::from(placement.rect.x - middle.x) * progress;
+    let down = f64::from(placement.rect.y - middle.y) * progress;
+    let Point { x, y } = point_at_fraction(line, end + (placement.fraction - end) * progress);
+    point(x + right.round() as i32, y + down.round() as i32)
+}
+
+/// Interpolates the position of a message at `time_ms`.
+fn interpolate_position(waypoints: &[Waypoint], time_ms: u32) -> Point {
+    let after = waypoints.partition_point(|(time, _)| *time <= time_ms);
+    let (since, from) = waypoints[after.max(1) - 1];
+    let (until, to) = waypoints[after.min(waypoints.len() - 1)];
+    if time_ms <= since || until <= since {
+        return from;
+    }
+
+    let fraction = f64::from(time_ms - since) / f64::from(until - since);
+    let lerp = |from: i32, to: i32| from + (f64::from(to - from) * fraction).round() as i32;
+    point(lerp(from.x, to.x), lerp(from.y, to.y))
+}
+
+/// A message of a run, before it is placed.
+struct MessageTrip {
+    from: Actor,
+    to: Actor,
+    label: String,
+    /// When it is sent, and when it arrives or is lost (`u32::MAX` if neither happens), in
+    /// milliseconds.
+    time: Range<u32>,
+    is_lost: bool,
+}
+
+/// Returns the trip of a message, or `None` if it was never sent or the picture lacks one of its
+/// ends.
+fn trip_of_envelope(
+    scene: &Scene,
+    play: &Play,
+    ends: &MessageOutcomes,
+    envelope: &Envelope,
+) -> Option<MessageTrip> {
+    let (sent_ms, _) = play.story.run.flights.get(&envelope.id)?;
+    let end = ends.get(&envelope.id).copied();
+    let (arrives, is_lost) = end.unwrap_or((u32::MAX, false));
+    Some(MessageTrip {
+        from: play.cast_actor(&scene.cast, envelope.from)?,
+        to: play.cast_actor(&scene.cast, envelope.to)?,
+        label: message_label(&play.program, &play.cluster, envelope),
+        time: *sent_ms..arrives,
+        is_lost,
+    })
+}
+
+/// Replays the story and collects all messages that the picture shows.
+fn collect_trips(scene: &Scene, play: &Play) -> Vec<MessageTrip> {
+    let ends = sequence_diagram::message_outcomes(play);
+    let trip = |envelope: &Envelope| trip_of_envelope(scene, play, &ends, envelope);
+    let mut world = play.opening.clone();
+    let mut trips: Vec<MessageTrip> = world.flying.iter().filter_map(trip).collect();
+
+    for event in play.story.events() {
+        let _ = world.apply(play.rules(), event.step);
+        let sent = world
+            .flying
+            .iter()
+            .filter(|envelope| event.outcome.sent.contains(&envelope.id));
+        trips.extend(sent.filter_map(trip));
+    }
+
+    trips
+}

@@ -1,0 +1,278 @@
+//! Turns slides into their print version: each slide, and its story as one picture per sentence.
+//!
+//! The page of a slide with a scene contains its own print version. `print.html` contains that of
+//! the whole deck, with every step of each story as a space-time diagram. At its top, readers can
+//! choose slides only, several per sheet, or with notes; CSS does the rest.
+
+use crate::diagnostic::Diagnostics;
+use crate::draw::look::RoleLooks;
+use crate::draw::space_time_diagram::{self, DiagramSlice};
+use crate::draw::stage;
+use crate::page::context::{
+    DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
+};
+use crate::page::csp::{FinishedPage, insert_policy};
+use crate::page::slide::{self, PageRenderer};
+use crate::scene::Scene;
+use crate::scene::picture::describe;
+use crate::scene::picture::key_frames;
+use crate::scene::play::Play;
+use memchr::memmem;
+use tera::Value;
+
+/// The maximum number of beats per sheet; more would be too small to read.
+const FRAMES_PER_SHEET_MAX: usize = 4;
+/// If a story has a single beat and at most this many steps, its picture is enough and the diagram
+/// is left out.
+const SHORT_STORY_STEPS_MAX: usize = 5;
+
+impl PageRenderer<'_> {
+    /// Renders the printable document, with speaker notes if `has_notes`. `scenes` has one entry
+    /// per slide.
+    pub fn render_print_page(
+        &self,
+        scenes: &[Option<&Scene>],
+        has_notes: bool,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<FinishedPage> {
+        let words = &self.templates.words;
+        let title = words.format_text("on_paper", &[("deck", &self.deck_context.title)]);
+        let words = PrintPage {
+            head: self.build_page_head(
+                title,
+                Value::safe_string(&self.print_css(scenes)),
+                "".into(),
+            ),
+            sheets: self.build_sheets(scenes, has_notes),
+            has_notes,
+            script: self.templates.scripts.get("paper"),
+        };
+
+        let page = self.templates.render("print.html", &words, diagnostics)?;
+        Some(insert_policy(page))
+    }
+
+    /// Returns the CSS for the print version of the whole deck.
+    pub(super) fn print_css(&self, scenes: &[Option<&Scene>]) -> String {
+        let text = self.rich_text_stylesheet(scenes);
+        let logo = if self.deck.logo.is_empty() {
+            ""
+        } else {
+            "logo"
+        };
+        let names = [
+            logo,
+            "stage",
+            "history",
+            "player",
+            text,
+            "paper",
+            "cover-sheet",
+            "handouts",
+            "plain",
+        ];
+        self.templates.styles.concat_with_common(&names) + &self.deck.logo
+    }
+
+    /// Returns the name of the style sheet for rich text if any text in the deck needs it, or `""`.
+    pub(super) fn rich_text_stylesheet(&self, scenes: &[Option<&Scene>]) -> &'static str {
+        let slides = self.deck.slides.iter().zip(scenes);
+        let texts = slides.flat_map(|(slide, scene)| slide::slide_html_texts(slide, *scene));
+        let notes = self
+            .deck
+            .slides
+            .iter()
+            .map(|slide| slide.notes.html.as_str());
+        slide::rich_text_stylesheet_for(texts.chain(notes))
+    }
+
+    /// Builds the print version of every slide, with the diagrams of their stories.
+    pub(super) fn build_sheets(
+        &self,
+        scenes: &[Option<&Scene>],
+        has_notes: bool,
+    ) -> Vec<Sheet<'_>> {
+        scenes
+            .iter()
+            .enumerate()
+            .map(|(index, scene)| {
+                let mut sheet = self.build_sheet(index, *scene);
+                let slide = &self.deck.slides[index];
+                if has_notes {
+                    sheet.notes.clone_from(&slide.notes.text);
+                    sheet.notes_html.clone_from(&slide.notes.html);
+                }
+
+                // The one picture of a short story is enough.
+                if let (Some(story), Some(play)) =
+                    (&mut sheet.play, scene.and_then(play_with_story))
+                    && story.only.is_none()
+                {
+                    story.parts = draw_diagram_parts(slide.number, play, self.looks);
+                }
+                sheet
+            })
+            .collect()
+    }
+
+    /// Like [`PageRenderer::build_sheet`], but smaller, for the slide's own page. That page shows
+    /// the sheet only while its script runs, and so with its CSS, which makes presentation
+    /// attributes redundant.
+    pub(super) fn build_compact_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
+        let mut sheet = self.build_sheet(index, Some(scene));
+        sheet.picture = sheet.picture.as_deref().map(strip_redundant_attributes);
+
+        if let Some(play) = &mut sheet.play {
+            for frame in play.frames.iter_mut().flatten().chain(&mut play.only) {
+                frame.picture = strip_redundant_attributes(&frame.picture);
+            }
+        }
+        sheet
+    }
+
+    /// Builds the print version of a slide, with a picture for each sentence of its story.
+    pub(super) fn build_sheet(&self, index: usize, scene: Option<&Scene>) -> Sheet<'_> {
+        let slide = &self.deck.slides[index];
+        let (caption, images) = slide::caption_and_images_html(slide, scene);
+
+        // The page of a slide and the printable document show the same pictures.
+        let printed = scene.map(|scene| {
+            self.print_cache[index]
+                .get_or_init(|| draw_printed_scene(scene, self.looks))
+                .clone()
+        });
+        let PrintedScene {
+            picture,
+            description: described,
+            play,
+        } = printed.unwrap_or_default();
+
+        let answers = scene
+            .and_then(|it| it.play.as_ref())
+            .map(slide::build_answer_contexts);
+        Sheet {
+            page: &slide.page,
+            state: slide.number,
+            headings: self.build_heading_context(slide),
+            answers: answers.unwrap_or_default(),
+            cover: index == 0 && slide.title.text.is_empty(),
+            caption: caption.into_owned(),
+            length: slide::length_class(&slide.caption.text),
+            picture: picture.or(images),
+            described,
+            notes: String::new(),
+            notes_html: String::new(),
+            play,
+        }
+    }
+}
+
+/// The SVG attributes that CSS overrides, or that only scripts read.
+const REDUNDANT_ATTRIBUTES: [&str; 6] = [
+    "data-between",
+    "data-register",
+    "data-value",
+    "fill",
+    "stroke",
+    "text-anchor",
+];
+
+/// Removes [`REDUNDANT_ATTRIBUTES`] from an SVG picture.
+fn strip_redundant_attributes(svg: &str) -> String {
+    let mut output = String::with_capacity(svg.len());
+    let mut copied_until = 0;
+
+    for offset in memmem::find_iter(svg.as_bytes(), "=\"") {
+        // A match can also be the end of a value that was just removed, so the range may be
+        // reversed.
+        let before = svg.get(copied_until..offset).unwrap_or_default();
+        if let Some((kept, name)) = before.rsplit_once(' ')
+            && REDUNDANT_ATTRIBUTES.contains(&name)
+            && let Some(length) = svg[offset + 2..].find('"')
+        {
+            output.push_str(kept);
+            copied_until = offset + 2 + length + 1;
+        }
+    }
+
+    output + &svg[copied_until..]
+}
+
+/// Draws the print version of a scene.
+fn draw_printed_scene(scene: &Scene, looks: &RoleLooks) -> PrintedScene {
+    PrintedScene {
+        picture: Some(stage::draw_print_picture(scene, looks)),
+        description: describe::describe_scene(scene),
+        play: play_with_story(scene).map(|play| draw_story_frames(scene, play, looks)),
+    }
+}
+
+/// Returns the play of a scene if it has a story.
+fn play_with_story(scene: &Scene) -> Option<&Play> {
+    let play = scene.play.as_ref();
+    play.filter(|play| !play.story.beats.is_empty())
+}
+
+/// Draws a story as one picture per beat.
+fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedStory {
+    let pictures = stage::draw_key_frames(scene, looks, &key_frames::build_key_frames(scene, play));
+    let mut frames: Vec<PrintedFrame> = pictures
+        .into_iter()
+        .enumerate()
+        .map(|(index, picture)| PrintedFrame {
+            number: index + 1,
+            told: slide::sentence_with_verdict(play, index),
+            picture,
+        })
+        .collect();
+
+    let is_short =
+        frames.len() == 1 && describe::describe_story(play).len() <= SHORT_STORY_STEPS_MAX;
+    let only = if is_short { frames.pop() } else { None };
+    PrintedStory {
+        only,
+        frames: distribute_over_sheets(frames),
+        parts: Vec::new(),
+    }
+}
+
+/// Draws every step of a story as a space-time diagram, split over sheets.
+fn draw_diagram_parts(slide_number: u32, play: &Play, looks: &RoleLooks) -> Vec<DiagramPart> {
+    let story = describe::describe_story(play);
+    let pieces = space_time_diagram::draw_diagram_for_print(
+        play,
+        looks,
+        &story,
+        &format!("lanes-{slide_number}"),
+    );
+
+    pieces
+        .into_iter()
+        .map(
+            |DiagramSlice {
+                 svg,
+                 sentences: told,
+             }| {
+                let from = told.start + 1;
+                let told = story[told].iter().map(|moment| moment.sentence.clone());
+                DiagramPart {
+                    lanes: svg,
+                    from,
+                    told: told.collect(),
+                }
+            },
+        )
+        .collect()
+}
+
+/// Distributes key frames evenly over sheets: their counts differ by at most one.
+fn distribute_over_sheets(frames: Vec<PrintedFrame>) -> Vec<Vec<PrintedFrame>> {
+    let (n_frames, n_sheets) = (frames.len(), frames.len().div_ceil(FRAMES_PER_SHEET_MAX));
+    let mut frames = frames.into_iter();
+    let mut sheets = Vec::with_capacity(n_sheets);
+    for index in 0..n_sheets {
+        let count = (n_frames + n_sheets - 1 - index) / n_sheets;
+        sheets.push(frames.by_ref().take(count).collect());
+    }
+    sheets
+}

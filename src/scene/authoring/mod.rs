@@ -1,0 +1,5 @@
+//! Turns runs into stories in `scenes.toml`, and stories into transcripts for their author.
+
+pub mod record;
+pub mod story_source;
+pub mod transcript;

@@ -1,0 +1,86 @@
+//! Turns the story of a scene into a transcript for its author: each sentence, with what really
+//! happens during it.
+
+use crate::protocol::format;
+use crate::scene::authoring::story_source::{self, Sentence};
+use crate::scene::picture::labels::message_label;
+use crate::scene::play::Play;
+use crate::simulation::story_timing::will_be_lost;
+use crate::simulation::world::{Envelope, World};
+use crate::story::record::{BeatScript, EventPhrase, phrase_for_event};
+use crate::story::sentences::describe_event;
+
+/// Lists each sentence, the events during it, and the messages in flight when it ends; then the
+/// answers, with a tick at the right one.
+pub fn format_transcript(play: &Play) -> String {
+    let mut text = String::new();
+    let mut world = play.opening.clone();
+
+    for (index, beat) in play.story.beats.iter().enumerate() {
+        text.push_str(&format!("{:>2}. {}\n", index + 1, beat.text));
+
+        for event in play.story.events_of_beat(index) {
+            let _ = world.apply(play.rules(), event.step);
+            if let Some(description) = describe_event(&play.words, play.rules(), event) {
+                let phrase = phrase_for_event(play.rules(), event)
+                    .map_or(String::new(), |it| format!("  `{}`", it.text));
+                text.push_str(&format!("      - {description}{phrase}\n"));
+            }
+        }
+
+        let flying: Vec<String> = world
+            .flying
+            .iter()
+            .map(|one| describe_message_in_flight(play, &world, one))
+            .collect();
+        if !flying.is_empty() {
+            text.push_str(&format!("      on the way: {}\n", flying.join("; ")));
+        }
+    }
+
+    for answer in &play.answers {
+        let sign = match answer.is_right {
+            Some(true) => "✓",
+            Some(false) => " ",
+            None => "?",
+        };
+        text.push_str(&format!("    {sign} {}\n", answer.say.value));
+    }
+    text
+}
+
+fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -> String {
+    let label = message_label(&play.program, &play.cluster, envelope);
+    let [from, to] = [envelope.from, envelope.to]
+        .map(|actor| format::actor_display_name(&play.program, &play.cluster, actor));
+    let is_lost = will_be_lost(play.rules(), world, envelope);
+    let lost = if is_lost { " (will be lost)" } else { "" };
+    format!("{label}, {from} to {to}{lost}")
+}
+
+/// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
+pub fn draft_story_toml(play: &Play) -> String {
+    let beats = play.story.beats.iter().enumerate().map(|(index, beat)| {
+        let phrases = play
+            .story
+            .events_of_beat(index)
+            .iter()
+            .filter_map(|event| phrase_for_event(play.rules(), event));
+
+        // Clicks and faults go into `do`, and everything that follows from them into `until`.
+        let (does, until): (Vec<EventPhrase>, _) = phrases.partition(|phrase| phrase.is_manual);
+        let texts =
+            |phrases: Vec<EventPhrase>| phrases.into_iter().map(|phrase| phrase.text).collect();
+        Sentence {
+            say: beat.text.clone(),
+            wording: BeatScript {
+                does: texts(does),
+                until: texts(until),
+            },
+        }
+    });
+    format!(
+        "{}\n",
+        story_source::format_story_key(&beats.collect::<Vec<Sentence>>())
+    )
+}

@@ -1,0 +1,185 @@
+//! Turns the key `numbers` into variants of a scene with other sizes of roles and other limits.
+//!
+//! Each combination of numbers is a scene of its own. It is built from the same keys, but without
+//! the story, whose sentences could be false. Its demo is a run that breaks a claim, if a search
+//! finds one. The page of the scene contains all variants, and `web/player/simulation/strike.js`
+//! reads them.
+
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::suggest;
+use crate::scene::Scene;
+use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Cast};
+use crate::scene::play::{AdjustableNumber, Play};
+use crate::scene::schema::RawScene;
+use crate::table::toml_reader::Spanned;
+
+/// The maximum number of combinations, because each one is searched.
+const COMBINATIONS_MAX: usize = 30;
+
+/// A value for each number that readers may change.
+pub type Combination = Vec<(Spanned<String>, u32)>;
+
+/// Resolves the numbers that readers may change. Errors go to `reader`.
+pub(crate) fn resolve_numbers(
+    raw: &RawScene,
+    play: &Play,
+    cast: &Cast,
+    reader: &Reader,
+) -> Vec<AdjustableNumber> {
+    let numbers: Vec<AdjustableNumber> = raw
+        .numbers
+        .iter()
+        .filter_map(|(name, values)| resolve_number(name, values, play, cast, reader))
+        .collect();
+
+    let values = numbers.iter().map(|number| number.values.len());
+    let combinations: usize = values.product();
+    if let Some(last) = numbers.last().filter(|_| combinations > COMBINATIONS_MAX) {
+        let message = format!("there are {combinations} combinations of these numbers");
+        let help =
+            format!("offer fewer values: the build searches up to {COMBINATIONS_MAX} combinations");
+        reader.error(&last.name.span, message, help);
+        return Vec::new();
+    }
+    numbers
+}
+
+/// Resolves one entry of `numbers` to a role or a limit.
+fn resolve_number(
+    name: &Spanned<String>,
+    values: &[Spanned<u32>],
+    play: &Play,
+    cast: &Cast,
+    reader: &Reader,
+) -> Option<AdjustableNumber> {
+    let limits = play.program.limits.iter().map(|(limit, _)| limit.as_str());
+    let role = play
+        .program
+        .find_role(&name.value)
+        .zip(cast.role_index(&name.value));
+
+    let (shown, now) = if let Some((role, index)) = role {
+        let n_max = u32::from(ACTORS_PER_ROLE_MAX);
+        if let Some(invalid) = values.iter().find(|it| !(1..=n_max).contains(&it.value)) {
+            let message = format!("a cast has 1 to {n_max} actors per role");
+            return reader
+                .error(&invalid.span, message, "remove it")
+                .into_none();
+        }
+        let role = &play.program.roles[role];
+        let called = role.called.as_ref().map(|called| &called.many);
+        (
+            called.unwrap_or(&role.plural).clone(),
+            cast.roles[index].1.into(),
+        )
+    } else if let Some(index) = limits.clone().position(|limit| limit == name.value) {
+        let now = play.cluster.limits[index].unsigned_abs();
+        (name.value.replace('_', " "), now)
+    } else {
+        let message = format!(
+            "`{}` is neither a role of this cast nor a limit of `{}`",
+            name.value, play.protocol
+        );
+        let roles = cast.roles.iter().map(|(role, _)| role.as_str());
+        let remedy = suggest::unknown_name_help(&name.value, roles.chain(limits));
+        return reader.error(&name.span, message, remedy).into_none();
+    };
+
+    let mut values: Vec<u32> = values.iter().map(|it| it.value).chain([now]).collect();
+    values.sort_unstable();
+    values.dedup();
+
+    if values.len() < 2 {
+        let message = format!("readers can only choose {now} here");
+        let help = format!(
+            "list other values, too: `{} = [{now}, {}]`",
+            name.value,
+            now + 1
+        );
+        return reader.error(&name.span, message, help).into_none();
+    }
+    Some(AdjustableNumber {
+        name: name.clone(),
+        label: shown,
+        values,
+        initial: now,
+    })
+}
+
+/// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
+/// built is reported to `reader`.
+pub(crate) fn build_number_variants(
+    scene: &Scene,
+    build_scene: impl Fn(&Combination, &Reader) -> Option<Scene>,
+    reader: &Reader,
+) -> Vec<Scene> {
+    let Some(play) = &scene.play else {
+        return Vec::new();
+    };
+
+    let mut variants = Vec::new();
+    for combination in all_combinations(&play.numbers) {
+        let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
+            let all = combination.iter().zip(&play.numbers);
+            let mut new = all.filter(|((_, value), number)| *value != number.initial);
+            let ((name, value), _) = new.next().expect("the scene itself has been read");
+
+            let message = format!("this scene cannot start with `{} = {value}`", name.value);
+            let help = "remove that value, or whatever the scene says about single actors";
+            reader.error(&name.span, message, help);
+            break;
+        };
+
+        if let Some(variant) = &mut other.play {
+            let values: Vec<String> = combination
+                .iter()
+                .map(|(_, value)| value.to_string())
+                .collect();
+            // The capital letter keeps this apart from the labels of lines. Links store it.
+            variant.variant_label = Some(format!("N{}", values.join("-")));
+            variant.faults = play.faults;
+
+            let numbers: Vec<String> = play
+                .numbers
+                .iter()
+                .zip(values)
+                .map(|(number, value)| format!("{} {value}", number.label))
+                .collect();
+            other.name = format!("{} with {}", scene.name, numbers.join(", "));
+        }
+        variants.push(other);
+    }
+    variants
+}
+
+/// Returns the Cartesian product of the values of these numbers; empty if there are no numbers.
+fn all_combinations(numbers: &[AdjustableNumber]) -> Vec<Combination> {
+    let mut all = vec![Vec::new()];
+    for AdjustableNumber { name, values, .. } in numbers {
+        let longer = all.iter().flat_map(|combination: &Combination| {
+            values
+                .iter()
+                .map(|value| [&combination[..], &[(name.clone(), *value)]].concat())
+        });
+        all = longer.collect();
+    }
+    all.retain(|combination| !combination.is_empty());
+    all
+}
+
+/// Returns the variant of a scene that has the numbers of a combination, and its cast.
+pub(crate) fn apply_combination(
+    combination: &Combination,
+    raw: &RawScene,
+    cast: &Cast,
+) -> (RawScene, Cast) {
+    let (mut raw, mut cast) = (raw.to_variant(), cast.clone());
+    for (name, value) in combination {
+        match cast.role_index(&name.value) {
+            Some(role) => cast.roles[role].1 = u8::try_from(*value).expect("a role has few actors"),
+            // Of two values for a limit, the later one counts.
+            None => raw.limits.push((name.clone(), *value)),
+        }
+    }
+    (raw, cast)
+}

@@ -1,0 +1,358 @@
+//! Turns the tables of `scenes.toml` into scenes.
+
+use crate::diagnostic::help::Help;
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::{Diagnostics, Source, Span, suggest};
+use crate::scene::Scene;
+use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
+use crate::scene::parse::numbers::{self, Combination};
+use crate::scene::parse::options::warn_about_ignored_keys;
+use crate::scene::parse::picture_keys::{build_picture, continue_scene};
+use crate::scene::parse::resolve::{DeckContext, PlayResolver};
+use crate::scene::picture::initial_picture;
+use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::picture::still;
+use crate::scene::play::Protocols;
+use crate::scene::schema::{CAST_HELP, ProtocolUse, RawCast, RawScene, SceneKey};
+use crate::table::toml_reader::{self, Spanned, TableReader};
+use crate::words::Words;
+use std::sync::Arc;
+
+/// Parses all scenes in source order, for pages in the language of `words`. Errors go to
+/// `diagnostics`.
+pub fn parse_scenes(
+    source: &Arc<Source>,
+    protocols: &Protocols,
+    words: &Arc<Words>,
+    role_names: &RoleNames,
+    diagnostics: &mut Diagnostics,
+) -> Vec<Scene> {
+    let deck = DeckContext {
+        protocols,
+        words,
+        role_names,
+    };
+    toml_reader::parse(source, diagnostics, |keys| parse_scene_tables(keys, deck))
+        .unwrap_or_default()
+}
+
+fn parse_scene_tables(mut keys: TableReader<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
+    let tables = keys
+        .take_table("scene")
+        .map(TableReader::into_table_entries);
+    keys.report_unknown_keys();
+
+    let mut scenes = Vec::new();
+    for (name, keys) in tables.unwrap_or_default() {
+        let scene = parse_scene(&name, keys, deck, &scenes);
+        scenes.extend(scene);
+    }
+
+    still::reserve_space_per_series(&mut scenes);
+    scenes
+}
+
+/// Parses one scene, with a variant for each combination of its numbers. It may continue one of the
+/// `earlier_scenes`. Returns `None` after errors that leave nothing to draw.
+fn parse_scene(
+    name: &Spanned<String>,
+    keys: TableReader<'_>,
+    deck: DeckContext<'_>,
+    earlier_scenes: &[Scene],
+) -> Option<Scene> {
+    let reader = keys.reader;
+    let (filled_keys, has_protocol_key) = (
+        keys.unread_keys(),
+        keys.contains_key(SceneKey::Protocol.name()),
+    );
+    let raw = RawScene::parse(keys);
+    if has_protocol_key {
+        check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
+    }
+    if raw.protocol.is_none() {
+        check_keys_that_need_protocol(&filled_keys, reader);
+    }
+
+    let after = raw.after.as_ref();
+    let previous = after.and_then(|after| resolve_after(reader, after, earlier_scenes));
+    let cast = resolve_cast(
+        &raw.cast,
+        name,
+        previous.map(|index| &earlier_scenes[index]),
+        deck,
+        reader,
+    )?;
+
+    let build = |raw: &RawScene, cast: Cast, reader: &Reader| {
+        let mut scene = build_picture(name, raw, cast, deck.words, reader);
+        if let Some(index) = previous {
+            continue_scene(
+                reader,
+                &mut scene,
+                &earlier_scenes[index],
+                index,
+                raw.dead.is_some(),
+            );
+        }
+        add_play(&mut scene, raw, deck, reader)?;
+        Some(scene)
+    };
+    let mut scene = build(&raw, cast, reader)?;
+
+    let build_variant = |combination: &Combination, reader: &Reader| {
+        let (raw, cast) = numbers::apply_combination(combination, &raw, &scene.cast);
+        build(&raw, cast, reader)
+    };
+    let variants = numbers::build_number_variants(&scene, build_variant, reader);
+    if let Some(play) = &mut scene.play {
+        play.number_variants = variants;
+    }
+    scene.reserve_space();
+    Some(scene)
+}
+
+/// Adds the play and the kind of `picture` to a scene. Returns `None` if it cannot be played.
+fn add_play(
+    scene: &mut Scene,
+    raw: &RawScene,
+    deck: DeckContext<'_>,
+    reader: &Reader,
+) -> Option<()> {
+    let picture = raw.picture.as_ref();
+    let has_lines =
+        picture.is_some_and(|picture| check_sequence_diagram(reader, picture, scene, raw));
+    let Some(protocol) = &raw.protocol else {
+        return Some(());
+    };
+
+    let dead: Vec<Actor> = scene.dead.iter().copied().collect();
+    let resolver = PlayResolver {
+        raw,
+        protocol,
+        cast: &scene.cast,
+        dead: &dead,
+        deck,
+        reader,
+    };
+    let play = resolver.build_play()?;
+    warn_about_ignored_keys(raw, &play.program, reader);
+    initial_picture::attach_play(scene, play, &protocol.span, reader);
+
+    if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
+        scene.sequence_diagram = Some(SequenceDiagram::from_story(&scene.cast, play));
+        // A sequence diagram shows values at its events, so the actors have no cards.
+        scene.registers.clear();
+    }
+    Some(())
+}
+
+/// Whether `picture` asks for a sequence diagram that can be drawn. Reports unknown pictures, and
+/// keys that conflict with one.
+fn check_sequence_diagram(
+    reader: &Reader,
+    picture: &Spanned<String>,
+    scene: &Scene,
+    raw: &RawScene,
+) -> bool {
+    if picture.value != "lines" {
+        let help = "write \"lines\" for a line for each actor, along which time runs, or remove it";
+        let help = Help {
+            text: help.to_string(),
+            ..suggest::unknown_name_help(&picture.value, ["lines"])
+        };
+        let message = format!("`{}` is not a picture", picture.value);
+        reader.error(&picture.span, message, help);
+        return false;
+    }
+
+    let drive = raw.drive.as_ref();
+    let (message, help) = if raw.protocol.is_none() {
+        (
+            "this scene has no protocol, so its lines would have no events",
+            "add one: `protocol = \"clock\"`",
+        )
+    } else if drive.is_some_and(|drive| drive.value == "network") {
+        (
+            "readers cannot deliver messages in a picture with lines",
+            "remove `picture`, or use another `drive`",
+        )
+    } else if scene.cluster.is_some() || !scene.bubbles.is_empty() {
+        (
+            "a picture with lines has no room for `says` and `cluster`",
+            "remove them, or `picture`",
+        )
+    } else {
+        if scene.has_explicit_connections {
+            let message = "a picture with lines ignores `channels`";
+            reader.warning(&picture.span, message, "remove `channels`, or `picture`");
+        }
+        return true;
+    };
+    reader.error(&picture.span, message, help);
+    false
+}
+
+/// Returns the index of the scene that `after` names, which must be a still picture.
+fn resolve_after(
+    reader: &Reader,
+    after: &Spanned<String>,
+    earlier_scenes: &[Scene],
+) -> Option<usize> {
+    let index = earlier_scenes
+        .iter()
+        .position(|scene| scene.name == after.value);
+    let Some(index) = index else {
+        let message = format!("no scene above this one is called `{}`", after.value);
+        let all = earlier_scenes.iter().map(|scene| scene.name.as_str());
+        let remedy = suggest::unknown_name_help(&after.value, all);
+        return reader.error(&after.span, message, remedy).into_none();
+    };
+
+    if earlier_scenes[index].play.is_some() {
+        let message = format!("`{}` plays, so no picture can continue it", after.value);
+        let help = "name a scene without a `protocol`";
+        return reader.error(&after.span, message, help).into_none();
+    }
+    Some(index)
+}
+
+/// Reports the first key that is only for still pictures, in a scene that has a protocol.
+fn check_keys_that_forbid_protocol(
+    raw: &RawScene,
+    filled_keys: &[Spanned<String>],
+    reader: &Reader,
+) {
+    // The error points at the first string of the value, if there is one to point at.
+    let error_span = |key: &SceneKey| match key {
+        SceneKey::After => raw.after.as_ref(),
+        SceneKey::Names => raw.names.first().map(|(_, name)| name),
+        SceneKey::Messages => raw.messages.first(),
+        _ => filled_keys.iter().find(|filled| filled.value == key.name()),
+    };
+
+    let keys = SceneKey::ALL.iter();
+    let mut forbidden = keys.filter(|key| key.spec().protocol == ProtocolUse::Forbidden);
+    if let Some(text) = forbidden.find_map(error_span) {
+        let message = "this is only for pictures that stand still, and this scene has a protocol";
+        reader.error(&text.span, message, "remove it, or remove `protocol`");
+    }
+}
+
+/// Reports the keys that need a protocol, in a scene that has none.
+fn check_keys_that_need_protocol(filled_keys: &[Spanned<String>], reader: &Reader) {
+    let keys_with = |protocol: ProtocolUse| {
+        filled_keys.iter().filter(move |filled| {
+            SceneKey::from_name(&filled.value).is_some_and(|key| key.spec().protocol == protocol)
+        })
+    };
+    let help = "add one: `protocol = \"paxos\"`";
+
+    // All of them have the same remedy, so one error is enough.
+    if let Some(key) = keys_with(ProtocolUse::Required).next() {
+        let message = "this scene has no protocol, so it cannot play anything";
+        reader.error(&key.span, message, help);
+        return;
+    }
+    for key in keys_with(ProtocolUse::Expected) {
+        let message = format!("this scene has no protocol, so `{}` is ignored", key.value);
+        reader.warning(&key.span, message, help);
+    }
+}
+
+/// Returns the cast of a scene: its own, or that of the scene that it continues.
+fn resolve_cast(
+    raw: &RawCast,
+    scene_name: &Spanned<String>,
+    previous: Option<&Scene>,
+    deck: DeckContext<'_>,
+    reader: &Reader,
+) -> Option<Cast> {
+    if let Some(previous) = previous {
+        if let RawCast::Roles(span, _) = raw {
+            let message = format!("this scene has the same cast as `{}`", previous.name);
+            reader.error(span, message, "remove `cast`, or `after`");
+        }
+        return Some(previous.cast.clone());
+    }
+
+    match raw {
+        RawCast::Roles(span, roles) => Some(build_cast(roles, span, deck.role_names, reader)),
+        RawCast::Invalid => None,
+        RawCast::Missing => {
+            let message = format!("scene `{}` has no cast", scene_name.value);
+            reader
+                .error(&scene_name.span, message, CAST_HELP)
+                .into_none()
+        }
+    }
+}
+
+/// Builds a cast, and checks the names and the sizes of its roles.
+fn build_cast(
+    roles: &[(Spanned<String>, u32)],
+    span: &Span,
+    called: &RoleNames,
+    reader: &Reader,
+) -> Cast {
+    let mut cast = Cast {
+        display_names: called.clone(),
+        ..Cast::default()
+    };
+
+    let mut spans = Vec::new();
+
+    for (role, number) in roles.iter().cloned() {
+        if number == 0 || number > u32::from(ACTORS_PER_ROLE_MAX) {
+            let message = format!("a cast has 1 to {ACTORS_PER_ROLE_MAX} actors per role");
+            let help = match number {
+                0 => "remove roles that have no actors",
+                _ => "use fewer",
+            };
+            reader.error(&role.span, message, help);
+        }
+
+        if !is_valid_role_name(&role.value) {
+            let message = format!("`{}` is not the name of a role", role.value);
+            let help = "use up to 16 lower-case letters from a to z, like `acceptor`; to show \
+                        readers another name, set `name` in deck.toml";
+            reader.error(&role.span, message, help);
+        }
+
+        // Continue with a valid size, so that other errors are found, too.
+        let number = number.clamp(1, ACTORS_PER_ROLE_MAX.into()) as u8;
+        cast.roles.push((role.value, number));
+        spans.push(role.span);
+    }
+
+    if !(1..=ROLES_MAX).contains(&cast.roles.len()) {
+        let message = format!("a cast has 1 to {ROLES_MAX} roles");
+        reader.error(span, message, "write `cast = { client = 1, server = 1 }`");
+    }
+
+    check_distinct_display_names(reader, &cast, &spans);
+    cast
+}
+
+/// Reports roles that readers could not tell apart.
+fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Span]) {
+    let mut display_names: Vec<&str> = Vec::new();
+
+    for (index, (role, _)) in cast.roles.iter().enumerate() {
+        let name = cast
+            .display_names
+            .get(role)
+            .map_or(role, |called| &called.one);
+        if let Some(other) = display_names.iter().position(|other| other == name) {
+            let other = &cast.roles[other].0;
+            let message = format!("readers see the name `{name}` for `{role}` and for `{other}`");
+            let help = "give one of them another `name` in deck.toml";
+            reader.error(&spans[index], message, help);
+        }
+
+        display_names.push(name);
+    }
+}
+
+fn is_valid_role_name(role: &str) -> bool {
+    (1..=16).contains(&role.len()) && role.bytes().all(|byte| byte.is_ascii_lowercase())
+}

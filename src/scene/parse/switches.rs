@@ -1,0 +1,181 @@
+//! Turns the keys `without`, `with` and `switches` into the lines that a scene lacks, and into
+//! variants for the lines that readers may strike out or put in.
+//!
+//! A variant has the same cast and faults, the protocol without the line (or, if it is `off`, with
+//! it), and as its demo a run that breaks a claim, if a search finds one. The page of the scene
+//! contains all variants, and `web/player/simulation/strike.js` reads them.
+
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::suggest;
+use crate::protocol::program::{LabelId, Program};
+use crate::scene::play::Play;
+use crate::scene::schema::RawScene;
+use crate::table::toml_reader::Spanned;
+
+/// Returns a variant for each line that readers may switch, and the labels of those that need none
+/// because switching them restores the protocol. Unknown labels, and variants that cannot be built,
+/// are reported to `reader`.
+pub(crate) fn build_switch_variants(
+    raw: &RawScene,
+    play: &Play,
+    build_play: impl Fn(&RawScene, &Reader) -> Option<Play>,
+    reader: &Reader,
+) -> (Vec<Play>, Vec<String>) {
+    let labels = resolve_switch_labels(raw, play, reader);
+    let (restoring, changing): (Vec<_>, Vec<_>) = labels
+        .into_iter()
+        .partition(|label| play.without.contains(&label.value) || play.with.contains(&label.value));
+
+    // A line that readers put back only repairs the protocol. But if they are dared to do
+    // something, they want to know whether that is still possible.
+    let (searched, restoring) = match play.find.as_ref().is_some_and(|find| find.is_dare) {
+        true => (restoring, Vec::new()),
+        false => (Vec::new(), restoring),
+    };
+
+    let variants = changing
+        .iter()
+        .chain(&searched)
+        .filter_map(|label| build_switch_variant(raw, play, label, &build_play, reader));
+    let restoring = restoring.into_iter().map(|label| label.value);
+    (variants.collect(), restoring.collect())
+}
+
+/// Builds the variant in which the lines with this label are switched.
+fn build_switch_variant(
+    raw: &RawScene,
+    play: &Play,
+    label: &Spanned<String>,
+    build_play: &impl Fn(&RawScene, &Reader) -> Option<Play>,
+    reader: &Reader,
+) -> Option<Play> {
+    let mut variant = raw.to_variant();
+    let is_other = |it: &Spanned<String>| it.value != label.value;
+    let before = variant.without.len() + variant.with.len();
+    variant.without.retain(is_other);
+    variant.with.retain(is_other);
+    let is_restored = variant.without.len() + variant.with.len() < before;
+
+    let (changed, preposition) = if play.lacks_label(&label.value) {
+        (&mut variant.with, "with")
+    } else {
+        (&mut variant.without, "without")
+    };
+    if !is_restored {
+        changed.push(label.clone());
+    }
+
+    // The errors of the scene itself have been reported, so they go to a throwaway reader. A
+    // failure here is due to the switched line.
+    let Some(mut variant) = build_play(&variant, &Reader::new(&reader.source)) else {
+        let message = format!("this scene cannot start {preposition} `{}`", label.value);
+        let help = "remove it from `switches`, or start the scene earlier";
+        return reader.error(&label.span, message, help).into_none();
+    };
+
+    // A story adds the faults that undo its own. The variant has no story, but offers the same.
+    variant.faults = play.faults;
+    variant.variant_label = Some(label.value.clone());
+    Some(variant)
+}
+
+/// Returns the valid labels in `switches`, each once.
+fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Spanned<String>> {
+    match &raw.switches.all {
+        Some(place) => {
+            if play.full_program.labels.is_empty() {
+                let message = format!("`{}` has no line with a label", play.protocol);
+                let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
+                reader.error(place, message, help);
+            }
+
+            play.full_program
+                .labels
+                .iter()
+                .map(|label| Spanned {
+                    value: label.clone(),
+                    span: place.clone(),
+                })
+                .collect()
+        }
+        None => {
+            let mut known: Vec<Spanned<String>> = Vec::new();
+
+            for label in &raw.switches.labels {
+                if known.iter().any(|it| it.value == label.value) {
+                    let message = format!("`{}` is listed twice", label.value);
+                    reader.error(&label.span, message, "remove one of them");
+                } else if self::resolve_label(&play.full_program, &play.protocol, label, reader)
+                    .is_some()
+                {
+                    known.push(label.clone());
+                }
+            }
+
+            known
+        }
+    }
+}
+
+/// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
+/// entries of `with` and `without` that change nothing.
+pub(crate) fn resolve_omitted_labels(
+    program: &Program,
+    protocol: &str,
+    raw: &RawScene,
+    reader: &Reader,
+) -> Vec<LabelId> {
+    let mut lacking = program.off_labels.clone();
+
+    for label in &raw.with {
+        let Some(id) = self::resolve_label(program, protocol, label, reader) else {
+            continue;
+        };
+
+        if !program.off_labels.contains(&id) {
+            let name = &label.value;
+            let message = format!("the protocol has the line `@{name}` anyway");
+            let help = format!("if only some scenes should have it, write `@{name} off` there");
+            reader.warning(&label.span, message, help);
+        }
+
+        lacking.retain(|off| *off != id);
+    }
+
+    for label in &raw.without {
+        let Some(id) = self::resolve_label(program, protocol, label, reader) else {
+            continue;
+        };
+
+        if program.off_labels.contains(&id) {
+            let name = &label.value;
+            let message = format!("the line `@{name}` is `off` in the protocol anyway");
+            let help = format!("remove it here; `with = [\"{name}\"]` puts the line in");
+            reader.warning(&label.span, message, help);
+        }
+
+        lacking.push(id);
+    }
+
+    lacking
+}
+
+/// Looks up a label in the protocol, and reports an error if there is none.
+pub(crate) fn resolve_label(
+    program: &Program,
+    protocol: &str,
+    label: &Spanned<String>,
+    reader: &Reader,
+) -> Option<LabelId> {
+    let id = program.find_label(&label.value);
+    if id.is_none() {
+        let message = format!("`{protocol}` has no line labelled `{}`", label.value);
+        let all = program.labels.iter().map(String::as_str);
+        reader.error(
+            &label.span,
+            message,
+            suggest::unknown_name_help(&label.value, all),
+        );
+    }
+    id
+}

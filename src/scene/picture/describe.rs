@@ -1,0 +1,258 @@
+//! Turns a scene and its story into sentences, for readers who cannot see its picture.
+
+use crate::protocol::analysis::names::default_plural;
+use crate::protocol::program::RoleName;
+use crate::scene::cast::Actor;
+use crate::scene::picture::flight::Flight;
+use crate::scene::play::Play;
+use crate::scene::{DisplayRegister, Scene};
+use crate::simulation::limit;
+use crate::simulation::timeline::Timeline;
+use crate::story::sentences::{self, Moment};
+use crate::words::{Words, capitalize_sentences};
+
+/// Describes the picture as a whole, in full sentences. The registers of each actor are in its
+/// [`describe_actor`] instead.
+pub fn describe_scene(scene: &Scene) -> String {
+    if let Some(description) = &scene.description {
+        return description.clone();
+    }
+
+    let words = &*scene.words;
+    let mut sentences = vec![describe_cast(scene)];
+
+    if let Some(cluster) = &scene.cluster {
+        let roles = cluster
+            .roles
+            .iter()
+            .map(|role| &scene.cast.roles[*role])
+            .map(|(role, number)| count_with_role_name(scene, role, *number));
+        let roles = join_with_and(words, &roles.collect::<Vec<_>>());
+        let parts = [("roles", roles.as_str()), ("title", &cluster.title)];
+        sentences.push(words.format_text("box_around", &parts));
+    }
+
+    let dead: Vec<Actor> = scene.dead.iter().copied().collect();
+    for actors in dead.chunk_by(|one, other| one.role == other.role) {
+        sentences.push(sentence_about_actors(
+            scene,
+            "has_crashed",
+            "have_crashed",
+            actors,
+        ));
+    }
+
+    let isolated: Vec<Actor> = scene.isolated.iter().copied().collect();
+    for actors in isolated.chunk_by(|one, other| one.role == other.role) {
+        sentences.push(sentence_about_actors(
+            scene,
+            "stands_isolated",
+            "stand_isolated",
+            actors,
+        ));
+    }
+
+    if !scene.highlighted.is_empty() {
+        let lit: Vec<Actor> = scene.highlighted.iter().copied().collect();
+        sentences.push(sentence_about_actors(
+            scene,
+            "stands_out",
+            "stand_out",
+            &lit,
+        ));
+    }
+
+    let mut text = String::new();
+    for sentence in sentences {
+        text.push_str(&capitalize_sentences(&sentence));
+        let ends = sentence.ends_with(['?', '.']);
+        text.push_str(if ends { " " } else { ". " });
+    }
+    text.trim_end().to_string()
+}
+
+/// Returns a sentence about some actors. The keys name its template in the singular and the plural.
+fn sentence_about_actors(
+    scene: &Scene,
+    singular_key: &str,
+    plural_key: &str,
+    actors: &[Actor],
+) -> String {
+    let key = if actors.len() == 1 {
+        singular_key
+    } else {
+        plural_key
+    };
+    scene
+        .words
+        .format_text(key, &[("who", &list_actor_names(scene, actors))])
+}
+
+/// Describes the events of the story in order, with the sentences of the protocol.
+pub fn describe_story(play: &Play) -> Vec<Moment> {
+    let mut story = sentences::describe_events(
+        &play.words,
+        play.rules(),
+        play.story.events(),
+        play.story.verdict.as_ref(),
+    );
+
+    // A run that breaks a claim stops there, whether or not there is a limit.
+    let has_no_verdict = play.story.verdict.is_none();
+    let end = describe_reached_limit(play, 0, &play.story.run).filter(|_| has_no_verdict);
+    if let (Some(last), Some(end)) = (story.last_mut(), end) {
+        last.sentence.push(' ');
+        last.sentence.push_str(&end);
+    }
+    story
+}
+
+/// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
+pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
+    let index = limit::find_blocking_limit(play.run_config(timing_index), run)?;
+    let name = play.program.limits[index].0.replace('_', " ");
+    let number = play.cluster.limits[index].to_string();
+    Some(
+        play.words
+            .format_text("limit_reached", &[("limit", &name), ("n", &number)]),
+    )
+}
+
+/// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`. It has to agree
+/// with the names in the sentences of a protocol.
+fn actor_display_name(scene: &Scene, actor: Actor) -> String {
+    if let Some(name) = scene.still.names.get(&actor) {
+        return name.clone();
+    }
+
+    let (role, count) = &scene.cast.roles[actor.role];
+    let called = scene.cast.display_names.get(role);
+    if let Some(own) = called.and_then(|called| called.actor_name(actor.number)) {
+        return own.to_string();
+    }
+
+    let name = role_display_name(scene, role, 1);
+    if is_proper_name(scene, role, *count) {
+        name
+    } else {
+        format!("{name} {}", actor.number)
+    }
+}
+
+/// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
+fn is_proper_name(scene: &Scene, role: &str, n_actors: u8) -> bool {
+    n_actors == 1 && scene.cast.display_names.contains_key(role)
+}
+
+/// Describes an actor by its name and its state: `server 1, crashed`.
+pub fn describe_actor(scene: &Scene, actor: Actor) -> String {
+    let mut label = actor_display_name(scene, actor);
+    if scene.dead.contains(&actor) {
+        label.push_str(&format!(", {}", scene.words.text("crashed")));
+    }
+
+    if scene.isolated.contains(&actor) {
+        label.push_str(&format!(", {}", scene.words.text("isolated")));
+    }
+
+    if let Some(says) = scene.bubbles.get(&actor) {
+        let says = scene.words.format_text("says", &[("sentence", says)]);
+        label.push_str(&format!(", {says}"));
+    }
+
+    if let Some(registers) = scene.registers.get(&actor) {
+        label.push_str(": ");
+        label.push_str(&describe_registers(registers));
+    }
+
+    label
+}
+
+/// Returns the sentence that lists the cast and the messages in flight.
+fn describe_cast(scene: &Scene) -> String {
+    let mut all = Vec::new();
+    for (role, number) in &scene.cast.roles {
+        all.push(count_with_role_name(scene, role, *number));
+    }
+
+    for Flight {
+        from, to, label, ..
+    } in &scene.still.flights
+    {
+        let from = actor_display_name(scene, *from);
+        let to = actor_display_name(scene, *to);
+        let parts = [("message", label.as_str()), ("from", &from), ("to", &to)];
+        all.push(scene.words.format_text("message_between", &parts));
+    }
+
+    let cast = join_with_and(&scene.words, &all);
+    scene.words.format_text("shows", &[("cast", &cast)])
+}
+
+fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
+    let name = role_display_name(scene, role, n_actors);
+    if is_proper_name(scene, role, n_actors) {
+        name
+    } else {
+        format!("{n_actors} {name}")
+    }
+}
+
+/// Returns the name of a role for readers, in the singular or the plural.
+pub fn role_display_name(scene: &Scene, role: &str, n_actors: u8) -> String {
+    if let Some(RoleName { one, many, .. }) = scene.cast.display_names.get(role) {
+        return if n_actors == 1 { one } else { many }.clone();
+    }
+    if n_actors == 1 {
+        return role.to_string();
+    }
+
+    let program = scene.play.as_ref().map(|play| &play.program);
+    program
+        .and_then(|program| Some(&program.roles[program.find_role(role)?].plural))
+        .cloned()
+        .unwrap_or_else(|| default_plural(role))
+}
+
+fn describe_registers(registers: &[DisplayRegister]) -> String {
+    registers
+        .iter()
+        .map(|register| format!("{} {}", register.name, register.value))
+        .collect::<Vec<_>>()
+        .join(", ")
+}
+
+/// Lists actors by name, or as `every acceptor` if they are all actors of their role.
+fn list_actor_names(scene: &Scene, actors: &[Actor]) -> String {
+    let mut phrases = Vec::new();
+
+    for (role_index, (role, number)) in scene.cast.roles.iter().enumerate() {
+        let members: Vec<Actor> = actors
+            .iter()
+            .filter(|actor| actor.role == role_index)
+            .copied()
+            .collect();
+        if members.len() > 1 && members.len() == usize::from(*number) {
+            let role = role_display_name(scene, role, 1);
+            phrases.push(scene.words.format_text("every", &[("role", &role)]));
+        } else {
+            phrases.extend(
+                members
+                    .into_iter()
+                    .map(|actor| actor_display_name(scene, actor)),
+            );
+        }
+    }
+
+    join_with_and(&scene.words, &phrases)
+}
+
+fn join_with_and(words: &Words, items: &[String]) -> String {
+    match items {
+        [] => words.text("nobody").to_string(),
+        [one] => one.clone(),
+        [first @ .., last] => {
+            words.format_text("and", &[("first", &first.join(", ")), ("last", last)])
+        }
+    }
+}

@@ -1,0 +1,231 @@
+//! Turns the world in which a scene opens into its picture, and reserves space for everything that
+//! readers may see later.
+
+use crate::diagnostic::Span;
+use crate::diagnostic::reader::Reader;
+use crate::protocol::cluster::Cluster;
+use crate::protocol::evaluate::Registers;
+use crate::protocol::program::{Program, RoleId};
+use crate::scene::cast::{Actor, Cast};
+use crate::scene::picture::channels;
+use crate::scene::picture::labels::{
+    display_registers, find_blocked_connections, format_register_values, message_label,
+};
+use crate::scene::picture::random_runs::{FAULTS, RUNS, visit_random_run};
+use crate::scene::picture::reserved_space::ReservedSpace;
+use crate::scene::play::Play;
+use crate::scene::{Scene, ValueForm};
+use crate::simulation::settle::Drive;
+use crate::simulation::timing::Timing;
+use crate::simulation::world::{EnvelopeId, World};
+use rustc_hash::FxHashSet;
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// Adds a play and its opening state to a scene: the registers, and the actors that have crashed or
+/// are cut off. Space has to be reserved before the scene is drawn.
+pub fn attach_play(scene: &mut Scene, play: Play, protocol_span: &Span, reader: &Reader) {
+    if !scene.registers.is_empty() {
+        let help = "remove `registers`; the quoted texts in the protocol say what is shown";
+        let message = "a scene with a `protocol` cannot have `registers` as well";
+        reader.error(protocol_span, message, help);
+    }
+
+    for id in play.cluster.actors() {
+        let Some(actor) = play.cast_actor(&scene.cast, id) else {
+            continue;
+        };
+
+        let registers = display_registers(&play, &play.opening, id);
+        if !registers.is_empty() {
+            scene.registers.insert(actor, registers);
+        }
+
+        let state = &play.opening.actors[id];
+        if !state.alive {
+            scene.dead.insert(actor);
+        }
+        if state.is_cut_off() {
+            scene.isolated.insert(actor);
+        }
+    }
+
+    scene.play = Some(play);
+}
+
+impl Scene {
+    /// Reserves space in its picture, and in those of its variants with other casts.
+    pub(crate) fn reserve_space(&mut self) {
+        reserve_space_and_connect(self);
+
+        let drawn = self.variants_with_other_casts();
+        if let Some(play) = &mut self.play {
+            for index in drawn {
+                reserve_space_and_connect(&mut play.number_variants[index]);
+            }
+        }
+    }
+
+    /// Returns the indices of the number variants that need a picture of their own: the first one
+    /// with each other cast.
+    pub fn variants_with_other_casts(&self) -> Vec<usize> {
+        let variants = self
+            .play
+            .as_ref()
+            .map_or(&[][..], |play| &play.number_variants);
+        let is_new = |index: &usize| {
+            let mut before = std::iter::once(self).chain(&variants[..*index]);
+            before.all(|other| other.cast != variants[*index].cast)
+        };
+        (0..variants.len()).filter(is_new).collect()
+    }
+}
+
+/// Reserves space for everything that readers may see: in the story, with any seed, with lines
+/// switched, and after clicks of their own. Also connects the actors between which messages travel,
+/// unless the author has chosen the connections.
+fn reserve_space_and_connect(scene: &mut Scene) {
+    let Some(play) = &scene.play else { return };
+    let mut space = ReservedSpace::default();
+    for play in std::iter::once(play).chain(&play.switch_variants) {
+        let mut observer = SpaceObserver::new(play, &scene.cast);
+        let mut world = play.opening.clone();
+        for event in &play.story.run.events {
+            let _ = world.apply(play.rules(), event.step);
+            observer.observe_world(&world, &mut space);
+        }
+    }
+    space.merge(&cached_space_for_random_runs(play, &scene.cast));
+
+    let mut connections = std::mem::take(&mut space.connections);
+    let role = |id: RoleId| scene.cast.role_index(&play.program.roles[id].name);
+    let channels = channels::find_channels(&play.program);
+
+    for ring in channels.rings.into_iter().filter_map(role) {
+        let ring: Vec<Actor> = scene.cast.actors_of_role(ring).collect();
+        connections.extend(channels::ring_connections(&ring));
+    }
+
+    for (from, to) in channels.to_all {
+        if let (Some(from), Some(to)) = (role(from), role(to)) {
+            let [from, to] =
+                [from, to].map(|role| scene.cast.actors_of_role(role).collect::<Vec<_>>());
+            connections.extend(channels::connections_between(&from, &to));
+        }
+    }
+
+    if !scene.has_explicit_connections {
+        scene.connections.extend(connections);
+    }
+    scene.blocked_connections =
+        find_blocked_connections(&scene.cast, &scene.connections, play, &play.opening);
+    space.apply_to_scene(scene);
+}
+
+/// The key of the cache: everything on which random runs and their pictures depend.
+#[derive(PartialEq)]
+struct SpaceCacheKey {
+    cluster: Cluster,
+    drive: Drive,
+    /// Which of the faults of random runs are allowed.
+    faults: [bool; 2],
+    timings: Vec<Timing>,
+    cast: Cast,
+    program: Arc<Program>,
+}
+
+/// The results of random runs, oldest first. A scene reserves its space again after searches,
+/// several slides show the same cast, and `synod watch` builds the same scenes after each change.
+static SPACE_CACHE: Mutex<VecDeque<(SpaceCacheKey, Arc<ReservedSpace>)>> =
+    Mutex::new(VecDeque::new());
+/// The maximum number of entries in the cache.
+const SPACE_CACHE_MAX: usize = 1_000;
+
+/// Returns the space that random runs need. They begin in the first state of the protocol, not at
+/// the opening, so slides that show one run step by step reserve the same space, and no actor moves
+/// between them.
+fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> {
+    let key = SpaceCacheKey {
+        cluster: play.cluster.clone(),
+        drive: play.drive,
+        faults: FAULTS.map(|fault| play.faults.contains(fault)),
+        timings: play.timings.clone(),
+        cast: cast.clone(),
+        program: play.program.clone(),
+    };
+
+    let cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, space)) = cache.iter().find(|(cached_key, _)| *cached_key == key) {
+        return space.clone();
+    }
+    // The lock is not held during the runs, which are slow.
+    drop(cache);
+
+    let space = Arc::new(measure_random_runs(play, cast));
+    let mut cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if cache.len() == SPACE_CACHE_MAX {
+        cache.pop_front();
+    }
+    cache.push_back((key, space.clone()));
+    space
+}
+
+/// Returns the space for everything that is seen in random runs.
+fn measure_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
+    let mut space = ReservedSpace::default();
+    let mut observer = SpaceObserver::new(play, cast);
+    for run in 0..RUNS {
+        observer.next_envelope = EnvelopeId(0);
+        visit_random_run(play, run, |world| observer.observe_world(world, &mut space));
+    }
+    space
+}
+
+/// Watches the worlds of runs, and reserves space for each new value and message.
+struct SpaceObserver<'a> {
+    play: &'a Play,
+    /// Each actor in the cast of the picture, and the register values that it has had. Most of them
+    /// recur, and are formatted only once.
+    actors: Vec<(Option<Actor>, FxHashSet<Registers>)>,
+    /// The first message of this run that has not been observed.
+    next_envelope: EnvelopeId,
+}
+
+impl<'a> SpaceObserver<'a> {
+    /// Returns an observer that has seen nothing yet.
+    fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
+        let actors = play.cluster.actors();
+        let actors = actors.map(|id| (play.cast_actor(cast, id), FxHashSet::default()));
+        SpaceObserver {
+            play,
+            actors: actors.collect(),
+            next_envelope: EnvelopeId(0),
+        }
+    }
+
+    /// Reserves space for the values and messages that are new in this world.
+    fn observe_world(&mut self, world: &World, space: &mut ReservedSpace) {
+        let play = self.play;
+        for (id, (actor, seen)) in play.cluster.actors().zip(&mut self.actors) {
+            let current = &world.actors[id].registers;
+            let Some(actor) = actor.filter(|_| !seen.contains(current)) else {
+                continue;
+            };
+
+            seen.insert(current.clone());
+            let forms: Vec<ValueForm> = format_register_values(play, world, id)
+                .map(|(.., form)| form)
+                .collect();
+            space.reserve_for_registers(actor, &forms);
+        }
+
+        for envelope in world.flying.iter().filter(|it| it.id >= self.next_envelope) {
+            let [from, to] = [envelope.from, envelope.to].map(|id| self.actors[id].0);
+            if let (Some(from), Some(to)) = (from, to) {
+                let words = message_label(&play.program, &play.cluster, envelope);
+                space.reserve_for_message(from, to, &words);
+            }
+        }
+        self.next_envelope = EnvelopeId(world.counts.sent);
+    }
+}

@@ -1,0 +1,146 @@
+//! Turns the beats of a scene into key frames for paper: the state of the scene at the end of each
+//! sentence, and the messages that travelled during it.
+
+use crate::scene::Scene;
+use crate::scene::picture::flight::{Flight, FlightStatus};
+use crate::scene::picture::labels;
+use crate::scene::picture::labels::message_label;
+use crate::scene::picture::sequence_diagram::SequenceDiagram;
+use crate::scene::picture::still::StillPicture;
+use crate::scene::play::Play;
+use crate::simulation::fault::Fault;
+use crate::simulation::world::{Envelope, Step, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A beat of a run as a picture.
+#[derive(Debug)]
+pub struct KeyFrame {
+    /// The still picture at the end of the beat.
+    pub scene: Scene,
+    /// The messages that travelled, in the order in which they were sent.
+    pub flights: Vec<Flight>,
+}
+
+/// Returns a key frame for each beat of the story.
+pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
+    let mut world = play.opening.clone();
+    let beats = 0..play.story.beats.len();
+    beats
+        .map(|index| build_key_frame(scene, play, index, &mut world))
+        .collect()
+}
+
+/// Returns the key frame of a beat, and advances `world` from the start of the beat to its end.
+fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut World) -> KeyFrame {
+    let mut travelled = BTreeMap::new();
+
+    for event in play.story.events_of_beat(beat_index) {
+        let ends = matches!(
+            event.step,
+            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
+        );
+        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| ends) {
+            let fate = if event.outcome.lost {
+                FlightStatus::Lost
+            } else {
+                FlightStatus::Arrived
+            };
+            travelled.insert(envelope.id, envelope_to_flight(scene, play, envelope, fate));
+        }
+        // This cannot fail: the same steps have been applied when the story was built.
+        let _ = world.apply(play.rules(), event.step);
+    }
+    for envelope in &world.flying {
+        travelled.insert(
+            envelope.id,
+            envelope_to_flight(scene, play, envelope, FlightStatus::InFlight),
+        );
+    }
+
+    let history = scene
+        .sequence_diagram
+        .clone()
+        .map(|history| SequenceDiagram {
+            now: play.story.times.beat_ends_ms[beat_index],
+            ..history
+        });
+    KeyFrame {
+        scene: Scene {
+            sequence_diagram: history,
+            ..snapshot_scene(scene, play, world)
+        },
+        flights: travelled.into_values().flatten().collect(),
+    }
+}
+
+fn envelope_to_flight(
+    scene: &Scene,
+    play: &Play,
+    envelope: &Envelope,
+    fate: FlightStatus,
+) -> Option<Flight> {
+    Some(Flight {
+        from: play.cast_actor(&scene.cast, envelope.from)?,
+        to: play.cast_actor(&scene.cast, envelope.to)?,
+        label: message_label(&play.program, &play.cluster, envelope),
+        status: fate,
+    })
+}
+
+/// Returns a still picture of the scene in a given world.
+pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World) -> Scene {
+    let mut dead = BTreeSet::new();
+    let mut isolated = BTreeSet::new();
+    let mut registers = scene.registers.clone();
+
+    for id in play.cluster.actors() {
+        let Some(actor) = play.cast_actor(&scene.cast, id) else {
+            continue;
+        };
+        let state = &world.actors[id];
+
+        if !state.alive {
+            dead.insert(actor);
+        }
+
+        if state.is_cut_off() {
+            isolated.insert(actor);
+        }
+
+        let now = labels::display_registers(play, world, id);
+        for (register, now) in registers.entry(actor).or_default().iter_mut().zip(now) {
+            register.form.update_contents(now.form);
+            register.value = now.value;
+            register.raw = now.raw;
+        }
+    }
+    registers.retain(|_, registers| !registers.is_empty());
+
+    Scene {
+        name: scene.name.clone(),
+        span: scene.span.clone(),
+        slides: Vec::new(),
+        cast: scene.cast.clone(),
+        dead,
+        isolated,
+        highlighted: scene.highlighted.clone(),
+        registers,
+        bubbles: BTreeMap::new(),
+        cluster: scene.cluster.clone(),
+        blocked_connections: labels::find_blocked_connections(
+            &scene.cast,
+            &scene.connections,
+            play,
+            world,
+        ),
+        connections: scene.connections.clone(),
+        has_explicit_connections: scene.has_explicit_connections,
+        description: None,
+        widest_messages: scene.widest_messages.clone(),
+        self_sending_roles: scene.self_sending_roles.clone(),
+        sequence_diagram: None,
+        still: StillPicture::default(),
+        play: None,
+        words: scene.words.clone(),
+    }
+}

@@ -1,0 +1,211 @@
+//! Turns the registers and messages of a run into the labels that a picture displays.
+
+use crate::protocol::cluster::Cluster;
+use crate::protocol::evaluate::Message;
+use crate::protocol::format::{self, replace_none_with_dash};
+use crate::protocol::program::{
+    Expr, Function, Program, Register, RegisterId, RegisterText, RoleId, TextPart,
+};
+use crate::protocol::value::{ActorId, Value};
+use crate::scene::cast::{Actor, Cast};
+use crate::scene::picture::channels;
+use crate::scene::play::Play;
+use crate::scene::{DisplayRegister, ValueForm};
+use crate::simulation::world::{Envelope, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The maximum number of characters that a message shows in flight.
+const MESSAGE_CHARS_MAX: usize = 28;
+
+/// Returns the connections on which no message gets through in a world.
+pub fn find_blocked_connections(
+    cast: &Cast,
+    connections: &BTreeSet<(Actor, Actor)>,
+    play: &Play,
+    world: &World,
+) -> BTreeSet<(Actor, Actor)> {
+    let ids: BTreeMap<Actor, ActorId> = play
+        .cluster
+        .actors()
+        .filter_map(|id| Some((play.cast_actor(cast, id)?, id)))
+        .collect();
+
+    let mut cut = BTreeSet::new();
+    for (from, to) in connections {
+        if let (Some(one), Some(other)) = (ids.get(from), ids.get(to))
+            && world.cut_off_endpoint(play.rules(), *one, *other).is_some()
+        {
+            cut.insert((*from, *to));
+        }
+    }
+    cut
+}
+
+impl ValueForm {
+    /// Takes over the contents of `later`, and keeps the reserved space.
+    pub fn update_contents(&mut self, later: ValueForm) {
+        match (self, later) {
+            (ValueForm::Cells { items, .. }, ValueForm::Cells { items: later, .. }) => {
+                *items = later;
+            }
+            (ValueForm::Dots { members, .. }, ValueForm::Dots { members: later, .. }) => {
+                *members = later;
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the label of a message: the text from the protocol, or else the name of the message and
+/// its arguments.
+pub fn message_label(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
+    let Envelope { message, shown, .. } = envelope;
+    let text = if shown.is_empty() {
+        default_message_label(program, cluster, message)
+    } else {
+        shown.clone()
+    };
+
+    match text.char_indices().nth(MESSAGE_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+/// Returns the name of a message, followed by its arguments.
+fn default_message_label(program: &Program, cluster: &Cluster, message: &Message) -> String {
+    let name = program.messages[message.name].replace('_', " ");
+    let carried = message
+        .carries
+        .iter()
+        .map(|value| match value {
+            Value::None => "–".to_string(),
+            value => format::format_value(program, cluster, value),
+        })
+        .collect::<Vec<_>>()
+        .join(", ");
+
+    if carried.is_empty() {
+        name
+    } else {
+        format!("{name} {carried}")
+    }
+}
+
+/// Returns the registers of an actor that the picture displays.
+pub fn display_registers(play: &Play, world: &World, id: ActorId) -> Vec<DisplayRegister> {
+    let values = &world.actors[id].registers;
+    self::format_register_values(play, world, id)
+        .map(|(register_id, register, text, form)| DisplayRegister {
+            name: register.picture_label().unwrap_or_default().to_string(),
+            form,
+            value: text,
+            raw: format::format_machine_readable(
+                &play.program,
+                &play.cluster,
+                &values[register_id],
+            ),
+            register: register.name.clone(),
+        })
+        .collect()
+}
+
+/// Returns the displayed registers of an actor, each with the text and the form of its value.
+pub(crate) fn format_register_values<'a>(
+    play: &'a Play,
+    world: &'a World,
+    id: ActorId,
+) -> impl Iterator<Item = (RegisterId, &'a Register, String, ValueForm)> {
+    let Play {
+        program, cluster, ..
+    } = play;
+    let role = cluster.role_of(id);
+    let values = &world.actors[id].registers;
+
+    (0..)
+        .map(RegisterId)
+        .zip(&program.roles[role].registers)
+        .filter_map(move |(register_id, register)| {
+            let template = register.shown.as_ref()?;
+            let text = format::format_register(program, cluster, id, values, register_id)
+                .unwrap_or_default();
+            let form = graphical_form(play, role, register_id, template, &values[register_id])
+                .unwrap_or_else(|| ValueForm::Text(replace_none_with_dash(&text)));
+            Some((register_id, register, text, form))
+        })
+}
+
+/// Returns the form of a value that is more than text: a list, or a set of actors of one role.
+fn graphical_form(
+    play: &Play,
+    role: RoleId,
+    register: RegisterId,
+    template: &RegisterText,
+    value: &Value,
+) -> Option<ValueForm> {
+    let members = || channels::infer_member_role(&play.program, role, register);
+    match (value, template.value.as_slice()) {
+        (Value::List(all), []) => {
+            // Initials keep the cells narrow.
+            let items: Vec<String> = all
+                .iter()
+                .map(|item| match item {
+                    Value::Actor(who) => {
+                        format::actor_abbreviation(&play.program, &play.cluster, *who)
+                    }
+                    item => replace_none_with_dash(&format::format_value(
+                        &play.program,
+                        &play.cluster,
+                        item,
+                    )),
+                })
+                .collect();
+            let widest = items.iter().max_by_key(|item| item.chars().count());
+            Some(ValueForm::Cells {
+                len_max: items.len(),
+                widest: widest.cloned().unwrap_or_default(),
+                items,
+            })
+        }
+        (Value::Set(set), []) => Some(set_as_dots(play, *set, members()?, false)),
+        // `{count(votes)}/{majority(acceptors)}`
+        (
+            Value::Set(set),
+            [
+                TextPart::Value(counted),
+                TextPart::Words(slash),
+                TextPart::Value(of),
+            ],
+        ) if slash == "/" && *counted == Function::Count.call(Expr::Register(register)) => {
+            let (of, shows_majority) = match of {
+                Expr::Function(Function::Majority, all) => (role_of_full_set(all)?, true),
+                Expr::Function(Function::Count, all) => (role_of_full_set(all)?, false),
+                _ => return None,
+            };
+
+            // The dots of one role say nothing about a set of another.
+            let is_of_role = members().is_none_or(|role| role == of);
+            is_of_role.then(|| set_as_dots(play, *set, of, shows_majority))
+        }
+        _ => None,
+    }
+}
+
+/// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
+fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool) -> ValueForm {
+    let actors = play.cluster.actors_of_role(role);
+    ValueForm::Dots {
+        members: actors
+            .map(|actor| member_bits >> actor.0 & 1 == 1)
+            .collect(),
+        shows_majority,
+    }
+}
+
+/// Returns the role if the expression is the set of all its actors.
+fn role_of_full_set(set: &Expr) -> Option<RoleId> {
+    match set {
+        Expr::Everyone(role) => Some(*role),
+        _ => None,
+    }
+}

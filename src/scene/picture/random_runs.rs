@@ -1,0 +1,123 @@
+//! Plays runs with random but reproducible clicks, to find out what readers of a scene may see.
+
+use crate::protocol::evaluate::EvalResult;
+use crate::protocol::value::ActorId;
+use crate::scene::play::Play;
+use crate::simulation::fault::Fault;
+use crate::simulation::rng::SeededRng;
+use crate::simulation::timeline::{ClickAction, RunConfig, Timeline, Until};
+use crate::simulation::world::{Envelope, World};
+use std::collections::btree_map::{BTreeMap, Entry};
+
+/// The number of runs.
+pub const RUNS: u32 = 16;
+/// The faults that happen in them, if the scene allows it.
+pub const FAULTS: [Fault; 2] = [Fault::Kill, Fault::Restart];
+/// The number of clicks in each run.
+const CLICKS: usize = 60;
+/// The time between two clicks, in milliseconds.
+const PAUSE_MS: u32 = 300;
+
+/// Plays a random run, and calls `visit` with the world before each click, if it has changed.
+pub fn visit_random_run(play: &Play, seed: u32, mut visit: impl FnMut(&World)) {
+    let Ok(mut first) = World::initial(play.rules()) else {
+        return;
+    };
+    // Nobody reads the sentences of these runs, so they are not formatted.
+    first.is_silent = true;
+
+    let timing = usize::try_from(seed).unwrap_or(0) % play.timings.len();
+    let stage = RunConfig {
+        opening: &first,
+        ..play.run_config(timing)
+    };
+
+    // A run that cannot continue has been seen as far as it went.
+    let Ok(mut timeline) = Timeline::start(stage) else {
+        return;
+    };
+
+    let mut reader = RandomReader {
+        play,
+        stage,
+        rng: SeededRng::new([seed, 1, 2, 3]),
+        offers: BTreeMap::new(),
+    };
+
+    let mut seen = None;
+    for _ in 0..CLICKS {
+        let now = Some(timeline.events.len());
+        if std::mem::replace(&mut seen, now) != now {
+            visit(&timeline.world);
+            reader.offers.clear();
+        }
+        if reader.click_and_wait(&mut timeline).is_err() {
+            return;
+        }
+    }
+}
+
+/// A simulated reader who clicks at random.
+struct RandomReader<'a> {
+    play: &'a Play,
+    stage: RunConfig<'a>,
+    rng: SeededRng,
+    /// A cache of the clicks that actors have offered since the last event. Many runs are over long
+    /// before the last click.
+    offers: BTreeMap<ActorId, Vec<ClickAction>>,
+}
+
+impl RandomReader<'_> {
+    /// Clicks once, and lets time pass.
+    fn click_and_wait(&mut self, timeline: &mut Timeline) -> EvalResult<()> {
+        let now = timeline.now + PAUSE_MS;
+        if let Some(act) = self.draw_click(timeline)? {
+            timeline.apply_click(self.stage, act)?;
+        }
+        timeline.advance(self.stage, Until::Time(now))
+    }
+
+    /// Draws the next click. Usually an actor acts or, where readers deliver messages, one of these
+    /// arrives; now and then an actor crashes or restarts. Returns `None` if the actor can do
+    /// nothing.
+    fn draw_click(&mut self, timeline: &Timeline) -> EvalResult<Option<ClickAction>> {
+        let Play {
+            cluster, faults, ..
+        } = self.play;
+        let index = self.rng.next_below(cluster.actor_count().into());
+        let actor = ActorId(u8::try_from(index).expect("a cast has a limit"));
+        let is_alive = timeline.world.actors[actor].alive;
+
+        let waiting: Vec<&Envelope> = if self.stage.drive.is_network() {
+            timeline.world.flying.iter().collect()
+        } else {
+            Vec::new()
+        };
+
+        let [may_crash, may_restart] = FAULTS.map(|fault| faults.contains(fault));
+        // Of ten clicks, six deliver a message if one waits, and one is a crash.
+        let act = match self.rng.next_below(10) {
+            1..=6 if !waiting.is_empty() => {
+                let envelope = self.rng.choose(&waiting).expect("there is one");
+                ClickAction::Deliver(envelope.from, envelope.to, envelope.nth)
+            }
+            0 if may_crash && is_alive => ClickAction::ActorFault(Fault::Kill, actor),
+            _ if may_restart && !is_alive => ClickAction::ActorFault(Fault::Restart, actor),
+            _ => return self.draw_offered_click(timeline, actor),
+        };
+        Ok(Some(act))
+    }
+
+    /// Draws one of the clicks that an actor offers.
+    fn draw_offered_click(
+        &mut self,
+        timeline: &Timeline,
+        actor: ActorId,
+    ) -> EvalResult<Option<ClickAction>> {
+        let offers = match self.offers.entry(actor) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(timeline.click_options(self.stage, actor)?),
+        };
+        Ok(self.rng.choose(offers))
+    }
+}

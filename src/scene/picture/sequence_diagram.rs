@@ -1,0 +1,208 @@
+//! Turns a run into a sequence diagram (`picture = "lines"`): the values of each actor after each
+//! of its events, and the messages between these events.
+
+use crate::protocol::format::replace_none_with_dash;
+use crate::protocol::value::ActorId;
+use crate::scene::cast::{Actor, Cast};
+use crate::scene::picture::labels::{display_registers, message_label};
+use crate::scene::play::Play;
+use crate::simulation::fault::Fault;
+use crate::simulation::world::{Envelope, EnvelopeId, Step, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The contents of a sequence diagram. All times are in milliseconds.
+#[derive(Clone, Debug, Default)]
+pub struct SequenceDiagram {
+    /// The distinct times of events, in order.
+    pub moments: Vec<u32>,
+    /// The initial values of all actors, followed by their events.
+    pub marks: Vec<EventMark>,
+    /// The messages, in the order of sending.
+    pub arrows: Vec<MessageArrow>,
+    /// Crashes and restarts: the actor, the time, and whether it is up afterwards.
+    pub crashes_and_restarts: Vec<(Actor, u32, bool)>,
+    /// The time up to which it is shown.
+    pub now: u32,
+}
+
+/// A dot on the line of an actor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EventMark {
+    /// The actor on whose line it is.
+    pub actor: Actor,
+    /// The time of the event. `None` at the beginning.
+    pub at: Option<u32>,
+    /// The values that have changed, as text.
+    pub changed_values: String,
+}
+
+/// The arrow of a message from one line to another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageArrow {
+    /// Its sender.
+    pub from: Actor,
+    /// Its receiver.
+    pub to: Actor,
+    /// Its text.
+    pub label: String,
+    /// When it was sent. `None` if that was before the slide opened.
+    pub sent_at: Option<u32>,
+    /// When it arrives or gets lost, if it does.
+    pub arrives_at: Option<u32>,
+    /// Whether it gets lost.
+    pub is_lost: bool,
+}
+
+impl SequenceDiagram {
+    /// Builds the diagram of the whole story.
+    pub fn from_story(cast: &Cast, play: &Play) -> SequenceDiagram {
+        let moments: BTreeSet<u32> = play
+            .story
+            .events()
+            .iter()
+            .map(|event| event.time_ms)
+            .collect();
+        let mut diagram = SequenceDiagram {
+            moments: moments.into_iter().collect(),
+            // Later than every event, but before `u32::MAX`, which the drawing uses for "never".
+            now: u32::MAX - 1,
+            ..SequenceDiagram::default()
+        };
+
+        let mut world = play.opening.clone();
+        let mut last_values: Vec<Vec<String>> = vec![Vec::new(); world.actors.len()];
+        for id in play.cluster.actors() {
+            let Some(actor) = play.cast_actor(cast, id) else {
+                continue;
+            };
+
+            let holds = take_changed_values(&mut last_values[usize::from(id.0)], play, &world, id);
+            diagram.marks.push(EventMark {
+                actor,
+                at: None,
+                changed_values: holds,
+            });
+
+            if !world.actors[id].alive {
+                diagram.crashes_and_restarts.push((actor, 0, false));
+            }
+        }
+
+        let ends = message_outcomes(play);
+        for envelope in &world.flying {
+            diagram
+                .arrows
+                .extend(message_arrow(cast, play, &ends, envelope, None));
+        }
+
+        for event in play.story.events() {
+            let _ = world.apply(play.rules(), event.step);
+
+            for envelope in &world.flying {
+                if event.outcome.sent.contains(&envelope.id) {
+                    let letter = message_arrow(cast, play, &ends, envelope, Some(event.time_ms));
+                    diagram.arrows.extend(letter);
+                }
+            }
+
+            let id = event.outcome.actor;
+            let Some(actor) = play.cast_actor(cast, id) else {
+                continue;
+            };
+
+            match event.step {
+                Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), _) => {
+                    let is_up = fault == Fault::Restart;
+                    diagram
+                        .crashes_and_restarts
+                        .push((actor, event.time_ms, is_up));
+                }
+                Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.outcome.lost => {
+                    let holds =
+                        take_changed_values(&mut last_values[usize::from(id.0)], play, &world, id);
+                    diagram.add_mark(EventMark {
+                        actor,
+                        at: Some(event.time_ms),
+                        changed_values: holds,
+                    });
+                }
+                _ => {}
+            }
+        }
+        diagram
+    }
+
+    /// Adds a mark. The events of an actor at the same time share one, with the last values that
+    /// changed.
+    fn add_mark(&mut self, mark: EventMark) {
+        let mut before = self.marks.iter_mut().rev();
+        match before.find(|it| it.actor == mark.actor && it.at == mark.at) {
+            Some(known) if !mark.changed_values.is_empty() => *known = mark,
+            Some(_) => {}
+            None => self.marks.push(mark),
+        }
+    }
+}
+
+/// Returns the arrow of a message, if both its sender and its receiver are in the picture.
+fn message_arrow(
+    cast: &Cast,
+    play: &Play,
+    ends: &MessageOutcomes,
+    envelope: &Envelope,
+    left: Option<u32>,
+) -> Option<MessageArrow> {
+    let end = ends.get(&envelope.id);
+    Some(MessageArrow {
+        from: play.cast_actor(cast, envelope.from)?,
+        to: play.cast_actor(cast, envelope.to)?,
+        label: message_label(&play.program, &play.cluster, envelope),
+        sent_at: left,
+        arrives_at: end.map(|(at, _)| *at),
+        is_lost: end.is_some_and(|(_, is_lost)| *is_lost),
+    })
+}
+
+/// When each message arrives or gets lost, and whether it gets lost.
+pub type MessageOutcomes = BTreeMap<EnvelopeId, (u32, bool)>;
+
+/// Returns the outcome of each message that arrives or gets lost during the story.
+pub fn message_outcomes(play: &Play) -> MessageOutcomes {
+    let mut ends = BTreeMap::new();
+
+    for event in play.story.events() {
+        let is_end = matches!(
+            event.step,
+            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
+        );
+        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| is_end) {
+            let end = (event.time_ms, event.outcome.lost);
+            ends.entry(envelope.id).or_insert(end);
+        }
+    }
+
+    ends
+}
+
+/// Lists the values of an actor that differ from `last_values`, except empty ones, and updates
+/// `last_values`.
+fn take_changed_values(
+    last_values: &mut Vec<String>,
+    play: &Play,
+    world: &World,
+    id: ActorId,
+) -> String {
+    let mut now = Vec::new();
+    let mut new = Vec::new();
+
+    for (index, register) in display_registers(play, world, id).iter().enumerate() {
+        let value = replace_none_with_dash(&register.value);
+        if value != "–" && last_values.get(index) != Some(&value) {
+            new.push(value.clone());
+        }
+        now.push(value);
+    }
+
+    *last_values = now;
+    new.join(" · ")
+}

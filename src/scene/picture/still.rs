@@ -1,0 +1,100 @@
+//! Lets a still picture continue the one before: it inherits what it does not set, changed values
+//! are highlighted, and no actor moves from one picture to the next.
+
+use crate::scene::cast::Actor;
+use crate::scene::picture::flight::Flight;
+use crate::scene::picture::reserved_space::ReservedSpace;
+use crate::scene::{DisplayRegister, Scene};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The parts of a scene that only a still picture has.
+#[derive(Debug, Default)]
+pub struct StillPicture {
+    /// The index of the first picture of its series, if it continues another one.
+    pub series_start: Option<usize>,
+    /// The display names of single actors.
+    pub names: BTreeMap<Actor, String>,
+    /// The messages in flight.
+    pub flights: Vec<Flight>,
+    /// The registers that had another value in the picture before, by their index on the card.
+    pub changed: BTreeSet<(Actor, usize)>,
+}
+
+/// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
+/// belong to one picture and are not inherited. Crashed actors are, unless the scene `lists_dead`.
+pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
+    scene.still.series_start = Some(earlier.still.series_start.unwrap_or(index));
+    if !lists_dead {
+        scene.dead.clone_from(&earlier.dead);
+    }
+    if !scene.has_explicit_connections {
+        scene.connections.clone_from(&earlier.connections);
+        scene.has_explicit_connections = earlier.has_explicit_connections;
+    }
+
+    scene.cluster = scene.cluster.take().or_else(|| earlier.cluster.clone());
+    for (actor, name) in &earlier.still.names {
+        let names = &mut scene.still.names;
+        names.entry(*actor).or_insert_with(|| name.clone());
+    }
+
+    let own_registers = std::mem::replace(&mut scene.registers, earlier.registers.clone());
+
+    for (actor, registers) in own_registers {
+        let shown = scene.registers.entry(actor).or_default();
+        for register in registers {
+            if let Some(index) = upsert_register(shown, register) {
+                scene.still.changed.insert((actor, index));
+            }
+        }
+    }
+}
+
+/// Replaces the register with the same name, or adds one. Returns its index if its value is new.
+fn upsert_register(
+    registers: &mut Vec<DisplayRegister>,
+    register: DisplayRegister,
+) -> Option<usize> {
+    let Some(index) = registers
+        .iter()
+        .position(|known| known.name == register.name)
+    else {
+        registers.push(register);
+        return Some(registers.len() - 1);
+    };
+    let is_new = registers[index].value != register.value;
+    registers[index] = register;
+    is_new.then_some(index)
+}
+
+/// Reserves the same space in all pictures of a series, so that no actor moves between them.
+pub(crate) fn reserve_space_per_series(scenes: &mut [Scene]) {
+    let mut spaces: BTreeMap<usize, ReservedSpace> = BTreeMap::new();
+    for (index, scene) in scenes.iter().enumerate() {
+        if scene.play.is_some() {
+            continue;
+        }
+
+        let space = spaces.entry(series_start_index(index, scene)).or_default();
+        for (actor, shown) in &scene.registers {
+            space.reserve_for_registers(*actor, shown.iter().map(|register| &register.form));
+        }
+        for Flight {
+            from, to, label, ..
+        } in &scene.still.flights
+        {
+            space.reserve_for_message(*from, *to, label);
+        }
+    }
+
+    for (index, scene) in scenes.iter_mut().enumerate() {
+        if let Some(space) = spaces.get(&series_start_index(index, scene)) {
+            space.apply_to_scene(scene);
+        }
+    }
+}
+
+/// Returns the index of the first picture of the series to which a scene belongs.
+fn series_start_index(scene_index: usize, scene: &Scene) -> usize {
+    scene.still.series_start.unwrap_or(scene_index)
+}
