@@ -3,8 +3,8 @@
 //! sending.
 //!
 //! This is a local search: each message in turn takes its cheapest candidate position, given the
-//! others, until nothing changes. `web/player/draw/rest.js` follows the same rule while a page
-//! plays.
+//! others, until nothing changes. `web/player/draw/message_placement.js` follows the same rule
+//! while a page plays.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::CLEARANCE;

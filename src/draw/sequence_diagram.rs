@@ -6,7 +6,7 @@
 //! values of one event are stacked. If not all events fit, the earliest are dropped, because
 //! smaller text would be illegible.
 //!
-//! `web/player/draw/history.js` draws the same for the run that a reader plays.
+//! `web/player/draw/sequence_diagram.js` draws the same for the run that a reader plays.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::card::{self, FontMetrics};

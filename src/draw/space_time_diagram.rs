@@ -7,7 +7,7 @@
 //! of a message is written above the moment at which it is sent, on as many lines as needed to keep
 //! texts apart. Time in which nothing happens is compressed.
 //!
-//! `web/player/draw/lanes.js` draws the same diagram for the run that a reader plays.
+//! `web/player/draw/space_time_diagram.js` draws the same diagram for the run that a reader plays.
 
 use crate::draw::look::{RoleLook, RoleLooks};
 use crate::draw::to_inline_svg;

@@ -1,12 +1,12 @@
 /** Compares runs predicted by Rust with those of the player's modules. */
 import "../../web/player/simulation/lists.js";
 import { raw } from "../../web/player/simulation/evaluate.js";
-import { drawLanes } from "../../web/player/draw/lanes.js";
+import { drawSpaceTimeDiagram } from "../../web/player/draw/space_time_diagram.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import { prepare, strike } from "../../web/player/simulation/scene.js";
 import { storyOf } from "../../web/player/simulation/story.js";
-import { play } from "../../web/player/simulation/timeline.js";
-import { saidIn, telling } from "../../web/player/simulation/told.js";
+import { playRun } from "../../web/player/simulation/timeline.js";
+import { saidIn, telling } from "../../web/player/simulation/story_timing.js";
 
 /** Describes a world as text. */
 const state = (world) =>
@@ -60,14 +60,14 @@ function partsOf({ attributes, children, textContent }) {
 
 /** Compares the diagrams of the slide's story. */
 function compareDiagram(scene, expected) {
-  const { events, verdict } = play(scene, 0, telling(scene, scene.stories.length - 1));
+  const { events, verdict } = playRun(scene, 0, telling(scene, scene.stories.length - 1));
   // A claim may break before the end of a story that was found for another one.
   const end = scene.stories.at(-1)?.[2].at(-1)?.[0] || 0;
   const last = verdict ? events.indexOf(verdict.event) : Infinity;
   const past = events.filter(({ at }, nth) => nth <= last || at <= end);
   const svg = element("svg");
   globalThis.document = { createElementNS: (_, name) => element(name), querySelector: element };
-  drawLanes(scene, svg, past, storyOf(scene, past, verdict), 0, verdict);
+  drawSpaceTimeDiagram(scene, svg, past, storyOf(scene, past, verdict), 0, verdict);
   const ours = partsOf(svg).sort();
   const missing = expected.filter((part) => !ours.includes(part));
   const more = ours.filter((part) => !expected.includes(part));
@@ -77,7 +77,7 @@ function compareDiagram(scene, expected) {
 
 /** Compares the sentences of a story that has those of the protocol. */
 function compareBeats(scene, expected) {
-  const run = play(scene, 0, telling(scene));
+  const run = playRun(scene, 0, telling(scene));
   const ours = expected.map((_, nth) => saidIn(scene, scene.stories[0], run, nth + 1));
   same("the sentences of the story", expected.join("\n"), ours.join("\n"));
 }
@@ -88,7 +88,7 @@ function compareRun(scene, given, counts) {
   const judged = ({ verdict }) =>
     verdict?.at <= until ? `${verdict.at} ${told(verdict.event)} ${verdict.words}` : "";
   const eventsOf = (run) => run.events.filter((event) => !(event.at > until)).map(told);
-  const run = play(scene, seed, clicks, until);
+  const run = playRun(scene, seed, clicks, until);
   const ours = run.events.map(told);
   expected.forEach((event, nth) => same(`event ${nth}`, event, ours[nth]));
   same("the number of events", expected.length, ours.length);
@@ -111,7 +111,7 @@ function compareRun(scene, given, counts) {
   same(`what is allowed of ${link}`, allowed, linked.clicks);
   same(`whether ${link} asks too much`, allowed.length < clicks.length, linked.asksTooMuch);
   // Playing it in steps gives the same run.
-  const slow = play(scene, seed, clicks, 0);
+  const slow = playRun(scene, seed, clicks, 0);
   while (!slow.rests && slow.now < until) slow.advance(until, 7);
   same("the verdict bit by bit", broken, judged(slow));
   same("events bit by bit", ours, eventsOf(slow));
@@ -120,7 +120,7 @@ function compareRun(scene, given, counts) {
   if (clicks.length && !times.some((time, nth) => time > until || time < times[nth - 1])) {
     let grown;
     times.forEach((_, nth) => {
-      grown = play(scene, seed, clicks.slice(0, nth + 1), undefined, grown);
+      grown = playRun(scene, seed, clicks.slice(0, nth + 1), undefined, grown);
     });
     same("events click by click", ours, eventsOf(grown));
     same("the verdict click by click", broken, judged(grown));

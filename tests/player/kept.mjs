@@ -22,7 +22,7 @@ const { fromFragment, isAsLinked } = await import("../../web/player/simulation/l
 await import("../../web/player/simulation/lists.js");
 const { raw } = await import("../../web/player/simulation/evaluate.js");
 const { prepare, strike } = await import("../../web/player/simulation/scene.js");
-const { play } = await import("../../web/player/simulation/timeline.js");
+const { playRun } = await import("../../web/player/simulation/timeline.js");
 const { actionOf } = await import("../../web/reader/actions.js");
 const { startCommands } = await import("../../web/player/commands.js");
 
@@ -41,7 +41,7 @@ function runOf(scene, address) {
   const linked = fromFragment(scene, hash);
   if (!linked) return ["damaged"];
   strike(scene, linked.without);
-  const played = play(scene, linked.seed, linked.clicks);
+  const played = playRun(scene, linked.seed, linked.clicks);
   const lines = played.events.map((event) => [event.at <= linked.now, told(scene, event)]);
   const held = played.at(linked.now).world.actors.map(({ alive, registers }, id) =>
     `${scene.actors[id].written}${alive ? "" : " (down)"} = ${registers.map(raw).join("; ")}`);

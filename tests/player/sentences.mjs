@@ -15,8 +15,8 @@ const { pictured, withDashes } = await import("../../web/player/simulation/evalu
 const { offered } = await import("../../web/player/simulation/faults.js");
 const { doable, itemsOf } = await import("../../web/player/simulation/offers.js");
 const { prepare, strike } = await import("../../web/player/simulation/scene.js");
-const { play } = await import("../../web/player/simulation/timeline.js");
-const { telling } = await import("../../web/player/simulation/told.js");
+const { playRun } = await import("../../web/player/simulation/timeline.js");
+const { telling } = await import("../../web/player/simulation/story_timing.js");
 
 let chance = 1;
 /** A random number below `n`, the same in every run of this script. */
@@ -90,13 +90,13 @@ function playOne(scene, see) {
   let now = clicks[0]?.[0] || 1;
   const seed = below(scene.seeds.length);
   for (let count = below(25); count >= 0; count -= 1) {
-    const moment = play(scene, seed, clicks, now).at(now);
+    const moment = playRun(scene, seed, clicks, now).at(now);
     const click = count && clickAt(scene, moment);
     if (!click) break;
     clicks = [...clicks, [now, ...click]];
     now += below(3) * below(2500);
   }
-  const played = play(scene, seed, clicks);
+  const played = playRun(scene, seed, clicks);
   for (const time of new Set(played.events.map(({ at }) => at))) {
     if (time >= (clicks[0]?.[0] || 0)) look(scene, played, clicks, time, see);
   }
@@ -111,7 +111,7 @@ function tellAll(scene, html, see) {
   for (const [label] of scene.switches) {
     turn(scene, [label]);
     const clicks = telling(scene);
-    const played = play(scene, 0, clicks);
+    const played = playRun(scene, 0, clicks);
     scene.stories[0]?.[2].forEach(([end], nth) => look(scene, played, clicks, end, see, nth + 1));
   }
 }

@@ -9,11 +9,11 @@ import { scene } from "./scenes.mjs";
 // These modules need a page when they are loaded.
 const { wordsOf } = await import("../../web/player/caption.js");
 const { drawJudges } = await import("../../web/player/judges.js");
-const { play } = await import("../../web/player/simulation/timeline.js");
+const { playRun } = await import("../../web/player/simulation/timeline.js");
 
 /** The text below the picture at a time of a run. */
 function textAt(one, clicks, now) {
-  const played = play(one, 0, clicks);
+  const played = playRun(one, 0, clicks);
   const latest = played.events.at(-1).at;
   const run = { played, clicks, now, without: [], moves: false, verdict: () => undefined,
     told: () => undefined, beat: () => 0, isOver: () => now >= latest };
@@ -34,7 +34,7 @@ test("a badge makes no claim that depends on whether those who are cut off count
   const one = scene({ faults: ["kill", "isolate"], judges: [[isUp, "up", "down"]] });
   const badge = (clicks) => {
     BADGES.splice(0, Infinity, element());
-    drawJudges(one, play(one, 0, clicks).at(9));
+    drawJudges(one, playRun(one, 0, clicks).at(9));
     return BADGES[0].textContent;
   };
   assert.deepEqual([badge([]), badge([[1, "kill", 2]]), badge([[1, "isolate", 2]])],

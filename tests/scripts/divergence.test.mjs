@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { firstChangedBeat, isDoubtful } from "../../web/player/simulation/divergence.js";
 import { strike } from "../../web/player/simulation/scene.js";
-import { play } from "../../web/player/simulation/timeline.js";
-import { telling } from "../../web/player/simulation/told.js";
+import { playRun } from "../../web/player/simulation/timeline.js";
+import { telling } from "../../web/player/simulation/story_timing.js";
 import { labelled } from "./program.mjs";
 import { scene, wire } from "./scenes.mjs";
 
@@ -39,7 +39,7 @@ test("a story applies until a line makes a difference to the run", () => {
 
 test("a changed protocol is not said to go on for ever", () => {
   const one = withStory([...told, ["✕ Nobody ever answers.", 3, 1200, null, null]]);
-  const verdict = () => play(one, 0, telling(one)).verdict?.words;
+  const verdict = () => playRun(one, 0, telling(one)).verdict?.words;
   assert.equal(verdict(), "✕ Nobody ever answers.");
   strike(one, ["count"]);
   assert.equal(verdict(), undefined);
@@ -49,7 +49,7 @@ test("a rule that does something else but says the same is doubted", () => {
   const one = withStory(told);
   const doubted = (...without) => {
     strike(one, without);
-    const { events } = play(one, 0, telling(one));
+    const { events } = playRun(one, 0, telling(one));
     return events.filter((event) => isDoubtful(one, event)).map(({ said }) => said);
   };
   assert.deepEqual(doubted("count"), ["server 1 hears 1 from client 1."]);

@@ -1,8 +1,8 @@
 // Where messages rest: on their own lines, apart from each other, and in the order of sending.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { lineBetween, meets } from "../../web/player/draw/connections.js";
-import { placeOf, restOf } from "../../web/player/draw/rest.js";
+import { lineBetween, overlaps } from "../../web/player/draw/connections.js";
+import { placeOf, restOf } from "../../web/player/draw/message_placement.js";
 
 /** Two columns of actors, with a line from each actor of one to each of the other. */
 function picture(left, right) {
@@ -32,8 +32,8 @@ test("messages rest apart from each other, near their own lines", () => {
     const { spots, ways } = restOf(messages, whole);
     spots.forEach(({ box }, one) => {
       const at = `message ${one} of ${left} × ${right}`;
-      assert(!spots.some((other, nth) => nth > one && meets(box, other.box, 0)), at);
-      assert(!whole.cards.some((card) => meets(box, card, 0)), at);
+      assert(!spots.some((other, nth) => nth > one && overlaps(box, other.box, 0)), at);
+      assert(!whole.cards.some((card) => overlaps(box, card, 0)), at);
       assert.deepEqual(placeOf(messages[one], ways[one], spots[one], 0.5), [box.x, box.y], at);
     });
   }
@@ -54,5 +54,5 @@ test("a message to oneself has a loop beside the actor", () => {
   const { picture: whole, actors: [a] } = picture(1, 1);
   const own = { ...lineBetween(whole, a, a, [50, 32]), size: [50, 32], wish: 0.5 };
   const { spots: [{ box }], ways: [{ isShort }] } = restOf([own], whole);
-  assert(!isShort && !meets(box, whole.cards[0], 0) && meets(box, whole.cards[0], 60));
+  assert(!isShort && !overlaps(box, whole.cards[0], 0) && overlaps(box, whole.cards[0], 60));
 });

@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { clickOf, doable, itemsOf } from "../../web/player/simulation/offers.js";
 import { offered } from "../../web/player/simulation/faults.js";
-import { heightsOf, labelsOf } from "../../web/player/draw/lanes.js";
+import { heightsOf, placeLabels } from "../../web/player/draw/space_time_diagram.js";
 import { fragment, fromFragment, isAsLinked } from "../../web/player/simulation/link.js";
 import { lastOf, storyOf, unticked } from "../../web/player/simulation/story.js";
-import { play } from "../../web/player/simulation/timeline.js";
-import { isAllOf, isTold } from "../../web/player/simulation/told.js";
+import { playRun } from "../../web/player/simulation/timeline.js";
+import { isAllOf, isTold } from "../../web/player/simulation/story_timing.js";
 import { readBy } from "../../web/player/simulation/causes.js";
 import {
   action, binary, call, everyone, register, role, set, truth,
@@ -18,7 +18,7 @@ import { scene } from "./scenes.mjs";
 const told = (run) => storyOf(run.scene, run.events).map(({ at, words }) => `${at}: ${words}`);
 const played = (clicks, more) => {
   const one = scene(more);
-  return Object.assign(play(one, 0, clicks), { scene: one });
+  return Object.assign(playRun(one, 0, clicks), { scene: one });
 };
 
 /** A world with one actor, which holds this value. */
@@ -99,7 +99,7 @@ test("texts at the same moment are stacked if they would overlap", () => {
   const sent = [[0, 1], [0, 2], [1, 2]].map(([from, to]) =>
     ({ from: actors[from], to: actors[to], name: 0, carries: [from], left: 5 }));
   const x = (/** @type {any} */ { id }) => 30 + id * 20;
-  const labels = labelsOf(scene, /** @type {any} */ (sent), x, 420);
+  const labels = placeLabels(scene, /** @type {any} */ (sent), x, 420);
   // A message to several actors is labelled once.
   assert.deepEqual(labels.get(5)?.map(({ words, left, line }) => [words, left, line]),
     [["ask 0", 35, 0], ["ask 1", 55, 1]]);
@@ -169,7 +169,7 @@ test("an invalid link is ignored", () => {
 test("readers can do exactly what the scene offers", () => {
   const one = scene({ faults: ["kill", "restart", "isolate", "drop"] });
   const [client, server] = one.actors;
-  const moment = (clicks, time) => play(one, 0, clicks).at(time);
+  const moment = (clicks, time) => playRun(one, 0, clicks).at(time);
   assert.deepEqual(doable(one, moment([], 0), client), ["act"]);
   assert.deepEqual(doable(one, moment([], 0), server), ["kill", "isolate"]);
   const dead = moment([[0, "kill", 1], [0, "isolate", 1]], 5);
@@ -192,7 +192,7 @@ test("a reader chooses among all actions by hand, and then among actors", () => 
   const roles = (...rules) => ({ program: { roles: [role("node", [], rules)] }, cast: [3] });
   const itemsFor = (...rules) => {
     const one = scene(roles(...rules));
-    const moment = play(one, 0, []).at(0);
+    const moment = playRun(one, 0, []).at(0);
     const all = doable(one, moment, one.actors[0]);
     return [clickOf(one, all), itemsOf(one, moment, all, one.actors[0])];
   };

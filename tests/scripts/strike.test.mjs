@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import { strike } from "../../web/player/simulation/scene.js";
-import { play } from "../../web/player/simulation/timeline.js";
-import { comesTrue, telling } from "../../web/player/simulation/told.js";
+import { playRun } from "../../web/player/simulation/timeline.js";
+import { comesTrue, telling } from "../../web/player/simulation/story_timing.js";
 import { either, labelled, truth } from "./program.mjs";
 import { ASKS, MAY_ASK, scene, wire } from "./scenes.mjs";
 
@@ -37,13 +37,13 @@ const switches = [
 const withLabels = () =>
   scene({ program: { roles, labels }, switches, told, faults: ["kill", "restart"] });
 const runs = (one, clicks, seed = 0) => {
-  const { events, world } = play(one, seed, clicks);
+  const { events, world } = playRun(one, seed, clicks);
   const held = world.actors.map(({ registers: [first] }) => first);
   return { held, events };
 };
 const thrice = [[0, "act", 0], [10, "act", 0], [20, "act", 0]];
 
-const linkTo = (one, run) => fragment(one, { ...run, played: play(one, run.seed, run.clicks) });
+const linkTo = (one, run) => fragment(one, { ...run, played: playRun(one, run.seed, run.clicks) });
 
 test("lines that are struck out have no effect until they are restored", () => {
   const one = withLabels();
@@ -81,13 +81,13 @@ test("with one line struck out, the run that a search found becomes a second sto
 
 test("a sentence may no longer be true when a line is struck out", () => {
   const one = withLabels();
-  const isTrue = () => comesTrue(one, told, play(one, 0, telling(one)), 1);
+  const isTrue = () => comesTrue(one, told, playRun(one, 0, telling(one)), 1);
   assert.equal(isTrue(), true);
   strike(one, ["block"]);
   assert.equal(isTrue(), false);
   // Servers cannot act, so this click has no effect.
   const idle = [[[5, "act", 1]], [], [[900, [], []]], 1];
-  assert.equal(comesTrue(one, idle, play(scene({ told: idle }), 0, telling(one)), 1), false);
+  assert.equal(comesTrue(one, idle, playRun(scene({ told: idle }), 0, telling(one)), 1), false);
 });
 
 test("a link includes the lines that are struck out", () => {

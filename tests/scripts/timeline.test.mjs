@@ -2,8 +2,8 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { play } from "../../web/player/simulation/timeline.js";
-import { telling } from "../../web/player/simulation/told.js";
+import { playRun } from "../../web/player/simulation/timeline.js";
+import { telling } from "../../web/player/simulation/story_timing.js";
 import { action, actor, binary, register, registerOf, role, set } from "./program.mjs";
 import { scene } from "./scenes.mjs";
 
@@ -12,10 +12,10 @@ const happened = (run) => run.events.map(({ at, what, me }) => `${at} ${what} ${
 
 test("a click sends messages, and the seed determines when they arrive", () => {
   const one = scene();
-  const soon = play(one, 0, [[10, "act", 0]]);
+  const soon = playRun(one, 0, [[10, "act", 0]]);
   const expected = ["10 do client 1", "410 deliver server 1", "410 deliver server 2"];
   assert.deepEqual(happened(soon), expected);
-  assert.deepEqual(happened(play(one, 1, [[10, "act", 0]])).slice(1),
+  assert.deepEqual(happened(playRun(one, 1, [[10, "act", 0]])).slice(1),
     ["1210 deliver server 1", "1210 deliver server 2"]);
   assert.deepEqual(heard(soon), [1, 1]);
   assert.equal(soon.rests, true);
@@ -23,12 +23,12 @@ test("a click sends messages, and the seed determines when they arrive", () => {
 
 test("clicks on impossible actions have no effect", () => {
   const clicks = [[0, "act", 0], [0, "act", 0], [0, "act", 0], [5, "restart", 1]];
-  assert.deepEqual(play(scene(), 0, clicks).idle, [2, 3]);
+  assert.deepEqual(playRun(scene(), 0, clicks).idle, [2, 3]);
 });
 
 test("messages to a crashed actor are lost, and durable registers survive a restart", () => {
   const clicks = [[0, "act", 0], [500, "kill", 1], [600, "act", 0], [2000, "restart", 1]];
-  const run = play(scene(), 0, clicks);
+  const run = playRun(scene(), 0, clicks);
   const lost = run.events.filter(({ lost }) => lost);
   assert.deepEqual(lost.map(({ at, me }) => [at, me.name]), [[1000, "server 1"]]);
   assert.deepEqual(heard(run), [1, 3]);
@@ -36,12 +36,12 @@ test("messages to a crashed actor are lost, and durable registers survive a rest
 });
 
 test("an isolated actor receives nothing, and messages can be lost or duplicated", () => {
-  const isolated = play(scene(), 0, [[0, "isolate", 1], [1, "act", 0]]);
+  const isolated = playRun(scene(), 0, [[0, "isolate", 1], [1, "act", 0]]);
   assert.deepEqual(heard(isolated), [0, 1]);
   assert.equal(isolated.events.at(-2).cut.name, "server 1");
-  const dropped = play(scene(), 0, [[0, "act", 0], [100, "drop", 0, 2, 0]]);
+  const dropped = playRun(scene(), 0, [[0, "act", 0], [100, "drop", 0, 2, 0]]);
   assert.deepEqual(heard(dropped), [1, 0]);
-  const twice = play(scene(), 0, [[0, "act", 0], [100, "duplicate", 0, 2, 0]]);
+  const twice = playRun(scene(), 0, [[0, "act", 0], [100, "duplicate", 0, 2, 0]]);
   assert.deepEqual(heard(twice), [1, 2]);
 });
 
@@ -49,41 +49,41 @@ test("a message that is held back arrives with a click, also if the run branches
   const one = scene();
   /** @type {any[]} */
   const clicks = [[0, "act", 0], [100, "hold", 0, 2, 0], [9900, "deliver", 0, 2, 0]];
-  const held = play(one, 0, clicks.slice(0, 2));
+  const held = playRun(one, 0, clicks.slice(0, 2));
   const first = ["0 do client 1", "100 hold server 2", "400 deliver server 1"];
   assert.deepEqual(happened(held), first);
-  const late = play(one, 0, clicks, undefined, held);
+  const late = playRun(one, 0, clicks, undefined, held);
   assert.deepEqual(happened(late), [...first, "9900 deliver server 2"]);
   // Whoever goes back to before that lets it arrive.
-  const other = play(one, 0, [[0, "act", 0], [50, "kill", 1]], undefined, held);
+  const other = playRun(one, 0, [[0, "act", 0], [50, "kill", 1]], undefined, held);
   assert.equal(happened(other).at(-1), "400 deliver server 2");
 });
 
 test("a run is the same whether it is played at once, in steps or from an earlier run", () => {
   const one = scene();
   const clicks = [[0, "act", 0], [300, "kill", 2], [350, "act", 0], [900, "restart", 2]];
-  const whole = happened(play(one, 1, clicks));
-  const slow = play(one, 1, clicks, 0);
+  const whole = happened(playRun(one, 1, clicks));
+  const slow = playRun(one, 1, clicks, 0);
   while (!slow.rests) slow.advance(Infinity, 1);
   assert.deepEqual(happened(slow), whole);
-  const earlier = play(one, 1, clicks.slice(0, 3));
-  assert.deepEqual(happened(play(one, 1, clicks, undefined, earlier)), whole);
+  const earlier = playRun(one, 1, clicks.slice(0, 3));
+  assert.deepEqual(happened(playRun(one, 1, clicks, undefined, earlier)), whole);
 });
 
 test("a run follows the story until the reader leaves it", () => {
   // Server 1 hears client 1's request. The message to server 2 waits until the reader leaves.
   const story = [[[400, "act", 0]], [[0, 1, 0, 1100]], [[2000, [], []]], 1];
   const one = scene({ told: story });
-  const told = play(one, 0, telling(one));
+  const told = playRun(one, 0, telling(one));
   assert.deepEqual(happened(told), ["400 do client 1", "1500 deliver server 1"]);
   assert.equal(told.rests, true);
-  const left = play(one, 0, [[1600, "leave", 0], [1700, "act", 0]]);
+  const left = playRun(one, 0, [[1600, "leave", 0], [1700, "act", 0]]);
   assert.deepEqual(happened(left).slice(2),
     ["1700 do client 1", "2100 deliver server 1", "2100 deliver server 2", "2150 deliver server 2"]);
   assert.deepEqual(left.idle, []);
   // Continuing from the story gives the same run as playing it at once.
-  const grown = play(one, 0, [[1600, "leave", 0]], undefined, told, 0);
-  assert.deepEqual(happened(grown), happened(play(one, 0, [[1600, "leave", 0]])));
+  const grown = playRun(one, 0, [[1600, "leave", 0]], undefined, told, 0);
+  assert.deepEqual(happened(grown), happened(playRun(one, 0, [[1600, "leave", 0]])));
 });
 
 test("the verdict on a story waits for a last sentence in which nothing happens", () => {
@@ -91,25 +91,25 @@ test("the verdict on a story waits for a last sentence in which nothing happens"
   const beats = [[2000, [], []], [5000, [], []]];
   for (const [own, at] of [[beats, 5000], [beats.slice(0, 1), 1500]]) {
     const one = scene({ told: [[[400, "act", 0]], [[0, 1, 0, 1100]], own, 1, endless] });
-    assert.equal(play(one, 0, telling(one)).verdict.at, at);
+    assert.equal(playRun(one, 0, telling(one)).verdict.at, at);
   }
 });
 
 test("a reader can leave a story in which messages were repeated or lost", () => {
   const times = [[0, 1, 0, 1100], [0, 2, 0, 1500]];
   const repeats = [[[400, "act", 0], [500, "duplicate", 0, 2, 0]], times, [[2000, [], []]], 1];
-  const twice = play(scene({ told: repeats }), 0, [[510, "leave", 0]]);
+  const twice = playRun(scene({ told: repeats }), 0, [[510, "leave", 0]]);
   assert.deepEqual(heard(twice), [1, 2]);
   // The lost message does not hold up later ones, also where channels keep order.
   const loses = [[[400, "act", 0], [500, "drop", 0, 2, 0]], times.slice(0, 1), [[2000, [], []]], 1];
   const one = scene({ told: loses, program: { order: true } });
-  const left = play(one, 0, [[1600, "leave", 0]]);
-  const grown = play(one, 0, [[1600, "leave", 0], [1700, "act", 0]], undefined, left);
+  const left = playRun(one, 0, [[1600, "leave", 0]]);
+  const grown = playRun(one, 0, [[1600, "leave", 0], [1700, "act", 0]], undefined, left);
   assert.deepEqual(heard(grown), [3, 2]);
 });
 
 test("the state at a time is the same when going forwards and backwards", () => {
-  const run = play(scene(), 0, [[10, "act", 0]]);
+  const run = playRun(scene(), 0, [[10, "act", 0]]);
   for (const [time, past, flying] of [
     [0, 0, 0], [10, 1, 2], [409, 1, 2], [410, 3, 0], [10, 1, 2],
   ]) {
@@ -121,16 +121,16 @@ test("the state at a time is the same when going forwards and backwards", () => 
 test("a run stops at a computation error, and names the actors that violate a claim", () => {
   const divides = action("ask", true)([], [set(0, binary("Divided", 1, 0))]);
   const roles = [role("client", [["asked", 0, false]], [divides])];
-  const stopped = play(scene({ program: { roles }, cast: [1] }), 0, [[7, "act", 0]]).stopped;
+  const stopped = playRun(scene({ program: { roles }, cast: [1] }), 0, [[7, "act", 0]]).stopped;
   const words = "Stopped here: client 1 cannot go on: division by zero.";
   assert.deepEqual(stopped, { at: 7, words });
   const body = binary("Less", registerOf(actor(1, 1), 0), 1);
   const few = { claims: [["✕ few", false, body, []]] };
-  const broken = play(scene(few), 0, [[10, "act", 0]]);
+  const broken = playRun(scene(few), 0, [[10, "act", 0]]);
   assert.equal(broken.verdict.at, 410);
   assert.equal(broken.verdict.words, "✕ few: server 1 has heard 1.");
   const steps = [["✕ asked never changes", "Changes", [0, 0]]];
-  const stepped = play(scene({ steps }), 0, [[10, "act", 0]]);
+  const stepped = playRun(scene({ steps }), 0, [[10, "act", 0]]);
   const changed = "✕ asked never changes: client 1 had asked 0 and now has asked 1.";
   assert.equal(stepped.verdict.words, changed);
 });
@@ -143,6 +143,6 @@ test("actors that never come to rest are stopped, and endless runs are cut", () 
     const roles = [role("client", [["on", 0, false]], [rule])];
     return scene({ program: { roles }, cast: [1] });
   };
-  assert.match(play(of(beats), 0, []).cut.words, /the same steps repeat/);
-  assert.match(play(of(spins), 0, []).stopped.words, /acted 1000 times .* would never stop/);
+  assert.match(playRun(of(beats), 0, []).cut.words, /the same steps repeat/);
+  assert.match(playRun(of(spins), 0, []).stopped.words, /acted 1000 times .* would never stop/);
 });

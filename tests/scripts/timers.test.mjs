@@ -2,7 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { play } from "../../web/player/simulation/timeline.js";
+import { playRun } from "../../web/player/simulation/timeline.js";
 import { waitsOf } from "../../web/player/draw/timers.js";
 import { action, binary, register, role, say, set } from "./program.mjs";
 import { scene } from "./scenes.mjs";
@@ -15,7 +15,7 @@ const PATIENT = role("server", [["term", 0, true]], [
 
 test("the ring of a timer runs down until its action happens", () => {
   const one = scene({ program: { roles: [PATIENT] }, cast: [2] });
-  const run = play(one, 0, []);
+  const run = playRun(one, 0, []);
   const left = (now) => [...waitsOf(one, run, run.at(now), now).values()];
   assert.deepEqual(left(0), [1, 1]);
   assert.deepEqual(left(750), [0.25, 0.25]);

@@ -23,7 +23,7 @@ test("every text that a script uses is in words/en.toml", () => {
 });
 
 test("every text in words/en.toml is used somewhere", () => {
-  const everywhere = ["web", "templates", "src"].map(textOf).join("\n");
+  const everywhere = ["web", "templates", "src", "crates"].map(textOf).join("\n");
   const isSaid = (name) => new RegExp(`"${name}"|words\\.${name}\\b`).test(everywhere);
   assert.deepEqual(Object.keys(globalThis.words).filter((name) => !isSaid(name)), []);
 });

@@ -7,7 +7,7 @@
 import { isStaying } from "../reader/stay.js";
 import { inTalk, isAbove, tellTalk } from "../reader/talk.js";
 import { fragment } from "./simulation/link.js";
-import { endOf } from "./simulation/told.js";
+import { endOf } from "./simulation/story_timing.js";
 
 /** The address for the current state of a run. @type {(scene: Scene, run: Run) => string} */
 function addressOf(scene, run) {

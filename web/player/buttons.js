@@ -6,7 +6,7 @@
  */
 import { findAll } from "../make.js";
 import { doable } from "./simulation/offers.js";
-import { choicesOf } from "./simulation/timeline.js";
+import { clickOptions } from "./simulation/timeline.js";
 
 /** @type {(scene: Scene, run: Run) => void} */
 export function startButtons(scene, run) {
@@ -18,7 +18,7 @@ export function startButtons(scene, run) {
         const [id, rule, chosen = 0] = about;
         const me = scene.actors[id];
         const can = what === "do"
-          ? choicesOf(scene, moment, me).some((choice) =>
+          ? clickOptions(scene, moment, me).some((choice) =>
             choice !== "handle" && choice.rule === rule && choice.nth === chosen)
           : about.length > 1 || doable(scene, moment, me).includes(what);
         if (can) run.click(what, ...about);

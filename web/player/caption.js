@@ -10,7 +10,7 @@ import { doable } from "./simulation/offers.js";
 import { MESSAGES_MAX } from "./draw/messages.js";
 import { sentenceOf, storyOf, unticked } from "./simulation/story.js";
 import { changedLines } from "./simulation/strike.js";
-import { comesTrue, endOf as endOfBeat, eventsOf, saidIn } from "./simulation/told.js";
+import { comesTrue, endOf as endOfBeat, eventsOf, saidIn } from "./simulation/story_timing.js";
 
 /**
  * The event that the page is currently about. In the view of one actor, only its own events count.

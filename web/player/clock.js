@@ -6,7 +6,7 @@
  */
 import { still } from "./draw/messages.js";
 import { sentenceOf } from "./simulation/story.js";
-import { beatAt, endOf } from "./simulation/told.js";
+import { beatAt, endOf } from "./simulation/story_timing.js";
 
 /** The time it takes to read a text, in milliseconds; the same as in crates/story/src/lib.rs. */
 const readingMs = (/** @type {string} */ text) => 700 + 260 * text.split(/\s+/).length;

@@ -1,9 +1,12 @@
-/** The parts of the player that only some slides need. src/page/player_features.rs knows which slides do. */
+/**
+ * The parts of the player that only some slides need. src/page/player_features.rs knows which
+ * slides do.
+ */
 import "./simulation/lists.js";
 import { startButtons } from "./buttons.js";
 import { dareOf } from "./dare.js";
 import { showWhole, writeCells } from "./draw/cells.js";
-import { History } from "./draw/history.js";
+import { History } from "./draw/sequence_diagram.js";
 import { markEnding } from "./endings.js";
 import { numbersOf, picturesOf } from "./numbers.js";
 import { valuesOf } from "./values.js";

@@ -30,7 +30,7 @@ import { scrubberOf } from "./scrubber.js";
 import { Stage } from "./draw/stage.js";
 import { Panels } from "./steps.js";
 import { switchesOf } from "./switches.js";
-import { endOf as endOfBeat, eventsOf, isTold } from "./simulation/told.js";
+import { endOf as endOfBeat, eventsOf, isTold } from "./simulation/story_timing.js";
 import { knowerOf } from "./view.js";
 
 /** @param {string} name */

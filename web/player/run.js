@@ -10,12 +10,14 @@ import { Clock, WORK_MAX } from "./clock.js";
 import { fragment } from "./simulation/link.js";
 import { strike } from "./simulation/scene.js";
 import { isOfNumbers } from "./simulation/strike.js";
-import { play } from "./simulation/timeline.js";
-import { beatAt, endOf, isAllOf, isTold, storyOf, telling } from "./simulation/told.js";
+import { playRun } from "./simulation/timeline.js";
+import { beatAt, endOf, isAllOf, isTold, storyOf, telling } from "./simulation/story_timing.js";
 
 export const SPEEDS = [1, 2, 4, 0.5];
 const BRANCHES_MAX = 8;
-/** The time between two moves where readers deliver messages; the same as in src/scene/run/dare.rs. */
+/**
+ * The time between two moves where readers deliver messages; the same as in src/scene/run/dare.rs.
+ */
 const MOVE_MS = 1000;
 
 /**
@@ -49,7 +51,7 @@ export class Run {
     this.#keep = addressKeeper(scene, this);
     this.#clock = new Clock(scene, this, draw, this.#keep);
     this.without = scene.lacks;
-    this.played = play(scene, 0, [], 0);
+    this.played = playRun(scene, 0, [], 0);
   }
 
   /** Whether it is playing. */
@@ -194,7 +196,7 @@ export class Run {
 
   /** @type {(seed: number, clicks: Click[], now: number, ...known: any[]) => void} */
   #change(seed, clicks, now, until = 0, earlier, known) {
-    this.played = play(this.#scene, seed, clicks, until, earlier, known);
+    this.played = playRun(this.#scene, seed, clicks, until, earlier, known);
     Object.assign(this, { seed, clicks, now });
     this.#keep();
   }

@@ -5,7 +5,7 @@
  */
 import { find } from "../make.js";
 import { fill, word } from "../words.js";
-import { isTold } from "./simulation/told.js";
+import { isTold } from "./simulation/story_timing.js";
 
 /**
  * Returns a function that draws the scrubber of a run, given its verdict. The scrubber shows beats,

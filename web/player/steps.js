@@ -7,13 +7,13 @@
 import { counted, word } from "../words.js";
 import { find, findAll, make } from "../make.js";
 import { WORK_MAX } from "./clock.js";
-import { drawLanes } from "./draw/lanes.js";
+import { drawSpaceTimeDiagram } from "./draw/space_time_diagram.js";
 import { shape } from "./draw/shape.js";
 import { isDoubtful } from "./simulation/divergence.js";
 import { lastOf, LISTED_MAX, storyOf } from "./simulation/story.js";
 import { bring, chosen } from "../reader/tabs.js";
-import { play } from "./simulation/timeline.js";
-import { isTold, telling } from "./simulation/told.js";
+import { playRun } from "./simulation/timeline.js";
+import { isTold, telling } from "./simulation/story_timing.js";
 
 /** The panels of a run. */
 export class Panels {
@@ -106,7 +106,7 @@ export class Panels {
   #demoSoFar() {
     const scene = this.#scene;
     const isOther = this.#without !== scene.without;
-    const demo = (!isOther && this.#demo) || play(scene, 0, telling(scene), 0);
+    const demo = (!isOther && this.#demo) || playRun(scene, 0, telling(scene), 0);
     this.#demo = demo;
     this.#without = scene.without;
 
@@ -131,7 +131,8 @@ export class Panels {
     const before = whole.length - this.#story.length;
 
     if (chosen() === "lanes") {
-      this.#rows = [...drawLanes(this.#scene, this.#lanes, events, this.#story, before, verdict)];
+      this.#rows =
+        [...drawSpaceTimeDiagram(this.#scene, this.#lanes, events, this.#story, before, verdict)];
       this.#lanes.append(this.#future);
     }
 

@@ -182,7 +182,7 @@ pub fn run_from_address(play: &Play, address: &str) -> RunLink {
     };
 
     // A run that follows the story to its end is stored as leaving it after the latest possible
-    // time, as in `web/player/simulation/told.js`.
+    // time, as in `web/player/simulation/story_timing.js`.
     let leaves = Click {
         time_ms: RUN_MS_MAX + 1,
         action: ClickAction::LeaveStory(0),

@@ -34,13 +34,13 @@ import { shape } from "./shape.js";
  * The distance that messages keep from cards: one less than in src/draw/connection.rs, which rounds
  * all positions.
  */
-const CLEAR = 6;
+const CLEARANCE = 6;
 
 /**
  * Whether two boxes overlap or are less than `air` apart.
  * @type {(a: Box, b: Box, air: number) => boolean}
  */
-export const meets = (a, b, air) =>
+export const overlaps = (a, b, air) =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + air &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + air;
 
@@ -49,10 +49,11 @@ export const meets = (a, b, air) =>
  * and from the names of roles.
  * @type {(picture: Picture, box: Box) => boolean}
  */
-export const isFree = ({ cards, names, frame }, box) =>
+export const isUnobstructed = ({ cards, names, frame }, box) =>
   Math.abs(box.x - frame.x) <= (frame.width - box.width) / 2 + 1 &&
   Math.abs(box.y - frame.y) <= (frame.height - box.height) / 2 + 1 &&
-  !cards.some((card) => meets(card, box, CLEAR)) && !names.some((name) => meets(name, box, 2));
+  !cards.some((card) => overlaps(card, box, CLEARANCE)) &&
+  !names.some((name) => overlaps(name, box, 2));
 
 /**
  * The corners of a line drawn by src/draw/connection.rs. It has rounded corners: quadratic curves
@@ -145,7 +146,7 @@ export function lineBetween(picture, from, to, size) {
 
   const [a, b] = [cards[from.id], cards[to.id]];
   /** @type {Point[]} */
-  const corners = from === to ? loop(picture, a, size) : [[a.x, a.y], [b.x, b.y]];
+  const corners = from === to ? routeSelfLoop(picture, a, size) : [[a.x, a.y], [b.x, b.y]];
   const line = { between: there, corners, isExtra: true };
   lines.set(there, line);
   return { line, isBack: false };
@@ -156,10 +157,10 @@ export function lineBetween(picture, from, to, size) {
  * room, even if it is only long enough for the message.
  * @type {(picture: Picture, card: Box, size: Size) => Point[]}
  */
-function loop(picture, { x, y, width, height }, [wide]) {
+function routeSelfLoop(picture, { x, y, width, height }, [wide]) {
   const { letter, frame } = picture;
   const outwards = x < frame.x - 1 ? -1 : 1;
-  const least = CLEAR + 1 + wide / 2;
+  const least = CLEARANCE + 1 + wide / 2;
 
   const sides = [outwards, -outwards].flatMap((right) => [
     { right, down: 0, long: 3.5 * letter, needs: 5 * letter },
@@ -172,7 +173,7 @@ function loop(picture, { x, y, width, height }, [wide]) {
   });
 
   const hasRoom = sides.find(({ far: [x, y], needs }) =>
-    isFree(picture, { x, y, width: needs, height: 2 * letter }));
+    isUnobstructed(picture, { x, y, width: needs, height: 2 * letter }));
   const { right, down, edge, far } = hasRoom || sides[0];
 
   // Above or below a card, it is beside the line to the next actor.

@@ -4,7 +4,7 @@
  * @import { Actor, Envelope, Happening, Moment, Scene } from "../types.js"
  * @import { Box, Picture } from "./connections.js"
  * @import { State } from "./pill.js"
- * @import { Message, Rest } from "./rest.js"
+ * @import { Message, Rest } from "./message_placement.js"
  *
  * @typedef {object} Seen a message that is visible
  * @property {Envelope} envelope
@@ -12,11 +12,11 @@
  * @property {number} part how far it has come on its way, from 0 to 1
  * @property {number} wish the part of its way after which it would rest if it were alone
  */
-import { drawExtra, lineBetween, meets } from "./connections.js";
+import { drawExtra, lineBetween, overlaps } from "./connections.js";
 import { GLIDE_MS, Glider } from "./glide.js";
 import { Pill } from "./pill.js";
 import { heldIn } from "../simulation/timeline.js";
-import { cornersOf, placeOf, restOf } from "./rest.js";
+import { cornersOf, placeOf, restOf } from "./message_placement.js";
 import { shape } from "./shape.js";
 
 /**
@@ -130,7 +130,7 @@ export class Messages {
       const box = { x, y, width, height };
       const others = said.get(key) || [];
       said.set(key, [...others, box]);
-      const isTwin = part !== 0.5 && others.some((other) => meets(other, box, -6));
+      const isTwin = part !== 0.5 && others.some((other) => overlaps(other, box, -6));
 
       pill.group.setAttribute("visibility", isTwin ? "hidden" : "inherit");
       const opacity = state === "moves" ? Math.min(1, part * 9, 9 - part * 9) : 1;

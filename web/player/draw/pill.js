@@ -12,16 +12,16 @@ import { shape } from "./shape.js";
 import { carriedBy, textOf } from "../simulation/story.js";
 
 /** The minimum number of characters in a text that is broken into two lines. */
-const LINE_MIN = 10;
+const WRAP_CHARS_MIN = 10;
 
 /**
  * Splits a text into lines, which are written in the same direction: near its middle if it may have
  * two.
  * @type {(text: string, count: number) => string[]}
  */
-function linesOf(text, count) {
+function wrapMessageText(text, count) {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
-  if (count < 2 || [...text].length < LINE_MIN || !spaces.length) return [text];
+  if (count < 2 || [...text].length < WRAP_CHARS_MIN || !spaces.length) return [text];
 
   /** @param {number} at */
   const longest = (at) => Math.max(at, text.length - at - 1);
@@ -93,7 +93,8 @@ export class Pill {
     if (this.#drawn[0] === state && this.#drawn[1] === picture) return false;
     this.#drawn = [state, picture];
     this.group.dataset.state = state;
-    this.#lines = linesOf(state === "lost" ? `✕\u00a0${this.says}` : this.says, picture.rows);
+    this.#lines =
+      wrapMessageText(state === "lost" ? `✕\u00a0${this.says}` : this.says, picture.rows);
     this.#spell(this.#lines);
 
     const can = /moves|held/.test(state) ? clickOf(this.#scene, this.#can()) : undefined;

@@ -13,7 +13,7 @@ import { Messages } from "./messages.js";
 import { doable } from "../simulation/offers.js";
 import { move } from "./shape.js";
 import { timersOf } from "./timers.js";
-import { cutOff } from "../simulation/world.js";
+import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
 const FRESH_MS = 700;
@@ -163,7 +163,7 @@ export class Stage {
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>
         /** @type {Actor} */ (this.#scene.actors.find((me) => me.written === written)));
-      line.classList.toggle("cut", !knower && !!cutOff(world, from, to));
+      line.classList.toggle("cut", !knower && !!cutOffEndpoint(world, from, to));
     }
 
     if (knower) this.#light([...this.#figures[knower.id].members.values()].flat());

@@ -10,8 +10,8 @@
 import { attempt, effect, raw, value } from "./evaluate.js";
 import { prepare } from "./scene.js";
 import { changedLines } from "./strike.js";
-import { play } from "./timeline.js";
-import { endOf, eventsOf, telling } from "./told.js";
+import { playRun } from "./timeline.js";
+import { endOf, eventsOf, telling } from "./story_timing.js";
 
 /**
  * For each change of the protocol, the original scene and the first changed beat. A change gives a
@@ -40,7 +40,7 @@ const stateKey = ({ alive, registers, inbox }) =>
  * @type {(scene: Scene, story: Story) => string[]}
  */
 function beatKeys(scene, story) {
-  const run = play(scene, 0, telling(scene), endOf(story, Infinity));
+  const run = playRun(scene, 0, telling(scene), endOf(story, Infinity));
 
   return story[2].map(([end], nth) => {
     const events = eventsOf(story, run, nth + 1).map(({ at, what, me, rule, sent, world }) =>

@@ -1,5 +1,6 @@
 /**
- * Evaluates expressions and rules, in the same way as crates/protocol/src/eval_expr.rs and evaluate.rs.
+ * Evaluates expressions and rules, in the same way as crates/protocol/src/eval_expr.rs and
+ * evaluate.rs.
  *
  * An actor is an object from `scene.actors`, a set is an array of them in order, and a list is an
  * array. Nothing is represented by null. A record is an array of its fields with the flag
@@ -365,8 +366,8 @@ const joined = (all) =>
     : `${all[0]}`;
 
 /**
- * A value in a sentence, formatted as in crates/protocol/src/format.rs: actors of the same role share
- * its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
+ * A value in a sentence, formatted as in crates/protocol/src/format.rs: actors of the same role
+ * share its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
  * @type {(value: any) => string}
  */
 function spoken(value) {

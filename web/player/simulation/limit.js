@@ -6,7 +6,7 @@
  */
 import { fill, word } from "../../words.js";
 import { attempt } from "./evaluate.js";
-import { isByHand, next } from "./world.js";
+import { isByHand, nextActivity } from "./world.js";
 
 /**
  * A sentence about the limit that keeps a run from continuing, for a run that has come to rest or
@@ -21,7 +21,8 @@ export function limitReached(scene, { events, world }, from = Infinity) {
   /** @param {Scene["limits"]} limits */
   const goesOn = (limits) =>
     idle.some((me) =>
-      attempt(() => next({ ...scene, limits }, world, me, fits) !== undefined, () => false));
+      attempt(() => nextActivity({ ...scene, limits }, world, me, fits) !== undefined,
+        () => false));
 
   const { limits } = scene;
   const service = scene.actors.filter(({ outside }) => !outside);

@@ -5,7 +5,7 @@
  */
 import { attempt, chosen } from "./evaluate.js";
 import { doesOf, offered } from "./faults.js";
-import { choicesOf } from "./timeline.js";
+import { clickOptions } from "./timeline.js";
 import { CHANGES, isBeginning } from "./world.js";
 
 /**
@@ -16,7 +16,7 @@ export function doable(scene, moment, me) {
   const held = moment.world.actors[me.id];
   /** @type {() => Act[]} */
   const actions = () =>
-    choicesOf(scene, moment, me).map((one, _, { length }) => {
+    clickOptions(scene, moment, me).map((one, _, { length }) => {
       const isPlain = one === "handle" ||
         (length === 1 && !isBeginning(me.rules[one.rule].trigger));
       return isPlain ? "act" : "do";
@@ -55,7 +55,7 @@ export function clickOf({ drive }, [one, other]) {
  * @type {(scene: Scene, moment: Moment, all: Act[], me?: Actor) => Item[]}
  */
 export function itemsOf(scene, moment, all, me) {
-  const choices = me && all.includes("do") ? choicesOf(scene, moment, me) : [];
+  const choices = me && all.includes("do") ? clickOptions(scene, moment, me) : [];
   const actions = choices.filter((choice) => choice !== "handle");
   /** @type {(rule: number) => Item[]} */
   const ofRule = (rule) => {

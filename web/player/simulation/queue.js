@@ -6,7 +6,7 @@
  */
 
 /** A queue. Entries after the time `latest` are not distinguished. */
-export class Queue {
+export class EventQueue {
   /** @type {Map<number, Due[]>} */
   #due = new Map();
   #latest;

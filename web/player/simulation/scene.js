@@ -5,7 +5,7 @@
  */
 import { value } from "./evaluate.js";
 import { OPTIONAL, withoutLines } from "./strike.js";
-import { play } from "./timeline.js";
+import { playRun } from "./timeline.js";
 import { apply } from "./world.js";
 
 /** Adds the actors and the opening world to a scene. @type {(wire: WireScene) => Scene} */
@@ -51,7 +51,7 @@ export function strike(scene, without) {
 
   // There are no timers before a scene opens.
   const untimed = { isStill: true, claims: [], steps: [], opening: world, begun };
-  const start = play({ ...scene, ...untimed }, 0, scene.start);
+  const start = playRun({ ...scene, ...untimed }, 0, scene.start);
   scene.opening = start.world;
 
   // Everything else has arrived.

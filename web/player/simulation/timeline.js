@@ -9,14 +9,14 @@
 import { fill, word } from "../../words.js";
 import { attempt, fault, same, show } from "./evaluate.js";
 import { limitReached } from "./limit.js";
-import { Queue } from "./queue.js";
-import { chosenOf, latency, waitOf } from "./timing.js";
-import { beatAt, endOf, storyOf } from "./told.js";
+import { EventQueue } from "./queue.js";
+import { pickArgument, messageLatencyMs, timerDurationMs } from "./timing.js";
+import { beatAt, endOf, storyOf } from "./story_timing.js";
 import { verdictOf } from "./verdict.js";
-import { apply, beginnings, enabled, isByHand, isTimed, next } from "./world.js";
+import { apply, openInitialChoices, enabled, isByHand, isTimed, nextActivity } from "./world.js";
 
 /** The fault of an actor that never comes to rest. */
-const RESTLESS = "it never rests";
+const ENDLESS_LOOP_MESSAGE = "it never rests";
 
 /** Whether an action waits neither for a click nor for time. @param {Trigger} trigger */
 const isImmediate = (trigger) => !isByHand(trigger) && !isTimed(trigger);
@@ -42,17 +42,17 @@ function boundsOf(limits, { Action: action }) {
  * @param {Timeline} [earlier]
  * @param {number} [known]
  */
-export function play(scene, seed, clicks, until = Infinity, earlier, known = clicks.length - 1) {
+export function playRun(scene, seed, clicks, until = Infinity, earlier, known = clicks.length - 1) {
   const run = new Timeline(scene, seed, clicks, earlier, known);
   run.advance(until);
   return run;
 }
 
 /** The step that makes an actor do something. @param {"handle" | Choice} next */
-const stepOf = (next) => (next === "handle" ? next : "do");
+const toStep = (next) => (next === "handle" ? next : "do");
 
 /**
- * A run, as far as it has been simulated. The methods have the names and the order of those in
+ * A run, as far as it has been simulated. The methods are in the order of their twins in
  * crates/simulation/src/timeline.rs.
  */
 export class Timeline {
@@ -136,7 +136,7 @@ export class Timeline {
     this.#nTold = told.length;
     this.#clicks = [...told, ...clicks];
 
-    this.#queue = new Queue(scene.constants.runMs);
+    this.#queue = new EventQueue(scene.constants.runMs);
     this.world = scene.opening;
     this.#moment = { past: [], flying: new Set(scene.begun), world: scene.opening };
     if (earlier && this.#resume(earlier, known)) return;
@@ -196,17 +196,17 @@ export class Timeline {
 
   /** Lets chance choose the first values that are still open for an actor. @param {Actor} me */
   #begin(me) {
-    const all = beginnings(this.#scene, this.world, me);
+    const all = openInitialChoices(this.#scene, this.world, me);
     for (const rule of new Set(all.map((choice) => choice.rule))) {
       const ofRule = all.filter((choice) => choice.rule === rule);
-      this.#apply("do", me, chosenOf(this.#numbers, ofRule, me, rule, 0));
+      this.#apply("do", me, pickArgument(this.#numbers, ofRule, me, rule, 0));
     }
   }
 
   /** Stops the run if something cannot be computed. @type {(does: () => any) => void} */
   #attempt(does) {
     attempt(does, ({ message }) => {
-      const why = message === RESTLESS
+      const why = message === ENDLESS_LOOP_MESSAGE
         ? fill(word("never_rests"), { n: this.#scene.constants.acts })
         : fill(word("cannot_go_on"), { why: message });
       const words = fill(word("stopped_here"), { who: `${this.#who?.name}`, why });
@@ -302,7 +302,7 @@ export class Timeline {
    */
   #wasHereAt() {
     if (!this.#waits.length) return undefined;
-    const moment = hashOf(this, this.#scene.order);
+    const moment = hashWorld(this, this.#scene.order);
     const first = this.#seen.get(moment) ?? this.#lastAt();
     this.#seen.set(moment, first);
 
@@ -343,8 +343,8 @@ export class Timeline {
     this.#who = me;
     if (act === "do") return this.#happen(act, me, { rule: more, nth: nth || 0 });
     if (act === "act") {
-      const next = could(this.#scene, this, me);
-      return next !== undefined && this.#happen(stepOf(next), me, next);
+      const next = activityOnClick(this.#scene, this, me);
+      return next !== undefined && this.#happen(toStep(next), me, next);
     }
 
     if (more === undefined) return this.#happen(act, me);
@@ -390,7 +390,7 @@ export class Timeline {
    */
   #byChance(me, rule) {
     const all = enabled(this.#scene, this.world, me).filter((choice) => choice.rule === rule);
-    return chosenOf(this.#numbers, all, me, rule, this.#waited[`${me.id} ${rule}`] - 1);
+    return pickArgument(this.#numbers, all, me, rule, this.#waited[`${me.id} ${rule}`] - 1);
   }
 
   /**
@@ -414,7 +414,7 @@ export class Timeline {
       this.#apply("deliver", next.to, next);
       this.#settle(next.to);
     }
-    fault(RESTLESS);
+    fault(ENDLESS_LOOP_MESSAGE);
   }
 
   /**
@@ -470,10 +470,10 @@ export class Timeline {
     if (scene.drive !== "step" && !this.#isTold && !isOpen) {
       let acts = 0;
       let what;
-      while ((what = next(scene, this.world, me, isImmediate)) !== undefined) {
-        if (acts === scene.constants.acts) fault(RESTLESS);
+      while ((what = nextActivity(scene, this.world, me, isImmediate)) !== undefined) {
+        if (acts === scene.constants.acts) fault(ENDLESS_LOOP_MESSAGE);
         acts += 1;
-        this.#apply(stepOf(what), me, what);
+        this.#apply(toStep(what), me, what);
       }
       if (!scene.isStill && scene.drive === "auto") {
         this.#wait(me);
@@ -501,7 +501,8 @@ export class Timeline {
       const nth = this.#waited[key] || 0;
       this.#waited = { ...this.#waited, [key]: nth + 1 };
 
-      const ms = waitOf(this.#numbers, boundsOf(this.#scene.limits, trigger), me, rule, nth);
+      const ms =
+        timerDurationMs(this.#numbers, boundsOf(this.#scene.limits, trigger), me, rule, nth);
       this.#waits = [...this.#waits, this.#schedule(this.now + ms, "do", me, rule)];
     });
   }
@@ -538,7 +539,7 @@ export class Timeline {
 
     const ms = this.#isTold
       ? this.#story?.[1].find(isIt)?.[3]
-      : latency(this.#numbers, constants.latencyMs, envelope);
+      : messageLatencyMs(this.#numbers, constants.latencyMs, envelope);
     envelope.arrives = this.now + (ms ?? Infinity);
     if (ms === undefined) return;
     // A story may have been written without this rule.
@@ -575,7 +576,7 @@ export class Timeline {
  * @type {(scene: Scene, moment: Pick<Moment, "world" | "flying">, me: Actor)
  *   => "handle" | Choice | undefined}
  */
-export function could(scene, { world, flying }, me) {
+export function activityOnClick(scene, { world, flying }, me) {
   const isQuiet = () =>
     ![...flying, ...world.actors.flatMap(({ inbox }) => inbox)].some(
       ({ from, to }) => from === me || to === me);
@@ -587,7 +588,7 @@ export function could(scene, { world, flying }, me) {
     network: (trigger) => isByHand(trigger) || isTimed(trigger),
   };
 
-  return next(scene, world, me, can[scene.drive]);
+  return nextActivity(scene, world, me, can[scene.drive]);
 }
 
 /**
@@ -596,10 +597,11 @@ export function could(scene, { world, flying }, me) {
  * @type {(scene: Scene, moment: Pick<Moment, "world" | "flying">, me: Actor)
  *   => ("handle" | Choice)[]}
  */
-export function choicesOf(scene, moment, me) {
-  const first = could(scene, moment, me);
+export function clickOptions(scene, moment, me) {
+  const first = activityOnClick(scene, moment, me);
   const { alive, registers } = moment.world.actors[me.id];
-  const begins = !alive ? [] : beginnings(scene, moment.world, me).filter(({ rule, locals }) =>
+  const begins = !alive ? []
+    : openInitialChoices(scene, moment.world, me).filter(({ rule, locals }) =>
     !same(locals[0], registers[/** @type {number} */ (me.rules[rule].trigger.Action?.begins)]));
 
   if (first === undefined) return begins;
@@ -630,17 +632,17 @@ function fly(flying, events) {
  * matters only where channels keep order.
  * @type {(moment: Pick<Moment, "world" | "flying">, order: boolean) => number}
  */
-function hashOf({ world, flying }, order) {
+function hashWorld({ world, flying }, order) {
   const held = world.actors.map(({ alive, apart, registers, inbox }) =>
-    [alive, apart || 0, ...registers.map(show), ...inbox.map(hashOfMessage)].join("|"));
+    [alive, apart || 0, ...registers.map(show), ...inbox.map(hashEnvelope)].join("|"));
 
-  const under = [...flying].map(hashOfMessage);
+  const under = [...flying].map(hashEnvelope);
   const sum = order ? under.join() : under.reduce((all, one) => (all + one) % 2 ** 52, 0);
   return hash([...held, sum].join("\n"));
 }
 
 /** @param {Envelope} envelope */
-function hashOfMessage(envelope) {
+function hashEnvelope(envelope) {
   const { from, to, name, carries } = envelope;
   return envelope.hash ||= hash([from.id, to.id, name, ...carries.map(show)].join());
 }

@@ -11,22 +11,22 @@ const numberAt = (numbers, one, other, nth) =>
   numbers.charCodeAt((one * 37 + other * 11 + (nth % 127) * 53) % 127) - 48;
 
 /** @type {(bounds: [least: number, most: number], number: number) => number} */
-const between = ([least, most], number) => least + Math.floor(((most - least) * number) / 40);
+const sampleRange = ([least, most], number) => least + Math.floor(((most - least) * number) / 40);
 
 /**
  * How long a message travels, in milliseconds.
  * @type {(numbers: string, bounds: [number, number], envelope: Envelope) => number}
  */
-export const latency = (numbers, bounds, { from, to, nth }) =>
-  between(bounds, numberAt(numbers, from.id, to.id, nth));
+export const messageLatencyMs = (numbers, bounds, { from, to, nth }) =>
+  sampleRange(bounds, numberAt(numbers, from.id, to.id, nth));
 
 /**
  * How long an actor's `nth` wait for an action takes, in milliseconds.
  * @type {(numbers: string, bounds: [number, number], me: Actor, rule: number, nth: number)
  *   => number}
  */
-export const waitOf = (numbers, bounds, me, rule, nth) =>
-  between(bounds, numberAt(numbers, me.id, rule, nth));
+export const timerDurationMs = (numbers, bounds, me, rule, nth) =>
+  sampleRange(bounds, numberAt(numbers, me.id, rule, nth));
 
 /**
  * Which of some choices for an action chance takes, after an actor's `nth` wait for it.
@@ -37,6 +37,6 @@ export const waitOf = (numbers, bounds, me, rule, nth) =>
  * @param {number} rule
  * @param {number} nth
  */
-export const chosenOf = (numbers, all, me, rule, nth) =>
+export const pickArgument = (numbers, all, me, rule, nth) =>
   // The wait itself has used the number for this pair in the other order.
   all[Math.floor((numberAt(numbers, rule, me.id, nth) * all.length) / 41)];

@@ -1,5 +1,6 @@
 /**
- * Finds the claims that a run violates and the goals that it reaches, like src/scene/run/verdict.rs.
+ * Finds the claims that a run violates and the goals that it reaches, like
+ * src/scene/run/verdict.rs.
  *
  * @import { Actor, Constant, Envelope, Expr, Happening, Never, Register, Scene, Value, Verdict,
  *   World } from "../types.js"
@@ -14,7 +15,7 @@ import { isBeginning } from "./world.js";
  * false again.
  * @type {(never: Never, old: Value, now: Value) => boolean}
  */
-function keeps(never, old, now) {
+function isChangeAllowed(never, old, now) {
   if (same(old, now)) return true;
   if (never === "Ends") return !old;
   if (old === null) return true;
@@ -37,7 +38,7 @@ const called = ({ name, shown }) => (shown && !shown.value.length && shown.name)
  */
 function ofRegister({ me, before, world }, never, [role, register]) {
   const [old, now] = [before, world].map(({ actors }) => actors[me.id].registers[register]);
-  if (role !== me.role || keeps(never, old, now)) return undefined;
+  if (role !== me.role || isChangeAllowed(never, old, now)) return undefined;
 
   const name = called(me.registers[register]);
   const parts = { who: me.name, register: name, before: show(old), after: show(now) };
@@ -55,7 +56,7 @@ function ofValue(scene, { before, world }, never, of, combinations) {
     const locals = one.map((each) => constantOf(scene, each));
     const [old, now] = [before, world].map((world) =>
       valueOrMissing(of, { scene, world, locals: [...locals] }));
-    if (old === MISSING || now === MISSING || keeps(never, old, now)) continue;
+    if (old === MISSING || now === MISSING || isChangeAllowed(never, old, now)) continue;
 
     const parts = { before: show(old), after: show(now) };
     const change = never === "Ends" ? word("value_ended") : fill(word("value_changed"), parts);

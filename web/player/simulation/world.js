@@ -66,7 +66,7 @@ const parameters = (scene, world, me, { trigger }) => {
  * The first values that can still be chosen for an actor.
  * @type {(scene: Scene, world: World, me: Actor) => Choice[]}
  */
-export const beginnings = (scene, world, me) =>
+export const openInitialChoices = (scene, world, me) =>
   me.rules.flatMap((it, rule) =>
     world.actors[me.id].open.includes(/** @type {number} */ (it.trigger.Action?.begins))
       ? parameters(scene, world, me, it).map((locals, nth) => ({ rule, nth, locals }))
@@ -124,7 +124,7 @@ export function apply(scene, world, what, me, about) {
  * @type {(scene: Scene, world: World, me: Actor, fits: (trigger: Trigger) => boolean)
  *   => "handle" | Choice | undefined}
  */
-export function next(scene, world, me, fits) {
+export function nextActivity(scene, world, me, fits) {
   const { alive, inbox } = world.actors[me.id];
   if (!alive) return undefined;
   if (inbox.some((envelope) => ruleFor(scene, world, me, envelope) >= 0)) return "handle";
@@ -145,17 +145,17 @@ const after = (event, now) => {
 };
 
 /** @type {Step} */
-function deliver(scene, event, envelope) {
+function deliverMessage(scene, event, envelope) {
   const { me, before } = event;
   const { alive, inbox } = before.actors[me.id];
-  event.cut = alive ? cutOff(before, envelope.from, me) : undefined;
-  if (!alive || event.cut) return lose(scene, event, envelope);
+  event.cut = alive ? cutOffEndpoint(before, envelope.from, me) : undefined;
+  if (!alive || event.cut) return dropMessage(scene, event, envelope);
 
   event.envelope = envelope;
   const isQueued = me.rules.some(({ trigger }) =>
     isFor(trigger, envelope.name) && trigger.Message?.queued);
   if (isQueued) return after(event, { inbox: [...inbox, envelope] });
-  return handle(scene, event, envelope);
+  return handleMessage(scene, event, envelope);
 }
 
 /**
@@ -164,58 +164,60 @@ function deliver(scene, event, envelope) {
  * @param {Envelope} envelope
  * @param {Partial<Held>} [now] what the step changes besides
  */
-function handle(scene, event, envelope, now) {
+function handleMessage(scene, event, envelope, now) {
   event.envelope = envelope;
   const rule = ruleFor(scene, event.before, event.me, envelope);
-  return perform(scene, event, rule, [...envelope.carries, envelope.from], now);
+  return applyEffect(scene, event, rule, [...envelope.carries, envelope.from], now);
 }
 
 /**
  * The actor handles the message that has waited longest among those that it can handle.
  * @type {Step}
  */
-function act(scene, event) {
+function performNextActivity(scene, event) {
   const { me, before } = event;
   const { inbox } = before.actors[me.id];
   const first = inbox.find((envelope) => ruleFor(scene, before, me, envelope) >= 0);
-  return first && handle(scene, event, first, { inbox: inbox.filter((one) => one !== first) });
+  return first &&
+    handleMessage(scene, event, first, { inbox: inbox.filter((one) => one !== first) });
 }
 
 /** @type {Step} */
-function action(scene, event, { rule, nth }) {
+function performAction(scene, event, { rule, nth }) {
   const { me, before } = event;
   const { alive } = before.actors[me.id];
 
-  const all = [...(alive ? enabled(scene, before, me) : []), ...beginnings(scene, before, me)];
+  const all =
+    [...(alive ? enabled(scene, before, me) : []), ...openInitialChoices(scene, before, me)];
   const choice = all.find((one) => one.rule === rule && one.nth === nth);
-  return choice && perform(scene, event, rule, choice.locals);
+  return choice && applyEffect(scene, event, rule, choice.locals);
 }
 
 /**
  * The actor crashes. Everybody else who has a rule for that is told, in a message from itself.
  * @type {Step}
  */
-function kill({ actors, program }, event) {
+function crashActor({ actors, program }, event) {
   after(event, { alive: false, inbox: [] });
 
   const name = /** @type {number} */ (program.crash);
   for (const it of actors) {
     if (it === event.me || !it.rules.some(({ trigger }) => isFor(trigger, name))) continue;
     const carried = [...event.before.actors[it.id].carried];
-    event.sent.push(send(carried, it, it, name, [event.me], ""));
+    event.sent.push(sendMessage(carried, it, it, name, [event.me], ""));
     event.world = changed(event.world, it, { carried });
   }
   return event;
 }
 
 /** @type {(apart: number) => Step} */
-const connect = (apart) => (_, event) => after(event, { apart });
+const setConnectivity = (apart) => (_, event) => after(event, { apart });
 
 /**
  * The isolated actor that keeps a message from getting from one actor to another, if any.
  * @type {(world: World, from: Actor, to: Actor) => Actor | undefined}
  */
-export function cutOff({ actors }, from, to) {
+export function cutOffEndpoint({ actors }, from, to) {
   const is = (/** @type {number} */ how) => (/** @type {Actor} */ { id }) =>
     actors[id].apart === how;
   const ends = [to, from];
@@ -226,14 +228,14 @@ export function cutOff({ actors }, from, to) {
 }
 
 /** @type {Step} */
-function restart(scene, event) {
+function restartActor(scene, event) {
   const { me, before } = event;
   const held = before.actors[me.id];
   const registers = me.registers.map(({ first, durable }, at) =>
     durable ? held.registers[at] : value(first, { scene, me }));
 
   const rule = firstFor(scene, changed(before, me, { registers }), me, [], isRestart);
-  return perform(scene, event, rule, [], { alive: true, inbox: [], registers });
+  return applyEffect(scene, event, rule, [], { alive: true, inbox: [], registers });
 }
 
 /**
@@ -244,7 +246,7 @@ function restart(scene, event) {
  * @param {Value[]} locals
  * @param {Partial<Held>} [now] what the step changes besides
  */
-function perform(scene, event, rule, locals, now = {}) {
+function applyEffect(scene, event, rule, locals, now = {}) {
   if (rule < 0) return after(event, now);
 
   const { me, before } = event;
@@ -256,7 +258,7 @@ function perform(scene, event, rule, locals, now = {}) {
   const said = own || event.what === "restart" ? own : changes(scene, me, registers, left);
 
   const carried = [...held.carried];
-  const sent = sends.map(([to, ...message]) => send(carried, me, to, ...message));
+  const sent = sends.map(([to, ...message]) => sendMessage(carried, me, to, ...message));
   Object.assign(event, { rule, locals, said, sent, resets });
 
   const begins = me.rules[rule].trigger.Action?.begins;
@@ -275,36 +277,36 @@ function perform(scene, event, rule, locals, now = {}) {
  * @param {Value[]} carries
  * @param {string} shown
  */
-function send(carried, from, to, name, carries, shown) {
+function sendMessage(carried, from, to, name, carries, shown) {
   const nth = carried[to.id] || 0;
   carried[to.id] = nth + 1;
   return /** @type {Envelope} */ ({ from, to, name, carries, shown, nth });
 }
 
 /** @type {Step} */
-const lose = (_, event, envelope) => Object.assign(event, { envelope, lost: true });
+const dropMessage = (_, event, envelope) => Object.assign(event, { envelope, lost: true });
 
 /** @type {Step} */
-function copy(_, event, envelope) {
+function duplicateMessage(_, event, envelope) {
   const { from, to, name, carries, shown } = envelope;
   const carried = [...event.before.actors[from.id].carried];
   event.envelope = envelope;
-  event.sent = [send(carried, from, to, name, carries, shown)];
+  event.sent = [sendMessage(carried, from, to, name, carries, shown)];
   event.world = changed(event.world, from, { carried });
   return event;
 }
 
 /** What each step does to an actor. @type {Record<What, Step>} */
 const STEPS = {
-  deliver,
-  handle: act,
-  do: action,
-  kill,
-  restart,
-  isolate: connect(ISOLATED),
-  split: connect(SPLIT_OFF),
-  heal: connect(0),
-  drop: lose,
+  deliver: deliverMessage,
+  handle: performNextActivity,
+  do: performAction,
+  kill: crashActor,
+  restart: restartActor,
+  isolate: setConnectivity(ISOLATED),
+  split: setConnectivity(SPLIT_OFF),
+  heal: setConnectivity(0),
+  drop: dropMessage,
   hold: (_, event, envelope) => Object.assign(event, { envelope }),
-  duplicate: copy,
+  duplicate: duplicateMessage,
 };

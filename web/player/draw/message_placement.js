@@ -29,7 +29,7 @@
  * @typedef {{ ways: Way[], spots: Spot[], scale: number }} Rest for each message, its way and its
  *   place; and the size of all messages
  */
-import { isFree, meets } from "./connections.js";
+import { isUnobstructed, overlaps } from "./connections.js";
 
 /** How far a message may rest beside its line, which it still touches, as fractions of its size. */
 const ASIDE = [[0, 0], [0, -0.5], [0, 0.5], [-0.5, 0], [0.5, 0]];
@@ -108,7 +108,8 @@ function longest(all) {
 function wayOf({ line, isBack, size, wish }, picture, lines) {
   const [width, height] = size;
   const points = Array.from({ length: STEPS + 1 }, (_, nth) => along(line.corners, nth / STEPS));
-  const [first, last] = longest(points.map(([x, y]) => isFree(picture, { x, y, width, height })));
+  const [first, last] =
+    longest(points.map(([x, y]) => isUnobstructed(picture, { x, y, width, height })));
   const [start, end] = first <= last ? [first / STEPS, last / STEPS] : [0.5, 0.5];
   const best = start + (end - start) * (isBack ? 1 - wish : wish);
 
@@ -121,7 +122,7 @@ function wayOf({ line, isBack, size, wish }, picture, lines) {
     for (const [right, down] of ASIDE) {
       const aside = /** @type {Point} */ ([right * width, down * height]);
       const box = { x: x + aside[0], y: y + aside[1], width, height };
-      if (!isFree(picture, box)) continue;
+      if (!isUnobstructed(picture, box)) continue;
 
       const own = distance([line], box);
       const other = distance(others, box);
@@ -160,7 +161,7 @@ function costAmong(messages, spots, one, spot, enough) {
     const its = spots[other];
     if (other === one || !its) continue;
 
-    if (meets(box, its.box, AIR)) {
+    if (overlaps(box, its.box, AIR)) {
       const across = (box.width + its.box.width) / 2 + AIR - Math.abs(box.x - its.box.x);
       const down = (box.height + its.box.height) / 2 + AIR - Math.abs(box.y - its.box.y);
       const share = Math.min(1, across / box.width) * Math.min(1, down / box.height);

@@ -8,14 +8,14 @@ import { shape } from "./shape.js";
 import { textOf } from "../simulation/story.js";
 
 /** The width of a letter and the height of a line, in units. */
-const LETTER = 7;
-const LINE = 15;
+const CHAR_WIDTH = 7;
+const LINE_HEIGHT = 15;
 /**
  * The distance from one moment to the next: the minimum, the minimum before a numbered moment, and
  * the maximum that elapsed time alone can add.
  */
-const ROW = 8;
-const ROW_TOLD = 18;
+const ROW_MIN = 8;
+const ROW_NUMBERED_MIN = 18;
 const ROW_MAX = 44;
 
 /**
@@ -30,7 +30,7 @@ const ROW_MAX = 44;
  * @type {(scene: Scene, sent: Envelope[], x: (me: Actor) => number, width: number)
  *   => Map<number, Label[]>}
  */
-export function labelsOf(scene, sent, x, width) {
+export function placeLabels(scene, sent, x, width) {
   /** @type {Map<number, Label[]>} */
   const labels = new Map();
   for (const envelope of sent) {
@@ -40,14 +40,14 @@ export function labelsOf(scene, sent, x, width) {
     labels.set(envelope.left, here);
     if (here.some((one) => one.from === from && one.words === words)) continue;
 
-    const wide = LETTER * [...words].length;
+    const wide = CHAR_WIDTH * [...words].length;
     const beside = x(to) < x(from) ? x(from) - 5 - wide : x(from) + 5;
     const left = Math.max(0, Math.min(beside, width - wide));
 
     const taken = here
       .filter((one) => {
-        const right = one.left + LETTER * [...one.words].length + LETTER;
-        return one.left < left + wide + LETTER && left < right;
+        const right = one.left + CHAR_WIDTH * [...one.words].length + CHAR_WIDTH;
+        return one.left < left + wide + CHAR_WIDTH && left < right;
       })
       .map((one) => one.line);
 
@@ -70,7 +70,8 @@ export function heightsOf(moments, told, labels) {
   let y = 0;
   moments.forEach((moment, nth) => {
     const lines = Math.max(0, ...(labels.get(moment) || []).map(({ line }) => line + 1));
-    const needs = (told.has(moment) ? ROW_TOLD : ROW) + (lines && lines * LINE + 4);
+    const needs =
+      (told.has(moment) ? ROW_NUMBERED_MIN : ROW_MIN) + (lines && lines * LINE_HEIGHT + 4);
     const since = nth ? moment - moments[nth - 1] : 0;
     y += Math.max(needs, Math.min(ROW_MAX, Math.floor(since / 20)));
     rows.set(moment, y);
@@ -89,7 +90,7 @@ export function heightsOf(moments, told, labels) {
  */
 
 /** @type {(x: number, y: number) => string} */
-const cross = (x, y) => `M${x - 7} ${y - 7}l14 14m0 -14l-14 14`;
+const crossPathData = (x, y) => `M${x - 7} ${y - 7}l14 14m0 -14l-14 14`;
 
 /** @type {(parent: Element, d: string, name: string) => void} */
 const path = (parent, d, name) => parent.append(shape("path", { d, class: name }));
@@ -118,7 +119,7 @@ function drawLane(svg, grid, me, { alive, apart }, events) {
 
     if (!/kill|restart|end/.test(what)) continue;
     path(svg, `M${x} ${from}V${to}`, alive ? "lane" : "gone");
-    if (what === "kill") path(svg, cross(x, to), "cross");
+    if (what === "kill") path(svg, crossPathData(x, to), "cross");
     from = to;
     alive = what === "restart";
   }
@@ -141,7 +142,7 @@ function drawArrow(svg, grid, envelope, events) {
 
   if (end?.lost) {
     line.classList.add("lost");
-    path(line, cross(x, y), "cross");
+    path(line, crossPathData(x, y), "cross");
   }
 }
 
@@ -170,7 +171,7 @@ function drawVerdict(svg, grid, width, { again, event, words: [sign] }, events) 
  * @param {number} before
  * @param {Verdict} [verdict]
  */
-export function drawLanes(scene, svg, events, story, before, verdict) {
+export function drawSpaceTimeDiagram(scene, svg, events, story, before, verdict) {
   const { length } = scene.actors;
   const width = Math.max(420, 36 * length);
   /** @param {Actor} me */
@@ -182,7 +183,7 @@ export function drawLanes(scene, svg, events, story, before, verdict) {
   const arrivals = sent.map(({ arrives }) => Math.min(arrives, latest));
   const moments = [...new Set([start, ...events.map(({ at }) => at), ...arrivals])];
 
-  const labels = labelsOf(scene, sent, x, width);
+  const labels = placeLabels(scene, sent, x, width);
   const told = new Set(story.map(({ at }) => at));
   const rows = heightsOf(moments.sort((a, b) => a - b), told, labels);
   const last = Math.max(...rows.values());
@@ -192,7 +193,7 @@ export function drawLanes(scene, svg, events, story, before, verdict) {
     x,
     y: (moment) => /** @type {number} */ (rows.get(moment)),
     last,
-    end: last + ROW_TOLD,
+    end: last + ROW_NUMBERED_MIN,
   };
 
   svg.replaceChildren();
@@ -203,7 +204,7 @@ export function drawLanes(scene, svg, events, story, before, verdict) {
 
   for (const [moment, all] of labels) {
     for (const { words, left, line } of all) {
-      svg.append(shape("text", { x: left, y: grid.y(moment) - 9 - line * LINE }, words));
+      svg.append(shape("text", { x: left, y: grid.y(moment) - 9 - line * LINE_HEIGHT }, words));
     }
   }
 

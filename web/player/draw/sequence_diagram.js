@@ -1,25 +1,25 @@
 /**
- * Draws a run as the picture of a slide, like src/draw/sequence_diagram.rs: a line for each actor, along
- * which time runs, with the values that change at each event, and an arrow for each message.
+ * Draws a run as the picture of a slide, like src/draw/sequence_diagram.rs: a line for each actor,
+ * along which time runs, with the values that change at each event, and an arrow for each message.
  *
  * @import { Actor, Envelope, Happening, Moment, Scene, Timeline } from "../types.js"
  * @import { Box, Point } from "./connections.js"
  */
 import { pictured, same, withDashes } from "../simulation/evaluate.js";
 import { textOf } from "../simulation/story.js";
-import { meets } from "./connections.js";
+import { overlaps } from "./connections.js";
 import { gone, still } from "./messages.js";
 import { shape } from "./shape.js";
 
 const STEPS_MIN = 6;
 const STEPS_MORE = 4;
-const LATE = [0, 20, 5, 25];
-const PARTS = [35, 45, 27, 55, 65, 20, 75];
-const BETWEEN = " · ";
-const AIR = 5;
-const DOT = 7;
-const HEAD = [18, 7];
-const ARM = 9;
+const JITTER_PERCENT = [0, 20, 5, 25];
+const LABEL_POSITIONS = [35, 45, 27, 55, 65, 20, 75];
+const VALUE_SEPARATOR = " · ";
+const LABEL_MARGIN_DIVISOR = 5;
+const EVENT_RADIUS = 7;
+const ARROWHEAD_SIZE = [18, 7];
+const CROSS_ARM = 9;
 
 /**
  * A place on the line of an actor: the time of its event, or -1 at the beginning, and the values
@@ -40,21 +40,21 @@ const ARM = 9;
  */
 
 /** @type {(words: string, letter: number) => number} */
-const wide = (words, letter) => Math.trunc(([...words].length * letter * 3) / 5);
+const estimateTextWidth = (words, letter) => Math.trunc(([...words].length * letter * 3) / 5);
 
 /** The distance between two values of an event. @param {number} letter */
-const lineOf = (letter) => Math.trunc((letter * 6) / 5);
+const lineHeight = (letter) => Math.trunc((letter * 6) / 5);
 
 /**
  * The values at an event, one below the other.
  * @type {(mark: Mark, letter: number) => { lines: string[], width: number, height: number }}
  */
-const valuesOf = ({ holds }, letter) => {
-  const lines = holds.split(BETWEEN);
+const measureValueLabel = ({ holds }, letter) => {
+  const lines = holds.split(VALUE_SEPARATOR);
   return {
     lines,
-    width: Math.max(...lines.map((line) => wide(line, letter))),
-    height: letter + (lines.length - 1) * lineOf(letter),
+    width: Math.max(...lines.map((line) => estimateTextWidth(line, letter))),
+    height: letter + (lines.length - 1) * lineHeight(letter),
   };
 };
 
@@ -80,7 +80,7 @@ function historyOf(scene, events) {
     const now = shownOf(scene, actor, registers);
     const holds = now
       .filter((value, nth) => value !== "–" && value !== held[actor.id][nth])
-      .join(BETWEEN);
+      .join(VALUE_SEPARATOR);
 
     held[actor.id] = now;
     const known = marks.findLast((one) => one.actor === actor && one.at === at);
@@ -107,7 +107,7 @@ function historyOf(scene, events) {
 }
 
 /** Draws the lines of one arrangement of the picture. */
-class Lines {
+class DiagramPainter {
   /** The arrows of messages that are still on their way. @type {Way[]} */
   ways = [];
   #group;
@@ -168,7 +168,7 @@ class Lines {
 
     return [-1, ...moments].map((at) => {
       const here = (byTime.get(at) || []).map((mark) => {
-        const { width, height } = valuesOf(mark, letter);
+        const { width, height } = measureValueLabel(mark, letter);
         return { actor: mark.actor, length: this.#isDown ? height : width };
       });
 
@@ -206,7 +206,7 @@ class Lines {
     const length = Math.min(least + more * STEPS_MORE * step, room);
     /** @type {(at: number, nth: number) => number} */
     const place = (at, nth) => {
-      const late = Math.trunc((step * LATE[(nth + 1) % LATE.length]) / 100);
+      const late = Math.trunc((step * JITTER_PERCENT[(nth + 1) % JITTER_PERCENT.length]) / 100);
       return start + Math.trunc(((at - begin) * room) / length) + late;
     };
     this.#places = new Map(
@@ -245,7 +245,7 @@ class Lines {
     let [from, isUp] = [first, scene.opening.actors[me.id].alive];
     /** @param {number} to */
     const piece = (to) => {
-      const d = path(this.#point(me, from), this.#point(me, to));
+      const d = segmentPathData(this.#point(me, from), this.#point(me, to));
       group.append(shape("path", { class: isUp ? "time" : "time gone", d }));
     };
 
@@ -253,7 +253,7 @@ class Lines {
       if (who !== me || !/^(kill|restart)$/.test(what)) continue;
       const to = this.#along(at);
       piece(to);
-      if (what === "kill") group.append(cross(this.#point(me, to)));
+      if (what === "kill") group.append(drawCross(this.#point(me, to)));
       [from, isUp] = [to, what === "restart"];
     }
 
@@ -277,18 +277,19 @@ class Lines {
     const side = aside < 0 ? 1 : -1;
 
     const group = shape("g", { class: colour });
-    if (at >= 0) group.append(shape("circle", { cx: x, cy: y, r: DOT }));
+    if (at >= 0) group.append(shape("circle", { cx: x, cy: y, r: EVENT_RADIUS }));
 
     if (holds) {
       const { letter } = this.#grid;
-      const { lines, width, height } = valuesOf(mark, letter);
+      const { lines, width, height } = measureValueLabel(mark, letter);
       const beside = Math.trunc(width / 2) + Math.trunc((letter * 3) / 4);
       const above = Math.trunc((height + letter) / 2);
       const place = this.#isDown ? [x + side * beside, y] : [x, y + side * above];
       this.#taken.push({ x: place[0], y: place[1], width, height });
 
       const top = place[1] - Math.trunc((height - letter) / 2);
-      group.append(...lines.map((line, nth) => text(line, [place[0], top + nth * lineOf(letter)])));
+      group.append(...lines.map((line, nth) =>
+        centredText(line, [place[0], top + nth * lineHeight(letter)])));
     }
     return group;
   }
@@ -313,15 +314,15 @@ class Lines {
     const says = textOf(scene, envelope);
     const middle = this.#free(says, start, stop);
     const label = shape("g", { class: colour });
-    label.append(text(says, middle));
+    label.append(centredText(says, middle));
     words.push(label);
 
     const group = shape("g", { class: colour });
     const way = shape("path", { class: end?.lost ? "sent lost" : "sent" });
-    way.setAttribute("d", path(start, end ? stop : middle));
+    way.setAttribute("d", segmentPathData(start, end ? stop : middle));
     group.append(way);
 
-    if (end) group.append(end.lost ? cross(stop) : head(start, stop));
+    if (end) group.append(end.lost ? drawCross(stop) : drawArrowhead(start, stop));
     else this.ways.push({ envelope, path: way, words: label, points: [start, middle, stop] });
     return [group];
   }
@@ -329,15 +330,15 @@ class Lines {
   /** @type {(words: string, start: Point, end: Point) => Point} */
   #free(words, [x1, y1], [x2, y2]) {
     const { letter } = this.#grid;
-    const places = PARTS.map((part) => ({
+    const places = LABEL_POSITIONS.map((part) => ({
       x: x1 + Math.trunc(((x2 - x1) * part) / 100),
       y: y1 + Math.trunc(((y2 - y1) * part) / 100),
-      width: wide(words, letter),
+      width: estimateTextWidth(words, letter),
       height: letter,
     }));
 
-    const air = letter / AIR;
-    const free = places.find((place) => !this.#taken.some((other) => meets(place, other, air)));
+    const air = letter / LABEL_MARGIN_DIVISOR;
+    const free = places.find((place) => !this.#taken.some((other) => overlaps(place, other, air)));
 
     const place = free || places[0];
     this.#taken.push(place);
@@ -346,20 +347,20 @@ class Lines {
 }
 
 /** @type {(words: string, point: number[]) => Element} */
-const text = (words, [x, y]) => shape("text", { x, y, dy: ".35em" }, words);
+const centredText = (words, [x, y]) => shape("text", { x, y, dy: ".35em" }, words);
 
 /** @type {(start: Point, end: Point) => string} */
-const path = (start, end) => `M${start.join(" ")}L${end.join(" ")}`;
+const segmentPathData = (start, end) => `M${start.join(" ")}L${end.join(" ")}`;
 
 /** @type {(point: Point) => Element} */
-const cross = ([x, y]) => {
-  const arm = 2 * ARM;
-  const d = `M${x - ARM} ${y - ARM}l${arm} ${arm}m0 -${arm}l-${arm} ${arm}`;
+const drawCross = ([x, y]) => {
+  const arm = 2 * CROSS_ARM;
+  const d = `M${x - CROSS_ARM} ${y - CROSS_ARM}l${arm} ${arm}m0 -${arm}l-${arm} ${arm}`;
   return shape("path", { class: "cross", d });
 };
 
 /** @type {(start: Point, end: Point) => Element} */
-function head(start, end) {
+function drawArrowhead(start, end) {
   const [dx, dy] = [end[0] - start[0], end[1] - start[1]];
   const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
   const [x, y] = [dx / length, dy / length];
@@ -369,8 +370,9 @@ function head(start, end) {
     `${Math.floor(end[0] - x * back + -y * aside + 0.5)} ${
       Math.floor(end[1] - y * back + x * aside + 0.5)}`;
 
-  const [long, wide] = HEAD;
-  const d = `M${at(DOT, 0)}L${at(DOT + long, wide)}L${at(DOT + long, -wide)}z`;
+  const [long, wide] = ARROWHEAD_SIZE;
+  const d =
+    `M${at(EVENT_RADIUS, 0)}L${at(EVENT_RADIUS + long, wide)}L${at(EVENT_RADIUS + long, -wide)}z`;
   return shape("path", { class: "head", d });
 }
 
@@ -387,7 +389,7 @@ export class History {
    */
   constructor(scene, groups) {
     this.#scene = scene;
-    this.#lines = groups.map((group) => new Lines(group));
+    this.#lines = groups.map((group) => new DiagramPainter(group));
     for (const group of groups) group.classList.add("drawn");
   }
 
