@@ -32,6 +32,7 @@ mod initial_values;
 #[cfg(target_os = "linux")]
 mod instructions;
 mod lessons;
+mod library;
 mod meaning;
 mod messages_in_flight;
 mod mutants;

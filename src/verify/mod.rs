@@ -44,6 +44,14 @@ pub enum SearchMode {
     CachedOnly,
 }
 
+/// Earlier names, which other programs may use.
+#[doc(hidden)]
+#[allow(non_upper_case_globals, reason = "they were variants")]
+impl SearchMode {
+    pub const Now: SearchMode = SearchMode::Run;
+    pub const Later: SearchMode = SearchMode::CachedOnly;
+}
+
 /// The results of all searches of a deck.
 #[derive(Debug, Default)]
 pub struct Verification {

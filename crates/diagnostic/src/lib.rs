@@ -83,6 +83,14 @@ impl SheetCell {
     }
 }
 
+/// An earlier name, which other programs may use.
+#[doc(hidden)]
+impl SheetCell {
+    pub fn name(&self) -> String {
+        self.address()
+    }
+}
+
 /// A byte range in a source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
@@ -99,6 +107,13 @@ pub enum Severity {
     Error,
     /// Worth a look; the build continues.
     Warning,
+}
+
+/// An earlier name, which other programs may use.
+#[doc(hidden)]
+#[allow(non_upper_case_globals, reason = "it was a variant")]
+impl Severity {
+    pub const Mistake: Severity = Severity::Error;
 }
 
 /// An error or a warning about an input file.

@@ -1,3 +1,79 @@
-//! Synod as a library. [`site::build`] turns the files of a deck into pages.
+//! Synod as a library: [`site::build`] turns the files of a deck into pages.
+//!
+//! ```
+//! use std::ops::ControlFlow;
+//! use synod::diagnostic::Diagnostics;
+//! use synod::site::{self, Inputs};
+//!
+//! let mut inputs = Inputs::default();
+//! let files = &mut inputs.content.files;
+//! files.insert("deck.toml".into(), "title = \"Hello\"".into());
+//! files.insert("slides.tsv".into(), "title\tsubtitle\nOne\tA slide.".into());
+//!
+//! let mut diagnostics = Diagnostics::new();
+//! let site = site::build(&inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+//! assert!(site.expect("the deck is valid").files.contains_key("index.html"));
+//! ```
+//!
+//! What is documented here keeps working in later versions, and so do the earlier names of these
+//! items. Everything else is internal, and can change at any time.
 
+#[doc(hidden)]
 pub use synod_slides::*;
+
+/// The command line.
+#[cfg(not(target_family = "wasm"))]
+pub mod cli {
+    pub use synod_slides::cli::run;
+    #[doc(hidden)]
+    pub use synod_slides::cli::*;
+}
+
+/// Errors and warnings, with their positions in the input.
+pub mod diagnostic {
+    pub use synod_slides::diagnostic::{
+        CellWarning, Diagnostic, Diagnostics, Severity, SheetCell, Source, Span, has_errors, report,
+    };
+    #[doc(hidden)]
+    pub use synod_slides::diagnostic::{
+        CellWarning as Note, Span as Place, has_errors as any_mistake, *,
+    };
+
+    /// The remedy for an error.
+    pub mod help {
+        #[doc(hidden)]
+        pub use synod_slides::diagnostic::help::Suggestion as Instead;
+        pub use synod_slides::diagnostic::help::{Help, Suggestion};
+    }
+}
+
+/// A build, its inputs and its results.
+pub mod site {
+    pub use synod_slides::page::chunks::Contents;
+    pub use synod_slides::page::context::Card;
+    pub use synod_slides::page::series::Series;
+    pub use synod_slides::site::{
+        BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site, build,
+    };
+    #[doc(hidden)]
+    pub use synod_slides::site::{BuildOptions as Extras, ProgressCallback as OnBuild, *};
+    pub use synod_slides::verify::SearchMode;
+    pub use synod_slides::verify::cache::ResultCache;
+    pub use synod_slides::verify::session::{SearchEvent, Verdict};
+}
+
+// The earlier paths of types that are now in `site`.
+
+#[doc(hidden)]
+pub mod page {
+    pub use synod_slides::page::{chunks as contents, *};
+}
+
+#[doc(hidden)]
+pub mod verify {
+    pub use synod_slides::verify::{SearchMode as Searches, *};
+
+    pub mod session {
+        pub use synod_slides::verify::session::{SearchEvent as News, *};
+    }
+}
