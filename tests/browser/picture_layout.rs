@@ -127,7 +127,7 @@ async fn assert_six_actors_fit_a_phone(browser: &Browser) {
     let question = "Dana is ill while the news goes round. Will she ever know?";
     let slides = format!("{HEADER}0\t{question}\tNobody keeps a list of it.\t1\t1\t1\t1\n");
     let folder = build_with_protocols(
-        "gossip",
+        "gossip-layout",
         &slides,
         QUESTION_SCENE,
         &[("gossip", GOSSIP)],
