@@ -751,7 +751,7 @@ fn prepare_case(index: u32) -> GeneratedCase {
     {
         let wrong = check_claims_in_world(&question, &question.start, &mut BTreeSet::new());
         let claims = std::mem::take(&mut case.claims).into_iter().enumerate();
-        let is_right = |index: usize| !wrong.contains(&format!("invariant {index}"));
+        let is_right = |index: usize| !wrong.contains(&format!("claim {index}"));
         case.claims = claims
             .filter(|(index, _)| is_right(*index))
             .map(|(_, claim)| claim)
