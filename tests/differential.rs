@@ -589,7 +589,7 @@ fn probe_condition(spec: &SearchSpec<'_>, world: &World) -> String {
                     }));
                 }
                 value => {
-                    conditions.push(format!("{held} = {}", format_probe_value(program, value)))
+                    conditions.push(format!("{held} = {}", format_probe_value(program, value)));
                 }
             }
         }

@@ -90,7 +90,7 @@ impl SearchCase<'_> {
             all.push(SearchSummary::from_report(
                 spec,
                 &search_breadth_first(spec),
-            ))
+            ));
         });
         assert_eq!(all[0], all[1], "reductions change it");
         all.swap_remove(0)

@@ -448,7 +448,7 @@ impl<'a> CaptionRenderer<'a> {
                 Event::End(_) if depth == 1 => break,
                 Event::End(_) => depth -= 1,
                 Event::Text(words) => {
-                    text.push_str(self.literal_punctuation(&range).unwrap_or(&words))
+                    text.push_str(self.literal_punctuation(&range).unwrap_or(&words));
                 }
                 Event::Code(words) | Event::InlineMath(words) | Event::DisplayMath(words) => {
                     text.push_str(&words);
@@ -543,7 +543,7 @@ impl<'a> CaptionRenderer<'a> {
         match &event {
             Event::Text(words) | Event::Code(words) => self.text.push_str(words),
             Event::Start(Tag::List(first)) => {
-                self.next_item_number = first.filter(|first| *first != 1)
+                self.next_item_number = first.filter(|first| *first != 1);
             }
             Event::Start(Tag::Item) => {
                 if let Some(number) = &mut self.next_item_number {

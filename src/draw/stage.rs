@@ -271,7 +271,7 @@ fn draw_still_picture(
                 history,
                 looks,
                 arrangement,
-            ))
+            ));
         }
         None if flights.is_empty() => {}
         None => world = world.add(draw_messages(scene, looks, flights, arrangement)),

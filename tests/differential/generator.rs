@@ -365,7 +365,7 @@ impl Generator {
                     self.step_invariants.push(format!("never changes {field}"));
                 }
                 Word if self.random_bool(10) => {
-                    self.step_invariants.push(format!("never changes {field}"))
+                    self.step_invariants.push(format!("never changes {field}"));
                 }
                 _ => {}
             }

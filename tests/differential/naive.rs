@@ -535,7 +535,7 @@ pub fn intermediate_violations(
         for (id, never) in spec.rules.program.claims_with_ids() {
             match claims::step_invariant_holds(spec.rules, never, before, after) {
                 Ok(keeps) => {
-                    violations.extend((!keeps).then(|| violation_label(&Violation::Claim(id))))
+                    violations.extend((!keeps).then(|| violation_label(&Violation::Claim(id))));
                 }
                 Err(_) => drop(violations.insert("fault".to_string())),
             }

@@ -209,10 +209,10 @@ impl<'a> Model<'a> {
     pub fn resolve_miss(&mut self, miss: CacheMiss) -> EvalResult<bool> {
         match miss {
             CacheMiss::LocalImage(..) | CacheMiss::MessageImage(..) => {
-                self.symmetry.resolve_miss(miss, &mut self.table)
+                self.symmetry.resolve_miss(miss, &mut self.table);
             }
             CacheMiss::MessageRelevance(..) | CacheMiss::DeadReplies(..) => {
-                self.dead_messages.resolve_miss(miss, &self.table)
+                self.dead_messages.resolve_miss(miss, &self.table);
             }
             CacheMiss::RowTooNarrow => {
                 let capacity = self
@@ -633,7 +633,7 @@ impl<'a> Model<'a> {
                 self.remove_from_channel(row, message, matches!(edge, Edge::Lose(_)));
             }
             Edge::Receive(message, _) | Edge::Lose(message) => {
-                self.layout.remove_message(row, message)
+                self.layout.remove_message(row, message);
             }
             _ => {}
         }

@@ -270,7 +270,7 @@ impl Permutation {
                 UNKNOWN => return Err(CacheMiss::LocalImage(permutation_index, role, local)),
                 NO_ROOM => return Ok(false),
                 image => {
-                    layout.set_local_state(out, usize::from(self.mapping[actor]), image as u16)
+                    layout.set_local_state(out, usize::from(self.mapping[actor]), image as u16);
                 }
             }
         }

@@ -588,7 +588,7 @@ impl<'a> TransitionTable<'a> {
             }
 
             CacheMiss::ObservingActions(actor, locals) => {
-                self.cache_observing_actions(actor, locals)?
+                self.cache_observing_actions(actor, locals)?;
             }
             CacheMiss::Crash(actor, local) => {
                 let id = self.compute_crash(actor, local)?;

@@ -296,7 +296,7 @@ fn updates_from_own_value(
             && usize::from(set.0) == register
         {
             visit::walk_expressions(value, &mut |expr| {
-                reads_itself |= *expr == Expr::Register(*set)
+                reads_itself |= *expr == Expr::Register(*set);
             });
         }
     });

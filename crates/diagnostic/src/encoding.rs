@@ -69,7 +69,7 @@ pub fn assemble_file(bytes: &[u8], segments: &[Segment<'_>]) -> Option<Vec<u8>> 
                 original.get(original_offset(range.start)..original_offset(range.end))?,
             ),
             Segment::OriginalFrom(start) => {
-                append_segment(&mut text, original.get(original_offset(*start)..)?)
+                append_segment(&mut text, original.get(original_offset(*start)..)?);
             }
             Segment::New(new) => {
                 let new = normalize_line_endings((*new).to_string());

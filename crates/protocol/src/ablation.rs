@@ -143,7 +143,7 @@ fn strip_texts(block: &mut Vec<Statement>) {
 
         match &mut statement.does {
             Instruction::If(_, then, otherwise) => {
-                [then, otherwise].into_iter().for_each(strip_texts)
+                [then, otherwise].into_iter().for_each(strip_texts);
             }
             Instruction::For(.., block) => strip_texts(block),
             Instruction::Send(.., texts) => texts.clear(),

@@ -439,7 +439,7 @@ impl<'a> EvalContext<'a> {
             ) {
                 (_, Err(message)) => first_error = first_error.or(Some(message)),
                 (Quantifier::Count | Quantifier::Sum, Ok(Value::Number(addend))) => {
-                    sum += i64::from(addend)
+                    sum += i64::from(addend);
                 }
                 (Quantifier::All, Ok(Value::Truth(false))) => return Ok(Value::Truth(false)),
                 (Quantifier::Some, Ok(Value::Truth(true))) => return Ok(Value::Truth(true)),

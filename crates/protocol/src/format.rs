@@ -344,7 +344,7 @@ pub fn interpolate(
         match part {
             TextPart::Words(words) => text.push_str(words),
             TextPart::Value(expr) => {
-                text.push_str(&format_for_sentence(program, cluster, &context.eval(expr)?))
+                text.push_str(&format_for_sentence(program, cluster, &context.eval(expr)?));
             }
         }
     }

@@ -26,7 +26,7 @@ fn iterations_use_separate_channels(
 ) -> bool {
     let mut is_separate = true;
     visit::walk_sends(block, &mut |_, _, to| {
-        is_separate &= *to == Expr::Local(loop_variable)
+        is_separate &= *to == Expr::Local(loop_variable);
     });
 
     is_separate || !program.has_fifo_channels()

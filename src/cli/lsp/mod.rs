@@ -37,7 +37,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
 
     let (mut files, sender) = (OpenFiles::default(), client.sender.clone());
     let checker = Checker::start(options, editor_watches_files, move |message| {
-        drop(sender.send(message))
+        drop(sender.send(message));
     });
 
     for message in &client.receiver {

@@ -250,7 +250,7 @@ impl Node {
                 }
             }
             Msg::Vote(s) if proposer.phase == Phase::Voting && s == proposer.serial => {
-                proposer.votes |= bit
+                proposer.votes |= bit;
             }
             Msg::Refuse(s, highest)
                 if matches!(proposer.phase, Phase::Preparing | Phase::Voting)
