@@ -4,6 +4,8 @@
 //!
 //! `UPDATE_EXPECT=1 cargo test` rewrites the golden files. Review the diff before you commit it.
 
+#![allow(clippy::too_many_lines, reason = "a test may be a long list of cases")]
+
 mod binary;
 mod builtins;
 mod choices;

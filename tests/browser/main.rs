@@ -3,6 +3,8 @@
 //! `tests/run` runs these tests in Chromium, `tests/run full` in all three. Both install what they
 //! need. If a browser is missing, its tests fail with a message.
 
+#![allow(clippy::too_many_lines, reason = "a test may be a long list of cases")]
+
 mod accessibility;
 mod animated_svg;
 #[path = "../binary.rs"]
