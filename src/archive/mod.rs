@@ -1,4 +1,4 @@
-//! Turns the files of a site into one archive to give away: the same files, the same bytes.
+//! Packs files into a ZIP archive and unpacks them. The same files always give the same bytes.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -7,7 +7,7 @@ use zip::result::{ZipError, ZipResult};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
 
-/// The name of the text that tells how to open the deck.
+/// The name of the guide that explains how to open the deck.
 pub const GUIDE_FILE: &str = "HOW-TO-OPEN.txt";
 
 /// Files by their path.
@@ -25,7 +25,7 @@ const FOLDER_BYTES_MAX: usize = 100;
 ///
 /// # Errors
 ///
-/// If the archive were too large for the format.
+/// If the archive would be too large for the format.
 pub fn pack_with_guide<'f>(
     folder: &str,
     title: &str,
@@ -42,7 +42,7 @@ pub fn pack_with_guide<'f>(
 ///
 /// # Errors
 ///
-/// If the archive were too large for the format.
+/// If the archive would be too large for the format.
 pub fn pack(folder: &str, files: &Files) -> ZipResult<Vec<u8>> {
     write_zip(folder, file_entries(files))
 }

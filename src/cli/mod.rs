@@ -288,7 +288,7 @@ fn check_replaceable(file: &Path, kind: &str, is_ours: fn(&[u8]) -> bool) -> Res
     }
 }
 
-/// Reads the inputs of a deck that is to be built with these extras.
+/// Reads the inputs of a deck that is to be built with these build options.
 fn read_inputs(options: &Options, extras: BuildOptions) -> Result<Inputs, Failure> {
     Ok(Inputs {
         extras,

@@ -327,9 +327,9 @@ struct CaptionRenderer<'a> {
 }
 
 impl<'a> CaptionRenderer<'a> {
-    /// Returns whether invalid markup is shown literally, with a warning instead of an error. That
-    /// applies to the texts that earlier versions did not treat as Markdown, so that old decks
-    /// build.
+    /// Returns whether the text is lenient: invalid markup is shown literally, with a warning
+    /// instead of an error. That applies to the texts that earlier versions did not treat as
+    /// Markdown, so that old decks build.
     fn is_lenient(&self) -> bool {
         self.kind != TextKind::Caption
     }

@@ -256,7 +256,7 @@ fn number_and_sort_rows<'t>(
 }
 
 /// Parses the slide number of a row. Returns `None` if it is missing, invalid, or already in
-/// `spans`, which has the numbers of earlier rows.
+/// `seen_numbers`, which has the numbers of earlier rows.
 fn parse_unique_number(
     table: &Table,
     row: &Row,

@@ -29,7 +29,7 @@ pub enum SlidePart {
 /// The first use of each slide, scene and protocol of a deck.
 #[derive(Default)]
 pub struct FirstUseIndex<'c> {
-    /// The slides and scenes, by the [`row_key`] at which each begins.
+    /// The slides and scenes, by the [`file_and_row_key`] at which each begins.
     rows: BTreeMap<(&'c str, usize), FirstUse>,
     /// The protocols, by file path.
     protocols: BTreeMap<&'c str, FirstUse>,

@@ -38,7 +38,8 @@ pub struct Studio {
     lessons: Vec<Lesson>,
     /// The deck as its pages show it: its templates are only styles and words.
     workspace: Workspace,
-    /// The other files in its folder of templates. Only saved copies and exports get them.
+    /// The other files in its folder of templates, which are untrusted. Only saved copies and
+    /// exports get them.
     withheld: Files,
     live_deck: LiveDeck,
 }

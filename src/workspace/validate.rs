@@ -57,7 +57,8 @@ pub fn validate_transaction(
     })
 }
 
-/// Errors are compared by their messages, because an edit shifts the spans behind it.
+/// Returns the errors in `after` that `before` does not have. They are compared by their messages,
+/// because an edit shifts the spans behind it.
 fn select_new_errors(after: &[Diagnostic], before: &[Diagnostic]) -> Diagnostics {
     let is_known = |error: &Diagnostic| before.iter().any(|known| known.message == error.message);
     let errors = after.iter().filter(|it| it.severity == Severity::Error);

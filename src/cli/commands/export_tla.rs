@@ -39,7 +39,7 @@ pub fn export_tla_command(
     )
 }
 
-/// Parses a protocol of a deck by name.
+/// Compiles the deck's protocol `name`. Reports an error if there is none.
 fn parse_protocol(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Program> {
     let path = format!("protocols/{name}.protocol");
     let display_path = format!("{}/{path}", inputs.content.name);

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tempfile::TempDir;
 
-/// The prefix and the suffix of the name of a folder of drafts.
+/// The prefix and the suffix of the name of a staging folder.
 const DRAFTS_AFFIXES: (&str, &str) = (".synod-", ".draft");
 /// How long to wait before each new attempt to rename or remove a file, in milliseconds. Virus
 /// scanners and programs like Dropbox open every new file for a moment, and Windows then refuses.
@@ -213,8 +213,8 @@ pub fn resolve_symlinks(path: &Path) -> Result<PathBuf, Failure> {
     real.map_err(|error| io_failure("find", path, &error))
 }
 
-/// Makes a folder for drafts inside `folder`, where its files will end up. It is removed when it is
-/// dropped.
+/// Creates a temporary folder inside `folder`, in which files are written as drafts before they are
+/// moved into place. It is removed when it is dropped.
 pub fn create_drafts_folder(folder: &Path) -> io::Result<TempDir> {
     let drafts = tempfile::Builder::new()
         .prefix(DRAFTS_AFFIXES.0)
@@ -242,7 +242,7 @@ pub fn write_draft(
     written.map_err(|error| io_failure("write", &folder.join(name), &error))
 }
 
-/// Removes the drafts that killed commands have left in a folder.
+/// Removes the staging folders that killed commands have left in a folder.
 pub fn remove_stale_drafts(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();

@@ -75,7 +75,7 @@ const URL_PATH_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_');
 
-/// How many elements are side by side on a contact sheet.
+/// How many elements are side by side when several are drawn on one page.
 const SHEET_COLUMNS: usize = 4;
 /// The size of something that a browser draws, in pixels.
 #[derive(Clone, Copy, Debug)]

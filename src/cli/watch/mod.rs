@@ -56,7 +56,8 @@ pub fn watch(
     watch_and_notify(options, watch_options, trace_deck, lessons, |_| {})
 }
 
-/// Works like [`watch`], and calls `on_serving` with the address once the deck is served there.
+/// Works like [`watch_and_serve`], and calls `on_serving` with the address once the deck is served
+/// there.
 pub fn watch_and_notify(
     options: &Options,
     watch_options: &WatchOptions,

@@ -62,7 +62,7 @@ impl Outcome {
         }
     }
 
-    /// The same for an edit to the keys of a scene.
+    /// Like [`Self::new`], for an edit to the keys of a scene.
     pub fn from_scene_name(scene: &str) -> Outcome {
         Outcome::new(format!("scenes.toml, scene.{scene}"))
     }

@@ -151,7 +151,7 @@ enum Relation {
 
 /// A value that the author has selected.
 struct SelectedValue<'w> {
-    /// The index of its actor in [`Selection::actors`].
+    /// The index of its actor in [`ValueSelection::actors`].
     actor: usize,
     /// The name of its register.
     register: &'w str,
