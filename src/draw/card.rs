@@ -340,7 +340,7 @@ fn lay_out_beside_badge(contents: &CardContents, n_columns: usize, font: FontMet
     }
 }
 
-/// Lays out names and values below the badge, each name above its value if `is_tower`.
+/// Lays out names and values below the badge: side by side, unless it `has_names_above_values`.
 fn lay_out_below_badge(contents: &CardContents, is_tower: bool, font: FontMetrics) -> Card {
     let pad = font.percent_of_value_size(50);
     let radius = font.percent_of_value_size(120);

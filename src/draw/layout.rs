@@ -101,7 +101,7 @@ struct SpaceRequirements {
     message_gaps: Vec<i32>,
     /// The main size with the smallest card of each role, which is a lower bound.
     main_size_min: i32,
-    /// The main and cross size for each of the [`LayoutSolver::card_combinations`].
+    /// The main and cross size for each of the [`LayoutSolver::cheapest_card_combinations`].
     by_combination: Vec<OnceCell<(i32, i32)>>,
 }
 

@@ -104,7 +104,7 @@ pub struct RoleLooks {
 impl RoleLooks {
     /// Assigns each role a look: the one in `settings`, or else the default for its name, or else
     /// an unused one. Adds problems with the settings to `diagnostics`. A setting for a role that
-    /// is not in `roles` is reported only if `is_complete`.
+    /// is not in `roles` is reported only if `are_all_roles_known`.
     pub fn assign(
         roles: &[String],
         is_complete: bool,

@@ -1,8 +1,8 @@
 //! Turns a scene into SVG.
 //!
 //! Lengths are integers in SVG user units, so the same scene gives the same bytes on every machine.
-//! `markup::serialize_svg` escapes all text in a picture, and [`number::format_number`] formats
-//! the few fractions.
+//! `markup::serialize_svg_with_fallbacks` escapes all text in a picture, and
+//! [`number::format_two_decimals_max`] formats the few fractions.
 
 pub mod animation;
 mod arrangement;

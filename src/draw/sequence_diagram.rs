@@ -371,7 +371,7 @@ struct DiagramPainter<'a> {
     label_rects: Vec<Rect>,
 }
 
-/// Draws the diagram as it is at `history.now`.
+/// Draws the diagram as it is at `diagram.now`.
 pub fn draw_sequence_diagram(
     scene: &Scene,
     history: &SequenceDiagram,
@@ -515,7 +515,8 @@ impl DiagramPainter<'_> {
         parts
     }
 
-    /// Draws a lifeline after these transitions: times, and whether the actor is up afterwards.
+    /// Draws a lifeline after these crashes and restarts: times, and whether the actor is up
+    /// afterwards.
     fn draw_lifeline(&self, actor: Actor, transitions: &[(u32, bool)]) -> Group {
         let mut shape = Group::new();
         let mut from = self.axis.actor_centre;

@@ -625,7 +625,7 @@ pub(super) fn draw_message_pill(
     for (index, line) in (0..).zip(lines) {
         let y = (2 * index + 1 - count) * step / 2;
         let mut text = Text::new(line).set("y", y).set("dy", ".35em");
-        // Only the text is scaled, to `scale` percent, because `rect` already has the scaled size.
+        // Only the text is scaled, because `rect` already has the scaled size.
         if scale != 100 {
             let scale = format_number(f64::from(scale) / 100.0);
             text = text.set("transform", format!("scale({scale})"));

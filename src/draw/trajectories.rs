@@ -57,7 +57,7 @@ pub struct Trajectories {
     pub scale_percent: i32,
 }
 
-/// Computes the trajectories of all messages. Lost ones stay visible for `lost_ms`.
+/// Computes the trajectories of all messages. Lost ones stay visible for `lost_visible_ms`.
 pub fn plan_trajectories(
     scene: &Scene,
     play: &Play,
@@ -216,8 +216,8 @@ fn compute_waypoints(line: &Polyline, placement: &Placement, time: &Range<u32>) 
     stops
 }
 
-/// Returns the position of a message that has covered `progress` (0 to 1) of the way from the
-/// fraction `end` of its line to its resting position, which may be beside the line.
+/// Returns the position of a message that has covered `progress` (0 to 1) of the way from
+/// `start_fraction` of its line to its resting position, which may be beside the line.
 fn position_towards_rest(line: &Polyline, placement: &Placement, end: f64, progress: f64) -> Point {
     let middle = point_at_fraction(line, placement.fraction);
     let right = f64::from(placement.rect.x - middle.x) * progress;

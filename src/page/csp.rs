@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use tera::Value;
 
-/// The placeholder that templates write into the policy's `<meta>`, and that [`insert_policy`]
+/// The placeholder that templates write into the policy's `<meta>`, and that [`insert_csp`]
 /// replaces. It begins with a control character, which is not allowed in the files of a deck, so no
 /// text by an author can be mistaken for it.
 pub const POLICY_PLACEHOLDER: &str = "\u{1}policy";
@@ -55,7 +55,7 @@ pub fn insert_policy(page: PageWithoutPolicy) -> FinishedPage {
     replace_policy_placeholder(page, &policy)
 }
 
-/// Like [`insert_policy`], for a page that shows other pages in frames: either pages from its own
+/// Like [`insert_csp`], for a page that shows other pages in frames: either pages from its own
 /// folder, or `embedded`. It contains those as text, and their frames inherit its policy, so it
 /// must allow their styles and scripts too.
 pub fn insert_policy_with_frames(

@@ -115,8 +115,8 @@ impl PageRenderer<'_> {
             .collect()
     }
 
-    /// Like [`PageRenderer::build_sheet`], but smaller, for the slide's own page. That page shows
-    /// the sheet only while its script runs, and so with its CSS, which makes presentation
+    /// Like [`PageRenderer::build_print_sheet`], but smaller, for the slide's own page. That page
+    /// shows the sheet only while its script runs, and so with its CSS, which makes presentation
     /// attributes redundant.
     pub(super) fn build_compact_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
         let mut sheet = self.build_sheet(index, Some(scene));

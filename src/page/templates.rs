@@ -195,7 +195,7 @@ impl Templates {
         }
     }
 
-    /// Renders the template `name`. On failure, adds the error to `diagnostics` and returns `None`.
+    /// Renders `template`. On failure, adds the error to `diagnostics` and returns `None`.
     pub fn render(
         &self,
         template: &str,

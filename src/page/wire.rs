@@ -1,9 +1,8 @@
 //! Turns a scene into the JSON from which `web/player/` plays it.
 //!
-//! It contains the protocol as [`Program`] serializes it.
-//! `WireScene` in `web/player/types.js` describes that, and everything else that
-//! [`serialize_scene`] adds. Every page carries this JSON, so most records are arrays, and empty
-//! fields are left out.
+//! It contains the protocol as [`Program`] serializes it. `WireScene` in `web/player/types.js`
+//! describes that, and everything else that [`serialize_scene_for_player`] adds. Every page carries
+//! this JSON, so most records are arrays, and empty fields are left out.
 //!
 //! Expressions and statements reach the page as data, which the player evaluates, and not as
 //! JavaScript. So no text in a protocol can make a page do anything that the player does not know,
@@ -174,7 +173,8 @@ fn serialize_button(button: &Button) -> Vec<Value> {
     .collect()
 }
 
-/// Returns whether readers can open a menu for a message, which also shows its payload.
+/// Returns whether readers may cause a fault in a message. They can then open a menu for it, which
+/// also shows its payload.
 fn has_message_menus(play: &Play) -> bool {
     let mut faults = FAULTS
         .iter()

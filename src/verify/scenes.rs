@@ -151,7 +151,7 @@ impl Session<'_, '_> {
         let mut program = program_to_search(play);
         let mut finding = self.search_with_best_method(name, play, &program);
         // A step claim may stop the search before the requested claim is violated; see
-        // `program_to_search`.
+        // `program_with_claims_to_search`.
         if matches!(program, Cow::Owned(_))
             && violates_step_claim(&finding, &program)
             && requested_run(play, &finding).is_none()

@@ -158,7 +158,7 @@ fn program_for_run(play: &Play, run: &RunLink) -> (Arc<Program>, Option<ChangedL
     (Arc::new(program), Some(changed))
 }
 
-/// Whether a run in which these lines are `struck` out lacks the one with this label.
+/// Whether a run in which the `struck_labels` are struck out lacks the line with this label.
 fn run_lacks_label(play: &Play, struck: &[String], label: &String) -> bool {
     if play.switchable_labels().any(|switched| switched == label) {
         struck.contains(label)

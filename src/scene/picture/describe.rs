@@ -12,7 +12,7 @@ use crate::story::sentences::{self, Moment};
 use crate::words::{Words, capitalize_sentences};
 
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
-/// [`describe_actor`] instead.
+/// [`actor_alt_text`] instead.
 pub fn describe_scene(scene: &Scene) -> String {
     if let Some(description) = &scene.description {
         return description.clone();

@@ -77,7 +77,7 @@ impl RandomReader<'_> {
         timeline.advance(self.stage, Until::Time(now))
     }
 
-    /// Draws the next click. Usually an actor acts or, where readers deliver messages, one of these
+    /// Picks the next click. Usually an actor acts or, where readers deliver messages, one of these
     /// arrives; now and then an actor crashes or restarts. Returns `None` if the actor can do
     /// nothing.
     fn draw_click(&mut self, timeline: &Timeline) -> EvalResult<Option<ClickAction>> {
@@ -108,7 +108,7 @@ impl RandomReader<'_> {
         Ok(Some(act))
     }
 
-    /// Draws one of the clicks that an actor offers.
+    /// Picks one of the clicks that an actor offers.
     fn draw_offered_click(
         &mut self,
         timeline: &Timeline,

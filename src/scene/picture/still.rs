@@ -21,7 +21,7 @@ pub struct StillPicture {
 }
 
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
-/// belong to one picture and are not inherited. Crashed actors are, unless the scene `lists_dead`.
+/// belong to one picture and are not inherited. Crashed actors are, unless it `has_own_dead_list`.
 pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
     scene.still.series_start = Some(earlier.still.series_start.unwrap_or(index));
     if !lists_dead {

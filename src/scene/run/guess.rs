@@ -16,11 +16,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Puts the answers of each scene in the order in which readers see them.
 ///
 /// Authors tend to write the right answer last, and a reader who notices that stops thinking. So
-/// places are dealt like cards: of three guesses with three answers each, one has the right answer
-/// first, one in the middle, and one last. The names of the scenes shuffle the cards, so the order
-/// is the same in every build and in every language.
+/// its positions are dealt like cards: of three guesses with three answers each, one has the right
+/// answer first, one in the middle, and one last. The names of the scenes seed the shuffle, so the
+/// order is the same in every build and in every language.
 ///
-/// Wrong answers stay in the author's order. Numbers do, too, or they run the other way.
+/// Wrong answers stay in the author's order. A list of numbers is only ever kept or reversed.
 pub fn shuffle_answers(scenes: &mut [Scene]) {
     let mut cards: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let plays = scenes.iter_mut().filter_map(|scene| {

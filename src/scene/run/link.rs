@@ -5,8 +5,9 @@
 //! 400 ms. Each click has a letter: `a` act, `d` do (actor, rule, and the position of its parameter
 //! among the values to choose from, unless that is 0), `m` deliver a message (from, to, number),
 //! `l` leave the story (its number), or the letter of a fault ([`FAULTS`]), which happens to an
-//! actor or to a message. A new kind of click gets a line in `encode_act` and one in `decode_act`,
-//! and a line in `web/player/simulation/link.js`, which reads and writes the same format.
+//! actor or to a message. A new kind of click gets a line in `encode_click_action` and one in
+//! `decode_click_action`, and a line in `web/player/simulation/link.js`, which reads and writes the
+//! same format.
 //!
 //! In an address, this is followed by the reader's position, `/1200`, by the labels of the lines
 //! that are struck out, `/adopt.fence`, if they differ from those of the scene, and by the format
