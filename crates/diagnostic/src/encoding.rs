@@ -41,6 +41,7 @@ pub fn normalize_line_endings(text: String) -> String {
 }
 
 /// Builds a file from segments of the old one and new text; see [`crate::Source::assemble`].
+/// Returns `None` if the file cannot be decoded or a range is invalid.
 pub fn assemble_file(bytes: &[u8], segments: &[Segment<'_>]) -> Option<Vec<u8>> {
     let (original, true) = decode(bytes) else {
         return None;

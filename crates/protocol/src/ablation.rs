@@ -7,7 +7,7 @@ use crate::program::{
 use crate::value::Value;
 use std::borrow::Cow;
 
-/// Returns the program without the lines that are `off`, which is how its protocol means it.
+/// Returns the program as it runs by default: without the lines whose labels are `off`.
 pub fn without_off_lines(program: &Program) -> Cow<'_, Program> {
     if program.off_labels.is_empty() {
         Cow::Borrowed(program)
@@ -103,7 +103,7 @@ pub fn retain_claims(program: &Program, keep: impl Fn(ClaimId, &Claim) -> bool) 
 }
 
 /// Returns the program as searches see it: without sentences, labels, texts in the picture and
-/// display names. So a change to these does not invalidate cached results.
+/// display names, so that changing these does not invalidate cached results.
 pub fn without_texts(program: &Program) -> Program {
     let mut program = program.clone();
     program.labels.clear();

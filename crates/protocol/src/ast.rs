@@ -18,7 +18,7 @@ pub struct Ident {
 pub struct Label {
     /// Its name, without the `@`. The range includes it.
     pub name: Ident,
-    /// Whether the protocol lacks the line, except in scenes that put it in.
+    /// Whether the line is disabled, unless a scene enables it.
     pub is_off: bool,
 }
 

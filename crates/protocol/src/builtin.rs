@@ -141,8 +141,8 @@ pub enum BinaryFunction {
     From,
     /// The numbers from one to another, as a list.
     Range,
-    /// All ways to tell each member of a set one of several values: a list of tables, in which
-    /// others have `none`.
+    /// All ways to assign one of several values to each member of a set, as a list of tables.
+    /// Actors outside the set have `none`.
     Ways,
 }
 
@@ -180,7 +180,7 @@ pub enum Fails {
     Never,
     /// Only if an argument, which is an actor, is `none`.
     WithoutActor,
-    /// For some arguments. This is always safe to say.
+    /// For some arguments. This is the conservative choice.
     Sometimes,
 }
 

@@ -218,7 +218,7 @@ impl<'a> EvalContext<'a> {
             Expr::Local(index) if let Cow::Borrowed(locals) = self.locals => {
                 &locals[usize::from(*index)]
             }
-            // These are the most common of the rest, and going through `value` is slower.
+            // These are the most common of the rest, and going through `eval` is slower.
             Expr::Value(value) => return Ok(Cow::Owned(value.clone())),
             Expr::Binary(operator, a, b) => {
                 return self.eval_operator(*operator, a, b).map(Cow::Owned);

@@ -141,7 +141,7 @@ pub struct RuleEvaluator<'a> {
     pub actor: ActorId,
     /// Its registers.
     pub registers: &'a [Value],
-    /// The registers of all actors. Without them, it does no action that looks at others.
+    /// The registers of all actors. Without them, actions that read other actors are disabled.
     pub others: Option<&'a dyn RegisterLookup>,
     /// Whether its sentences are needed. If not, they are not created, but their values are still
     /// evaluated, so that errors are found.

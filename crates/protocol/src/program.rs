@@ -3,8 +3,8 @@
 //! This is what runs: the build evaluates it, searches use it, and the page receives it as JSON.
 //!
 //! Search results are cached under a key that contains the same JSON, without the texts that
-//! [`crate::ablation::without_texts`] removes. So the names of fields and variants are a stored
-//! format, and a new field changes every key unless it is skipped while it has its default.
+//! [`crate::ablation::without_display_texts`] removes. So the names of fields and variants are a
+//! stored format, and a new field changes every key unless it is skipped while it has its default.
 
 use crate::ast::{Ast, Operator, Quantifier, Runs};
 use crate::claim::{ClaimKind, ClaimScope, Never};

@@ -54,7 +54,7 @@ pub struct Translation {
     columns: Vec<String>,
     /// The separator for new rows.
     separator: char,
-    /// Each text and its translation, which may be empty, by [`lookup_key`].
+    /// Each text and its translation, which may be empty, keyed by [`normalize_for_lookup`].
     texts: BTreeMap<String, (Spanned<String>, Spanned<String>)>,
     /// The keys that have been looked up.
     used_keys: RefCell<BTreeSet<String>>,

@@ -210,9 +210,8 @@ impl Translator<'_> {
         }
     }
 
-    /// Gives names to the values of the registers that these blocks change, if the values are long:
-    /// they are written several times, and would grow each time. Returns the indices of these
-    /// registers.
+    /// Binds the values of the registers that these blocks change with `LET`, if they are long:
+    /// they are repeated, and would grow each time. Returns the indices of all changed registers.
     fn name_long_register_values(
         &self,
         blocks: &[&[Statement]],

@@ -146,7 +146,7 @@ impl ModuleNames {
             .chain(&PREDEFINED_VARIABLES);
         let mut taken = UsedNames(defined.map(|name| (*name).to_string()).collect());
 
-        // Of two names that clash, the first one stays as it is. So what authors have named comes
+        // Of two names that clash, the first one stays as it is, so the author's names are reserved
         // first.
 
         let roles = program.roles.iter();

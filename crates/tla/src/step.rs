@@ -19,8 +19,7 @@ pub struct ExceptClause {
 }
 
 impl Translator<'_> {
-    /// Renders the conjunct for the actor's new registers, if they change. `is_reset` says that a
-    /// crash has reset them first.
+    /// Renders the conjunct for the actor's new registers, if they change.
     pub fn render_register_update(
         &self,
         role: usize,

@@ -411,7 +411,7 @@ fn check_translation(
     is_usable
 }
 
-/// Returns the names and spans of the texts in `all` that are not in `others`.
+/// Returns the names and spans of the `texts` that are not in `others`.
 fn texts_missing_from<'a>(
     all: &'a SpannedWordings,
     others: &SpannedWordings,

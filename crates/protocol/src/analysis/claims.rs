@@ -46,7 +46,7 @@ impl Analyzer {
             .as_ref()
             .map(|when| self.check_claim_condition(node, name, when));
         let condition = self.check_claim_condition(node, name, &node.condition);
-        // Both are checked before either can end this, so that errors in both are reported.
+        // Check both before returning early, so that errors in both are reported.
         let (when, condition) = (when.map_or(Some(None), |it| it.map(Some))?, condition?);
         let say = node.say.as_ref().and_then(|text| match node.kind {
             ClaimKind::Never(_) => self.check_never_sentence(text),

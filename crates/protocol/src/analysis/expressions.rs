@@ -93,8 +93,8 @@ impl_has_name!(Local, PatternBinding, ActionSymbol);
 pub const RECEIVER: &str = "each receiver";
 /// The maximum number of quantified names in a claim at the same time.
 const QUANTIFIED_MAX: usize = 6;
-/// The same for a rule. Each name may stand for 62 actors or 32 values, so a higher limit would
-/// allow rules that take too long.
+/// The maximum number of quantified names in a rule at the same time. Each may range over 62 actors
+/// or 32 values, so a higher limit would allow rules that take too long.
 const QUANTIFIED_IN_RULES_MAX: usize = 3;
 /// A lowered expression and its type; `None` after an error.
 type CheckedExpr = Option<(Expr, TypeId)>;
@@ -1016,7 +1016,7 @@ impl Analyzer {
 
         let mut names = names.to_vec();
         if matches!(domain.kind, ExprKind::UnderWay(_)) {
-            // The message itself has no name, but its parts have.
+            // A pattern names only the parts of a message, so the message gets a hidden local.
             names.push(Ident {
                 text: format!("message {}", scope.locals.len()),
                 range: domain.range.clone(),

@@ -17,7 +17,7 @@ struct SendSite {
     span: Span,
 }
 
-/// Runs all of these checks.
+/// Reports unhandled and unsent messages, unreachable rules, unguarded actions and unused words.
 pub fn check_whole_program(program: &Program, analyzer: &Analyzer) {
     let sendings = collect_send_sites(program);
 
@@ -226,7 +226,7 @@ fn check_action_is_guarded(program: &Program, rule: &Rule, analyzer: &Analyzer) 
         return;
     }
 
-    // Readers may do the same thing twice, if that is all.
+    // An unguarded click action is allowed if it sends nothing, or if a search limits the clicks.
     let mut sends = false;
     visit::walk_sends(&rule.body, &mut |_, _, _| sends = true);
     if *by_hand && (!sends || program.has_click_limit()) {

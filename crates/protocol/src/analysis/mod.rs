@@ -66,7 +66,7 @@ pub fn collect_name_uses(source: &Arc<Source>, tree: &Arc<Ast>) -> Vec<NameUse> 
 }
 
 impl Analyzer {
-    /// Returns the labels of lines that only some scenes have.
+    /// Returns the labels marked `off`, whose lines are disabled unless a scene enables them.
     fn off_labels(&self) -> Vec<LabelId> {
         self.labels
             .iter()

@@ -491,7 +491,8 @@ impl Analyzer {
     /// Returns the role with this plural, and records the use.
     pub fn find_role_by_plural(&self, name: &Ident) -> Option<RoleId> {
         let (text, all) = (&name.text, || name_strs(&self.roles).zip(&self.plurals));
-        // Protocols of earlier versions may use `processes` for something else, and say `processs`.
+        // Protocols written for earlier versions may spell the plural `processs`, and use
+        // `processes` as a limit or a word.
         let is_limit_or_word = self
             .limits
             .iter()

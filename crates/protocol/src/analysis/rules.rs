@@ -107,7 +107,7 @@ impl Analyzer {
             label: self.intern_label(register.label.as_ref()),
             name: register.name.text.clone(),
             first: first?,
-            // After a crash, nobody could choose again.
+            // An initial value is chosen only once, so it has to survive a crash.
             durable: register.durable || register.any_of.is_some(),
             shown,
             never_decreases: false,
@@ -352,7 +352,8 @@ impl Analyzer {
             self.report_error(self.span(&name.range), message, help);
         }
 
-        // Where nothing waits, nobody would notice that somebody else has changed.
+        // Only a click or a timer may read other actors: any other action would not be triggered
+        // when their state changes.
         scope.may_read_others = *by_hand || after.is_some();
 
         // An action makes at most one choice: its parameter, or else a value for each receiver, or
