@@ -589,8 +589,8 @@ fn check_within_transition(
     violation
 }
 
-/// Like [`check_within_transition`], but for `Drive::Network`, where a transition also includes the
-/// instant deliveries that follow it.
+/// Like [`find_violation_in_transition`], but for `Drive::Network`, where a transition also
+/// includes the instant deliveries that follow it.
 fn check_with_instant_deliveries(
     model: &Model<'_>,
     source: &[u64],

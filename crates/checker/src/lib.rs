@@ -45,7 +45,7 @@
 //!
 //! Claims can count messages (`count(token under way)`), so every arrival and every loss of such a
 //! message matters. Where `channels lose nothing`, those of all messages do, because no message may
-//! stay in flight for ever. `Program::counted_messages` lists these messages. Each of their
+//! stay in flight for ever. `Program::tracked_message_mask` marks these messages. Each of their
 //! arrivals is a transition, even if it has no effect; so is a loss, where messages may get lost. A
 //! crash and a restart are two transitions, because messages that arrive in between are lost. No
 //! message arrives twice. If a claim asks about a message, it is never dead, nor is one that it

@@ -612,7 +612,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the row that claims see while these messages are in flight. Unless some messages are
-    /// counted, claims cannot see them, and the row is unchanged.
+    /// tracked, claims cannot see them, and the row is unchanged.
     pub fn row_with_messages<'r>(
         &self,
         row: &'r [u64],

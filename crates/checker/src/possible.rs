@@ -1,7 +1,8 @@
 //! Checks `possible` claims: from every state in which a claim's condition holds, a run without
 //! further faults must reach the goal, even if all messages in flight get lost. Only crash
 //! notifications are kept, because a failure detector does not depend on the network. (Where
-//! channels lose nothing, [`eventually::check_possible_on_graph`] checks the claims instead.)
+//! channels lose nothing, [`eventually::check_possible_claims_on_graph`] checks the claims
+//! instead.)
 //!
 //! In the terms of CTL: from every such state, once its messages are gone, the goal is reachable
 //! (`EF goal`; `AG EF goal` is called resetability). This depends not on a state alone, but on the
@@ -159,7 +160,8 @@ fn find_first_stuck_state(
     }
     None
 }
-/// Like [`find_first_stuck_state`], but for one chunk of states, which the threads share.
+
+/// Like [`find_first_state_missing_goal`], but for one chunk of states, which the threads share.
 fn find_stuck_state_in_chunk(
     space: &StateSpace<'_>,
     finders: &mut [GoalFinder<'_>],

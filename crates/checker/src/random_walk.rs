@@ -230,6 +230,7 @@ impl<'a> Walker<'a> {
     /// Starts a walk in a random initial state. On an error, also returns the moves that lead to
     /// it.
     fn start_walk(&mut self, walk_index: u32) -> Result<RandomWalk, (RuntimeError, Vec<Move>)> {
+        // The last word of the key separates walks from other uses of the same seed.
         let mut rng = SeededRng::new([self.seed, walk_index, 0, 3]);
         let mut initial_moves = Vec::new();
         let mut start = self.model.start.clone();
@@ -547,7 +548,7 @@ impl<'a> Walker<'a> {
             if self.model.has_counted_messages {
                 return Ok(Some(self.lose_message(lost, walk)));
             }
-            // Unless messages are counted, a loss is not a step, so go on to pick one.
+            // Unless messages are tracked, a loss is not a step, so go on to pick one.
             walk.message_weight -= if keeps_order {
                 std::mem::take(&mut walk.flying[lost].weight)
             } else {

@@ -162,6 +162,7 @@ impl CachedStepInvariant {
         let number = *self.value_numbers.entry(computed.clone()).or_insert(next);
         if number == next {
             let values: usize = computed.iter().flatten().map(Value::size_in_bytes).sum();
+            // The values are stored twice: in `values`, and as a key of `value_numbers`.
             self.bytes += 2 * (size_of::<BindingValues>() + values);
             self.values.push(computed);
         }

@@ -52,7 +52,7 @@ impl Symmetry {
         let n_actors = u8::try_from(table.n_actors()).expect("a cast has fewer actors");
 
         // The index of a permutation is a mixed-radix number with one digit per class: the
-        // lexicographic rank of that class's order. `find_candidates` relies on this.
+        // lexicographic rank of that class's order. `find_sorting_permutations` relies on this.
         let mut mappings: Vec<Vec<u8>> = vec![(0..n_actors).collect()];
         for actors in &table.symmetry_classes.classes {
             let block: Vec<u8> = actors.iter().map(|actor| *actor as u8).collect();
@@ -367,8 +367,8 @@ fn permutation_rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
     rank
 }
 
-/// Returns, for each mask of ties among `n` sorted keys (see [`sort_keys`]), the orders that leave
-/// the keys sorted. Only the identity if there would be too many.
+/// Returns, for each mask of ties among `n_keys` sorted keys (see [`sorted_order_and_tie_mask`]),
+/// the orders that leave the keys sorted. Only the identity if there would be too many.
 fn orders_by_tie_mask(n: usize) -> Vec<Vec<Vec<u8>>> {
     let all_orders = all_permutations(&(0..n as u8).collect::<Vec<u8>>());
     let mut by_mask = Vec::new();

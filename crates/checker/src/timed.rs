@@ -159,6 +159,7 @@ struct TimedRun<'a> {
 impl<'a> TimedRun<'a> {
     fn new(checker: &'a EventChecker<'a>, seed: u32, run_index: u32) -> TimedRun<'a> {
         let spec = checker.spec;
+        // The last word of the key separates timed runs from other uses of the same seed.
         let mut rng = SeededRng::new([seed, run_index, 0, 4]);
         TimedRun {
             spec,

@@ -45,7 +45,7 @@ impl Observation<'_> {
         }
     }
 
-    /// Returns a frame that evaluates the expressions of claims in this state.
+    /// Returns the context for evaluating the expressions of claims in this state.
     pub fn to_frame<'a>(&'a self, rules: Rules<'a>) -> EvalContext<'a> {
         EvalContext {
             all_registers: &self.registers,
@@ -266,7 +266,7 @@ fn expression_cost(expr: &Expr, cluster: &Cluster) -> u64 {
     inner_cost.saturating_add(1)
 }
 
-/// Like [`claim_cost`], but for the statements of a rule.
+/// Like [`max_claim_eval_cost`], but for the statements of a rule.
 pub fn block_cost(block: &[Statement], cluster: &Cluster) -> u64 {
     saturating_sum(block.iter().map(|statement| {
         let values = visit::statement_operands(statement).into_iter();

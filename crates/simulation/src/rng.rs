@@ -45,7 +45,7 @@ impl SeededRng {
     }
 }
 
-/// The length of a seed's table. It is prime: see [`table_index`].
+/// The length of a seed's table. It is prime: see [`random_table_index`].
 pub const TABLE_LEN: usize = 127;
 /// The largest number in the table; the smallest is 0.
 pub const NUMBER_MAX: u32 = 40;

@@ -618,7 +618,7 @@ impl Timeline {
             |timeline, next| timeline.apply_step(config, next.to_step(actor)).map(drop),
         )?;
 
-        // Settling has evaluated all its guards, so skipping this hides no error in them.
+        // Running until idle has evaluated all its guards, so skipping this hides no error in them.
         if config.rules.role(actor).rules.iter().any(is_timed_action) {
             self.update_timers(config, actor)?;
         }
@@ -711,8 +711,8 @@ fn is_timed_action(rule: &Rule) -> bool {
     matches!(rule.trigger, Trigger::Action { after: Some(_), .. })
 }
 
-/// Whether a click on an actor starts a rule with this trigger. An actor `is_quiet` if no message
-/// from or to it is in flight.
+/// Whether a click on an actor starts a rule with this trigger. An actor `has_no_pending_messages`
+/// if no message from or to it is in flight or queued.
 fn starts_by_click(drive: Drive, trigger: &Trigger, is_quiet: bool) -> bool {
     match (drive, trigger) {
         (Drive::Step, Trigger::Action { after: Some(_), .. }) => is_quiet,

@@ -15,7 +15,7 @@ use table::toml_reader::Spanned;
 /// The effect of a click, before it is resolved against the state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RawAct {
-    /// An act that does not depend on the state.
+    /// An action that does not depend on the state.
     Act(ClickAction),
     /// The actor performs the rule at this index of its role, with this parameter as written.
     Do(ActorId, usize, String),
@@ -156,7 +156,7 @@ pub fn limit_clicks<'c>(clicks: &'c [Spanned<String>], reader: &Reader) -> &'c [
     &clicks[..clicks.len().min(CLICKS_MAX)]
 }
 
-/// Returns the acts that a click stands for in the current state of `timeline`.
+/// Returns the actions that a click stands for in the current state of `timeline`.
 pub fn resolve_click(act: &RawAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<ClickAction> {
     match act {
         RawAct::Act(act) => vec![*act],

@@ -145,7 +145,7 @@ pub struct RunVerdict {
     /// The time at which it is shown, in milliseconds: that of the event or, if nothing happens
     /// during the last sentence of a story, the end of that sentence.
     pub at: u32,
-    /// `✕ Learner 1 has learnt request 1, and learner 2 request 2.`
+    /// The text that is shown: `✕ Learner 1 has learnt request 1, and learner 2 request 2.`
     pub words: String,
     /// Whether a goal was reached; otherwise a claim is broken.
     pub is_goal: bool,

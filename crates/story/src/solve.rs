@@ -194,7 +194,7 @@ impl<'a> Solver<'a> {
             );
             return Err(reader.report(diagnostic));
         }
-        // A pace means that the duration, which is the only condition, has just been played.
+        // Real timing means that the duration, which is the only condition, has just been played.
         let until = if self.pace.is_some() { &[] } else { &until[..] };
 
         for (until, raw) in until.iter().zip(&raw.until) {
