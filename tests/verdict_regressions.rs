@@ -162,7 +162,7 @@ fn door_protocol(claims: &str) -> String {
     action ring by hand
         when rang = no
         rang = yes
-        send ring() to door_protocol(1)
+        send ring() to door(1)
 role door
     first = none
     on ring() from g

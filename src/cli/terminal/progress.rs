@@ -214,5 +214,5 @@ fn terminal_width() -> usize {
 /// Returns the width of the terminal, in characters.
 #[cfg(not(unix))]
 fn terminal_width() -> usize {
-    COLUMNS
+    DEFAULT_WIDTH
 }
