@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use synod::diagnostic::Source;
 use synod::protocol::LANGUAGE;
-use synod::protocol::builtin::{BUILTINS, Signature, function_names};
+use synod::protocol::builtin::{BUILTINS, Signature, builtin_names};
 use synod::protocol::program::Function;
 
 /// Returns whether `text` calls the function `name`, and not one whose name only ends like it.
@@ -54,7 +54,7 @@ fn every_function_is_compared_between_rust_and_the_player() {
     protocols.push_str(include_str!("../content/protocols/paxos.protocol"));
     protocols.push_str(include_str!("protocols/dijkstra.protocol"));
 
-    for name in function_names() {
+    for name in builtin_names() {
         assert!(
             has_call(&protocols, name),
             "call `{name}` in a protocol in tests/player"
@@ -68,7 +68,7 @@ fn the_reference_describes_every_function() {
         .split_once("## Reference")
         .expect("it has this heading");
 
-    for name in function_names() {
+    for name in builtin_names() {
         assert!(
             has_call(reference, name),
             "describe `{name}(…)` in crates/protocol/LANGUAGE.md"

@@ -213,8 +213,8 @@ fn collect_page_text(deck: &Inputs, site: &Site) -> String {
 /// Runs the player in Node, and returns the events of the runs in `links.tsv` and the effects of
 /// the keys in `keys.tsv`.
 fn replay_links_and_keys(folder: &Path, deck: &Inputs, site: &Site) -> String {
-    let files = content::merge_templates(&deck.templates, &mut Diagnostics::new());
-    let words = built_in::load_words("en", &files, &mut Diagnostics::new()).to_json();
+    let files = content::merge_with_built_in_templates(&deck.templates, &mut Diagnostics::new());
+    let words = built_in::load_words_for_language("en", &files, &mut Diagnostics::new()).to_json();
     let scene = |page: &str| {
         let (_, scene) = page.split_once("<script type=\"application/json\" id=\"scene\">")?;
         serde_json::from_str::<Value>(scene.split_once("</script>")?.0).ok()

@@ -58,7 +58,7 @@ use synod::protocol::value::{ActorId, Value, actors_in_set};
 use synod::simulation::fault::Fault;
 use synod::simulation::moves::{Move, apply_move};
 use synod::simulation::settle::Drive;
-use synod::simulation::world::{Envelope, Rules, Step, World, is_queued};
+use synod::simulation::world::{Envelope, Rules, Step, World, is_queued_on_arrival};
 
 /// The limits for a generated protocol.
 const SMALL_LIMITS: SizeLimits = SizeLimits {
@@ -180,7 +180,9 @@ fn build_spec<'a>(
         }
     }
     let arrives = |it: &Envelope| {
-        is_queued(rules, it.to, &it.message) && !case.auto && case.starts_with_messages_queued
+        is_queued_on_arrival(rules, it.to, &it.message)
+            && !case.auto
+            && case.starts_with_messages_queued
     };
     for envelope in spec.start.flying.clone().iter().filter(|it| arrives(it)) {
         spec.start.apply(rules, Step::Deliver(envelope.id)).ok()?;
@@ -369,7 +371,7 @@ fn compare_with_explorer(
     )?;
     // Depths are comparable only if each transition of the checker is one step of the explorer.
     let is_one_to_one = !spec.merges_crash_and_restart()
-        && (spec.drive == Drive::Auto || !has_queued_messages(spec) || spec.keeps_order());
+        && (spec.drive == Drive::Auto || !has_queued_messages(spec) || spec.has_fifo_channels());
     match (&reduced.counterexample, &naive.first_violations) {
         (Some(broken), Some((depth, kinds))) if is_one_to_one => {
             let level = violation_depth(spec, &broken.violation, &broken.moves);
@@ -695,17 +697,17 @@ fn feature_labels(case: &GeneratedCase, spec: &SearchSpec<'_>) -> Vec<String> {
         ),
         (case.duplicates, "duplicates"),
         (case.duplicates && !case.losses, "duplicates without losses"),
-        (spec.keeps_order(), "channels keep order"),
+        (spec.has_fifo_channels(), "channels keep order"),
         (
-            spec.keeps_order() && case.losses,
+            spec.has_fifo_channels() && case.losses,
             "channels keep order and lose",
         ),
         (
-            spec.keeps_order() && case.crashes,
+            spec.has_fifo_channels() && case.crashes,
             "channels keep order to who crashes",
         ),
         (
-            spec.keeps_order() && has_queued_messages(spec),
+            spec.has_fifo_channels() && has_queued_messages(spec),
             "channels keep order to who waits",
         ),
         (case.losses, "losses"),
@@ -1324,8 +1326,8 @@ fn eventually_claims_fail_exactly_when_the_explorer_finds_a_fair_loop() {
         // Skip what the explorer models differently: it loses messages one by one, and handles
         // queued messages in order.
         let is_incomparable = case.duplicates
-            || (base_spec.keeps_order() && case.losses)
-            || (has_queued_messages(&base_spec) && !base_spec.keeps_order() && !case.auto);
+            || (base_spec.has_fifo_channels() && case.losses)
+            || (has_queued_messages(&base_spec) && !base_spec.has_fifo_channels() && !case.auto);
         let Some(graph) =
             WorldGraph::build(&base_spec, LIVENESS_WORLDS_MAX).filter(|_| !is_incomparable)
         else {
@@ -1358,7 +1360,7 @@ fn eventually_claims_fail_exactly_when_the_explorer_finds_a_fair_loop() {
                 (case.losses, "losses"),
                 (case.crashes, "crashes"),
                 (case.auto, "actors act at once"),
-                (base_spec.keeps_order(), "channels keep order"),
+                (base_spec.has_fifo_channels(), "channels keep order"),
             ] {
                 *tally.entry(what.to_string()).or_default() += u32::from(is_so);
             }

@@ -19,7 +19,7 @@ use std::process::{Child, ChildStdin, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 use synod::simulation::rng::SeededRng;
-use synod::workspace::ide::code::{CodeRequest, respond};
+use synod::workspace::ide::code::{CodeRequest, answer_code_editor_request};
 use tempfile::TempDir;
 use url::Url;
 
@@ -532,7 +532,7 @@ fn ask_from_page(text: &str, query: &Value) -> Value {
     let request = json!({ "file": "protocols/p.protocol", "text": text, "query": query });
     let request: CodeRequest = serde_json::from_value(request).expect("it is a request");
     let mut deck = crate::deck::make_inputs(b"title\tsubtitle\nA\tB\n", "");
-    json!(respond(&mut deck, &request))
+    json!(answer_code_editor_request(&mut deck, &request))
 }
 
 #[test]

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use synod::diagnostic::Source;
 use synod::protocol::LANGUAGE;
 use synod::protocol::ast::STATEMENT_KEYWORDS;
-use synod::protocol::builtin::function_names;
+use synod::protocol::builtin::builtin_names;
 use synod::protocol::highlight::{
     KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS, highlight_line,
 };
@@ -32,7 +32,7 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
         words.dedup();
         format!("\\b(?:{})\\b", words.join("|"))
     };
-    let functions: Vec<&str> = function_names().collect();
+    let functions: Vec<&str> = builtin_names().collect();
     let colour = |name: &str, pattern: &str| json!({ "name": name, "match": pattern });
     let texts = [
         colour("comment.line.number-sign.protocol", "#.*$"),
@@ -70,7 +70,7 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
 
 #[test]
 fn the_highlighter_knows_every_keyword_of_the_grammar_and_the_parser() {
-    let functions: Vec<&str> = function_names().collect();
+    let functions: Vec<&str> = builtin_names().collect();
     let known = [
         &STATEMENT_KEYWORDS[..],
         &KEYWORDS,

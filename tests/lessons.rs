@@ -188,7 +188,7 @@ fn every_story_found_by_a_search_ends_at_its_verdict() {
             // Without a `find`, or with a dare, a story may have a verdict only on purpose: because
             // the scene omits lines, or because a beat waits for a claim to fail.
             let Some(find) = play.find.as_ref().filter(|find| !find.is_dare) else {
-                let words = end.map(|end| &end.words);
+                let words = end.map(|end| &end.text);
                 let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
                 let is_told = until.any(|until| matches!(until, Until::Holds(_, false)));
                 assert!(
@@ -199,22 +199,22 @@ fn every_story_found_by_a_search_ends_at_its_verdict() {
             };
             let end = end.unwrap_or_else(|| panic!("{name}: {:?} ends nowhere", find.span));
             assert_eq!(
-                end.event + 1,
+                end.event_index + 1,
                 play.story.events().len(),
                 "{name}: {}",
-                end.words
+                end.text
             );
             // If the run continues after its verdict, the claim may have changed again by the end.
             let claim = &play.program.claims[find.claim];
             if matches!(claim.kind, ClaimKind::Invariant | ClaimKind::Goal)
-                && end.event + 1 == play.story.run.events.len()
+                && end.event_index + 1 == play.story.run.events.len()
             {
                 let holds = claims::condition_holds_in_world(
                     play.rules(),
                     &claim.condition,
                     &play.story.run.world,
                 );
-                assert_eq!(holds, Ok(end.is_goal), "{name}: {}", end.words);
+                assert_eq!(holds, Ok(end.is_goal), "{name}: {}", end.text);
             }
         }
         assert!(n_plays >= 4, "{name}: a lesson is played");

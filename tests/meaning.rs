@@ -11,14 +11,14 @@ use synod::protocol::claim::ClaimKind;
 use synod::protocol::compile_conditions;
 use synod::protocol::program::Claim;
 use synod::scene::answer::RightIf;
-use synod::scene::picture::random_runs::{RUNS, visit_random_run};
+use synod::scene::picture::random_runs::{RUNS, visit_worlds_of_random_run};
 use synod::scene::play::Play;
-use synod::scene::run::verdict::deciding_registers;
+use synod::scene::run::verdict::registers_deciding_claim;
 use synod::simulation::claims::condition_holds_in_world;
 use synod::simulation::rng::SeededRng;
 use synod::simulation::world::World;
 use synod::workspace::Workspace;
-use synod::workspace::edit::claims::{ConditionPurpose, suggest_for_values};
+use synod::workspace::edit::claims::{ConditionPurpose, suggest_conditions_for_values};
 
 /// The maximum number of reachable worlds in which conditions are compared.
 const WORLDS_MAX: usize = 100;
@@ -34,7 +34,7 @@ fn sample_worlds(play: &Play) -> Vec<World> {
     }
     seen.reverse();
     for run in 0..RUNS {
-        visit_random_run(play, run, |world| {
+        visit_worlds_of_random_run(play, run, |world| {
             if seen.len() < WORLDS_MAX && !seen.iter().any(|it| it.actors == world.actors) {
                 seen.push(world.clone());
             }
@@ -78,11 +78,11 @@ fn find_rank_of_claim(
     };
     let wanted = truths(claim);
     let moment = &worlds[wanted.iter().position(|it| *it == Some(is))?];
-    let suggestions = suggest_for_values(
+    let suggestions = suggest_conditions_for_values(
         play,
         moment,
         purpose,
-        &deciding_registers(rules, claim, moment),
+        &registers_deciding_claim(rules, claim, moment),
     );
 
     let place = Source::new("", "").span(0..0);

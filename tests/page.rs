@@ -513,7 +513,7 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
         let (_, clicks) = synod::scene::run::link::decode_run(run).expect("it is a run");
         let allowed = clicks
             .iter()
-            .all(|click| synod::scene::run::link::is_click_allowed(play, click));
+            .all(|click| synod::scene::run::link::is_click_allowed_for_reader(play, click));
         assert_eq!(allowed, expected, "{run}");
     }
 }

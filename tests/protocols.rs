@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 use std::path::Path;
 use synod::checker::breadth_first;
-use synod::checker::compiled::{CompiledExpr, WordState, encode_word};
+use synod::checker::compiled::{CompiledExpr, WordState, encode_value_as_word};
 use synod::checker::counterexample;
 use synod::checker::finding::{Finding, Violation};
 use synod::checker::random_walk;
@@ -327,7 +327,7 @@ fn compiled_claims_agree_with_the_interpreter() {
                 let words: Vec<Vec<i64>> = world
                     .actors
                     .iter()
-                    .map(|actor| actor.registers.iter().map(encode_word).collect())
+                    .map(|actor| actor.registers.iter().map(encode_value_as_word).collect())
                     .collect();
                 let everyone: Vec<&[i64]> = words.iter().map(Vec::as_slice).collect();
                 let living = world

@@ -9,14 +9,14 @@ use synod::diagnostic::reader::Reader;
 use synod::protocol::value::Value;
 use synod::scene::Scene;
 use synod::scene::authoring::story_source::{
-    Sentence, edit_to_set_labels, edit_to_set_story, read_sentences,
+    Sentence, edit_to_set_labels, edit_to_set_story, story_sentences_from_source,
 };
 use synod::scene::play::Play;
 use synod::simulation::timeline::{self, Click, ClickAction, Event, Until};
 use synod::simulation::world::Step;
 use synod::story::RawBeat;
-use synod::story::record::{BeatScript, RecordedBeat, write_beat_scripts};
-use synod::story::solve::solve_story;
+use synod::story::record::{BeatScript, RecordedBeat, derive_scripts_from_recording};
+use synod::story::solve::find_run_for_story;
 use synod::table::toml_reader::Spanned;
 
 /// Parses a file whose only scene is called `a`.
@@ -91,7 +91,7 @@ fn sentences_that_stay_keep_their_lines() {
         COMMENTED_STORY.replacen(&COMMENTED_STORY[place.range], &new, 1)
     };
 
-    let mut story = read_sentences(&scene);
+    let mut story = story_sentences_from_source(&scene);
     assert_eq!(rewrite(&story), COMMENTED_STORY);
 
     story[1].wording.until.push("rest".to_string());
@@ -151,7 +151,7 @@ fn split_into_beats(events: &[Event], ends: &[u32]) -> Vec<RecordedBeat> {
         from = to;
         RecordedBeat {
             events,
-            end: *end,
+            end_ms: *end,
             existing: None,
         }
     };
@@ -193,7 +193,7 @@ fn thread_cpu_ms() -> u64 {
 fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> usize {
     let goes_on = play.find.is_some();
     let start = thread_cpu_ms();
-    let recorded = write_beat_scripts(play.run_config(0), goes_on, parts);
+    let recorded = derive_scripts_from_recording(play.run_config(0), goes_on, parts);
     let took = thread_cpu_ms() - start;
     assert!(took <= RECORDING_MS_MAX, "{name} took {took} ms");
 
@@ -217,8 +217,8 @@ fn count_reproduced_beats(name: &str, play: &Play, parts: &[RecordedBeat]) -> us
     });
     let beats: Vec<RawBeat> = beats.collect();
     let reader = Reader::new(&play.span.source);
-    let (solved, _) =
-        solve_story(&beats, play.run_config(0), goes_on, &reader).expect("it has been solved");
+    let (solved, _) = find_run_for_story(&beats, play.run_config(0), goes_on, &reader)
+        .expect("it has been solved");
 
     let recorded = parts
         .iter()
@@ -237,7 +237,7 @@ fn the_stories_of_lessons_are_reproduced_from_their_runs() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
         let play = scene.play.as_ref().expect("it plays");
-        let parts = split_into_beats(play.story.events(), &play.story.times.beat_ends_ms);
+        let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
         all += parts.len();
         same += count_reproduced_beats(&name, play, &parts);
     }
@@ -252,7 +252,7 @@ fn is_click(play: &Play, act: &ClickAction) -> bool {
             let rule = &play.rules().role(*actor).rules[choice.rule];
             !play.drive.is_automatic()
                 || rule.is_click_action()
-                || rule.initialized_register().is_some()
+                || rule.register_chosen_at_start().is_some()
         }
         ClickAction::Act(_) => !play.drive.is_automatic(),
         _ => true,
@@ -266,7 +266,7 @@ fn runs_that_readers_have_played_become_stories() {
     let (mut all, mut same) = (0, 0);
     for (name, scene) in list_lesson_stories() {
         let play = scene.play.as_ref().expect("it plays");
-        let times = &play.story.times;
+        let times = &play.story.schedule;
         let clicks = times
             .clicks
             .iter()
@@ -304,8 +304,8 @@ story = [{ say = \"Everybody talks at once.\", until = \"3 s\" },
     let (first, second) = (read(), read());
     let play = first["a"].play.as_ref().expect("it plays");
     assert_eq!(
-        play.story.times,
-        second["a"].play.as_ref().expect("it plays").story.times
+        play.story.schedule,
+        second["a"].play.as_ref().expect("it plays").story.schedule
     );
 
     let live =
@@ -352,9 +352,10 @@ story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
     let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
     assert_eq!(said, ["server 1: got 2.", "server 1: got 1."]);
 
-    let mut parts = split_into_beats(play.story.events(), &play.story.times.beat_ends_ms);
+    let mut parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
     parts[1].events.truncate(1);
-    let story = write_beat_scripts(play.run_config(0), false, &parts).expect("it can be told");
+    let story =
+        derive_scripts_from_recording(play.run_config(0), false, &parts).expect("it can be told");
     assert_eq!(story[0].does, ["client 1", "client 1"]);
     assert_eq!(story[1].does, ["server 1 gets request 2 from client 1"]);
     assert_eq!(story[1].until, ["0 s"]);
@@ -393,8 +394,9 @@ role server
         let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();
         assert_eq!(said, ["server 2: got 1."]);
 
-        let parts = split_into_beats(play.story.events(), &play.story.times.beat_ends_ms);
-        let again = write_beat_scripts(play.run_config(0), false, &parts).expect("it can be told");
+        let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
+        let again = derive_scripts_from_recording(play.run_config(0), false, &parts)
+            .expect("it can be told");
         assert_eq!(again[0].does, ["client 1", "hold client 1 > server 2"]);
         assert_eq!(again[1].until, ["server(2).got = 1"]);
     }

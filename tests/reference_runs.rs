@@ -243,7 +243,7 @@ pub fn read_content_file(path: &str) -> Vec<u8> {
 
 /// Returns the built-in interface texts of a language.
 pub fn built_in_words(language: &str) -> Words {
-    built_in::load_words(
+    built_in::load_words_for_language(
         language,
         &built_in::template_files(),
         &mut Diagnostics::new(),
@@ -422,10 +422,10 @@ pub fn sample_reference_runs(divisor: u32) -> (String, u32) {
             // A variant either omits one more line or enables one that is `off`.
             let without: Vec<&String> = scene
                 .switchable_labels()
-                .filter(|label| variant.lacks_label(label))
+                .filter(|label| variant.omits_labelled_lines(label))
                 .collect();
             assert!(
-                scene.lacks_label(label) != without.contains(&label),
+                scene.omits_labelled_lines(label) != without.contains(&label),
                 "{label} has changed"
             );
             let line = json!({ "without": without, "diagram": drawn });
@@ -480,7 +480,7 @@ pub fn reference_runs_in_language(language: &str) -> (String, u32) {
 /// Returns the line that makes the player open a scene, with the diagram and beats that it must
 /// show.
 fn scene_header_json(scene: &Play) -> Value {
-    json!({ "scene": wire::serialize_scene(scene, wire::SceneMode::Playing), "diagram": diagram_elements(scene), "beats": generated_beat_texts(scene) })
+    json!({ "scene": wire::serialize_scene_for_player(scene, wire::SceneMode::Playing), "diagram": diagram_elements(scene), "beats": generated_beat_texts(scene) })
 }
 
 /// Returns the scenes of [`SWITCH_SCENES`], with their search results.
@@ -552,7 +552,7 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
         _ if story_scene.story.beats.is_empty() => None,
         0 => Some(RUN_MS_MAX + 1),
         _ => run_index.is_multiple_of(2).then(|| {
-            rng.next_below(story_scene.story.times.beat_ends_ms.last().unwrap_or(&0) + 2_000)
+            rng.next_below(story_scene.story.schedule.beat_ends_ms.last().unwrap_or(&0) + 2_000)
         }),
     };
     let mut clicks = match run_index {
@@ -580,7 +580,7 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
         None
     };
     let end = until.map_or(Until::Rest, Until::Time);
-    let told = leaves_story_at.map(|_| &story_scene.story.times);
+    let told = leaves_story_at.map(|_| &story_scene.story.schedule);
     // A reader who never leaves the story has not clicked anything.
     let played_clicks = if run_index == 0 { &[][..] } else { &clicks };
     let (run, fault) = play_until_error(
@@ -606,18 +606,26 @@ fn record_random_run(name: &str, base_scene: &Play, scene: &Play, run_index: u32
     let wire = |clicks: &[Click]| clicks.iter().map(wire::serialize_click).collect::<Vec<_>>();
     let allowed: Vec<Click> = clicks
         .iter()
-        .filter(|click| link::is_click_allowed(scene, click))
+        .filter(|click| link::is_click_allowed_for_reader(scene, click))
         .cloned()
         .collect();
-    let verdict = verdict::judge_run(scene, &run.events);
+    let verdict = verdict::find_first_violation_or_goal(scene, &run.events);
     let story =
         sentences::describe_events(&scene.words, scene.rules(), &run.events, verdict.as_ref())
             .into_iter();
     let story: Vec<String> = story
-        .map(|moment| format!("{}\t{}\t{}", moment.at, moment.actor.0, moment.sentence))
+        .map(|moment| {
+            format!(
+                "{}\t{}\t{}",
+                moment.time_ms, moment.actor.0, moment.sentence
+            )
+        })
         .collect();
     let verdict = verdict.map_or(String::new(), |verdict| {
-        format!("{} {} {}", verdict.at, events[verdict.event], verdict.words)
+        format!(
+            "{} {} {}",
+            verdict.time_ms, events[verdict.event_index], verdict.text
+        )
     });
     let run = json!({
         "name": name, "seed": seed, "clicks": wire(&clicks), "until": until.unwrap_or(600_000),
@@ -648,11 +656,11 @@ fn diagram_elements(scene: &Play) -> Vec<String> {
         .iter()
         .map(|role| role.name.clone())
         .collect();
-    let looks = RoleLooks::assign(&roles, true, &[], &mut Diagnostics::new());
+    let looks = RoleLooks::assign_to_roles(&roles, true, &[], &mut Diagnostics::new());
     let svg = space_time_diagram::draw_space_time_diagram(
         scene,
         &looks,
-        &describe::describe_story(scene),
+        &describe::describe_story_events(scene),
     );
     let attribute = |tag: &str, name: &str| {
         let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
@@ -720,7 +728,13 @@ fn random_clicks(scene: &Play, n_kinds: u32, rng: &mut SeededRng) -> Vec<Click> 
         let mut random_actor = || ActorId(rng.next_below(size) as u8);
         let (one, other) = (random_actor(), random_actor());
         let act = match rng.next_below(n_kinds) {
-            2.. if rng.next_below(6) > if scene.drive.is_network() { 0 } else { 4 } => {
+            2.. if rng.next_below(6)
+                > if scene.drive.has_manual_delivery() {
+                    0
+                } else {
+                    4
+                } =>
+            {
                 ClickAction::Deliver(one, other, rng.next_below(3))
             }
             0 if rng.next_below(2) == 0 => ClickAction::ActorFault(

@@ -356,7 +356,7 @@ fn a_run_played_further_begins_the_same() {
     let scene = find_play(&scenes, "automatic");
     let whole =
         play_run(scene.run_config(0), &both_client_clicks(), Until::Rest).expect("it plays");
-    for time in (0..whole.now).step_by(333) {
+    for time in (0..whole.now_ms).step_by(333) {
         let part = play_run(
             scene.run_config(0),
             &both_client_clicks(),

@@ -1004,7 +1004,7 @@ fn texts_for_readers_are_labelled_by_their_path() {
         (SceneKey::Dare, &[], None),
     ] {
         assert_eq!(
-            key.text_label(path).as_deref(),
+            key.editor_label_for_path(path).as_deref(),
             expected,
             "{key:?} {path:?}"
         );

@@ -1449,7 +1449,7 @@ invariant counts
 ",
     );
     let (_, claim) = program.claims_with_ids().next().expect("it has one");
-    let cost = |entries| claims::claim_cost(claim, &Cluster::new(&[1], vec![entries]));
+    let cost = |entries| claims::max_claim_eval_cost(claim, &Cluster::new(&[1], vec![entries]));
     assert!(
         cost(2) < 200 && cost(20) > 8_000,
         "{} {}",

@@ -40,7 +40,7 @@ fn play_link(play: &Play, encoded_run: &str) -> Timeline {
     assert!(
         clicks
             .iter()
-            .all(|click| link::is_click_allowed(play, click)),
+            .all(|click| link::is_click_allowed_for_reader(play, click)),
         "{encoded_run}"
     );
     timeline::play_run(play.run_config(seed), &clicks, Until::Rest).expect("it plays")
@@ -211,9 +211,9 @@ fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
         .as_ref()
         .expect("a search has found a run");
     assert!(
-        !verdict.words.starts_with("✕ At serial "),
+        !verdict.text.starts_with("✕ At serial "),
         "{}",
-        verdict.words
+        verdict.text
     );
 }
 
@@ -228,7 +228,7 @@ fn nobody_is_called_blocked_while_the_decision_is_on_its_way() {
             world
                 .apply(play.rules(), event.step)
                 .expect("it was played before");
-            said.extend(play.visible_judgments().map(|(claim, yes, no)| {
+            said.extend(play.displayed_judge_claims().map(|(claim, yes, no)| {
                 if claims::condition_holds_in_world(play.rules(), &claim.condition, &world)
                     == Ok(true)
                 {

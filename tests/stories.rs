@@ -149,7 +149,7 @@ fn without_adopt_the_story_of_slide_22_elects_the_other_request() {
     };
     for (play_of, expected) in [(whole, "double"), (struck, "add_10")] {
         let stage = RunConfig {
-            story: Some(&whole.story.times),
+            story: Some(&whole.story.schedule),
             ..play_of.run_config(0)
         };
         let run = play_run(stage, &[], Until::Rest).expect("it plays");

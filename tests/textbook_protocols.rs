@@ -206,7 +206,7 @@ fn search_for_violation(program: &Program) -> (bool, Finding) {
             crashes: search.crashes,
             restarts: search.crashes,
             duplicates: search.duplicates,
-            losses: search.losses || program.reason_against_duplicates().is_none(),
+            losses: search.losses || program.why_duplicates_are_impossible().is_none(),
             isolates: false,
         },
         within: SearchBounds::default(),
@@ -378,10 +378,10 @@ fn without_the_own_term_line_a_scene_finds_figure_8() {
     let verdict = play.story.verdict.as_ref().expect("something breaks");
     assert!(
         verdict
-            .words
+            .text
             .starts_with("✕ “Leader completeness” does not hold"),
         "{}",
-        verdict.words
+        verdict.text
     );
 }
 

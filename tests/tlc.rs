@@ -117,7 +117,7 @@ impl Case {
                 crashes: self.crashes,
                 restarts: self.crashes && !program.is_crash_stop(),
                 duplicates: self.duplicates,
-                losses: program.reason_against_duplicates().is_none(),
+                losses: program.why_duplicates_are_impossible().is_none(),
                 isolates: false,
             },
             within: self.within,

@@ -175,7 +175,7 @@ fn all_texts_are_translated_into_our_languages() {
     let files = built_in::template_files();
     for language in words::available_languages(files.keys()) {
         let mut found = Diagnostics::new();
-        built_in::load_words(language, &files, &mut found);
+        built_in::load_words_for_language(language, &files, &mut found);
         assert!(found.is_empty(), "{found:?}");
     }
 }
@@ -267,7 +267,7 @@ fn a_number_selects_the_plural_form_of_the_language() {
         &mut found,
     );
     assert!(found.is_empty());
-    let french = built_in::load_words("fr", &built_in::template_files(), &mut found);
+    let french = built_in::load_words_for_language("fr", &built_in::template_files(), &mut found);
     for (words, n, expected) in [
         (&polish, 1, "1 minuta"),
         (&polish, 3, "3 minuty"),

@@ -33,7 +33,7 @@ pub fn pack_with_guide<'f>(
 ) -> ZipResult<Vec<u8>> {
     let guide = (
         GUIDE_FILE.to_string(),
-        guide_text(title).into_bytes().into(),
+        how_to_open_guide(title).into_bytes().into(),
     );
     write_zip(folder, [guide].into_iter().chain(files))
 }
@@ -44,11 +44,11 @@ pub fn pack_with_guide<'f>(
 ///
 /// If the archive would be too large for the format.
 pub fn pack(folder: &str, files: &Files) -> ZipResult<Vec<u8>> {
-    write_zip(folder, file_entries(files))
+    write_zip(folder, borrowed_file_entries(files))
 }
 
 /// Returns the name and the borrowed bytes of each file.
-pub fn file_entries(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
+pub fn borrowed_file_entries(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
     files
         .iter()
         .map(|(name, bytes)| (name.clone(), bytes.into()))
@@ -125,7 +125,7 @@ pub fn is_synod_archive(bytes: &[u8]) -> bool {
         })
 }
 
-fn guide_text(title: &str) -> String {
+fn how_to_open_guide(title: &str) -> String {
     format!(
         "{title}\n\n\
          1. Unpack this archive. (Looking into it without unpacking shows one page at a time.)\n\
@@ -170,7 +170,7 @@ fn is_windows_port_name(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{file_entries, folder_name_for_title, is_synod_archive, pack_with_guide};
+    use super::{borrowed_file_entries, folder_name_for_title, is_synod_archive, pack_with_guide};
     use std::collections::BTreeMap;
     use std::io::{Cursor, Read};
 
@@ -181,10 +181,12 @@ mod tests {
             ("index.html".to_string(), Vec::new()),
         ]
         .into();
-        let bytes = pack_with_guide("a-deck", "A deck", file_entries(&files)).expect("it is small");
+        let bytes = pack_with_guide("a-deck", "A deck", borrowed_file_entries(&files))
+            .expect("it is small");
         assert_eq!(
             bytes,
-            pack_with_guide("a-deck", "A deck", file_entries(&files)).expect("it is small")
+            pack_with_guide("a-deck", "A deck", borrowed_file_entries(&files))
+                .expect("it is small")
         );
         // In the central directory, the sixth byte of an entry is its system, and 3 is Unix.
         let entry = bytes.windows(6).find(|it| it.starts_with(b"PK\x01\x02"));

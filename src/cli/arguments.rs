@@ -13,7 +13,8 @@ pub const DEFAULT_PORT: u16 = 4680;
 
 /// Turns slide texts, scenes and protocols into self-contained HTML slides.
 #[derive(Debug, Parser)]
-#[command(name = "synod", version, about, after_help = EXIT_CODES_HELP, disable_help_subcommand = true)]
+#[command(name = "synod", version, about, after_help = EXIT_CODES_HELP)]
+#[command(disable_help_subcommand = true)]
 pub struct Cli {
     /// What to do; by default, build.
     #[command(subcommand)]
@@ -235,7 +236,7 @@ fn is_valid_folder_name(name: &str) -> bool {
 
 /// Parses the link to a run.
 fn parse_run_link(text: &str) -> Result<RunLink, String> {
-    link::parse_run_address(text)
+    link::parse_run_from_url(text)
         .ok_or_else(|| "copy all of the address, from `#run=` on".to_string())
 }
 
@@ -311,7 +312,7 @@ pub struct Options {
 
 impl Options {
     /// The folder of templates. The default one need not exist.
-    pub fn templates(&self) -> &Path {
+    pub fn templates_folder(&self) -> &Path {
         self.templates.as_deref().unwrap_or(Path::new("templates"))
     }
 }
@@ -326,8 +327,8 @@ pub fn clap_command(lessons: &[&'static str]) -> clap::Command {
     })
 }
 
-const EXIT_CODES_HELP: &str = "Exit codes: 0 success, 1 mistakes in the deck, 2 wrong arguments, 3 a \
-                     problem with files or the network";
+const EXIT_CODES_HELP: &str = "Exit codes: 0 success, 1 mistakes in the deck, 2 wrong arguments, \
+                               3 a problem with files or the network";
 
 #[cfg(test)]
 mod tests {

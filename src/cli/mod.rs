@@ -11,13 +11,22 @@ mod watch;
 
 use crate::archive;
 use crate::cli::arguments::{Command, Options};
+use crate::cli::commands::build_site::build_multi_deck_site;
+use crate::cli::commands::export_tla::export_tla_command;
+use crate::cli::commands::record_story::print_recorded_story;
+use crate::cli::commands::tell::print_story_transcripts;
+use crate::cli::commands::theme::copy_or_print_default_theme;
+use crate::cli::commands::trace::build_deck_from_trace;
+use crate::cli::commands::translate::add_missing_translation_rows;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
+use crate::cli::render::pdf::print_deck_to_pdf;
+use crate::cli::render::picture::export_scene_picture;
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use crate::diagnostic::escape::escape_for_terminal;
-use crate::diagnostic::{Diagnostics, format_count, has_errors, report};
+use crate::diagnostic::{Diagnostics, format_count_with_noun, has_errors, report};
 use crate::protocol;
 use crate::site::{self, BuildOptions, Inputs, Site};
-use crate::workspace::starter::{Lesson, embedded_lessons as lessons_of};
+use crate::workspace::starter::{Lesson, embedded_lessons};
 use clap::FromArgMatches;
 use clap::error::ErrorKind as UsageError;
 use include_dir::Dir;
@@ -57,22 +66,33 @@ impl Failure {
 /// content, 2 wrong usage, 3 a system error. `content` is the deck about Paxos, and `lessons`
 /// contains the other decks that `synod new` can copy.
 pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> ExitCode {
-    let lessons = lessons_of(content, lessons);
+    let lessons = embedded_lessons(content, lessons);
     let mut command =
         arguments::clap_command(&lessons.iter().map(|lesson| lesson.name).collect::<Vec<_>>());
 
     let cli = arguments::Cli::from_arg_matches(&command.get_matches_mut())
         .unwrap_or_else(|error| error.format(&mut command).exit());
-    let options = &fs::files::options_for_deck(&cli.options, &cli.options.content);
-    if is_double_click(options) {
+    let options = &fs::files::options_for_deck_or_project(&cli.options, &cli.options.content);
+    if was_started_by_double_click(options) {
         return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
     }
 
-    let result = match cli.command.unwrap_or(Command::Build {
+    let subcommand = cli.command.unwrap_or(Command::Build {
         single: false,
         notes: false,
-    }) {
-        Command::Build { single, notes } => build_command(
+    });
+    report_and_get_exit_code(run_subcommand(subcommand, options, &lessons, command))
+}
+
+/// Runs a subcommand. `command` describes the whole command line, for help and usage errors.
+fn run_subcommand(
+    subcommand: Command,
+    options: &Options,
+    lessons: &[Lesson],
+    mut command: clap::Command,
+) -> Result<(), Failure> {
+    match subcommand {
+        Command::Build { single, notes } => build_and_write_deck(
             options,
             BuildOptions {
                 single,
@@ -80,44 +100,40 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
                 ..BuildOptions::default()
             },
         ),
-        Command::Watch(watch_options) => watch::watch(options, &watch_options, None, &lessons),
+        Command::Watch(watch_options) => {
+            watch::watch_and_serve(options, &watch_options, None, lessons)
+        }
         Command::Trace {
             file,
             dir,
             watch,
             open,
-        } => commands::trace::trace_command(options, &file, dir, watch, open),
+        } => build_deck_from_trace(options, &file, dir, watch, open),
         Command::Completions { shell } => print_shell_completions(command, shell),
         Command::Lsp { .. } => lsp::serve(options),
-        Command::Zip { file, notes } => zip_command(options, file, notes),
-        Command::Check => check_command(options),
-        Command::Export { name, tla } => {
-            commands::export_tla::export_tla_command(options, &name, &tla)
-        }
-        Command::Verify { again } => verify_command(options, again),
+        Command::Zip { file, notes } => write_deck_as_zip(options, file, notes),
+        Command::Check => check_deck_without_writing(options),
+        Command::Export { name, tla } => export_tla_command(options, &name, &tla),
+        Command::Verify { again } => model_check_deck(options, again),
         Command::Record { scene, run, stops } => {
-            commands::record_story::print_recorded_story(options, &scene, &run, &stops)
+            print_recorded_story(options, &scene, &run, &stops)
         }
-        Command::Tell { scene } => commands::tell::tell_command(options, scene.as_deref()),
+        Command::Tell { scene } => print_story_transcripts(options, scene.as_deref()),
         Command::Picture {
             scene,
             file,
             language,
-        } => {
-            render::picture::picture_command(options, &scene, language.as_deref(), file.as_deref())
-        }
+        } => export_scene_picture(options, &scene, language.as_deref(), file.as_deref()),
         Command::Pdf {
             file,
             print,
             language,
-        } => render::pdf::pdf_command(options, file, &print, language.as_deref()),
-        Command::Translate { language } => {
-            commands::translate::translate_command(options, &language)
-        }
-        Command::Theme { name } => commands::theme::theme_command(options, name.as_deref()),
+        } => print_deck_to_pdf(options, file, &print, language.as_deref()),
+        Command::Translate { language } => add_missing_translation_rows(options, &language),
+        Command::Theme { name } => copy_or_print_default_theme(options, name.as_deref()),
         Command::Help { topic } => print_help(command, topic),
         Command::New { dir, lesson, .. } => {
-            create_deck_or_list_lessons(options, dir, lesson.as_deref(), &lessons)
+            create_deck_or_list_lessons(options, dir, lesson.as_deref(), lessons)
         }
         Command::Site {
             decks,
@@ -128,10 +144,9 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
             if let Some(message) = arguments::duplicate_name_error(&decks) {
                 command.error(UsageError::ValueValidation, message).exit();
             }
-            commands::build_site::site_command(options, &decks, &title, notes, studio.as_deref())
+            build_multi_deck_site(options, &decks, &title, notes, studio.as_deref())
         }
-    };
-    report_and_get_exit_code(result)
+    }
 }
 
 /// Writes a new deck, or lists the lessons from which it can start.
@@ -151,7 +166,7 @@ fn create_deck_or_list_lessons(
 
 /// Returns whether the program was probably started by a double click: in a terminal, without
 /// arguments, where there is no deck.
-fn is_double_click(options: &Options) -> bool {
+fn was_started_by_double_click(options: &Options) -> bool {
     let has_arguments = std::env::args_os().len() > 1;
     !has_arguments && !options.content.exists() && std::io::stdout().is_terminal()
 }
@@ -194,43 +209,49 @@ fn print_help(command: clap::Command, topic: Option<String>) -> Result<(), Failu
     }
 }
 
-fn build_command(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
+fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
     let started = Instant::now();
-    fs::output::check_no_overlap(&options.out, &[&options.content, options.templates()])?;
+    fs::output::check_output_disjoint_from_inputs(
+        &options.out,
+        &[&options.content, options.templates_folder()],
+    )?;
     // Once `deck.html` exists, it must not become stale.
     extras.single |= fs::output::has_single_file_deck(&options.out);
 
-    let (mut site, previous_cache) = build_and_report(options, read_inputs(options, extras)?)?
-        .ok_or_else(|| {
-            eprint_escaped("nothing was written\n");
-            Failure::Content
-        })?;
+    let (mut site, previous_cache) =
+        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?.ok_or_else(
+            || {
+                eprint_escaped("nothing was written\n");
+                Failure::Content
+            },
+        )?;
 
     fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
-    render::previews::add_preview_images(options, &mut site, true)?;
+    render::previews::add_link_preview_images(options, &mut site, true)?;
 
     let changes = write_site(options, &site)?;
     print_build_summary(options, &site, &changes, started.elapsed())
 }
 
-fn check_command(options: &Options) -> Result<(), Failure> {
+fn check_deck_without_writing(options: &Options) -> Result<(), Failure> {
     // Everything optional is built too, so that no error can hide in it.
     let extras = BuildOptions {
         advice: true,
         single: true,
         notes: true,
     };
-    build_and_report(options, read_inputs(options, extras)?)?.ok_or(Failure::Content)?;
+    build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?
+        .ok_or(Failure::Content)?;
     print_unless_quiet(options, "no mistakes\n")
 }
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
 fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
-    publish_output(options, stage_site(options, site)?)
+    commit_staged_output(options, stage_site_files(options, site)?)
 }
 
 /// Writes drafts of the pages of a deck, and of its translations, which have a folder each.
-fn stage_site(options: &Options, site: &Site) -> Result<StagedOutput, Failure> {
+fn stage_site_files(options: &Options, site: &Site) -> Result<StagedOutput, Failure> {
     StagedOutput::prepare(
         &options.out,
         OutputKind::Deck,
@@ -240,20 +261,21 @@ fn stage_site(options: &Options, site: &Site) -> Result<StagedOutput, Failure> {
 }
 
 /// Moves drafts to their final paths, and warns about pages that somebody has edited.
-fn publish_output(options: &Options, output: StagedOutput) -> Result<OutputChanges, Failure> {
-    let changes = output.publish()?;
+fn commit_staged_output(options: &Options, output: StagedOutput) -> Result<OutputChanges, Failure> {
+    let changes = output.move_into_place()?;
     warn_about_edited_pages(options, &changes);
     Ok(changes)
 }
 
 /// Writes an archive of the deck, without touching the output folder.
-fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Failure> {
+fn write_deck_as_zip(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Failure> {
     let extras = BuildOptions {
         notes,
         ..BuildOptions::default()
     };
     let (site, previous_cache) =
-        build_and_report(options, read_inputs(options, extras)?)?.ok_or(Failure::Content)?;
+        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?
+            .ok_or(Failure::Content)?;
     fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
 
     let folder = archive::folder_name_for_title(&site.title);
@@ -261,7 +283,7 @@ fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<
     let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
         .map_err(|error| Failure::System(format!("cannot pack the deck: {error}")))?;
 
-    check_replaceable(&file, "an archive", archive::is_synod_archive)?;
+    check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
     fs::disk::write_atomically(&file, &bytes)?;
 
     // The archive also contains the guide.
@@ -270,7 +292,7 @@ fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<
         options,
         &format!(
             "{} in {}, {kilobytes} kB\n",
-            format_count(n_files, "file"),
+            format_count_with_noun(n_files, "file"),
             file.display()
         ),
     )
@@ -278,8 +300,12 @@ fn zip_command(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<
 
 /// Fails if there is anything at `file` that Synod did not write, because it may be the user's only
 /// copy.
-fn check_replaceable(file: &Path, kind: &str, is_ours: fn(&[u8]) -> bool) -> Result<(), Failure> {
-    match fs::disk::read_output(file)? {
+fn check_safe_to_overwrite(
+    file: &Path,
+    kind: &str,
+    is_ours: fn(&[u8]) -> bool,
+) -> Result<(), Failure> {
+    match fs::disk::read_non_symlink_file(file)? {
         Some(existing) if !is_ours(&existing) => Err(Failure::System(format!(
             "`{}` is not {kind} that Synod wrote; move it, or name another file",
             file.display()
@@ -289,7 +315,7 @@ fn check_replaceable(file: &Path, kind: &str, is_ours: fn(&[u8]) -> bool) -> Res
 }
 
 /// Reads the inputs of a deck that is to be built with these build options.
-fn read_inputs(options: &Options, extras: BuildOptions) -> Result<Inputs, Failure> {
+fn read_build_inputs(options: &Options, extras: BuildOptions) -> Result<Inputs, Failure> {
     Ok(Inputs {
         extras,
         ..fs::files::read_deck(options)?
@@ -298,7 +324,10 @@ fn read_inputs(options: &Options, extras: BuildOptions) -> Result<Inputs, Failur
 
 /// Builds the site in memory, and returns it with the search cache from before the build. Returns
 /// `None` if there are errors, which have then been reported.
-fn build_and_report(options: &Options, inputs: Inputs) -> Result<Option<(Site, String)>, Failure> {
+fn build_and_print_diagnostics(
+    options: &Options,
+    inputs: Inputs,
+) -> Result<Option<(Site, String)>, Failure> {
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::new(options, VerdictFilter::Uncached);
     let site = site::build(
@@ -312,7 +341,7 @@ fn build_and_report(options: &Options, inputs: Inputs) -> Result<Option<(Site, S
     Ok(site.map(|site| (site, inputs.checks)))
 }
 
-fn verify_command(options: &Options, ignore_cache: bool) -> Result<(), Failure> {
+fn model_check_deck(options: &Options, ignore_cache: bool) -> Result<(), Failure> {
     let mut inputs = fs::files::read_deck(options)?;
     let previous_cache = std::mem::take(&mut inputs.checks);
     // Without the earlier results, everything is searched again.
@@ -359,9 +388,9 @@ fn print_build_summary(
     let mut text = format_changed_files(options, changes);
     text.push_str(&format!(
         "{} in {}: {} written, {} removed, {:.1} ms\n",
-        format_count(site.card.n_slides, "slide"),
+        format_count_with_noun(site.card.n_slides, "slide"),
         options.out.display(),
-        format_count(changes.written.len(), "file"),
+        format_count_with_noun(changes.written.len(), "file"),
         changes.removed.len(),
         elapsed.as_secs_f64() * 1000.0
     ));
@@ -389,7 +418,7 @@ fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
 
     let mut warnings = Vec::new();
     if let Some(first) = edited.first() {
-        let (path, more) = (path(first), fs::output::more_files_suffix(edited.len()));
+        let (path, more) = (path(first), fs::output::and_n_more_suffix(edited.len()));
         warnings.push(format!(
             "`{path}` had been changed since Synod wrote it, and has been replaced{more}; to \
              change pages for good, change the deck or its templates"

@@ -16,7 +16,7 @@ pub struct SearchThread {
 impl SearchThread {
     /// Makes `job` the one that is running, and cancels any other. Unless it is cancelled in turn,
     /// a job that this call starts passes its outcome to `on_finish`.
-    pub fn set_job(
+    pub fn switch_to_job(
         &mut self,
         job: Option<&SearchJob>,
         on_finish: impl FnOnce(SearchOutcome) + Send + 'static,

@@ -6,7 +6,7 @@
 //! page is safe even if a check misses something.
 
 use crate::deck::ROLES;
-use crate::deck::filler::strip_fillers;
+use crate::deck::filler::strip_filler_chars;
 use crate::deck::foreign_markup::{self, MarkupWarning};
 use crate::deck::formula;
 use crate::deck::highlight::{escape_html, highlight_protocol_line};
@@ -171,7 +171,7 @@ pub fn render_caption(
 }
 
 /// Renders a single line, such as a title. Invalid markup is shown as it is written.
-pub fn render_line(
+pub fn render_inline_markdown(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -193,7 +193,7 @@ pub fn render_line(
 
 /// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
 /// Markdown source.
-pub fn render_notes(
+pub fn render_speaker_notes(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -266,11 +266,14 @@ fn render_markdown(
         diagnostics,
     };
 
-    let events = renderer.parse_events()?;
+    let events = renderer.parse_and_rewrite_events()?;
     let mut html = String::with_capacity(cell.text.len() * 2);
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    let html =
-        links::open_external_links_in_new_tabs(&context.sanitizer.sanitize(&tidy_html(&html)));
+    let html = links::open_external_links_in_new_tabs(
+        &context
+            .sanitizer
+            .sanitize(&strip_fillers_and_fix_tables(&html)),
+    );
 
     // Now that the text is sanitized, put the images back.
     let mut parts = html.trim_end().split(IMAGE_PLACEHOLDER);
@@ -279,7 +282,7 @@ fn render_markdown(
         html.extend([image, part]);
     }
 
-    let text = strip_fillers(&renderer.text)
+    let text = strip_filler_chars(&renderer.text)
         .replace(COLUMN_MARKER, "")
         .trim()
         .to_string();
@@ -330,17 +333,20 @@ impl<'a> CaptionRenderer<'a> {
     /// Returns whether the text is lenient: invalid markup is shown literally, with a warning
     /// instead of an error. That applies to the texts that earlier versions did not treat as
     /// Markdown, so that old decks build.
-    fn is_lenient(&self) -> bool {
+    fn tolerates_invalid_markup(&self) -> bool {
         self.kind != TextKind::Caption
     }
 
     /// Parses the text into events for the HTML writer. Returns `None` if it is nested too deeply.
-    fn parse_events(&mut self) -> Option<Vec<Event<'a>>> {
+    fn parse_and_rewrite_events(&mut self) -> Option<Vec<Event<'a>>> {
         let mut options = Options::ENABLE_TABLES
             | Options::ENABLE_MATH
             | Options::ENABLE_STRIKETHROUGH
             | Options::ENABLE_FOOTNOTES;
-        options.set(Options::ENABLE_SMART_PUNCTUATION, !self.is_lenient());
+        options.set(
+            Options::ENABLE_SMART_PUNCTUATION,
+            !self.tolerates_invalid_markup(),
+        );
         let mut parser = Parser::new_ext(&self.markdown.text, options).into_offset_iter();
         let mut events: Vec<Event<'a>> = Vec::new();
         for line in foreign_markup::find_unused_link_definitions(
@@ -352,7 +358,7 @@ impl<'a> CaptionRenderer<'a> {
         }
 
         while let Some((event, range)) = parser.next() {
-            if self.is_lenient() && !self.validate_lenient_markup(&event, &range) {
+            if self.tolerates_invalid_markup() && !self.check_renderable_as_markup(&event, &range) {
                 if let Event::Start(_) = event {
                     // Its contents stay literal too. Consuming them decrements the depth.
                     self.depth += 1;
@@ -377,7 +383,7 @@ impl<'a> CaptionRenderer<'a> {
                 }) => {
                     let written = self.consume_element_text(&mut parser);
                     let written = RawImage {
-                        name: &strip_fillers(&dest_url),
+                        name: &strip_filler_chars(&dest_url),
                         alt: &written,
                         title: &title,
                     };
@@ -408,7 +414,7 @@ impl<'a> CaptionRenderer<'a> {
                 {
                     None
                 }
-                event => Some(self.rewrite_text_event(event, &range)),
+                event => Some(self.rewrite_event_and_collect_text(event, &range)),
             };
 
             if let Some(event) = event {
@@ -416,14 +422,14 @@ impl<'a> CaptionRenderer<'a> {
             }
         }
 
-        self.finish_paragraph();
+        self.report_unclosed_tags_and_reset();
         Some(events)
     }
 
     /// Returns the markup at `range` as literal text.
     fn emit_as_literal(&mut self, range: Range<usize>) -> Event<'a> {
-        self.check_foreign_markup(range.clone());
-        let typed = strip_fillers(&self.markdown.text[range]).into_owned();
+        self.warn_about_other_tools_markup(range.clone());
+        let typed = strip_filler_chars(&self.markdown.text[range]).into_owned();
         self.text.push_str(&typed);
         Event::Text(typed.into())
     }
@@ -458,15 +464,15 @@ impl<'a> CaptionRenderer<'a> {
             }
         }
 
-        strip_fillers(&text).into_owned()
+        strip_filler_chars(&text).into_owned()
     }
 
     /// Returns whether a lenient text can render this event as markup. Reports invalid links,
     /// images and formulas.
-    fn validate_lenient_markup(&mut self, event: &Event<'_>, range: &Range<usize>) -> bool {
+    fn check_renderable_as_markup(&mut self, event: &Event<'_>, range: &Range<usize>) -> bool {
         match event {
             Event::InlineHtml(html) | Event::Html(html) => {
-                match (parse_span_class(html), inline_tag_name(html)) {
+                match (parse_span_class(html), allowed_inline_tag_name(html)) {
                     (Some(role), _) => self.context.roles.classes.contains_key(role),
                     (None, Some(tag)) if html.starts_with("</") => {
                         self.open_tags.last().is_some_and(|(open, _)| *open == tag)
@@ -483,7 +489,7 @@ impl<'a> CaptionRenderer<'a> {
                 ..
             }) => true,
             Event::Start(Tag::Link { dest_url, .. }) => {
-                self.check_link_target(&strip_fillers(dest_url), range.clone())
+                self.check_link_target(&strip_filler_chars(dest_url), range.clone())
             }
 
             Event::Start(Tag::Image { .. }) => {
@@ -518,7 +524,11 @@ impl<'a> CaptionRenderer<'a> {
 
     /// Applies the deck's quotation marks, role colours and page names to an event of running text,
     /// and adds it to the plain text.
-    fn rewrite_text_event(&mut self, event: Event<'a>, range: &Range<usize>) -> Event<'a> {
+    fn rewrite_event_and_collect_text(
+        &mut self,
+        event: Event<'a>,
+        range: &Range<usize>,
+    ) -> Event<'a> {
         let event = match event {
             Event::SoftBreak if self.context.preserves_line_breaks => Event::HardBreak,
             Event::InlineHtml(html) | Event::Html(html) if is_line_break_tag(&html) => {
@@ -613,7 +623,7 @@ impl<'a> CaptionRenderer<'a> {
         };
 
         if !raw.title.is_empty() {
-            let title = escape_html(&strip_fillers(raw.title));
+            let title = escape_html(&strip_filler_chars(raw.title));
             html = format!("<figure>{html}<figcaption>{title}</figcaption></figure>");
         }
         if extracted.is_empty() {
@@ -676,7 +686,7 @@ impl<'a> CaptionRenderer<'a> {
         display: MathDisplay,
         range: Range<usize>,
     ) -> Option<Event<'a>> {
-        match formula::latex_to_mathml(&strip_fillers(latex), display) {
+        match formula::latex_to_mathml(&strip_filler_chars(latex), display) {
             Ok(mathml) => {
                 self.text.push_str(&formula::mathml_to_plain_text(&mathml));
                 Some(Event::InlineHtml(mathml.into()))
@@ -707,13 +717,13 @@ impl<'a> CaptionRenderer<'a> {
         match event {
             Event::InlineHtml(html) | Event::Html(html) => self.check_html_tag(html, range),
             Event::Start(Tag::Link { .. } | Tag::Heading { .. }) | Event::Rule
-                if self.is_lenient() => {}
+                if self.tolerates_invalid_markup() => {}
             Event::Start(Tag::Link {
                 link_type: LinkType::Email,
                 ..
             }) => {}
             Event::Start(Tag::Link { dest_url, .. }) => {
-                self.check_link_target(&strip_fillers(dest_url), range);
+                self.check_link_target(&strip_filler_chars(dest_url), range);
             }
             Event::Start(Tag::Heading { .. }) => self.report_error(
                 range,
@@ -726,10 +736,10 @@ impl<'a> CaptionRenderer<'a> {
                 "start the caption with a word",
             ),
             Event::Text(_) => {
-                self.check_foreign_markup(range.clone());
-                self.check_unparsed_markup(range);
+                self.warn_about_other_tools_markup(range.clone());
+                self.check_malformed_math_and_images(range);
             }
-            Event::End(TagEnd::Paragraph) => self.finish_paragraph(),
+            Event::End(TagEnd::Paragraph) => self.report_unclosed_tags_and_reset(),
             Event::Start(Tag::Emphasis) => self.check_accidental_emphasis(range.start),
             Event::Start(Tag::List(None)) => self.check_mixed_list_markers(range.start),
             Event::End(TagEnd::TableCell) => self.cell_end = range.end,
@@ -783,19 +793,22 @@ impl<'a> CaptionRenderer<'a> {
     }
 
     /// Warns about the markup of other programs in running text that readers see.
-    fn check_foreign_markup(&mut self, range: Range<usize>) {
+    fn warn_about_other_tools_markup(&mut self, range: Range<usize>) {
         if self.kind == TextKind::Notes {
             return;
         }
         let text = self.markdown.text.as_str();
         // Only the cells of slides are pasted from other programs line by line.
         let has_lines = self.kind == TextKind::Caption && self.context.preserves_line_breaks;
-        let line = has_lines.then(|| foreign_markup::check_line_markup(text, range.start));
+        let line =
+            has_lines.then(|| foreign_markup::detect_unsupported_line_markup(text, range.start));
 
-        for warning in line
-            .flatten()
-            .into_iter()
-            .chain(foreign_markup::check_inline_markup(text, range))
+        for warning in
+            line.flatten()
+                .into_iter()
+                .chain(foreign_markup::detect_unsupported_inline_markup(
+                    text, range,
+                ))
         {
             let MarkupWarning {
                 range,
@@ -808,13 +821,13 @@ impl<'a> CaptionRenderer<'a> {
 
     /// Reports formulas and images that the parser has not recognized, because readers would see
     /// them as they are written.
-    fn check_unparsed_markup(&mut self, range: Range<usize>) {
+    fn check_malformed_math_and_images(&mut self, range: Range<usize>) {
         let text = self.markdown.text.as_str();
         let [dollar, image] = &mut self.unparsed_markers;
 
         match &text[range.clone()] {
             "$" if !text[..range.start].ends_with('\\')
-                && !markdown::is_literal_dollar(text, range.clone()) =>
+                && !markdown::is_dollar_escaped_by_fillers(text, range.clone()) =>
             {
                 let Some(start) = dollar.replace(range.start) else {
                     return;
@@ -852,7 +865,7 @@ impl<'a> CaptionRenderer<'a> {
         }
 
         let html = html.trim_end();
-        if let Some(tag) = inline_tag_name(html) {
+        if let Some(tag) = allowed_inline_tag_name(html) {
             if !html.starts_with("</") {
                 self.open_tags.push((tag, range));
             } else if self.open_tags.pop_if(|(open, _)| *open == tag).is_none() {
@@ -911,7 +924,7 @@ impl<'a> CaptionRenderer<'a> {
     }
 
     /// Reports the tags that are still open at the end of a paragraph, and resets its state.
-    fn finish_paragraph(&mut self) {
+    fn report_unclosed_tags_and_reset(&mut self) {
         self.unparsed_markers = [None; 2];
         for (tag, range) in std::mem::take(&mut self.open_tags) {
             let message = match tag {
@@ -940,7 +953,7 @@ impl<'a> CaptionRenderer<'a> {
         help: impl Into<Help>,
     ) {
         let error = Diagnostic::error(self.source_span(range), message).help(help);
-        let severity = if self.is_lenient() {
+        let severity = if self.tolerates_invalid_markup() {
             Severity::Warning
         } else {
             error.severity
@@ -1042,7 +1055,7 @@ fn split_into_columns(html: &str) -> String {
 
 /// Returns the name of the allowed inline tag that `html` opens or closes. An opening `<span>` has
 /// a class, and does not match.
-fn inline_tag_name(html: &str) -> Option<&'static str> {
+fn allowed_inline_tag_name(html: &str) -> Option<&'static str> {
     let html = html.trim_end();
     if html == "</span>" {
         return Some("span");
@@ -1069,8 +1082,8 @@ fn is_line_break_tag(html: &str) -> bool {
 
 /// Removes the filler characters, and adjusts tables: cells are aligned by classes, because pages
 /// do not allow style attributes, and an empty header cell becomes an ordinary one.
-fn tidy_html(html: &str) -> Cow<'_, str> {
-    let html = strip_fillers(html);
+fn strip_fillers_and_fix_tables(html: &str) -> Cow<'_, str> {
+    let html = strip_filler_chars(html);
     if !html.contains("<table>") {
         return html;
     }
@@ -1345,7 +1358,7 @@ mod tests {
                 "n of $\\fracc$",
             ),
         ] {
-            let (caption, diagnostics) = render_with("en", text, super::render_line);
+            let (caption, diagnostics) = render_with("en", text, super::render_inline_markdown);
             assert_eq!(
                 (caption.html.as_str(), caption.text.as_str()),
                 (html, plain),
@@ -1353,7 +1366,11 @@ mod tests {
             );
             assert!(!has_errors(&diagnostics), "{text}: {diagnostics:?}");
         }
-        let (caption, _) = render_with("en", "# Ask:<br>- **who**<br>- <you>", super::render_notes);
+        let (caption, _) = render_with(
+            "en",
+            "# Ask:<br>- **who**<br>- <you>",
+            super::render_speaker_notes,
+        );
         let expected =
             "<p>Ask:</p>\n<ul>\n<li><strong>who</strong></li>\n<li>&lt;you&gt;</li>\n</ul>";
         assert_eq!(caption.html, expected);

@@ -180,7 +180,7 @@ impl SlideColumn {
     }
 
     /// Whether `page.html` gets its HTML as `slide.NAME`.
-    pub fn is_template_text(self) -> bool {
+    pub fn is_text_passed_to_template(self) -> bool {
         matches!(self.spec().cell_type, CellType::Text(_, TextUse::Template))
     }
 }

@@ -9,7 +9,7 @@ pub const LETTER: char = '\u{2}';
 pub const SPACE: char = '\u{c}';
 
 /// Removes all filler characters.
-pub fn strip_fillers(text: &str) -> Cow<'_, str> {
+pub fn strip_filler_chars(text: &str) -> Cow<'_, str> {
     if text.contains([LETTER, SPACE]) {
         Cow::Owned(text.replace([LETTER, SPACE], ""))
     } else {

@@ -25,8 +25,8 @@ const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-
 
 /// The hint for a text that seems to be meant for the speaker.
 pub const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the column `notes`";
-const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
-                          readers, write it in bold: `**Note:**`";
+const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is \
+                                for readers, write it in bold: `**Note:**`";
 const COMMENT_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
                             readers, put a backslash before the sign";
 const HIDE_HINT: &str =
@@ -50,7 +50,7 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
         let is_fence = !code.scan_line_is_code(line) && mark.starts_with(":::");
         let attributes = mark.trim_matches([':', ' ']);
         let opens = is_fence && !attributes.is_empty();
-        let hides = depth > 0 || opens && is_hidden_block(attributes);
+        let hides = depth > 0 || opens && has_hidden_block_class(attributes);
 
         if opens && depth == 0 && (hides || !attributes.contains("column")) {
             let start = public.len() + line.len() - line.trim_start().len();
@@ -73,7 +73,7 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
 }
 
 /// Returns whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
-fn is_hidden_block(attributes: &str) -> bool {
+fn has_hidden_block_class(attributes: &str) -> bool {
     let attributes = attributes.to_lowercase();
     // Quarto hides such a block only in some formats.
     if attributes.contains("when-") || attributes.contains("unless-") {
@@ -110,7 +110,7 @@ fn fenced_block_warning(range: Range<usize>, is_hidden: bool) -> MarkupWarning {
 }
 
 /// Checks for foreign markup that applies to a whole line, if `start` is at the beginning of one.
-pub fn check_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
+pub fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
     let before = text[..start].trim_end_matches([' ', '>', LETTER, SPACE]);
     if !before.is_empty() && !before.ends_with('\n') {
         return None;
@@ -138,7 +138,7 @@ pub fn check_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
             "a box",
             "begin the quotation with a bold word: `> **Note**`",
         ),
-        _ if starts_with_remark_class(line) => (
+        _ if starts_with_remark_js_class(line) => (
             "a style",
             "remove the class and its brackets; write bold words as `**word**`",
         ),
@@ -156,7 +156,7 @@ pub fn check_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
 }
 
 /// Returns whether a line begins with a class of the slide tool remark, such as `.center[`.
-fn starts_with_remark_class(line: &str) -> bool {
+fn starts_with_remark_js_class(line: &str) -> bool {
     let is_part = |sign: char| sign.is_ascii_alphanumeric() || ".-".contains(sign);
     let name = line.strip_prefix('.').and_then(|rest| rest.split_once('['));
     name.is_some_and(|(name, _)| name.starts_with(char::is_alphabetic) && name.chars().all(is_part))
@@ -193,7 +193,10 @@ const INLINE_MARKUP: [(&[&str], &str, &str); 5] = [
 ];
 
 /// Checks a range of running text for foreign inline markup.
-pub fn check_inline_markup(text: &str, range: Range<usize>) -> impl Iterator<Item = MarkupWarning> {
+pub fn detect_unsupported_inline_markup(
+    text: &str,
+    range: Range<usize>,
+) -> impl Iterator<Item = MarkupWarning> {
     let bytes = text.as_bytes();
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
     let starts = range.filter(|offset| matches!(bytes[*offset], b'\\' | b'{' | b':' | b'<' | b'='));

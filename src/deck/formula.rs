@@ -34,7 +34,7 @@ pub fn latex_to_mathml(latex: &str, display: MathDisplay) -> Result<String, Form
                 .map_or(whole, |_| error.0.clone());
             Err(FormulaError {
                 range,
-                message: restyle_error_message(&error.error_message()),
+                message: normalize_latex_error_message(&error.error_message()),
             })
         }
     }
@@ -42,7 +42,7 @@ pub fn latex_to_mathml(latex: &str, display: MathDisplay) -> Result<String, Form
 
 /// Converts a message of the library to our style: `Unknown command "\x".` becomes "unknown command
 /// `\x`".
-fn restyle_error_message(message: &str) -> String {
+fn normalize_latex_error_message(message: &str) -> String {
     let message = message.trim_end_matches('.').replace('"', "`");
     let (first, rest) = message.split_at(message.chars().next().map_or(0, char::len_utf8));
     first.to_lowercase() + rest

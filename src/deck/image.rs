@@ -43,7 +43,7 @@ impl Image {
         let path = raster_image::normalize_to_nfc(&name.replace("%20", " ")).replace('\\', "/");
         let path = path.trim_start_matches("./");
         let bytes = find_image_file(name, path, files)?;
-        let Some(image) = inspect_image(bytes, path, files) else {
+        let Some(image) = detect_image_format_and_size(bytes, path, files) else {
             let message = format!("`{name}` does not contain an image");
             return Err((message, "open the original, and save it as PNG".into()));
         };
@@ -182,7 +182,7 @@ impl SizedImage<'_> {
 
 /// Detects the format and size of an image from its contents. Returns `None` if it is no supported
 /// image.
-fn inspect_image<'a>(
+fn detect_image_format_and_size<'a>(
     bytes: &'a [u8],
     path: &str,
     files: &BTreeMap<String, Vec<u8>>,
@@ -198,7 +198,8 @@ fn inspect_image<'a>(
         });
     }
 
-    let drawing = svg_image::load_svg(std::str::from_utf8(bytes).ok()?, path, files)?;
+    let drawing =
+        svg_image::load_svg_embedding_images(std::str::from_utf8(bytes).ok()?, path, files)?;
     let (width, height) = drawing.size;
     Some(SizedImage {
         media_subtype: SVG_SUBTYPE,

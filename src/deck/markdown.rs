@@ -38,7 +38,9 @@ impl PreparedMarkdown {
         let lines = pasted::convert_latex_delimiters(&lines);
         let mut markdown = PreparedMarkdown::with_capacity(lines.len());
 
-        for line in pasted::convert_pasted_lines(&normalize_list_marker_spaces(&lines)) {
+        for line in
+            pasted::convert_bullets_and_column_markers(&normalize_list_marker_spaces(&lines))
+        {
             if line.is_own_paragraph {
                 markdown.append_synthetic_text("\n");
             }
@@ -149,7 +151,7 @@ pub fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
     let lines = cell.split_inclusive('\n').map(|line| {
         let is_literal = fence.scan_line_is_code(line) || line.contains('|');
         let broken = br_tags_to_hard_breaks(line);
-        if !is_literal && broken.lines().skip(1).any(begins_block) {
+        if !is_literal && broken.lines().skip(1).any(starts_list_item_or_fenced_div) {
             broken
         } else {
             line.into()
@@ -159,7 +161,7 @@ pub fn expand_line_ending_br_tags(cell: &str) -> Cow<'_, str> {
 }
 
 /// Returns whether a line begins with a list marker, or with Pandoc's `:::`.
-fn begins_block(line: &str) -> bool {
+fn starts_list_item_or_fenced_div(line: &str) -> bool {
     let marker = line.split_whitespace().next().unwrap_or_default();
     let is_number = |digits: &str| digits.parse::<u32>().is_ok();
     ["-", "*", "+"].contains(&marker)
@@ -293,14 +295,14 @@ fn scan_for_shell_variables(text: &str, offset: usize) -> (usize, bool) {
 
 /// Returns whether the dollar sign at `range` of a prepared text has fillers on both sides, so that
 /// it can neither begin nor end a formula.
-pub fn is_literal_dollar(text: &str, range: Range<usize>) -> bool {
+pub fn is_dollar_escaped_by_fillers(text: &str, range: Range<usize>) -> bool {
     text[..range.start].ends_with(SPACE) && text[range.end..].starts_with(SPACE)
 }
 
 #[cfg(test)]
 mod tests {
     use super::PreparedMarkdown;
-    use crate::deck::filler::strip_fillers;
+    use crate::deck::filler::strip_filler_chars;
 
     #[test]
     fn fillers_are_removable_and_offsets_map_back() {
@@ -315,7 +317,7 @@ mod tests {
                 PreparedMarkdown::from_cell(text),
                 PreparedMarkdown::from_single_line(text),
             ] {
-                assert_eq!(strip_fillers(&markdown.text), text);
+                assert_eq!(strip_filler_chars(&markdown.text), text);
                 for (at, letter) in markdown.text.char_indices() {
                     let cell = &text[markdown.to_cell_offset(at)..];
                     assert!(

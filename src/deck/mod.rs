@@ -118,7 +118,7 @@ fn render_footer(
         text: &footer.value,
         span: footer.span.clone(),
     };
-    caption::render_line(&cell, captions, diagnostics)
+    caption::render_inline_markdown(&cell, captions, diagnostics)
 }
 
 /// Returns the CSS rule that shows the logo. Reports an image that cannot be used.

@@ -74,7 +74,7 @@ impl CodeFenceTracker {
 }
 
 /// Converts the bullets and column markers of a text, line by line.
-pub fn convert_pasted_lines(text: &str) -> Vec<ConvertedLine<'_>> {
+pub fn convert_bullets_and_column_markers(text: &str) -> Vec<ConvertedLine<'_>> {
     let has_dashes = text
         .lines()
         .filter(|line| starts_with_bullet(line, DASHES))
@@ -163,7 +163,7 @@ pub fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
     while let Some(found) = text[done..].find(r"\") {
         let start = done + found;
         let is_code = text[..start].matches('`').count() % 2 == 1;
-        let formula = convert_leading_formula(&text[start..]).filter(|_| !is_code);
+        let formula = leading_latex_to_dollar_math(&text[start..]).filter(|_| !is_code);
         let (replacement, length) = formula.unwrap_or_else(|| (r"\".to_string(), 1));
 
         output.push_str(&text[done..start]);
@@ -179,7 +179,7 @@ pub fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
 }
 
 /// Converts the formula at the start of `text` to dollar signs, and returns it with its length.
-fn convert_leading_formula(text: &str) -> Option<(String, usize)> {
+fn leading_latex_to_dollar_math(text: &str) -> Option<(String, usize)> {
     let (end, dollars) = match text.get(..2)? {
         r"\(" => (r"\)", "$"),
         r"\[" => (r"\]", "$$"),
@@ -212,8 +212,8 @@ fn convert_leading_formula(text: &str) -> Option<(String, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{convert_latex_delimiters, convert_pasted_lines};
-    use crate::deck::filler::strip_fillers;
+    use super::{convert_bullets_and_column_markers, convert_latex_delimiters};
+    use crate::deck::filler::strip_filler_chars;
 
     #[test]
     fn conversion_preserves_offsets() {
@@ -223,7 +223,7 @@ mod tests {
             "a\n::right::\nb",
             "::: {.column}\na\n:::",
         ] {
-            let made: String = convert_pasted_lines(text)
+            let made: String = convert_bullets_and_column_markers(text)
                 .iter()
                 .map(|line| line.text.as_ref())
                 .collect();
@@ -239,7 +239,10 @@ mod tests {
             (r"\(see below\)", r"\(see below\)"),
             (r"`\(a\)` \\ \(", r"`\(a\)` \\ \("),
         ] {
-            assert_eq!(strip_fillers(&convert_latex_delimiters(text)), expected);
+            assert_eq!(
+                strip_filler_chars(&convert_latex_delimiters(text)),
+                expected
+            );
             assert_eq!(convert_latex_delimiters(text).len(), text.len());
         }
     }

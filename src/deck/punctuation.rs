@@ -36,20 +36,21 @@ impl PunctuationTracker {
                 closes || self.open_quote.is_some()
             }
             _ => {
-                is_arrow(before, after)
+                are_dashes_part_of_arrow(before, after)
                     || mark == "--"
-                        && (is_command_line_flag(before, after) || is_decrement(before, after))
+                        && (do_dashes_start_cli_flag(before, after)
+                            || are_dashes_decrement_operator(before, after))
             }
         }
     }
 }
 
-fn is_arrow(before: &str, after: &str) -> bool {
+fn are_dashes_part_of_arrow(before: &str, after: &str) -> bool {
     before.ends_with('<') || after.starts_with('>')
 }
 
 /// Returns whether `--` between these texts begins a command-line flag, also as in `-o/--open`.
-fn is_command_line_flag(before: &str, after: &str) -> bool {
+fn do_dashes_start_cli_flag(before: &str, after: &str) -> bool {
     let before = before.trim_end_matches(['"', '\'', '“', '„', '‘', '«', '*', '_', LETTER, SPACE]);
     let is_inside = |sign: char| {
         // Chinese and Japanese have no space before a flag.
@@ -58,7 +59,7 @@ fn is_command_line_flag(before: &str, after: &str) -> bool {
     after.starts_with(|sign: char| sign.is_ascii_alphabetic()) && !before.ends_with(is_inside)
 }
 
-fn is_decrement(before: &str, after: &str) -> bool {
+fn are_dashes_decrement_operator(before: &str, after: &str) -> bool {
     let is_end = |sign: char| sign.is_whitespace() || ";,.)]".contains(sign);
     before.ends_with(|sign: char| sign.is_ascii_alphabetic() || sign == ']')
         && after.chars().next().is_none_or(is_end)

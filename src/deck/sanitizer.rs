@@ -61,7 +61,7 @@ impl Sanitizer {
 
     /// Removes everything from `html` that is not allowed.
     pub fn sanitize(&self, html: &str) -> String {
-        if is_trivially_safe(html) {
+        if can_skip_sanitizing(html) {
             html.to_string()
         } else {
             self.0.clean(html).to_string()
@@ -81,7 +81,7 @@ fn accept_sibling_page_url(url: &str) -> Option<Cow<'_, str>> {
 /// Returns whether sanitizing would change nothing: `html` has only paragraphs, lists, emphasis and
 /// code, all properly nested. Most texts are that simple, and parsing them as a browser does would
 /// take longer than all their other processing.
-fn is_trivially_safe(html: &str) -> bool {
+fn can_skip_sanitizing(html: &str) -> bool {
     // The sanitizer may serialize these differently.
     if html.contains(['&', '\u{a0}', '\r']) {
         return false;
@@ -120,7 +120,7 @@ fn is_valid_child_tag(parent: Option<&str>, tag: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Sanitizer, is_trivially_safe};
+    use super::{Sanitizer, can_skip_sanitizing};
 
     /// Fragments from which the test builds both valid and invalid HTML.
     const PARTS: [&str; 12] = [
@@ -140,7 +140,7 @@ mod tests {
                 html.push_str(PARTS[digits % PARTS.len()]);
                 digits /= PARTS.len();
             }
-            if is_trivially_safe(&html) {
+            if can_skip_sanitizing(&html) {
                 n_plain += 1;
                 assert!(is_unchanged(&html), "{html}");
             }
@@ -152,10 +152,10 @@ mod tests {
             "<ul>\n<li>One\n<ul>\n<li>two</li>\n</ul>\n</li>\n</ul>\n",
             "<ul>\n<li>\n<p>One</p>\n</li>\n</ul>\n",
         ] {
-            assert!(is_trivially_safe(html) && is_unchanged(html), "{html}");
+            assert!(can_skip_sanitizing(html) && is_unchanged(html), "{html}");
         }
         for html in ["<p class=a>a</p>", "<p>a\u{a0}b</p>", "<b>a</b>", "a <"] {
-            assert!(!is_trivially_safe(html), "{html}");
+            assert!(!can_skip_sanitizing(html), "{html}");
         }
     }
 }

@@ -79,7 +79,7 @@ impl Settings {
             *one = translation.translate(one);
             *many = translation.translate(many);
             for name in names {
-                *name = translation.translate_name(name);
+                *name = translation.translate_if_available(name);
             }
         }
 
@@ -123,7 +123,7 @@ fn parse_settings_table(
     let address = keys.take_string("address");
     let address = address.map(|address| parse_deck_url(reader, &address));
 
-    if let Some(span) = keys.skip_key("strict-weight") {
+    if let Some(span) = keys.take_value_span("strict-weight") {
         reader.warning(
             &span,
             "`strict-weight` no longer has any effect",
@@ -141,10 +141,10 @@ fn parse_settings_table(
     keys.report_unknown_keys();
 
     if let Some(language) = &language {
-        check_language(reader, language, languages);
+        check_language_supported(reader, language, languages);
     }
     if let Some(theme) = &theme {
-        check_theme(reader, theme, themes);
+        check_theme_exists(reader, theme, themes);
     }
     let Some(title) = title.filter(|title| !title.value.trim().is_empty()) else {
         reader.error(
@@ -220,7 +220,7 @@ fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> Role
         }
     }
 
-    let called = match (one, many) {
+    let display_name = match (one, many) {
         (None, None) if names.is_empty() => None,
         (one, many) => {
             let one = one.map_or_else(|| role.value.clone(), |one| one.value);
@@ -235,21 +235,25 @@ fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> Role
 
     RoleSettings {
         role,
-        display_name: called,
+        display_name,
         colour,
         colours,
         shape,
     }
 }
 
-fn check_theme(reader: &Reader, Spanned { value, span: place }: &Spanned<String>, themes: &[&str]) {
+fn check_theme_exists(
+    reader: &Reader,
+    Spanned { value, span: place }: &Spanned<String>,
+    themes: &[&str],
+) {
     if !themes.contains(&value.as_str()) {
         let remedy = suggest::unknown_name_help(value, themes.iter().copied());
         reader.error(place, format!("unknown theme `{value}`"), remedy);
     }
 }
 
-fn check_language(reader: &Reader, tag: &Spanned<String>, languages: &[&str]) {
+fn check_language_supported(reader: &Reader, tag: &Spanned<String>, languages: &[&str]) {
     if !is_language_tag(&tag.value) {
         let message = format!("`{}` is not a language tag", tag.value);
         reader.error(&tag.span, message, "write a tag like `en` or `pt-BR`");
@@ -275,7 +279,7 @@ pub fn is_language_tag(tag: &str) -> bool {
     let (language, rest) = (subtags[0], &subtags[1..]);
     let is_long = |subtag: &str| subtag.len() > 1;
 
-    if !subtags.iter().all(|subtag| is_subtag(subtag))
+    if !subtags.iter().all(|subtag| is_language_subtag(subtag))
         || !is_all_letters(language)
         || !is_long(language)
         || !subtags.last().is_some_and(|last| is_long(last))
@@ -294,7 +298,7 @@ pub fn is_language_tag(tag: &str) -> bool {
     parts.is_some_and(|parts| parts.windows(2).all(in_order))
 }
 
-fn is_subtag(text: &str) -> bool {
+fn is_language_subtag(text: &str) -> bool {
     (1..=8).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 

@@ -5,7 +5,8 @@ use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
 use crate::deck::page_names::PageNames;
 use crate::deck::slide_scenes::{self, SceneNames};
 use crate::diagnostic::{
-    Diagnostic, Diagnostics, Source, Span, has_errors, is_limit_reached, truncate_for_message,
+    Diagnostic, Diagnostics, Source, Span, has_errors, is_diagnostic_limit_reached,
+    truncate_for_message,
 };
 use crate::table::translation::Translation;
 use crate::table::tsv::{self, Cell, Row, Table};
@@ -172,7 +173,7 @@ pub fn parse_slides(
     for index in 0..order.rows.len() {
         // Stop early only after errors: a deck with nothing but warnings is published, so it needs
         // all of its slides.
-        if has_failed && is_limit_reached(diagnostics) {
+        if has_failed && is_diagnostic_limit_reached(diagnostics) {
             break;
         }
         let n_before = diagnostics.len();
@@ -228,7 +229,7 @@ fn number_and_sort_rows<'t>(
     let states: Vec<Option<u32>> = table
         .rows
         .iter()
-        .map(|row| parse_unique_number(table, row, column, &mut spans, diagnostics))
+        .map(|row| parse_unique_slide_number(table, row, column, &mut spans, diagnostics))
         .collect();
     let is_sorted = is_sorted && states.iter().all(Option::is_some);
 
@@ -238,11 +239,11 @@ fn number_and_sort_rows<'t>(
         .iter()
         .zip(states)
         .enumerate()
-        .filter_map(|(nth, (row, explicit))| {
+        .filter_map(|(index, (row, explicit))| {
             let state = explicit.or_else(|| unused.next())?;
             Some(NumberedRow {
                 row,
-                index: nth,
+                index,
                 state,
                 has_explicit_state: explicit.is_some(),
                 page_name: None,
@@ -257,18 +258,19 @@ fn number_and_sort_rows<'t>(
 
 /// Parses the slide number of a row. Returns `None` if it is missing, invalid, or already in
 /// `seen_numbers`, which has the numbers of earlier rows.
-fn parse_unique_number(
+fn parse_unique_slide_number(
     table: &Table,
     row: &Row,
     column: SlideColumn,
-    spans: &mut BTreeMap<u32, Span>,
+    seen_numbers: &mut BTreeMap<u32, Span>,
     diagnostics: &mut Diagnostics,
 ) -> Option<u32> {
     // After too many errors nobody will see the slides, so any state will do.
-    let cell = non_empty_cell(table, row, column).filter(|_| !is_limit_reached(diagnostics))?;
+    let cell =
+        non_empty_cell(table, row, column).filter(|_| !is_diagnostic_limit_reached(diagnostics))?;
     let state = parse_slide_number(&cell, diagnostics)?;
-    if let Some(first) = spans.get(&state) {
-        diagnostics.push(duplicate_number_error(
+    if let Some(first) = seen_numbers.get(&state) {
+        diagnostics.push(duplicate_slide_number_error(
             column.name(),
             state,
             cell.span,
@@ -277,7 +279,7 @@ fn parse_unique_number(
         return None;
     }
 
-    spans.insert(state, cell.span);
+    seen_numbers.insert(state, cell.span);
     Some(state)
 }
 
@@ -298,14 +300,14 @@ impl<'t> OrderedRows<'t> {
     fn new(
         table: &'t Table,
         mut rows: Vec<NumberedRow<'t>>,
-        shown: BTreeMap<u32, &'t str>,
+        scene_names: BTreeMap<u32, &'t str>,
         has_numbered_pages: bool,
         diagnostics: &mut Diagnostics,
     ) -> OrderedRows<'t> {
         let mut names = PageNames::new();
         let unnamed = rows.iter_mut();
         for numbered in unnamed.filter(|row| !row.has_explicit_state && !has_numbered_pages) {
-            numbered.page_name = shown
+            numbered.page_name = scene_names
                 .get(&numbered.state)
                 .and_then(|scene| names.assign_unique_name(scene));
         }
@@ -315,7 +317,7 @@ impl<'t> OrderedRows<'t> {
             let is_flagged =
                 parse_flag(table, numbered.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
             if numbered.row.is_hidden && !is_flagged {
-                unflagged.push(identifying_cell(table, numbered.row).span);
+                unflagged.push(number_or_title_cell(table, numbered.row).span);
             }
 
             if numbered.row.is_hidden || is_flagged {
@@ -330,7 +332,7 @@ impl<'t> OrderedRows<'t> {
             table,
             rows: visible,
             hidden,
-            scene_names: shown,
+            scene_names,
         }
     }
 
@@ -370,7 +372,7 @@ impl<'t> OrderedRows<'t> {
                 .iter()
                 .filter_map(|column| cell_in_column(self.table, row, *column));
             for cell in cells {
-                translation.translate_name(cell.text);
+                translation.translate_if_available(cell.text);
             }
         }
     }
@@ -404,7 +406,7 @@ impl<'t> OrderedRows<'t> {
         } = &self.rows[index];
 
         let former = name.as_ref().filter(|_| index > 0);
-        let mut render = |column| render_text(table, row, column, captions, diagnostics);
+        let mut render = |column| render_markdown_cell(table, row, column, captions, diagnostics);
 
         Slide {
             state: *state,
@@ -424,7 +426,7 @@ impl<'t> OrderedRows<'t> {
             opacity: non_empty_cell(table, row, SlideColumn::Opacity)
                 .map_or(1.0, |cell| parse_opacity(&cell, diagnostics)),
             navigation: parse_navigation(table, row, diagnostics),
-            span: identifying_cell(table, row).span,
+            span: number_or_title_cell(table, row).span,
         }
     }
 }
@@ -460,7 +462,7 @@ pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
         });
         RawSlide {
             row: numbered.index,
-            span: identifying_cell(&table, numbered.row).span,
+            span: number_or_title_cell(&table, numbered.row).span,
             is_hidden: is_flagged || numbered.row.is_hidden,
             cells: cells.collect(),
         }
@@ -469,25 +471,25 @@ pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
 }
 
 /// Translates the Markdown in a text column and renders it in the format that the schema gives.
-fn render_text(
+fn render_markdown_cell(
     table: &Table,
     row: &Row,
     column: SlideColumn,
     captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let Some(cell) = visible_cell(table, row, column) else {
+    let Some(cell) = cell_unless_column_hidden(table, row, column) else {
         return Caption::default();
     };
     match column.text_format().expect("it is a text column") {
-        TextFormat::Line => caption::render_line(&cell, captions, diagnostics),
+        TextFormat::Line => caption::render_inline_markdown(&cell, captions, diagnostics),
         TextFormat::Caption => {
             caption::render_caption(&cell, ImagePlacement::Extracted, captions, diagnostics)
         }
         TextFormat::Block => {
             caption::render_caption(&cell, ImagePlacement::Inline, captions, diagnostics)
         }
-        TextFormat::Notes => caption::render_notes(&cell, captions, diagnostics),
+        TextFormat::Notes => caption::render_speaker_notes(&cell, captions, diagnostics),
     }
 }
 
@@ -523,7 +525,7 @@ fn warn_about_hidden_rows(rows: &[Span], diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the cell that stands for the whole row in messages: its number, or else its title.
-fn identifying_cell<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
+fn number_or_title_cell<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
     let first = NUMBER_COLUMNS
         .iter()
         .find_map(|column| cell_in_column(table, row, *column))
@@ -537,7 +539,11 @@ fn cell_in_column<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Op
 }
 
 /// Returns the cell, unless it is a text for readers and a spreadsheet hides its column.
-fn visible_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+fn cell_unless_column_hidden<'t>(
+    table: &'t Table,
+    row: &'t Row,
+    column: SlideColumn,
+) -> Option<Cell<'t>> {
     cell_in_column(table, row, column)
         .filter(|cell| !(column.is_public_text() && is_in_hidden_column(cell)))
 }
@@ -615,7 +621,7 @@ fn report_both_number_columns(table: &Table, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn duplicate_number_error(column: &str, state: u32, again: Span, first: Span) -> Diagnostic {
+fn duplicate_slide_number_error(column: &str, state: u32, again: Span, first: Span) -> Diagnostic {
     Diagnostic::error(again, format!("two slides have the {column} {state}"))
         .label("again here")
         .with_related_span(first, "first here")

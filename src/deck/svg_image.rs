@@ -23,7 +23,11 @@ pub struct SvgImage {
 }
 
 /// Parses the SVG at `path`, and embeds its linked images. Returns `None` if `text` is not SVG.
-pub fn load_svg(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<SvgImage> {
+pub fn load_svg_embedding_images(
+    text: &str,
+    path: &str,
+    files: &BTreeMap<String, Vec<u8>>,
+) -> Option<SvgImage> {
     let text = text.trim_start_matches('\u{FEFF}');
     let mut tags = Parser::new(text).filter_map(|event| match event {
         Event::Tag(name, _, attributes) => Some(Some((name, attributes))),
@@ -134,7 +138,9 @@ fn svg_dimensions(attributes: &Attributes) -> (f64, f64) {
         .filter_map(|number| number.parse().ok())
         .collect();
     match numbers[..] {
-        [_, _, width, height] if is_plausible_length(width) && is_plausible_length(height) => {
+        [_, _, width, height]
+            if is_plausible_pixel_length(width) && is_plausible_pixel_length(height) =>
+        {
             (width, height)
         }
         _ => DEFAULT_SIZE,
@@ -143,16 +149,16 @@ fn svg_dimensions(attributes: &Attributes) -> (f64, f64) {
 
 fn parse_pixel_length(text: &str) -> Option<f64> {
     let length = text.trim_end_matches("px").parse().ok()?;
-    is_plausible_length(length).then_some(length)
+    is_plausible_pixel_length(length).then_some(length)
 }
 
-fn is_plausible_length(length: f64) -> bool {
+fn is_plausible_pixel_length(length: f64) -> bool {
     (1.0..1e6).contains(&length)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{SVG_NAMESPACE, load_svg};
+    use super::{SVG_NAMESPACE, load_svg_embedding_images};
     use std::collections::BTreeMap;
 
     #[test]
@@ -181,7 +187,7 @@ mod tests {
             ),
             ("nothing".to_string(), None),
         ] {
-            let drawing = load_svg(&written, "a.svg", &BTreeMap::new());
+            let drawing = load_svg_embedding_images(&written, "a.svg", &BTreeMap::new());
             assert_eq!(drawing.map(|drawing| drawing.size), expected, "{written}");
         }
     }
@@ -202,7 +208,8 @@ mod tests {
         ] {
             let text =
                 format!("<svg xmlns='{SVG_NAMESPACE}'><image xlink:href=\"{address}\"/></svg>");
-            let drawing = load_svg(&text, "pictures/a.svg", &files).expect("it is one");
+            let drawing =
+                load_svg_embedding_images(&text, "pictures/a.svg", &files).expect("it is one");
             assert_eq!(drawing.missing_images.is_empty(), is_there, "{address}");
             assert_eq!(
                 drawing.text.contains("href=\"data:image/gif;base64,"),

@@ -13,7 +13,7 @@ use crate::draw::layout;
 use crate::draw::look::RoleLooks;
 use crate::draw::markup;
 use crate::draw::measure::WordWidths;
-use crate::draw::number::format_number;
+use crate::draw::number::format_two_decimals_max;
 use crate::draw::sequence_diagram;
 use crate::draw::trajectories::{self, Trajectories, Trajectory};
 use crate::draw::viewport::PRINT_FRAME;
@@ -57,7 +57,7 @@ pub struct SvgMetadata<'a> {
 /// Returns the duration of one loop of the animation, including the final pause.
 pub fn loop_duration_ms(play: &Play) -> u32 {
     play.story
-        .times
+        .schedule
         .beat_ends_ms
         .last()
         .map_or(0, |end| end + PAUSE_MS)
@@ -79,9 +79,12 @@ pub fn draw_animated_svg(
     // A cast that is too wide is scaled down.
     let scale = f64::from(WIDTH) / f64::from(bounds.width.max(WIDTH));
     let top = MARGIN + (f64::from(bounds.height) * scale).ceil() as i32;
-    let x = format_number(f64::from(WIDTH / 2) - f64::from(bounds.x) * scale);
-    let y = format_number(f64::from(MARGIN) - f64::from(bounds.top()) * scale);
-    let transform = format!("translate({x} {y}) scale({})", format_number(scale));
+    let x = format_two_decimals_max(f64::from(WIDTH / 2) - f64::from(bounds.x) * scale);
+    let y = format_two_decimals_max(f64::from(MARGIN) - f64::from(bounds.top()) * scale);
+    let transform = format!(
+        "translate({x} {y}) scale({})",
+        format_two_decimals_max(scale)
+    );
 
     let stage = Group::new()
         .set("class", "stage")
@@ -91,10 +94,11 @@ pub fn draw_animated_svg(
         .set("direction", "ltr");
 
     let is_right_to_left = words::is_right_to_left(metadata.language);
-    let sentences = subtitle_texts(play);
-    let (said, height) = draw_subtitles(play, &sentences, top, is_right_to_left, &mut keyframes);
+    let sentences = subtitles_with_verdict(play);
+    let (said, height) =
+        draw_subtitles_and_progress_bar(play, &sentences, top, is_right_to_left, &mut keyframes);
 
-    let seconds = format_number(f64::from(keyframes.duration_ms) / 1000.0);
+    let seconds = format_two_decimals_max(f64::from(keyframes.duration_ms) / 1000.0);
     // Programs that do not support `var()` would paint everything black. They support neither
     // `@supports` nor the `media` attribute below, so they ignore the CSS and use the attributes.
     let style = format!(
@@ -108,7 +112,7 @@ pub fn draw_animated_svg(
 
     let description = format!(
         "{} {}",
-        describe::describe_scene(scene),
+        describe::scene_alt_text(scene),
         sentences.join(" ")
     );
     let svg = SVG::new()
@@ -125,14 +129,14 @@ pub fn draw_animated_svg(
         .add(backdrop.set("rx", 10))
         .add(Group::new().set("class", "picture").add(stage))
         .add(said)
-        .add(draw_transcript(
+        .add(draw_numbered_transcript(
             &sentences,
             is_right_to_left,
             top / 2..height,
         ));
 
     // XML does not allow control characters, not even escaped.
-    let mut output = markup::serialize_svg(&svg, looks);
+    let mut output = markup::serialize_svg_with_fallbacks(&svg, looks);
     output.retain(|character| character == '\n' || !character.is_control());
     output
 }
@@ -168,9 +172,12 @@ pub fn draw_inline_animation(
     let run = AnimatedStory::new(scene, play, looks);
 
     // Candidates for the poster frame: the last millisecond of each beat.
-    let ends = play.story.times.beat_ends_ms.iter().map(|end| end - 1);
-    let poster_ms =
-        trajectories::find_busiest_moment(&run.flights.messages, &run.arrangement, ends);
+    let ends = play.story.schedule.beat_ends_ms.iter().map(|end| end - 1);
+    let poster_ms = trajectories::time_with_most_readable_messages(
+        &run.flights.messages,
+        &run.arrangement,
+        ends,
+    );
     let mut keyframes = Keyframes::new(prefix, end, poster_ms);
 
     let world = run.draw_actors_and_messages(&mut keyframes);
@@ -187,11 +194,11 @@ pub fn draw_inline_animation(
         .set("width", stage::FALLBACK_WIDTH)
         .add(Group::new().set("class", "stage").add(world));
 
-    let subtitles = subtitle_texts(play)
+    let subtitles = subtitles_with_verdict(play)
         .into_iter()
         .enumerate()
         .map(|(index, text)| {
-            let span = beat_interval(play, index, end);
+            let span = beat_interval_ms(play, index, end);
             let is_now = span.contains(&keyframes.poster_ms);
             let now = if is_now { " now" } else { "" };
             Subtitle {
@@ -201,7 +208,7 @@ pub fn draw_inline_animation(
         })
         .collect();
 
-    let seconds = format_number(f64::from(end) / 1000.0);
+    let seconds = format_two_decimals_max(f64::from(end) / 1000.0);
     let style = format!(
         "\n.{prefix}{{--lasts:{seconds}s}}.{prefix} .timed{{animation-duration:var(--lasts)}}{}",
         keyframes.css
@@ -226,10 +233,10 @@ struct AnimatedStory<'a> {
 
 impl<'a> AnimatedStory<'a> {
     fn new(scene: &'a Scene, play: &'a Play, looks: &'a RoleLooks) -> AnimatedStory<'a> {
-        let states = replay_snapshots(scene, play);
+        let snapshots = snapshots_after_each_event(scene, play);
         let is_diagram = scene.sequence_diagram.is_some();
-        let first = if is_diagram { scene } else { &states[0].1 };
-        let arrangement = layout::arrange_scene(first, PRINT_FRAME);
+        let first = if is_diagram { scene } else { &snapshots[0].1 };
+        let arrangement = layout::arrange_scene_landscape(first, PRINT_FRAME);
 
         // A sequence diagram has arrows instead of moving messages.
         let flights = if is_diagram {
@@ -238,7 +245,7 @@ impl<'a> AnimatedStory<'a> {
                 scale_percent: 100,
             }
         } else {
-            trajectories::plan_trajectories(
+            trajectories::plan_message_trajectories(
                 scene,
                 play,
                 &stage::message_placement_area(scene, &arrangement),
@@ -250,7 +257,7 @@ impl<'a> AnimatedStory<'a> {
             scene,
             play,
             looks,
-            snapshots: states,
+            snapshots,
             arrangement,
             flights,
         }
@@ -262,18 +269,23 @@ impl<'a> AnimatedStory<'a> {
             scene,
             play,
             looks,
-            snapshots: states,
+            snapshots,
             arrangement,
             ..
         } = self;
 
-        let mut world = stage::scaled_root_group(arrangement, arrangement.size.width)
-            .add(stage::draw_background(&states[0].1, arrangement))
+        let mut world = stage::root_group_scaled_to_width(arrangement, arrangement.size.width)
+            .add(stage::draw_cluster_box_and_connections(
+                &snapshots[0].1,
+                arrangement,
+            ))
             .add(self.draw_messages(keyframes));
 
         if let Some(history) = &scene.sequence_diagram {
             let mut group = Group::new().set("class", "history");
-            for part in sequence_diagram::draw_timed_shapes(scene, history, looks, arrangement) {
+            for part in
+                sequence_diagram::draw_diagram_as_timed_shapes(scene, history, looks, arrangement)
+            {
                 let time = part.time.start..part.time.end.min(keyframes.duration_ms);
                 group = group.add(keyframes.show_during(part.shape, &time, false));
             }
@@ -282,14 +294,20 @@ impl<'a> AnimatedStory<'a> {
 
         for actor in scene.cast.actors() {
             world = world.add(draw_animated_actor(
-                states,
+                snapshots,
                 looks,
                 arrangement,
                 actor,
                 keyframes,
             ));
         }
-        world = world.add(draw_highlights(scene, play, looks, arrangement, keyframes));
+        world = world.add(draw_actor_highlights_per_beat(
+            scene,
+            play,
+            looks,
+            arrangement,
+            keyframes,
+        ));
         world.add(stage::draw_role_names(scene, looks, arrangement))
     }
 
@@ -337,31 +355,31 @@ impl<'a> AnimatedStory<'a> {
 }
 
 /// Returns the sentence of each beat, followed by the verdict if the run reaches one in that beat.
-fn subtitle_texts(play: &Play) -> Vec<String> {
+fn subtitles_with_verdict(play: &Play) -> Vec<String> {
     play.story
         .beats
         .iter()
         .enumerate()
         .map(|(index, beat)| match play.story.verdict_in_beat(index) {
-            Some(verdict) => format!("{} {}", beat.text, verdict.words),
+            Some(verdict) => format!("{} {}", beat.text, verdict.text),
             None => beat.text.clone(),
         })
         .collect()
 }
 
 /// Replays the story, and returns the scene after each event with its time in milliseconds.
-fn replay_snapshots(scene: &Scene, play: &Play) -> Vec<(u32, Scene)> {
+fn snapshots_after_each_event(scene: &Scene, play: &Play) -> Vec<(u32, Scene)> {
     let mut world = play.opening.clone();
-    let mut states = vec![(0, snapshot_scene(scene, play, &world))];
+    let mut snapshots = vec![(0, snapshot_scene(scene, play, &world))];
     for event in play.story.events() {
         let _ = world.apply(play.rules(), event.step);
         // Events at the same moment become visible together.
-        if states.last().is_some_and(|(at, _)| *at == event.time_ms) {
-            states.pop();
+        if snapshots.last().is_some_and(|(at, _)| *at == event.time_ms) {
+            snapshots.pop();
         }
-        states.push((event.time_ms, snapshot_scene(scene, play, &world)));
+        snapshots.push((event.time_ms, snapshot_scene(scene, play, &world)));
     }
-    states
+    snapshots
 }
 
 /// Collects the CSS animations that show each part of the picture at the right time.
@@ -394,7 +412,7 @@ impl Keyframes {
     }
 
     fn keyframe_percentage(&self, time_ms: u32) -> String {
-        format_number(
+        format_two_decimals_max(
             f64::from(time_ms.min(self.duration_ms)) * 100.0 / f64::from(self.duration_ms),
         ) + "%"
     }
@@ -406,7 +424,8 @@ impl Keyframes {
             return part;
         }
         let name = self.visibility_class(interval, highlight);
-        self.animated_group("timed", &name, interval).add(part)
+        self.group_with_animation("timed", &name, interval)
+            .add(part)
     }
 
     /// Returns the class that makes a part visible during `interval`, at first highlighted if
@@ -453,7 +472,7 @@ impl Keyframes {
 
     /// Creates a group with the animation `name`. Where animation is off, the group is visible if
     /// `interval` contains the poster frame.
-    fn animated_group(&self, class: &str, name: &str, interval: &Range<u32>) -> Group {
+    fn group_with_animation(&self, class: &str, name: &str, interval: &Range<u32>) -> Group {
         let group = Group::new().set("class", format!("{class} {name}"));
         if interval.contains(&self.poster_ms) {
             group
@@ -465,9 +484,7 @@ impl Keyframes {
     /// Wraps the pill of a message so that it fades in, follows its trajectory, and fades out.
     fn move_along_trajectory(&mut self, pill: Group, trajectory: &Trajectory) -> Group {
         let Trajectory {
-            waypoints: stops,
-            time,
-            ..
+            waypoints, time, ..
         } = trajectory;
         let name = format!("{}m{}", self.prefix, self.n_movements);
         self.n_movements += 1;
@@ -495,7 +512,10 @@ impl Keyframes {
         let mut selector_prefix = "0%,";
         let mut position = point(0, 0);
 
-        for (when, next) in stops.iter().filter(|(when, _)| *when < self.duration_ms) {
+        for (when, next) in waypoints
+            .iter()
+            .filter(|(when, _)| *when < self.duration_ms)
+        {
             position = *next;
             let when = self.keyframe_percentage(*when);
             let Point { x, y } = position;
@@ -509,7 +529,7 @@ impl Keyframes {
         let Point { x, y } = position;
         let _ = write!(self.css, "to{{transform:translate({x}px,{y}px)}}}}");
 
-        self.animated_group("timed moves", &name, time)
+        self.group_with_animation("timed moves", &name, time)
             .set(
                 "transform",
                 trajectory
@@ -542,7 +562,8 @@ fn draw_animated_actor(
     for (span, scene) in
         intervals_with_constant_key(snapshots, 0..keyframes.duration_ms, fault_state)
     {
-        let mut figure = figure::draw_actor_body(scene, actor, look, card, arrangement.font);
+        let mut figure =
+            figure::draw_actor_without_registers(scene, actor, look, card, arrangement.font);
         let registers = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
 
         for (index, register) in registers.iter().enumerate() {
@@ -585,7 +606,7 @@ fn intervals_with_constant_key<T: PartialEq>(
 }
 
 /// Draws a thick border around the actors that a sentence is about, while that sentence is shown.
-fn draw_highlights(
+fn draw_actor_highlights_per_beat(
     scene: &Scene,
     play: &Play,
     looks: &RoleLooks,
@@ -596,7 +617,7 @@ fn draw_highlights(
 
     for (index, beat) in play.story.beats.iter().enumerate() {
         let actors = beat.look.iter();
-        for actor in actors.filter_map(|id| play.cast_actor(&scene.cast, *id)) {
+        for actor in actors.filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, *id)) {
             let card = &arrangement.cards[actor.role];
             let border = Group::new()
                 .set("class", looks.look_of_actor(&scene.cast, actor).class)
@@ -604,10 +625,10 @@ fn draw_highlights(
                     "transform",
                     arrangement.actor_rects[&actor].centre().to_svg_translate(),
                 )
-                .add(figure::draw_outline("look", card, 0, arrangement.font));
+                .add(figure::draw_card_outline("look", card, 0, arrangement.font));
             group = group.add(keyframes.show_during(
                 border,
-                &beat_interval(play, index, keyframes.duration_ms),
+                &beat_interval_ms(play, index, keyframes.duration_ms),
                 false,
             ));
         }
@@ -617,16 +638,20 @@ fn draw_highlights(
 }
 
 /// Returns when a beat is shown, in milliseconds. The last one stays until `end_ms`.
-fn beat_interval(play: &Play, beat_index: usize, end_ms: u32) -> Range<u32> {
-    let ends = &play.story.times.beat_ends_ms;
+fn beat_interval_ms(play: &Play, beat_index: usize, loop_end_ms: u32) -> Range<u32> {
+    let ends = &play.story.schedule.beat_ends_ms;
     let start = beat_index.checked_sub(1).map_or(0, |before| ends[before]);
     let is_last = beat_index + 1 == ends.len();
-    start..if is_last { end_ms } else { ends[beat_index] }
+    start..if is_last {
+        loop_end_ms
+    } else {
+        ends[beat_index]
+    }
 }
 
 /// Draws each sentence below the picture while it is current, above a progress bar with one segment
 /// per sentence. Also returns the height of the whole picture.
-fn draw_subtitles(
+fn draw_subtitles_and_progress_bar(
     play: &Play,
     sentences: &[String],
     top: i32,
@@ -636,7 +661,7 @@ fn draw_subtitles(
     let (size, line_height) = SUBTITLE_FONT;
     let lines: Vec<Vec<String>> = sentences
         .iter()
-        .map(|text| wrap_balanced(text, size))
+        .map(|text| wrap_into_even_lines(text, size))
         .collect();
     let n_lines = lines.iter().map(Vec::len).max().unwrap_or(1);
     let bottom =
@@ -646,7 +671,7 @@ fn draw_subtitles(
 
     let mut group = Group::new().set("class", "said");
     for (index, lines) in (0..).zip(lines) {
-        let span = beat_interval(
+        let span = beat_interval_ms(
             play,
             usize::try_from(index).unwrap_or(0),
             keyframes.duration_ms,
@@ -682,7 +707,7 @@ fn draw_subtitles(
 }
 
 /// Wraps a text into as few lines as possible, all of about the same length.
-fn wrap_balanced(text: &str, font_size: i32) -> Vec<String> {
+fn wrap_into_even_lines(text: &str, font_size: i32) -> Vec<String> {
     // `measure` assumes bold text, and regular text is about a tenth narrower.
     let font_size = font_size * 9 / 10;
     let words = WordWidths::measure(text);
@@ -696,7 +721,11 @@ fn wrap_balanced(text: &str, font_size: i32) -> Vec<String> {
 
 /// Draws all sentences as a numbered list for readers who prefer reduced motion, in the largest
 /// font that fits into `y_range`.
-fn draw_transcript(sentences: &[String], is_right_to_left: bool, y_range: Range<i32>) -> Group {
+fn draw_numbered_transcript(
+    sentences: &[String],
+    is_right_to_left: bool,
+    y_range: Range<i32>,
+) -> Group {
     let available = y_range.end - y_range.start - MARGIN;
     let width = WIDTH - 4 * MARGIN;
     let numbered: Vec<String> = (1..)

@@ -31,9 +31,9 @@ pub struct Arrangement {
 
 impl Arrangement {
     /// Returns the bounding box of an actor without its speech bubble.
-    pub fn body_rect(&self, actor: Actor) -> Rect {
+    pub fn actor_rect_without_bubble(&self, actor: Actor) -> Rect {
         let rect = self.actor_rects[&actor];
-        let body = figure::outline_rect(&self.cards[actor.role], 0);
+        let body = figure::card_outline_rect(&self.cards[actor.role], 0);
         Rect {
             x: rect.x + body.x,
             y: rect.y + body.y,

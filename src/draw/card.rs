@@ -58,13 +58,13 @@ impl FontMetrics {
     /// Returns the font size of register names and messages: four fifths of that of values, but at
     /// least `LABEL_SIZE_MIN`, unless values are smaller still.
     #[inline]
-    pub fn label_size(self) -> i32 {
+    pub fn label_font_size(self) -> i32 {
         (self.value_size * 4 / 5).max(self.value_size.min(LABEL_SIZE_MIN))
     }
 
     /// Converts a length in percent of the label font size to units.
     fn percent_of_label_size(self, percent: i32) -> i32 {
-        self.label_size() * percent / 100
+        self.label_font_size() * percent / 100
     }
 
     /// Converts a length in percent of the value font size to units.
@@ -154,12 +154,13 @@ impl CardContents {
                 widths.name = widths
                     .name
                     .max(measure::regular_text_width(&register.name, 100));
-                widths.value = widths.value.max(max_value_width(register));
+                widths.value = widths.value.max(max_value_width_percent(register));
                 has_cells |= matches!(register.form, ValueForm::Cells { .. });
             }
 
             let sentence = scene.bubbles.get(&actor);
-            widest_bubble = widest_bubble.max(sentence.map_or(0, |text| speech_bubble_width(text)));
+            widest_bubble =
+                widest_bubble.max(sentence.map_or(0, |text| speech_bubble_width_percent(text)));
         }
 
         let last = scene.cast.roles.len() - 1;
@@ -181,7 +182,7 @@ impl CardContents {
 }
 
 /// Returns the maximum width of a register's value, in percent of the font size.
-fn max_value_width(register: &DisplayRegister) -> i32 {
+fn max_value_width_percent(register: &DisplayRegister) -> i32 {
     match &register.form {
         // Even an empty value gets the width of one digit.
         ValueForm::Text(widest) => {
@@ -192,13 +193,13 @@ fn max_value_width(register: &DisplayRegister) -> i32 {
             len_max: most,
             ..
         } => {
-            let cells = visible_cell_count(&register.form);
+            let cells = visible_list_cell_count(&register.form);
             let hidden = if cells == 1 && *most > 1 {
                 OVERFLOW_MARKER_WIDTH
             } else {
                 0
             };
-            count_to_i32(cells) * cell_width(widest) + hidden
+            count_to_i32(cells) * list_cell_width_percent(widest) + hidden
         }
         // `figure` draws the dots 0.95em apart.
         ValueForm::Dots { members, .. } => count_to_i32(members.len()) * 95,
@@ -206,12 +207,12 @@ fn max_value_width(register: &DisplayRegister) -> i32 {
 }
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
-pub fn cell_width(widest_text: &str) -> i32 {
+pub fn list_cell_width_percent(widest_text: &str) -> i32 {
     (measure::bold_text_width(widest_text, 100) + 50).max(140)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
-pub fn visible_cell_count(form: &ValueForm) -> usize {
+pub fn visible_list_cell_count(form: &ValueForm) -> usize {
     let ValueForm::Cells {
         len_max: most,
         widest,
@@ -220,7 +221,7 @@ pub fn visible_cell_count(form: &ValueForm) -> usize {
     else {
         return 0;
     };
-    let fit = usize::try_from(CELLS_WIDTH_MAX / cell_width(widest)).unwrap_or(0);
+    let fit = usize::try_from(CELLS_WIDTH_MAX / list_cell_width_percent(widest)).unwrap_or(0);
     (*most).min(CELLS_MAX).min(fit).max(1)
 }
 
@@ -229,7 +230,7 @@ fn count_to_i32(n: usize) -> i32 {
 }
 
 /// Returns the width of a speech bubble, in percent of the value font size.
-pub fn speech_bubble_width(text: &str) -> i32 {
+pub fn speech_bubble_width_percent(text: &str) -> i32 {
     // Its text is set at 0.8em, with a padding of 0.5em at each side.
     measure::regular_text_width(text, 80) + 100
 }
@@ -238,10 +239,10 @@ pub fn speech_bubble_width(text: &str) -> i32 {
 pub fn lay_out_card(contents: &CardContents, form: CardForm, font: FontMetrics) -> Card {
     let card = match form {
         _ if contents.has_no_registers() => badge_only_card(font.percent_of_value_size(160)),
-        CardForm::Rows | CardForm::Aside => lay_out_beside_badge(contents, 1, font),
-        CardForm::Grid => lay_out_beside_badge(contents, 2, font),
-        CardForm::Stack => lay_out_below_badge(contents, false, font),
-        CardForm::Tower => lay_out_below_badge(contents, true, font),
+        CardForm::Rows | CardForm::Aside => lay_out_registers_beside_badge(contents, 1, font),
+        CardForm::Grid => lay_out_registers_beside_badge(contents, 2, font),
+        CardForm::Stack => lay_out_registers_below_badge(contents, false, font),
+        CardForm::Tower => lay_out_registers_below_badge(contents, true, font),
     };
     if contents.bubble_width == 0 {
         return card;
@@ -293,7 +294,11 @@ pub fn badge_only_card(radius: i32) -> Card {
 }
 
 /// Lays out names and values beside the badge, in `n_columns` columns.
-fn lay_out_beside_badge(contents: &CardContents, n_columns: usize, font: FontMetrics) -> Card {
+fn lay_out_registers_beside_badge(
+    contents: &CardContents,
+    n_columns: usize,
+    font: FontMetrics,
+) -> Card {
     let pad = font.row_height * 44 / 100;
     let radius = font.percent_of_value_size(125);
     let rows = contents.registers.len().div_ceil(n_columns);
@@ -341,13 +346,17 @@ fn lay_out_beside_badge(contents: &CardContents, n_columns: usize, font: FontMet
 }
 
 /// Lays out names and values below the badge: side by side, unless it `has_names_above_values`.
-fn lay_out_below_badge(contents: &CardContents, is_tower: bool, font: FontMetrics) -> Card {
+fn lay_out_registers_below_badge(
+    contents: &CardContents,
+    has_names_above_values: bool,
+    font: FontMetrics,
+) -> Card {
     let pad = font.percent_of_value_size(50);
     let radius = font.percent_of_value_size(120);
     let count = count_to_i32(contents.registers.len());
     let value = if contents.has_cells { 155 } else { 125 };
-    let register_height = if is_tower {
-        font.label_size() + font.percent_of_value_size(value)
+    let register_height = if has_names_above_values {
+        font.label_font_size() + font.percent_of_value_size(value)
     } else {
         font.row_height
     };
@@ -356,7 +365,7 @@ fn lay_out_below_badge(contents: &CardContents, is_tower: bool, font: FontMetric
         .registers
         .iter()
         .map(|widths| {
-            if is_tower {
+            if has_names_above_values {
                 font.percent_of_label_size(widths.name)
                     .max(font.percent_of_value_size(widths.value))
             } else {
@@ -376,9 +385,9 @@ fn lay_out_below_badge(contents: &CardContents, is_tower: bool, font: FontMetric
 
     let slots = (0..count).map(|index| {
         let y = top + index * register_height;
-        let (name, value) = if is_tower {
+        let (name, value) = if has_names_above_values {
             (
-                y + font.label_size() / 2,
+                y + font.label_font_size() / 2,
                 y + register_height - font.percent_of_value_size(value / 2 + 3),
             )
         } else {

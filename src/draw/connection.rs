@@ -60,7 +60,7 @@ pub struct Track {
 
 /// Returns the connections between these pairs of roles in the order in which their detours nest,
 /// innermost first, so that they do not cross.
-pub fn ordered_detours(
+pub fn detours_innermost_first(
     scene: &Scene,
     role_pairs: &BTreeSet<(usize, usize)>,
 ) -> Vec<(Actor, Actor)> {
@@ -92,7 +92,7 @@ pub fn detour_lane_width(detours: &[(Actor, Actor)], message_thickness: i32) -> 
 ///
 /// Greedy interval colouring: shorter lines get the inner tracks, and lines share a track only if
 /// one ends before the other begins.
-pub fn assign_tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
+pub fn assign_tracks_to_connections(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
     let column = Column {
         scene,
         role,
@@ -103,7 +103,7 @@ pub fn assign_tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
         .connections
         .iter()
         .copied()
-        .filter(|(a, b)| column.needs_track(*a, *b))
+        .filter(|(a, b)| column.connection_runs_beside(*a, *b))
         .collect();
     lines.sort_by_key(|(a, b)| (length(*a, *b), *a, *b));
 
@@ -114,7 +114,7 @@ pub fn assign_tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
             .filter(|((c, d), _)| length(*c, b) > 0 && length(a, *d) > 0);
         let taken: BTreeSet<Track> = alongside.map(|(_, track)| *track).collect();
 
-        let side = column.track_side(a, b);
+        let side = column.connection_side_sign(a, b);
         let mut all = (0..).map(|index| Track { side, index });
         let free = all.find(|track| !taken.contains(track));
         tracks.insert((a, b), free.expect("there is always another track"));
@@ -140,7 +140,7 @@ impl Column<'_> {
     }
 
     /// Whether the line between two actors runs beside the column.
-    fn needs_track(&self, a: Actor, b: Actor) -> bool {
+    fn connection_runs_beside(&self, a: Actor, b: Actor) -> bool {
         let has_both_ends = a.role == self.role && b.role == self.role;
         let has_an_end = a.role == self.role || b.role == self.role;
         has_both_ends && !self.is_tall
@@ -148,7 +148,7 @@ impl Column<'_> {
     }
 
     /// Returns the side of the column on which that line runs: -1 is left, 1 is right.
-    fn track_side(&self, a: Actor, b: Actor) -> i32 {
+    fn connection_side_sign(&self, a: Actor, b: Actor) -> i32 {
         let roles = &self.scene.cast.roles;
         let other = if a.role == self.role { b } else { a };
         let is_right = if other.role == self.role {
@@ -214,7 +214,7 @@ pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
 /// Returns the size of a message with this text on up to `lines_max` lines; with 0 lines it is a
 /// dot. `web/player/draw/pill.js` measures the same.
 pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> Size {
-    let font_size = font.label_size();
+    let font_size = font.label_font_size();
     if lines_max == 0 {
         return Size {
             width: font_size,
@@ -249,8 +249,8 @@ pub fn route_connection(
     mut message_size: Size,
     routing: &Routing<'_>,
 ) -> Connection {
-    let a = arrangement.body_rect(from);
-    let b = arrangement.body_rect(to);
+    let a = arrangement.actor_rect_without_bubble(from);
+    let b = arrangement.actor_rect_without_bubble(to);
     let detour_index = routing.detours.iter().position(|line| *line == (from, to));
     if detour_index.is_some() && routing.is_tall {
         // On a phone the lane is narrow, so messages in it are dots.
@@ -289,7 +289,8 @@ pub fn route_connection(
             facing_edge_midpoint(b, a, routing.is_tall),
         ]
     };
-    let (seen, is_clear) = find_visible_stretch(arrangement, from, to, &corners, message_size);
+    let (seen, is_clear) =
+        find_stretch_clear_of_cards(arrangement, from, to, &corners, message_size);
     Connection {
         from,
         to,
@@ -410,7 +411,7 @@ fn route_along_track(a: Rect, b: Rect, track: Track, distance: i32) -> Vec<Point
 
 /// Returns the longest run of sample points at which a message covers no card. Also returns whether
 /// it is the only such run and long enough, and the line passes behind no other actor.
-fn find_visible_stretch(
+fn find_stretch_clear_of_cards(
     arrangement: &Arrangement,
     from: Actor,
     to: Actor,
@@ -498,8 +499,8 @@ pub fn rounded_path_data(corners: &[Point]) -> String {
 
     for three in corners.windows(3) {
         let Point { x, y } = three[1];
-        let before = corner_tangent_point(three[1], three[0]);
-        let after = corner_tangent_point(three[1], three[2]);
+        let before = rounded_corner_start(three[1], three[0]);
+        let after = rounded_corner_start(three[1], three[2]);
         path.push_str(&format!(
             "L{} {}Q{x} {y} {} {}",
             before.x, before.y, after.x, after.y
@@ -512,9 +513,12 @@ pub fn rounded_path_data(corners: &[Point]) -> String {
 }
 
 /// Returns the point on the segment from `from` to `to` where the rounded corner at `from` begins.
-fn corner_tangent_point(from: Point, to: Point) -> Point {
+fn rounded_corner_start(corner: Point, towards: Point) -> Point {
     // Lines with corners have only horizontal and vertical segments. A corner takes at most half of
     // a segment, which leaves the rest for the next one.
     let step = |distance: i32| distance.signum() * CORNER_RADIUS.min(distance.abs() / 2);
-    point(from.x + step(to.x - from.x), from.y + step(to.y - from.y))
+    point(
+        corner.x + step(towards.x - corner.x),
+        corner.y + step(towards.y - corner.y),
+    )
 }

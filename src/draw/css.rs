@@ -16,7 +16,7 @@ pub struct Rule<'a> {
 
 /// Parses a style sheet, or the block of a rule such as `@media`. Concatenating the `text` of the
 /// results gives the input.
-pub fn parse_rules(css: &str) -> Vec<Rule<'_>> {
+pub fn parse_css_rules(css: &str) -> Vec<Rule<'_>> {
     let mut parser = Parser::new(css);
     let mut rules = Vec::new();
     loop {
@@ -53,8 +53,8 @@ pub fn parse_rules(css: &str) -> Vec<Rule<'_>> {
 }
 
 /// Parses the declarations in a block into names and values. Nested rules are skipped.
-pub fn parse_declarations(block: &str) -> Vec<(&str, &str)> {
-    let declarations = split_top_level(block, &Token::Semicolon)
+pub fn parse_css_declarations(block: &str) -> Vec<(&str, &str)> {
+    let declarations = split_outside_brackets(block, &Token::Semicolon)
         .into_iter()
         .filter(|part| !part.contains('{'))
         .filter_map(|declaration| declaration.split_once(':'));
@@ -64,7 +64,7 @@ pub fn parse_declarations(block: &str) -> Vec<(&str, &str)> {
 }
 
 /// Splits CSS at each `separator` that is not inside brackets, strings or comments.
-pub fn split_top_level<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
+pub fn split_outside_brackets<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
     let mut parser = Parser::new(text);
     let mut parts = Vec::new();
 
@@ -121,7 +121,7 @@ pub fn replace_function_calls(
 
         match token {
             Token::Function(name) if name.eq_ignore_ascii_case(function) => {
-                let arguments = split_top_level(inner, &Token::Comma)
+                let arguments = split_outside_brackets(inner, &Token::Comma)
                     .into_iter()
                     .map(recurse);
                 text.push_str(&replacement(&arguments.collect::<Vec<_>>()));
@@ -156,12 +156,12 @@ fn consume_block<'a>(parser: &mut Parser<'a>) -> &'a str {
 
 #[cfg(test)]
 mod tests {
-    use super::{parse_declarations, parse_rules, replace_function_calls};
+    use super::{parse_css_declarations, parse_css_rules, replace_function_calls};
 
     #[test]
     fn a_style_is_split_where_a_browser_would() {
         let style = "/* a { */ b, c[d=\"}\"] { e: f(;) ; --g: '}' }\n@import 'h';\n@media i { j { k: l } } m";
-        let all = parse_rules(style);
+        let all = parse_css_rules(style);
         assert_eq!(all.iter().map(|rule| rule.text).collect::<String>(), style);
         let parts: Vec<_> = all.iter().map(|rule| (rule.prelude, rule.block)).collect();
         let expected = [
@@ -172,7 +172,10 @@ mod tests {
         ];
         assert_eq!(parts, expected);
         let block = parts[0].1.expect("it has one");
-        assert_eq!(parse_declarations(block), [("e", "f(;)"), ("--g", "'}'")]);
+        assert_eq!(
+            parse_css_declarations(block),
+            [("e", "f(;)"), ("--g", "'}'")]
+        );
     }
 
     #[test]

@@ -4,7 +4,7 @@ use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::look::{self, RoleLook};
 use crate::draw::measure;
-use crate::draw::number::format_number;
+use crate::draw::number::format_two_decimals_max;
 use crate::protocol::format::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
 use crate::scene::picture::describe;
@@ -24,7 +24,7 @@ pub fn draw_actor(
     card: &Card,
     font: FontMetrics,
 ) -> Group {
-    let mut group = draw_actor_body(scene, actor, look, card, font);
+    let mut group = draw_actor_without_registers(scene, actor, look, card, font);
     let registers = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
 
     for (index, (register, _)) in registers.iter().zip(&card.slots).enumerate() {
@@ -44,7 +44,7 @@ pub fn draw_actor(
 }
 
 /// Draws the figure without registers and speech bubble.
-pub fn draw_actor_body(
+pub fn draw_actor_without_registers(
     scene: &Scene,
     actor: Actor,
     look: RoleLook,
@@ -68,12 +68,12 @@ pub fn draw_actor_body(
 
     // A scene that plays needs the ring even while it is hidden, because the player may show it.
     if scene.play.is_some() || scene.isolated.contains(&actor) {
-        group = group.add(draw_outline("ring", card, RING_GAP, font));
+        group = group.add(draw_card_outline("ring", card, RING_GAP, font));
     }
 
     let registers = scene.registers.get(&actor);
     if registers.is_some_and(|registers| !registers.is_empty()) {
-        group = group.add(draw_outline("panel", card, 0, font));
+        group = group.add(draw_card_outline("panel", card, 0, font));
     }
 
     group.add(draw_badge(scene, actor, look, card))
@@ -90,18 +90,18 @@ pub fn draw_register_name(register: &DisplayRegister, index: usize, card: &Card)
 }
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
-pub fn add_actor_attributes(figure: Group, scene: &Scene, actor: Actor) -> Group {
+pub fn add_data_and_aria_attributes(figure: Group, scene: &Scene, actor: Actor) -> Group {
     let is_alive = !scene.dead.contains(&actor);
     figure
         .set("data-actor", scene.cast.actor_name(actor))
         .set("data-role", scene.cast.role_name(actor))
         .set("data-alive", is_alive.to_string())
         .set("role", "img")
-        .set("aria-label", describe::describe_actor(scene, actor))
+        .set("aria-label", describe::actor_alt_text(scene, actor))
 }
 
 /// Returns the rectangle of an actor without its speech bubble, grown by `outset` on each side.
-pub fn outline_rect(card: &Card, outset: i32) -> Rect {
+pub fn card_outline_rect(card: &Card, outset: i32) -> Rect {
     Rect {
         x: card.body_offset_x,
         y: card.bubble_height / 2,
@@ -116,7 +116,7 @@ pub fn badge_scale_percent(card: &Card) -> i32 {
 }
 
 /// Returns the corner radius of an actor's outline. Around a bare badge, the outline is a circle.
-pub fn corner_radius(card: &Card, area: Rect, font: FontMetrics) -> i32 {
+pub fn outline_corner_radius(card: &Card, area: Rect, font: FontMetrics) -> i32 {
     if card.slots.is_empty() {
         area.height / 2
     } else {
@@ -125,15 +125,15 @@ pub fn corner_radius(card: &Card, area: Rect, font: FontMetrics) -> i32 {
 }
 
 /// Draws the outline of an actor, grown by `outset` on each side.
-pub fn draw_outline(class: &str, card: &Card, outset: i32, font: FontMetrics) -> Rectangle {
-    let area = outline_rect(card, outset);
+pub fn draw_card_outline(class: &str, card: &Card, outset: i32, font: FontMetrics) -> Rectangle {
+    let area = card_outline_rect(card, outset);
     Rectangle::new()
         .set("class", class)
         .set("x", area.left())
         .set("y", area.top())
         .set("width", area.width)
         .set("height", area.height)
-        .set("rx", corner_radius(card, area, font))
+        .set("rx", outline_corner_radius(card, area, font))
 }
 
 /// Draws the shape of the role with its initial and the actor's number.
@@ -161,14 +161,14 @@ fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group
         .set("dy", ".35em");
 
     if name.is_some() && fit_percent < 100 {
-        let scale = format_number(f64::from(fit_percent) / 100.0);
+        let scale = format_two_decimals_max(f64::from(fit_percent) / 100.0);
         text = text.set("transform", format!("scale({scale})"));
     }
 
-    let scale = format_number(f64::from(badge_scale_percent(card)) / 100.0);
+    let scale = format_two_decimals_max(f64::from(badge_scale_percent(card)) / 100.0);
     let shape = Group::new()
         .set("class", "shape")
-        .add(look::draw_shape(look, BADGE_RADIUS * 9 / 10));
+        .add(look::draw_role_shape(look, BADGE_RADIUS * 9 / 10));
     let translation = card.badge.to_svg_translate();
     Group::new()
         .set("class", "badge")
@@ -188,16 +188,19 @@ pub fn draw_register_value(register: &DisplayRegister, index: usize, card: &Card
             (class, group.add(Text::new(text).set("dy", ".35em")))
         }
         ValueForm::Cells { items, widest, .. } => {
-            let count = card::visible_cell_count(&register.form);
+            let count = card::visible_list_cell_count(&register.form);
             (
                 "cells ",
-                draw_list_cells(group, items, card::cell_width(widest), count),
+                draw_list_cells(group, items, card::list_cell_width_percent(widest), count),
             )
         }
         ValueForm::Dots {
             members,
-            shows_majority: asks_majority,
-        } => ("dots ", draw_set_dots(group, members, *asks_majority)),
+            shows_majority,
+        } => (
+            "dots ",
+            draw_membership_dots(group, members, *shows_majority),
+        ),
     };
 
     group
@@ -208,8 +211,8 @@ pub fn draw_register_value(register: &DisplayRegister, index: usize, card: &Card
 }
 
 /// Formats a length in percent of the font size as `em`.
-fn format_em(percent: i32) -> String {
-    format!("{}em", format_number(f64::from(percent) / 100.0))
+fn format_percent_as_em(percent: i32) -> String {
+    format!("{}em", format_two_decimals_max(f64::from(percent) / 100.0))
 }
 
 fn count_to_i32(number: usize) -> i32 {
@@ -229,11 +232,11 @@ fn draw_list_cells(mut group: Group, items: &[String], cell_width: i32, n_cells:
         // Values are right-aligned, so the cells extend to the left of the origin.
         let left = (count_to_i32(index) - count_to_i32(n_cells)) * cell_width;
         let mut cell = Rectangle::new()
-            .set("x", format_em(left + 4))
-            .set("y", format_em(-68))
-            .set("width", format_em(cell_width - 8))
-            .set("height", format_em(136))
-            .set("rx", format_em(18));
+            .set("x", format_percent_as_em(left + 4))
+            .set("y", format_percent_as_em(-68))
+            .set("width", format_percent_as_em(cell_width - 8))
+            .set("height", format_percent_as_em(136))
+            .set("rx", format_percent_as_em(18));
 
         // The marker takes the place of the first cell, which stays in the markup but is hidden.
         let item = if index < marker_cells {
@@ -247,7 +250,7 @@ fn draw_list_cells(mut group: Group, items: &[String], cell_width: i32, n_cells:
         }
 
         let text = Text::new(item.map(String::as_str).unwrap_or_default())
-            .set("x", format_em(left + cell_width / 2))
+            .set("x", format_percent_as_em(left + cell_width / 2))
             .set("dy", ".35em");
         group = group.add(cell).add(text);
     }
@@ -265,35 +268,35 @@ fn draw_list_cells(mut group: Group, items: &[String], cell_width: i32, n_cells:
     // The marker is set at 0.75em, so its own `em` is smaller by that factor.
     let marker = Text::new(marker)
         .set("class", "more")
-        .set("x", format_em(x * 4 / 3))
+        .set("x", format_percent_as_em(x * 4 / 3))
         .set("dy", ".35em");
     group.add(marker)
 }
 
 /// Draws one dot for each actor that can be in a set, and fills those that are. If the protocol
 /// asks for a majority, a line under the dots shows that there is one.
-fn draw_set_dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
+fn draw_membership_dots(mut group: Group, members: &[bool], shows_majority: bool) -> Group {
     let n_members = members.len();
     // Each dot is centred in a slot of 0.95em, to the left of the origin.
     let x = |index: usize| (count_to_i32(index) - count_to_i32(n_members)) * 95 + 48;
 
     for (index, is_member) in members.iter().enumerate() {
         let mut dot = Circle::new()
-            .set("cx", format_em(x(index)))
-            .set("r", format_em(34));
+            .set("cx", format_percent_as_em(x(index)))
+            .set("r", format_percent_as_em(34));
         if *is_member {
             dot = dot.set("class", "filled");
         }
         group = group.add(dot);
     }
 
-    if asks_majority && n_members > 0 {
+    if shows_majority && n_members > 0 {
         let is_majority = members.iter().filter(|is_member| **is_member).count() > n_members / 2;
         let line = Line::new()
-            .set("x1", format_em(x(0) - 34))
-            .set("x2", format_em(x(n_members - 1) + 34))
-            .set("y1", format_em(55))
-            .set("y2", format_em(55))
+            .set("x1", format_percent_as_em(x(0) - 34))
+            .set("x2", format_percent_as_em(x(n_members - 1) + 34))
+            .set("y1", format_percent_as_em(55))
+            .set("y2", format_percent_as_em(55))
             .set("visibility", if is_majority { "visible" } else { "hidden" });
         group = group.add(line);
     }
@@ -303,18 +306,18 @@ fn draw_set_dots(mut group: Group, members: &[bool], asks_majority: bool) -> Gro
 /// Draws the speech bubble of an actor. All lengths are relative to the font size because each
 /// arrangement of a picture has its own.
 fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
-    let width = card::speech_bubble_width(message);
+    let width = card::speech_bubble_width_percent(message);
     let (position, tail_to) = bubble_and_tail_position(message, card, font);
 
     let panel = Rectangle::new()
-        .set("x", format_em(-width / 2))
-        .set("width", format_em(width))
-        .set("height", format_em(145))
-        .set("rx", format_em(50));
+        .set("x", format_percent_as_em(-width / 2))
+        .set("width", format_percent_as_em(width))
+        .set("height", format_percent_as_em(145))
+        .set("rx", format_percent_as_em(50));
 
     let mut tail = Line::new()
-        .set("y1", format_em(145))
-        .set("y2", format_em(175));
+        .set("y1", format_percent_as_em(145))
+        .set("y2", format_percent_as_em(175));
     if let Some(to) = tail_to {
         tail = tail.set(
             "transform",
@@ -324,7 +327,7 @@ fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
 
     // The text is set at 0.8em, so 0.91 of its own `em` is the middle of the 1.45em panel.
     let text = Text::new(message)
-        .set("y", format_em(91))
+        .set("y", format_percent_as_em(91))
         .set("dy", ".35em");
     Group::new()
         .set("class", "bubble")
@@ -345,7 +348,7 @@ pub fn bubble_and_tail_position(
         return (point(0, -card.height / 2), None);
     }
 
-    let half = font.percent_of_value_size(card::speech_bubble_width(text)) / 2;
+    let half = font.percent_of_value_size(card::speech_bubble_width_percent(text)) / 2;
     let from_actor = card.radius + font.percent_of_value_size(card::BUBBLE_GAP) + half;
     let x = card.body_offset_x - card.body_offset_x.signum() * from_actor;
 
@@ -363,7 +366,7 @@ pub fn bubble_and_tail_position(
 
 #[cfg(test)]
 mod tests {
-    use super::{draw_list_cells, draw_set_dots};
+    use super::{draw_list_cells, draw_membership_dots};
     use svg::node::element::Group;
 
     #[test]
@@ -380,7 +383,8 @@ mod tests {
 
     #[test]
     fn each_member_of_a_set_has_its_own_dot() {
-        let drawn = |members: &[bool]| draw_set_dots(Group::new(), members, true).to_string();
+        let drawn =
+            |members: &[bool]| draw_membership_dots(Group::new(), members, true).to_string();
         assert_ne!(drawn(&[false, true, true]), drawn(&[true, true, false]));
         // The line under the dots says that these are a majority.
         assert!(drawn(&[false, true, true]).contains("\"visible\""));

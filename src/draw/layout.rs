@@ -86,11 +86,17 @@ impl LayoutChoice {
             font,
             message_lines: lines,
             travel,
-            peers_on_ellipse: are_around,
-            assignment_index: seating,
+            peers_on_ellipse,
+            assignment_index,
             ..
         } = *self;
-        (font.value_size, lines, travel, are_around, seating)
+        (
+            font.value_size,
+            lines,
+            travel,
+            peers_on_ellipse,
+            assignment_index,
+        )
     }
 }
 
@@ -119,7 +125,7 @@ impl SpaceRequirements {
         if self.main_size_min > main {
             return false;
         }
-        let needed = || layout.required_main_and_cross(choice, cards, &self.message_gaps);
+        let needed = || layout.required_main_and_cross_size(choice, cards, &self.message_gaps);
         let (needed_main, needed_cross) = *self.by_combination[index].get_or_init(needed);
         needed_main <= main && needed_cross <= cross
     }
@@ -190,7 +196,7 @@ fn cached_arrangement(
 }
 
 /// Arranges a scene for a portrait window: in rows, or in columns if that is cheaper.
-pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
+pub fn arrange_scene_portrait(scene: &Scene) -> Arrangement {
     if let Some(history) = &scene.sequence_diagram {
         return sequence_diagram::arrange_lifelines(scene, history, TALL);
     }
@@ -199,7 +205,7 @@ pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
 
 /// Arranges a scene for a landscape viewport: in columns, or in a single row if there is only one
 /// role and it has no connections or at most two actors.
-pub fn arrange_scene(scene: &Scene, viewport: Viewport) -> Arrangement {
+pub fn arrange_scene_landscape(scene: &Scene, viewport: Viewport) -> Arrangement {
     if let Some(history) = &scene.sequence_diagram {
         return sequence_diagram::arrange_lifelines(scene, history, viewport);
     }
@@ -254,7 +260,7 @@ fn search_cheaper_arrangement(
     let layout = LayoutSolver::new(scene, viewport);
     let (mut combinations, mut needs) = (FxHashMap::default(), FxHashMap::default());
 
-    for plan in layout.choices_without_font() {
+    for plan in layout.fontless_choices_by_cost() {
         // From small fonts to large ones: if the smallest that would be cheaper do not fit, larger
         // ones hardly ever do.
         let mut failures = 0;
@@ -274,7 +280,7 @@ fn search_cheaper_arrangement(
 
             let combinations = &*combinations
                 .entry(value)
-                .or_insert_with(|| layout.card_combinations(font));
+                .or_insert_with(|| layout.cheapest_card_combinations(font));
             let needs = needs
                 .entry(choice.space_cache_key())
                 .or_insert_with(|| layout.space_requirements(&choice, combinations));
@@ -287,7 +293,7 @@ fn search_cheaper_arrangement(
                 if !needs.cards_fit(&layout, &choice, index, cards) {
                     return None;
                 }
-                let (detour_cost, arrangement) = layout.try_arrangement(&choice, cards)?;
+                let (detour_cost, arrangement) = layout.try_place_and_route(&choice, cards)?;
                 let cost = cost + cards_cost + detour_cost;
                 is_cheaper(cost).then_some((cost, arrangement))
             });
@@ -399,7 +405,7 @@ enum Formation {
 
 impl Formation {
     /// Whether the actors stand in a line along the cross axis.
-    fn is_on_cross_axis(self) -> bool {
+    fn is_line_along_cross_axis(self) -> bool {
         matches!(self, Formation::Line | Formation::Rail)
     }
 }
@@ -417,7 +423,7 @@ impl<'a> LayoutSolver<'a> {
 
         let peers = pairs.iter().filter(|(one, other)| one == other);
         let tracks = peers.map(|(role, _)| {
-            let tracks = connection::assign_tracks(scene, *role, viewport.is_tall);
+            let tracks = connection::assign_tracks_to_connections(scene, *role, viewport.is_tall);
             (*role, tracks)
         });
 
@@ -442,25 +448,27 @@ impl<'a> LayoutSolver<'a> {
             size_cache: RefCell::default(),
             last_obstructed: Cell::new(None),
         };
-        layout.assignments = layout.column_assignments();
+        layout.assignments = layout.candidate_column_assignments();
         layout
     }
 
     /// Lists the assignments to try: one role per column, or the last role below the one before it,
     /// or below the first one, which closes a circle. No message may pass behind an actor of the
     /// same column.
-    fn column_assignments(&self) -> Vec<ColumnAssignment> {
+    fn candidate_column_assignments(&self) -> Vec<ColumnAssignment> {
         let last = self.actor_counts.len() - 1;
         let alone: Vec<Vec<usize>> = (0..=last).map(|role| vec![role]).collect();
         let mut all = vec![ColumnAssignment::from_columns(alone.clone())];
         let has_bubble = self.scene.bubbles.keys().any(|actor| actor.role == last);
-        if last < 2 || has_bubble || self.is_peer_role(last) || self.scene.cluster.is_some() {
+        if last < 2 || has_bubble || self.sends_to_own_role(last) || self.scene.cluster.is_some() {
             return all;
         }
 
         for role in [last - 1, 0] {
             let are_single = self.actor_counts[role] == 1 && self.actor_counts[last] == 1;
-            if !self.is_peer_role(role) && (are_single || !self.exchange_messages((role, last))) {
+            if !self.sends_to_own_role(role)
+                && (are_single || !self.roles_exchange_messages((role, last)))
+            {
                 let mut columns = alone.clone();
                 columns.pop();
                 columns[role].push(last);
@@ -472,18 +480,18 @@ impl<'a> LayoutSolver<'a> {
     }
 
     /// Whether messages pass between two roles. The author may have left out the lines.
-    fn exchange_messages(&self, pair: RolePair) -> bool {
+    fn roles_exchange_messages(&self, pair: RolePair) -> bool {
         self.pairs.contains(&pair) || self.messaging_pairs.contains(&pair)
     }
 
     /// Whether the actors of a role send to each other.
-    fn is_peer_role(&self, role: usize) -> bool {
+    fn sends_to_own_role(&self, role: usize) -> bool {
         self.are_peers[role]
     }
 
     /// Returns all combinations of choices, cheapest first. Their font is still a placeholder.
-    fn choices_without_font(&self) -> Vec<LayoutChoice> {
-        let has_peers = (0..self.actor_counts.len()).any(|role| self.is_peer_role(role));
+    fn fontless_choices_by_cost(&self) -> Vec<LayoutChoice> {
+        let has_peers = (0..self.actor_counts.len()).any(|role| self.sends_to_own_role(role));
         let peer_options = if has_peers {
             &[(true, 0), (false, RAIL_COST)][..]
         } else {
@@ -499,7 +507,7 @@ impl<'a> LayoutSolver<'a> {
 
         // Messages that readers choose among must be legible.
         let play = self.scene.play.as_ref();
-        let is_network = play.is_some_and(|play| play.drive.is_network());
+        let is_network = play.is_some_and(|play| play.drive.has_manual_delivery());
         let mut plans = Vec::new();
         for (lines, lines_cost) in MESSAGE_LINE_OPTIONS {
             // Between rows, there is no room for a second line.
@@ -555,14 +563,14 @@ impl<'a> LayoutSolver<'a> {
             value_size: font_size,
             row_height: 0,
         };
-        let height_min = height * LEGIBLE_FONT_PX / font.label_size();
+        let height_min = height * LEGIBLE_FONT_PX / font.label_font_size();
         self.viewport
             .visible_height
             .map_or(0, |visible| (height_min - visible).max(0) / 2)
     }
 
     /// Returns the cheapest combinations of cards, one card per role, sorted by cost.
-    fn card_combinations(&self, font: FontMetrics) -> Vec<(i32, Cards)> {
+    fn cheapest_card_combinations(&self, font: FontMetrics) -> Vec<(i32, Cards)> {
         let mut all: Vec<(i32, Vec<CardForm>)> = vec![(0, Vec::new())];
         for role in 0..self.contents.len() {
             let useful = self.viable_card_forms(role, font);
@@ -596,7 +604,7 @@ impl<'a> LayoutSolver<'a> {
     fn viable_card_forms(&self, role: usize, font: FontMetrics) -> Vec<(CardForm, i32)> {
         let (_, cross) = self.to_main_and_cross(self.viewport.size());
         let count = self.actor_counts[role];
-        let may_be_ellipse = self.is_peer_role(role) && count > 2;
+        let may_be_ellipse = self.sends_to_own_role(role) && count > 2;
         let length = |card: &Card| self.to_main_and_cross(card.size()).1;
         let fits = |card: &Card| may_be_ellipse || length(card) * count <= cross - 2 * MARGIN;
 
@@ -621,7 +629,7 @@ impl<'a> LayoutSolver<'a> {
     }
 
     /// Returns the card of each role that is smallest on the main axis.
-    fn smallest_cards(&self, combinations: &[(i32, Cards)]) -> Cards {
+    fn smallest_card_per_role(&self, combinations: &[(i32, Cards)]) -> Cards {
         let mut smallest = Vec::new();
         for role in 0..self.actor_counts.len() {
             let cards = combinations.iter().map(|(_, cards)| &cards[role]);
@@ -709,20 +717,20 @@ impl<'a> LayoutSolver<'a> {
         }
     }
 
-    fn measure_blocks(&self, choice: &LayoutChoice, cards: &Cards) -> Vec<RoleBlock> {
+    fn measure_role_blocks(&self, choice: &LayoutChoice, cards: &Cards) -> Vec<RoleBlock> {
         cards
             .iter()
             .enumerate()
-            .map(|(role, card)| self.measure_block(role, card, choice))
+            .map(|(role, card)| self.measure_role_block(role, card, choice))
             .collect()
     }
 
     /// Picks the formation of a role and measures it. The block is not positioned yet.
-    fn measure_block(&self, role: usize, card: &Rc<Card>, choice: &LayoutChoice) -> RoleBlock {
+    fn measure_role_block(&self, role: usize, card: &Rc<Card>, choice: &LayoutChoice) -> RoleBlock {
         let count = self.actor_counts[role];
         let is_tall = self.viewport.is_tall;
         let (depth, length) = self.to_main_and_cross(card.size());
-        let is_peer = self.is_peer_role(role) && count > 1;
+        let is_peer = self.sends_to_own_role(role) && count > 1;
 
         let formation = match (is_peer && count > 2, choice.peers_on_ellipse) {
             (true, true) => Formation::Ellipse,
@@ -745,7 +753,7 @@ impl<'a> LayoutSolver<'a> {
                 // Neighbours may send to each other and to themselves at the same time.
                 let is_alone = !self.scene.self_sending_roles.contains(&role);
                 let rows = if is_alone { 2 } else { 3 };
-                depth + rows * (choice.font.label_size() * 17 / 10 + CLEARANCE) + CLEARANCE
+                depth + rows * (choice.font.label_font_size() * 17 / 10 + CLEARANCE) + CLEARANCE
             }
             _ => length + gap,
         };
@@ -774,12 +782,12 @@ impl<'a> LayoutSolver<'a> {
     /// Returns the cross size of all actors of a role, unless they stand on an ellipse.
     fn role_cross_size(&self, blocks: &[RoleBlock], role: usize) -> i32 {
         let RoleBlock {
-            formation: shape,
+            formation,
             pitch,
             actor_cross_size: length,
             ..
         } = blocks[role];
-        if shape == Formation::Chain {
+        if formation == Formation::Chain {
             length
         } else {
             pitch * (self.actor_counts[role] - 1) + length
@@ -788,18 +796,18 @@ impl<'a> LayoutSolver<'a> {
 
     /// Returns the gap between two roles in the same column, and the space that the name of the
     /// second needs below it. That name is above its actors, unless messages pass there.
-    fn spacing_in_shared_column(
+    fn shared_column_gap_and_name_space(
         &self,
-        first: usize,
-        second: usize,
+        upper_role: usize,
+        lower_role: usize,
         blocks: &[RoleBlock],
         choice: &LayoutChoice,
     ) -> (i32, i32) {
         let font = choice.font;
         let message = self
-            .to_main_and_cross(self.widest_message_size((first, second), choice))
+            .to_main_and_cross(self.widest_message_size((upper_role, lower_role), choice))
             .1;
-        let is_crossed = self.exchange_messages((first, second));
+        let is_crossed = self.roles_exchange_messages((upper_role, lower_role));
         let message_gap = if is_crossed {
             message + 2 * CLEARANCE + choice.travel
         } else {
@@ -807,7 +815,8 @@ impl<'a> LayoutSolver<'a> {
         };
 
         if self.viewport.is_tall {
-            let overhang = self.role_name_width(first, font) - self.role_cross_size(blocks, first);
+            let overhang =
+                self.role_name_width(upper_role, font) - self.role_cross_size(blocks, upper_role);
             return (
                 message_gap
                     .max(overhang + font.percent_of_value_size(50))
@@ -833,7 +842,8 @@ impl<'a> LayoutSolver<'a> {
     ) -> i32 {
         match *column {
             [first, second] => {
-                let (between, name) = self.spacing_in_shared_column(first, second, blocks, choice);
+                let (between, name) =
+                    self.shared_column_gap_and_name_space(first, second, blocks, choice);
                 self.role_cross_size(blocks, first)
                     + between
                     + name
@@ -846,7 +856,7 @@ impl<'a> LayoutSolver<'a> {
     }
 
     /// Gives each block its interval on the cross axis. Returns whether all columns fit.
-    fn allocate_cross_axis(
+    fn try_allocate_cross_axis(
         &self,
         blocks: &mut [RoleBlock],
         available: CrossExtent,
@@ -861,7 +871,8 @@ impl<'a> LayoutSolver<'a> {
                     return self.column_cross_size(column, blocks, choice) <= available.length;
                 };
 
-                let (between, name) = self.spacing_in_shared_column(first, second, blocks, choice);
+                let (between, name) =
+                    self.shared_column_gap_and_name_space(first, second, blocks, choice);
                 let lengths = [first, second].map(|role| self.role_cross_size(blocks, role));
                 let spare = available.length - self.column_cross_size(column, blocks, choice);
 
@@ -894,7 +905,7 @@ impl<'a> LayoutSolver<'a> {
         let mut roles: Vec<usize> = (0..blocks.len()).collect();
         roles.retain(|role| {
             let is_alone = columns.iter().any(|column| column[..] == [*role]);
-            is_alone && blocks[*role].formation.is_on_cross_axis()
+            is_alone && blocks[*role].formation.is_line_along_cross_axis()
         });
 
         let cards = roles
@@ -942,7 +953,7 @@ impl<'a> LayoutSolver<'a> {
 
         let gap_max_percent = if self.viewport.is_tall { 300 } else { 250 };
         let common = all
-            .map(|(role, block)| self.max_pitch(role, block, available))
+            .map(|(role, block)| self.max_actor_spacing(role, block, available))
             .min()
             .unwrap_or(0)
             .min(longest + choice.font.percent_of_value_size(gap_max_percent));
@@ -952,40 +963,51 @@ impl<'a> LayoutSolver<'a> {
             block.pitch = block
                 .pitch
                 .max(common)
-                .min(self.max_pitch(role, block, available));
+                .min(self.max_actor_spacing(role, block, available));
         }
     }
 
     /// Returns the largest pitch at which the actors of a role fit into `available`.
-    fn max_pitch(&self, role: usize, block: &RoleBlock, available: i32) -> i32 {
+    fn max_actor_spacing(&self, role: usize, block: &RoleBlock, available: i32) -> i32 {
         (available - block.actor_cross_size) / (self.actor_counts[role] - 1)
     }
 
     /// Returns the gaps that the messages between two roles cross. Gap `i` follows column `i`.
-    fn gaps_between_roles(&self, (one, other): RolePair, choice: &LayoutChoice) -> Range<usize> {
+    fn gap_indices_between_roles(
+        &self,
+        (one, other): RolePair,
+        choice: &LayoutChoice,
+    ) -> Range<usize> {
         let column_of = &self.assignments[choice.assignment_index].column_of;
         let (one, other) = (column_of[one], column_of[other]);
         one.min(other)..one.max(other)
     }
 
     /// Returns the pairs of connected roles that have other columns between them.
-    fn non_adjacent_pairs(&self, choice: &LayoutChoice) -> RolePairs {
+    fn non_adjacent_connected_roles(&self, choice: &LayoutChoice) -> RolePairs {
         let pairs = self.pairs.iter().copied();
         pairs
-            .filter(|pair| self.gaps_between_roles(*pair, choice).len() > 1)
+            .filter(|pair| self.gap_indices_between_roles(*pair, choice).len() > 1)
             .collect()
     }
 
     /// Whether messages cross a gap in a straight line.
-    fn is_gap_crossed(&self, gap_index: usize, choice: &LayoutChoice, detours: &RolePairs) -> bool {
+    fn is_gap_crossed_by_messages(
+        &self,
+        gap_index: usize,
+        choice: &LayoutChoice,
+        detours: &RolePairs,
+    ) -> bool {
         self.messaging_pairs.iter().any(|pair| {
-            self.gaps_between_roles(*pair, choice).contains(&gap_index) && !detours.contains(pair)
+            self.gap_indices_between_roles(*pair, choice)
+                .contains(&gap_index)
+                && !detours.contains(pair)
         })
     }
 
     /// Returns the size of the gap after each column except the last, given the space that messages
     /// need in each.
-    fn gap_sizes(
+    fn column_gap_sizes(
         &self,
         blocks: &[RoleBlock],
         choice: &LayoutChoice,
@@ -996,7 +1018,7 @@ impl<'a> LayoutSolver<'a> {
             .iter()
             .enumerate()
             .map(|(gap_index, message_gap)| {
-                self.gap_size(gap_index, blocks, choice, *message_gap, padding)
+                self.column_gap_size(gap_index, blocks, choice, *message_gap, padding)
             })
             .collect()
     }
@@ -1019,7 +1041,7 @@ impl<'a> LayoutSolver<'a> {
     ) -> i32 {
         let is_tall = self.viewport.is_tall;
         let crossing = self.messaging_pairs.iter().filter(|pair| {
-            let gaps = self.gaps_between_roles(**pair, choice);
+            let gaps = self.gap_indices_between_roles(**pair, choice);
             // In rows, messages on a detour are dots.
             let is_dot = is_tall && detours.contains(*pair);
             let ends_here = gaps.start == gap_index || gaps.end == gap_index + 1;
@@ -1040,7 +1062,7 @@ impl<'a> LayoutSolver<'a> {
 
     /// Returns the size of one gap, with room for its messages, for role names, and for the edge of
     /// a cluster.
-    fn gap_size(
+    fn column_gap_size(
         &self,
         gap_index: usize,
         blocks: &[RoleBlock],
@@ -1106,7 +1128,9 @@ impl<'a> LayoutSolver<'a> {
         }
 
         let crossing = self.connection_counts.iter().filter(|(pair, _)| {
-            self.gaps_between_roles(*pair, choice).contains(&gap_index) && !detours.contains(pair)
+            self.gap_indices_between_roles(*pair, choice)
+                .contains(&gap_index)
+                && !detours.contains(pair)
         });
         let widths: i32 = crossing
             .map(|(pair, count)| count * self.widest_message_size(*pair, choice).width)
@@ -1117,7 +1141,7 @@ impl<'a> LayoutSolver<'a> {
 
     /// Distributes spare space among the gaps that messages cross, or among all gaps if no messages
     /// cross any. Returns how much it used.
-    fn widen_gaps(
+    fn distribute_spare_to_gaps(
         &self,
         gaps: &mut [i32],
         spare: i32,
@@ -1125,7 +1149,7 @@ impl<'a> LayoutSolver<'a> {
         detours: &RolePairs,
     ) -> i32 {
         let mut wider: Vec<usize> = (0..gaps.len()).collect();
-        wider.retain(|gap_index| self.is_gap_crossed(*gap_index, choice, detours));
+        wider.retain(|gap_index| self.is_gap_crossed_by_messages(*gap_index, choice, detours));
         if wider.is_empty() {
             wider = (0..gaps.len()).collect();
         }
@@ -1151,16 +1175,20 @@ impl<'a> LayoutSolver<'a> {
 
     /// Places all actors and routes their connections, if everything fits. Also returns the cost of
     /// the detours.
-    fn try_arrangement(&self, choice: &LayoutChoice, cards: &Cards) -> Option<(i32, Arrangement)> {
+    fn try_place_and_route(
+        &self,
+        choice: &LayoutChoice,
+        cards: &Cards,
+    ) -> Option<(i32, Arrangement)> {
         let size = self.picture_size(choice);
 
         // Obstructed lines take a detour. That moves the actors and may obstruct other lines, so
         // this repeats until there are no new ones.
-        let mut straight = self.non_adjacent_pairs(choice);
+        let mut straight = self.non_adjacent_connected_roles(choice);
         let mut detours = RolePairs::new();
         let draft = loop {
             let draft = self.place_actors(choice, cards, size, &detours)?;
-            let obstructed = self.obstructed_pairs(&straight, &draft, choice);
+            let obstructed = self.pairs_with_obstructed_connection(&straight, &draft, choice);
             if obstructed.is_empty() {
                 break draft;
             }
@@ -1184,7 +1212,7 @@ impl<'a> LayoutSolver<'a> {
     }
 
     /// Returns those of `pairs` that have an obstructed connection.
-    fn obstructed_pairs(
+    fn pairs_with_obstructed_connection(
         &self,
         pairs: &RolePairs,
         draft: &Draft<'_>,
@@ -1273,7 +1301,11 @@ impl<'a> LayoutSolver<'a> {
         let message_gaps = self.message_space_per_gap(choice, &RolePairs::new());
         SpaceRequirements {
             main_size_min: self
-                .required_main_and_cross(choice, &self.smallest_cards(combinations), &message_gaps)
+                .required_main_and_cross_size(
+                    choice,
+                    &self.smallest_card_per_role(combinations),
+                    &message_gaps,
+                )
                 .0,
             message_gaps,
             by_combination: vec![OnceCell::new(); combinations.len()],
@@ -1281,17 +1313,17 @@ impl<'a> LayoutSolver<'a> {
     }
 
     /// Returns the main and the cross size that these cards need.
-    fn required_main_and_cross(
+    fn required_main_and_cross_size(
         &self,
         choice: &LayoutChoice,
         cards: &Cards,
         message_gaps: &[i32],
     ) -> (i32, i32) {
-        let blocks = self.measure_blocks(choice, cards);
-        let gaps = self.gap_sizes(&blocks, choice, message_gaps);
+        let blocks = self.measure_role_blocks(choice, cards);
+        let gaps = self.column_gap_sizes(&blocks, choice, message_gaps);
 
         // In a picture of size 0, the spare space is the negative of what is needed.
-        let (_, main_spare) = self.main_start_and_spare(0, choice, &blocks, &gaps);
+        let (_, main_spare) = self.main_axis_start_and_spare_space(0, choice, &blocks, &gaps);
         let cross_spare = self.available_cross_extent(0, choice, &blocks, 0).length;
 
         let widest_column = self.assignments[choice.assignment_index]
@@ -1313,7 +1345,7 @@ impl<'a> LayoutSolver<'a> {
 
     /// Returns where the first column begins, and the spare space on the main axis, which is
     /// negative if the columns do not fit.
-    fn main_start_and_spare(
+    fn main_axis_start_and_spare_space(
         &self,
         main_size: i32,
         choice: &LayoutChoice,
@@ -1381,13 +1413,14 @@ impl<'a> LayoutSolver<'a> {
         let (main_size, cross_size) = self.to_main_and_cross(size);
         let is_tall = self.viewport.is_tall;
 
-        let mut blocks = self.measure_blocks(choice, cards);
-        let mut gaps = self.gap_sizes(
+        let mut blocks = self.measure_role_blocks(choice, cards);
+        let mut gaps = self.column_gap_sizes(
             &blocks,
             choice,
             &self.message_space_per_gap(choice, detours),
         );
-        let (start, mut spare) = self.main_start_and_spare(main_size, choice, &blocks, &gaps);
+        let (start, mut spare) =
+            self.main_axis_start_and_spare_space(main_size, choice, &blocks, &gaps);
         if spare < 0 {
             return None;
         }
@@ -1404,11 +1437,11 @@ impl<'a> LayoutSolver<'a> {
             .max()
             .unwrap_or(0);
 
-        let detour_lines = connection::ordered_detours(self.scene, detours);
+        let detour_lines = connection::detours_innermost_first(self.scene, detours);
         let lane_width = connection::detour_lane_width(&detour_lines, message_thickness);
         let free = self.available_cross_extent(cross_size, choice, &blocks, lane_width);
 
-        if !self.allocate_cross_axis(&mut blocks, free, choice) {
+        if !self.try_allocate_cross_axis(&mut blocks, free, choice) {
             return None;
         }
         self.equalize_and_space_cards(&mut blocks, free.length, choice);
@@ -1419,8 +1452,8 @@ impl<'a> LayoutSolver<'a> {
         } else {
             free.length * 9 / 4
         };
-        spare -= self.stretch_ellipses(&mut blocks, spare, deepest);
-        spare -= self.widen_gaps(&mut gaps, spare, choice, detours);
+        spare -= self.distribute_spare_to_ellipses(&mut blocks, spare, deepest);
+        spare -= self.distribute_spare_to_gaps(&mut gaps, spare, choice, detours);
 
         // On a slide that scrolls, a picture is no taller than it needs to be.
         let may_shrink = is_tall && self.viewport.heights.len() > 1;
@@ -1464,7 +1497,12 @@ impl<'a> LayoutSolver<'a> {
 
     /// Stretches ellipses along the main axis, each up to `size_max`. Returns how much space that
     /// takes.
-    fn stretch_ellipses(&self, blocks: &mut [RoleBlock], spare: i32, size_max: i32) -> i32 {
+    fn distribute_spare_to_ellipses(
+        &self,
+        blocks: &mut [RoleBlock],
+        spare: i32,
+        size_max: i32,
+    ) -> i32 {
         let is_alone = blocks.len() == 1;
         let ellipses: Vec<&mut RoleBlock> = blocks
             .iter_mut()
@@ -1498,7 +1536,7 @@ impl<'a> LayoutSolver<'a> {
         let mut actor_rects = BTreeMap::new();
         for (role, block) in blocks.iter().enumerate() {
             let actors = self.scene.cast.actors_of_role(role);
-            for (actor, centre) in actors.zip(self.actor_positions(role, block)) {
+            for (actor, centre) in actors.zip(self.actor_centres(role, block)) {
                 actor_rects.insert(actor, Rect::from_centre(centre, block.card.size()));
             }
         }
@@ -1526,7 +1564,7 @@ impl<'a> LayoutSolver<'a> {
     }
 
     /// Returns the centres of a role's actors.
-    fn actor_positions(&self, role: usize, block: &RoleBlock) -> Vec<Point> {
+    fn actor_centres(&self, role: usize, block: &RoleBlock) -> Vec<Point> {
         let CrossExtent { middle, length } = block.cross_extent;
         let count = self.actor_counts[role];
         let (depth, _) = self.to_main_and_cross(block.card.size());
@@ -1704,14 +1742,16 @@ impl<'a> LayoutSolver<'a> {
 
         let smallest = &LayoutChoice {
             font,
-            ..self.choices_without_font()[0]
+            ..self.fontless_choices_by_cost()[0]
         };
-        let combinations = self.card_combinations(font);
+        let combinations = self.cheapest_card_combinations(font);
         let (_, cards) = combinations.first().expect("there is a form for each role");
-        let detours = self.non_adjacent_pairs(smallest);
+        let detours = self.non_adjacent_connected_roles(smallest);
 
-        let sizes =
-            std::iter::successors(next_larger_size(&self.viewport.size()), next_larger_size);
+        let sizes = std::iter::successors(
+            enlarge_by_quarter(&self.viewport.size()),
+            enlarge_by_quarter,
+        );
         let mut candidates = sizes
             .filter_map(|size| self.place_actors(smallest, cards, size, &detours))
             .filter(|draft| !any_cards_touch(&draft.arrangement))
@@ -1736,7 +1776,7 @@ impl<'a> LayoutSolver<'a> {
 
 /// Returns the next size to try for a picture that overflows. Never `None`; the `Option` is for
 /// `iter::successors`.
-fn next_larger_size(size: &Size) -> Option<Size> {
+fn enlarge_by_quarter(size: &Size) -> Option<Size> {
     Some(Size {
         width: size.width * 5 / 4,
         height: size.height * 5 / 4,

@@ -105,16 +105,16 @@ impl RoleLooks {
     /// Assigns each role a look: the one in `settings`, or else the default for its name, or else
     /// an unused one. Adds problems with the settings to `diagnostics`. A setting for a role that
     /// is not in `roles` is reported only if `are_all_roles_known`.
-    pub fn assign(
+    pub fn assign_to_roles(
         roles: &[String],
-        is_complete: bool,
+        are_all_roles_known: bool,
         settings: &[RoleSettings],
         diagnostics: &mut Diagnostics,
     ) -> RoleLooks {
         let mut overrides: BTreeMap<&str, LookOverride> = BTreeMap::new();
         for role in settings {
             let name = role.role.value.as_str();
-            if is_complete && !roles.iter().any(|known| known == name) {
+            if are_all_roles_known && !roles.iter().any(|known| known == name) {
                 let span = role.role.span.clone();
                 let message = format!("no role of this deck is called `{name}`");
                 let remedy = suggest::unknown_name_help(name, roles.iter().map(String::as_str));
@@ -189,16 +189,16 @@ impl RoleLooks {
     }
 
     /// Looks up a colour of the theme in light mode.
-    pub fn light_colour(&self, name: &str) -> Option<&str> {
+    pub fn light_mode_colour(&self, name: &str) -> Option<&str> {
         self.light_colours.get(name).map(String::as_str)
     }
 
     /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
-    pub fn accent_colour(&self, class: &str) -> Option<&str> {
+    pub fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
         let colour = if class == "primary" { "server" } else { class };
         COLOURS
             .contains(&colour)
-            .then(|| self.light_colour(colour))?
+            .then(|| self.light_mode_colour(colour))?
     }
 
     /// Returns the look of a role, or the first default if the role is unknown.
@@ -221,9 +221,9 @@ impl RoleLooks {
     }
 
     /// Returns the colour class of each role, for highlighting role names in captions.
-    pub fn to_caption_roles(&self, is_complete: bool) -> CaptionRoles {
+    pub fn to_caption_roles(&self, are_all_roles_known: bool) -> CaptionRoles {
         let mut roles = CaptionRoles {
-            is_complete,
+            is_complete: are_all_roles_known,
             ..CaptionRoles::default()
         };
         let classes = self
@@ -333,7 +333,7 @@ pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
 }
 
 /// Draws the shape of a look, centred on (0, 0).
-pub fn draw_shape(look: RoleLook, radius: i32) -> Element {
+pub fn draw_role_shape(look: RoleLook, radius: i32) -> Element {
     // The corners of polygons are in percent of the radius.
     let points: &[(i32, i32)] = match look.shape {
         Shape::Disc => return Circle::new().set("r", radius).into(),
@@ -343,7 +343,7 @@ pub fn draw_shape(look: RoleLook, radius: i32) -> Element {
             let outer = draw_rounded_square(radius * 94 / 100, radius / 6);
             return Group::new().add(outer).add(inner).into();
         }
-        Shape::Drum => return draw_drum(radius).into(),
+        Shape::Drum => return draw_cylinder(radius).into(),
         Shape::Arrow => &[(-90, -84), (40, -84), (104, 0), (40, 84), (-90, 84)],
         Shape::Hexagon => &[
             (-54, -94),
@@ -374,7 +374,7 @@ fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
 }
 
 /// Draws a cylinder, the usual symbol for storage.
-fn draw_drum(radius: i32) -> Group {
+fn draw_cylinder(radius: i32) -> Group {
     let (w, top, lid) = (radius * 88 / 100, radius * 66 / 100, radius * 26 / 100);
     let (left, wide) = (-w, 2 * w);
     let ring = format!("M{left} {}a{w} {lid} 0 0 0 {wide} 0", -top);
@@ -397,7 +397,7 @@ mod tests {
 
     fn default_looks_for(roles: &[&str]) -> RoleLooks {
         let roles: Vec<String> = roles.iter().map(ToString::to_string).collect();
-        RoleLooks::assign(&roles, true, &[], &mut Vec::new())
+        RoleLooks::assign_to_roles(&roles, true, &[], &mut Vec::new())
     }
 
     #[test]

@@ -137,7 +137,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
 
 /// Serializes a picture, without line breaks around text, which some browser engines render as
 /// spaces.
-pub fn serialize_svg(picture: &dyn Node, looks: &RoleLooks) -> String {
+pub fn serialize_svg_with_fallbacks(picture: &dyn Node, looks: &RoleLooks) -> String {
     let root = ParentContext {
         classes: &[],
         accent: None,
@@ -182,11 +182,11 @@ impl SvgWriter<'_> {
 
         let looks = self.looks;
         let accent = if classes.contains(&"dead") {
-            looks.light_colour("muted")
+            looks.light_mode_colour("muted")
         } else {
             classes
                 .iter()
-                .find_map(|class| looks.accent_colour(class))
+                .find_map(|class| looks.accent_colour_of_class(class))
                 .or(parent.accent)
         };
 
@@ -195,7 +195,7 @@ impl SvgWriter<'_> {
             for (name, value) in matching_fallback_attributes(name, &classes, parent.classes) {
                 let value = match value.strip_prefix("--") {
                     Some("accent") => accent,
-                    Some(colour) => looks.light_colour(colour),
+                    Some(colour) => looks.light_mode_colour(colour),
                     None => Some(value),
                 };
                 // A custom theme may lack a colour.
@@ -301,7 +301,7 @@ fn matching_fallback_attributes(
 
 #[cfg(test)]
 mod tests {
-    use super::serialize_svg;
+    use super::serialize_svg_with_fallbacks;
     use crate::draw::look::RoleLooks;
     use svg::node::element::{Group, Rectangle, Text};
 
@@ -318,7 +318,7 @@ mod tests {
             let panel = Rectangle::new().set("class", "panel");
             let initial = Text::new("C").set("class", "initial");
             let figure = Group::new().set("class", class).add(panel).add(initial);
-            let svg = serialize_svg(&figure, &looks);
+            let svg = serialize_svg_with_fallbacks(&figure, &looks);
             assert!(svg.contains("class=\"panel\" fill=\"#fff\""), "{svg}");
             assert_eq!(
                 svg.contains("stroke-dasharray"),

@@ -10,7 +10,7 @@ pub struct TextWidth(i64);
 impl TextWidth {
     /// Measures a text.
     pub fn measure(text: &str) -> TextWidth {
-        TextWidth(text.chars().map(advance_width).sum())
+        TextWidth(text.chars().map(estimate_char_width_percent).sum())
     }
 
     /// Returns the width in units when set in bold.
@@ -41,17 +41,22 @@ impl WordWidths {
 
     /// Returns the number of lines that [`wrap_text`] would produce.
     pub fn count_wrapped_lines(&self, font_size: i32, width_max: i32) -> usize {
-        self.line_starts(font_size, width_max)
+        self.whether_words_start_lines(font_size, width_max)
             .filter(|starts_line| *starts_line)
             .count()
     }
 
     /// Wraps greedily, and yields for each word whether it begins a line.
-    fn line_starts(&self, font_size: i32, width_max: i32) -> impl Iterator<Item = bool> {
+    fn whether_words_start_lines(
+        &self,
+        font_size: i32,
+        width_max: i32,
+    ) -> impl Iterator<Item = bool> {
         let mut line: Option<TextWidth> = None;
 
         self.0.iter().map(move |word| {
-            let longer = line.map(|line| TextWidth(line.0 + advance_width(' ') + word.0));
+            let longer =
+                line.map(|line| TextWidth(line.0 + estimate_char_width_percent(' ') + word.0));
             let longer = longer.filter(|line| line.bold_at_size(font_size) <= width_max);
             line = longer.or(Some(*word));
             longer.is_none()
@@ -76,7 +81,7 @@ pub fn wrap_text(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
 
     for (word, breaks) in text
         .split_whitespace()
-        .zip(widths.line_starts(font_size, width_max))
+        .zip(widths.whether_words_start_lines(font_size, width_max))
     {
         match lines.last_mut() {
             Some(line) if !breaks => line.extend([" ", word]),
@@ -89,7 +94,7 @@ pub fn wrap_text(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
 
 /// Estimates the advance width of a character, in percent of the font size.
 #[inline]
-fn advance_width(character: char) -> i64 {
+fn estimate_char_width_percent(character: char) -> i64 {
     match character {
         // Accents, vowel signs, and marks that only change the direction of a text.
         '\u{300}'..='\u{36F}'

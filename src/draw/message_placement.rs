@@ -146,7 +146,8 @@ fn optimize_placements(
                 if candidate.cost >= best_cost {
                     break;
                 }
-                let cost = cost_among_others(messages, &placements, index, candidate, best_cost);
+                let cost =
+                    placement_cost_given_others(messages, &placements, index, candidate, best_cost);
                 if cost < best_cost {
                     (best_cost, best) = (cost, *candidate);
                 }
@@ -174,7 +175,7 @@ fn candidate_placements(
         width: message.size.width * scale_percent / 100,
         height: message.size.height * scale_percent / 100,
     };
-    let abbreviated = space.arrangement.font.label_size() * ABBREVIATED_SIZE / 100;
+    let abbreviated = space.arrangement.font.label_font_size() * ABBREVIATED_SIZE / 100;
     let abbreviated = Size {
         width: abbreviated,
         height: abbreviated,
@@ -246,12 +247,12 @@ fn unobstructed_placements(
             }
 
             // It must be clear to which line the message belongs.
-            let own = distance_to_segments(&own, area);
-            let other = distance_to_segments(&others, area);
+            let own = distance_from_centre_to_segments(&own, area);
+            let other = distance_from_centre_to_segments(&others, area);
             let ambiguity = if other < own - STRAY_TOLERANCE {
                 STRAY_COST
             } else {
-                (1.0 - other / f64::from(space.arrangement.font.label_size())).max(0.0)
+                (1.0 - other / f64::from(space.arrangement.font.label_font_size())).max(0.0)
             };
 
             // Leaving the line costs as much as being off by three quarters of its length.
@@ -285,7 +286,12 @@ impl PlacementArea<'_> {
     /// Returns the line from one actor to another, and whether the picture always shows it. Authors
     /// may leave out lines, and the loop of an actor that sends to itself is only shown while it
     /// does.
-    pub fn line_between(&self, from: Actor, to: Actor, message_width: i32) -> (Polyline, bool) {
+    pub fn route_and_is_always_drawn(
+        &self,
+        from: Actor,
+        to: Actor,
+        message_width: i32,
+    ) -> (Polyline, bool) {
         let ends = (from.min(to), from.max(to));
         let mut lines = self.arrangement.connections.iter();
 
@@ -297,8 +303,8 @@ impl PlacementArea<'_> {
             return (corners, true);
         }
 
-        let a = self.arrangement.body_rect(from);
-        let b = self.arrangement.body_rect(to);
+        let a = self.arrangement.actor_rect_without_bubble(from);
+        let b = self.arrangement.actor_rect_without_bubble(to);
         if from == to {
             return (self.route_self_loop(a, message_width), false);
         }
@@ -308,7 +314,7 @@ impl PlacementArea<'_> {
     /// Routes the loop for messages from an actor to itself. It prefers the outer side, even if the
     /// loop is then only just long enough for the message.
     fn route_self_loop(&self, body: Rect, message_width: i32) -> Polyline {
-        let font_size = self.arrangement.font.label_size();
+        let font_size = self.arrangement.font.label_font_size();
         let outwards = if body.x < 0 { -1 } else { 1 };
         let length_min = CLEARANCE + message_width / 2;
 
@@ -358,7 +364,7 @@ impl PlacementArea<'_> {
 
 /// Returns the cost of `candidate` for the message at `index`, given where the others are. Stops
 /// adding once it reaches `cutoff`.
-fn cost_among_others(
+fn placement_cost_given_others(
     messages: &[MessageToPlace],
     placements: &[Option<Placement>],
     index: usize,
@@ -448,7 +454,7 @@ pub fn truncate_polyline(line: &[Point], fraction: f64) -> Polyline {
 }
 
 /// Returns the distance from the centre of `rect` to the nearest of these segments.
-fn distance_to_segments(segments: &[&[Point]], rect: Rect) -> f64 {
+fn distance_from_centre_to_segments(segments: &[&[Point]], rect: Rect) -> f64 {
     let squares = segments.iter().map(|ends| {
         let dx = f64::from(ends[1].x - ends[0].x);
         let dy = f64::from(ends[1].y - ends[0].y);

@@ -30,5 +30,5 @@ use svg::node::element::Element;
 /// Serializes an SVG element for inlining in HTML, where it needs no XML namespace.
 fn to_inline_svg(mut svg: Element, looks: &RoleLooks) -> String {
     svg.get_attributes_mut().remove("xmlns");
-    markup::serialize_svg(&svg, looks)
+    markup::serialize_svg_with_fallbacks(&svg, looks)
 }

@@ -1,7 +1,7 @@
 //! Formats the fractions in pictures and CSS, in the same way everywhere.
 
 /// Rounds to a hundredth: `12.5`, `3`, `-0.25`. Never `-0`, never `1e-7`.
-pub fn format_number(value: f64) -> String {
+pub fn format_two_decimals_max(value: f64) -> String {
     assert!(value.is_finite(), "{value} has no place in a picture");
     let rounded = (value * 100.0).round() / 100.0;
     if rounded == 0.0 {
@@ -13,7 +13,7 @@ pub fn format_number(value: f64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::format_number;
+    use super::format_two_decimals_max;
 
     #[test]
     fn numbers_have_at_most_two_decimals_and_no_exponent() {
@@ -26,7 +26,7 @@ mod tests {
             (0.1 + 0.2, "0.3"),
             (1_234_567.891, "1234567.89"),
         ] {
-            assert_eq!(format_number(value), expected);
+            assert_eq!(format_two_decimals_max(value), expected);
         }
     }
 }

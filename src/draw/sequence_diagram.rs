@@ -57,7 +57,7 @@ pub struct TimedShape {
 /// at which everything fits, or else the most expensive.
 pub fn arrange_lifelines(
     scene: &Scene,
-    history: &SequenceDiagram,
+    diagram: &SequenceDiagram,
     viewport: Viewport,
 ) -> Arrangement {
     // Larger text would dominate the diagram.
@@ -87,7 +87,7 @@ pub fn arrange_lifelines(
 
     for (_, font, height) in candidates {
         let (fits, arrangement) =
-            arrange_with_font(scene, history, font, Viewport { height, ..viewport });
+            arrange_lifelines_and_check_fit(scene, diagram, font, Viewport { height, ..viewport });
         if fits {
             return arrangement;
         }
@@ -98,9 +98,9 @@ pub fn arrange_lifelines(
 }
 
 /// Places the actors with this font. Also returns whether everything fits.
-fn arrange_with_font(
+fn arrange_lifelines_and_check_fit(
     scene: &Scene,
-    history: &SequenceDiagram,
+    diagram: &SequenceDiagram,
     font: FontMetrics,
     viewport: Viewport,
 ) -> (bool, Arrangement) {
@@ -119,7 +119,7 @@ fn arrange_with_font(
 
     let mut widest = 0;
     let mut highest = font_size;
-    for mark in &history.marks {
+    for mark in &diagram.marks {
         let text = ValueLabel::measure(mark, font_size);
         widest = widest.max(text.width);
         highest = highest.max(text.height);
@@ -165,9 +165,9 @@ fn arrange_with_font(
     } else {
         highest + font_size * 5 / 2
     };
-    let grid = TimeAxis::new(&arrangement, history);
+    let grid = TimeAxis::new(&arrangement, diagram);
     let fits = (count == 1 || pitch >= pitch_min.max(badge.width + MARGIN))
-        && grid.moment_positions(history).len() == history.moments.len();
+        && grid.moment_positions(diagram).len() == diagram.moments.len();
     (fits, arrangement)
 }
 
@@ -201,7 +201,7 @@ impl ValueLabel<'_> {
             .map(|line| estimate_text_width(line, font_size));
         ValueLabel {
             width: widths.max().unwrap_or(0),
-            height: font_size + (count - 1) * line_height(font_size),
+            height: font_size + (count - 1) * line_height_for_font(font_size),
             lines,
         }
     }
@@ -213,7 +213,7 @@ impl ValueLabel<'_> {
 }
 
 /// Returns the distance between two stacked values.
-fn line_height(font_size: i32) -> i32 {
+fn line_height_for_font(font_size: i32) -> i32 {
     font_size * 6 / 5
 }
 
@@ -233,7 +233,7 @@ struct TimeAxis {
 }
 
 impl TimeAxis {
-    fn new(arrangement: &Arrangement, history: &SequenceDiagram) -> TimeAxis {
+    fn new(arrangement: &Arrangement, diagram: &SequenceDiagram) -> TimeAxis {
         let Arrangement {
             is_tall: is_vertical,
             font,
@@ -249,7 +249,7 @@ impl TimeAxis {
         let (from, _) = swap_if_vertical(is_vertical, first.x, first.y);
 
         // Marks without a time hold the initial values, which need room before the first event.
-        let initial_extents = history
+        let initial_extents = diagram
             .marks
             .iter()
             .filter(|mark| mark.at.is_none())
@@ -261,7 +261,7 @@ impl TimeAxis {
         } else {
             3 * font_size
         };
-        let last = packed_moment_offsets(history, font_size, step, is_vertical)
+        let last = packed_moment_offsets(diagram, font_size, step, is_vertical)
             .last()
             .copied();
         let (length, _) = swap_if_vertical(is_vertical, size.width, size.height);
@@ -277,11 +277,11 @@ impl TimeAxis {
     }
 
     /// Returns the coordinate of each moment. If not all fit, the earliest are left out.
-    fn moment_positions(self, history: &SequenceDiagram) -> BTreeMap<u32, i32> {
+    fn moment_positions(self, diagram: &SequenceDiagram) -> BTreeMap<u32, i32> {
         let TimeAxis {
             start, end, step, ..
         } = self;
-        let distances = packed_moment_offsets(history, self.font_size, step, self.is_vertical);
+        let distances = packed_moment_offsets(diagram, self.font_size, step, self.is_vertical);
         let Some(last) = distances.last() else {
             return BTreeMap::new();
         };
@@ -300,7 +300,7 @@ impl TimeAxis {
         let length = self.story_length.max(STEPS_MIN * step).min(available);
 
         let mut positions = BTreeMap::new();
-        for (index, (moment, distance)) in history
+        for (index, (moment, distance)) in diagram
             .moments
             .iter()
             .zip(&distances)
@@ -320,7 +320,7 @@ impl TimeAxis {
 /// Returns the offset of each moment when they are packed as tightly as the labels on each lifeline
 /// allow. Events of other actors may lie between two events of one actor.
 fn packed_moment_offsets(
-    history: &SequenceDiagram,
+    diagram: &SequenceDiagram,
     font_size: i32,
     step: i32,
     is_vertical: bool,
@@ -328,10 +328,10 @@ fn packed_moment_offsets(
     let mut latest: BTreeMap<Actor, (i32, i32)> = BTreeMap::new();
     let mut offset = -step;
     let mut offsets = Vec::new();
-    let moments = history.moments.iter().copied().map(Some);
+    let moments = diagram.moments.iter().copied().map(Some);
 
     for moment in std::iter::once(None).chain(moments) {
-        let here: Vec<(Actor, i32)> = history
+        let here: Vec<(Actor, i32)> = diagram
             .marks
             .iter()
             .filter(|mark| mark.at == moment && !mark.changed_values.is_empty())
@@ -364,7 +364,7 @@ fn packed_moment_offsets(
 /// Draws the parts of a diagram, and tracks the space that its labels take.
 struct DiagramPainter<'a> {
     arrangement: &'a Arrangement,
-    history: &'a SequenceDiagram,
+    diagram: &'a SequenceDiagram,
     axis: TimeAxis,
     positions: BTreeMap<u32, i32>,
     /// The rectangles that labels cover so far.
@@ -374,11 +374,11 @@ struct DiagramPainter<'a> {
 /// Draws the diagram as it is at `diagram.now`.
 pub fn draw_sequence_diagram(
     scene: &Scene,
-    history: &SequenceDiagram,
+    diagram: &SequenceDiagram,
     looks: &RoleLooks,
     arrangement: &Arrangement,
 ) -> Group {
-    let axis = TimeAxis::new(arrangement, history);
+    let axis = TimeAxis::new(arrangement, diagram);
     let TimeAxis {
         actor_centre: from,
         start,
@@ -409,24 +409,24 @@ pub fn draw_sequence_diagram(
         .set("data-grid", numbers.join(" "))
         .set("data-across", lines.join(" "));
 
-    let visible = draw_timed_shapes(scene, history, looks, arrangement)
+    let visible = draw_diagram_as_timed_shapes(scene, diagram, looks, arrangement)
         .into_iter()
-        .filter(|part| part.time.contains(&history.now));
+        .filter(|part| part.time.contains(&diagram.now));
     visible.fold(group, |group, part| group.add(part.shape))
 }
 
 /// Draws all parts of the diagram in painting order, each with the time when it is visible.
-pub fn draw_timed_shapes(
+pub fn draw_diagram_as_timed_shapes(
     scene: &Scene,
-    history: &SequenceDiagram,
+    diagram: &SequenceDiagram,
     looks: &RoleLooks,
     arrangement: &Arrangement,
 ) -> Vec<TimedShape> {
-    let axis = TimeAxis::new(arrangement, history);
-    let positions = axis.moment_positions(history);
+    let axis = TimeAxis::new(arrangement, diagram);
+    let positions = axis.moment_positions(diagram);
     let mut painter = DiagramPainter {
         arrangement,
-        history,
+        diagram,
         axis,
         positions,
         label_rects: Vec::new(),
@@ -435,18 +435,18 @@ pub fn draw_timed_shapes(
     let class = |actor: Actor| looks.look_of_actor(&scene.cast, actor).class;
     let mut parts = Vec::new();
     for actor in scene.cast.actors() {
-        parts.extend(painter.draw_lifeline_versions(actor));
+        parts.extend(painter.draw_lifeline_per_crash_state(actor));
     }
 
     // Values claim their space before the labels of messages, but are painted over the arrows.
-    let marks: Vec<TimedShape> = history
+    let marks: Vec<TimedShape> = diagram
         .marks
         .iter()
         .filter_map(|mark| painter.draw_event(mark, class(mark.actor)))
         .collect();
 
     let mut labels = Vec::new();
-    for arrow in &history.arrows {
+    for arrow in &diagram.arrows {
         parts.extend(painter.draw_message_arrow(arrow, class(arrow.from), &mut labels));
     }
 
@@ -482,15 +482,15 @@ impl DiagramPainter<'_> {
     fn is_moment_visible(&self, moment: Option<u32>) -> bool {
         match moment {
             Some(moment) => self.positions.contains_key(&moment),
-            None => self.positions.len() == self.history.moments.len(),
+            None => self.positions.len() == self.diagram.moments.len(),
         }
     }
 
     /// Draws the lifeline of an actor, in one version for each crash or restart so far. It is
     /// dashed while the actor is down, with a cross where it crashes.
-    fn draw_lifeline_versions(&self, actor: Actor) -> Vec<TimedShape> {
+    fn draw_lifeline_per_crash_state(&self, actor: Actor) -> Vec<TimedShape> {
         let transitions: Vec<(u32, bool)> = self
-            .history
+            .diagram
             .crashes_and_restarts
             .iter()
             .filter(|(who, ..)| *who == actor)
@@ -517,11 +517,11 @@ impl DiagramPainter<'_> {
 
     /// Draws a lifeline after these crashes and restarts: times, and whether the actor is up
     /// afterwards.
-    fn draw_lifeline(&self, actor: Actor, transitions: &[(u32, bool)]) -> Group {
+    fn draw_lifeline(&self, actor: Actor, crashes_and_restarts: &[(u32, bool)]) -> Group {
         let mut shape = Group::new();
         let mut from = self.axis.actor_centre;
         let mut is_up = true;
-        for &(time_ms, is_up_after) in transitions {
+        for &(time_ms, is_up_after) in crashes_and_restarts {
             // An actor that is down from the start gets no cross.
             let to = if time_ms == 0 {
                 self.axis.actor_centre
@@ -551,16 +551,16 @@ impl DiagramPainter<'_> {
         let EventMark {
             actor,
             at,
-            changed_values: holds,
+            changed_values,
         } = mark;
-        if !self.is_moment_visible(*at) || (at.is_none() && holds.is_empty()) {
+        if !self.is_moment_visible(*at) || (at.is_none() && changed_values.is_empty()) {
             return None;
         }
 
         // The sign says on which side most of its arrows begin or end.
         let mut arrow_balance = 0;
 
-        for letter in self.history.arrows.iter().filter(|_| at.is_some()) {
+        for letter in self.diagram.arrows.iter().filter(|_| at.is_some()) {
             let other = match (letter.from == *actor, letter.to == *actor) {
                 (true, false) if letter.sent_at == *at => letter.to,
                 (false, true) if letter.arrives_at == *at => letter.from,
@@ -583,7 +583,7 @@ impl DiagramPainter<'_> {
             );
         }
 
-        if holds.is_empty() {
+        if changed_values.is_empty() {
             return Some(TimedShape {
                 time: at.unwrap_or(0)..u32::MAX,
                 shape,
@@ -610,7 +610,7 @@ impl DiagramPainter<'_> {
         for (index, value) in (0..).zip(lines) {
             shape = shape.add(centred_text(
                 value,
-                point(centre.x, top + index * line_height(letter)),
+                point(centre.x, top + index * line_height_for_font(letter)),
             ));
         }
 
@@ -631,32 +631,32 @@ impl DiagramPainter<'_> {
         let MessageArrow {
             from,
             to,
-            sent_at: left,
-            arrives_at: arrives,
+            sent_at,
+            arrives_at,
             is_lost,
             ..
         } = arrow;
-        if arrives.is_some() && !self.is_moment_visible(*arrives) {
+        if arrives_at.is_some() && !self.is_moment_visible(*arrives_at) {
             return Vec::new();
         }
 
         // The arrival time is unknown, so the arrow aims a little beyond the last moment.
-        let along = if arrives.is_some() {
-            self.time_coordinate(*arrives)
+        let along = if arrives_at.is_some() {
+            self.time_coordinate(*arrives_at)
         } else {
             let last = self.positions.values().last().copied();
             let later = last.unwrap_or(self.axis.start) + 4 * self.axis.font_size;
             later.min(self.axis.end)
         };
 
-        let start = self.point_on_lifeline(*from, self.time_coordinate(*left));
+        let start = self.point_on_lifeline(*from, self.time_coordinate(*sent_at));
         let end = self.point_on_lifeline(*to, along);
-        let middle = self.place_label(&arrow.label, start, end);
+        let middle = self.reserve_label_position(&arrow.label, start, end);
 
-        let (left, arrives) = (left.unwrap_or(0), arrives.unwrap_or(u32::MAX));
+        let (sent_at, arrives_at) = (sent_at.unwrap_or(0), arrives_at.unwrap_or(u32::MAX));
         let group = || Group::new().set("class", class);
         labels.push(TimedShape {
-            time: left..u32::MAX,
+            time: sent_at..u32::MAX,
             shape: group().add(centred_text(&arrow.label, middle)),
         });
 
@@ -664,11 +664,11 @@ impl DiagramPainter<'_> {
             .set("class", "sent")
             .set("d", segment_path_data(start, middle));
         let mut shapes = vec![TimedShape {
-            time: left..arrives,
+            time: sent_at..arrives_at,
             shape: group().add(stroke),
         }];
 
-        if arrives < u32::MAX {
+        if arrives_at < u32::MAX {
             let stroke = Path::new().set("d", segment_path_data(start, end));
             let shape = if *is_lost {
                 group()
@@ -680,7 +680,7 @@ impl DiagramPainter<'_> {
                     .add(draw_arrowhead(start, end))
             };
             shapes.push(TimedShape {
-                time: arrives..u32::MAX,
+                time: arrives_at..u32::MAX,
                 shape,
             });
         }
@@ -688,7 +688,7 @@ impl DiagramPainter<'_> {
     }
 
     /// Finds the first position on an arrow where its label covers no other, and reserves it.
-    fn place_label(&mut self, label: &str, start: Point, end: Point) -> Point {
+    fn reserve_label_position(&mut self, label: &str, start: Point, end: Point) -> Point {
         let size = Size {
             width: estimate_text_width(label, self.axis.font_size),
             height: self.axis.font_size,

@@ -54,9 +54,9 @@ const SLICE_HEIGHT_MAX: i32 = 720;
 pub fn draw_space_time_diagram(play: &Play, looks: &RoleLooks, story: &[Moment]) -> String {
     let lanes = SpaceTimeDiagram::lay_out(play, looks, story, WIDTH);
     let svg = lanes
-        .svg_for_y_range(0..lanes.height)
+        .empty_svg_for_y_range(0..lanes.height)
         .add(lanes.draw_body(story));
-    lanes.draw_header(looks) + &to_inline_svg(svg.into(), looks)
+    lanes.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks)
 }
 
 /// The slice of a diagram on one sheet of paper, and the sentences that belong to it.
@@ -69,7 +69,7 @@ pub struct DiagramSlice {
 
 /// Draws the diagram in slices that fit on sheets of paper. Only the first contains the drawing;
 /// the others refer to it by `id`, which must be unique in the document.
-pub fn draw_diagram_for_print(
+pub fn draw_diagram_in_page_slices(
     play: &Play,
     looks: &RoleLooks,
     story: &[Moment],
@@ -92,17 +92,17 @@ pub fn draw_diagram_for_print(
 
         let count = story[first_sentence..]
             .iter()
-            .take_while(|moment| lanes.moment_y[&moment.at] < bottom)
+            .take_while(|moment| lanes.moment_y[&moment.time_ms] < bottom)
             .count();
 
-        let svg = lanes.svg_for_y_range(top..bottom);
+        let svg = lanes.empty_svg_for_y_range(top..bottom);
         let svg = if slices.is_empty() {
             // Styles apply inside a `<use>` only through classes on the copied element itself.
             svg.add(lanes.draw_body(story).set("id", id).set("class", "lanes"))
         } else {
             svg.add(Use::new().set("href", format!("#{id}")))
         };
-        let svg = lanes.draw_header(looks) + &to_inline_svg(svg.into(), looks);
+        let svg = lanes.draw_actor_name_header(looks) + &to_inline_svg(svg.into(), looks);
         slices.push(DiagramSlice {
             svg,
             sentences: first_sentence..first_sentence + count,
@@ -151,13 +151,13 @@ impl<'a> SpaceTimeDiagram<'a> {
             moment_y: BTreeMap::new(),
             height: 0,
         };
-        lanes.place_labels();
+        lanes.place_message_labels();
 
-        let numbered: BTreeSet<u32> = story.iter().map(|moment| moment.at).collect();
+        let numbered: BTreeSet<u32> = story.iter().map(|moment| moment.time_ms).collect();
 
         let mut y = 0;
         let mut previous = 0;
-        for moment in lanes.collect_moments() {
+        for moment in lanes.event_and_message_times() {
             let labels = lanes.labels.get(&moment).into_iter().flatten();
             let lines = labels.map(|label| label.line + 1).max();
             let lines = lines.map_or(0, |lines| lines * LINE_HEIGHT + 4);
@@ -178,7 +178,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     /// Returns every moment at which a message is sent or arrives, or something else happens.
-    fn collect_moments(&self) -> BTreeSet<u32> {
+    fn event_and_message_times(&self) -> BTreeSet<u32> {
         let mut moments: BTreeSet<u32> = [0].into();
         moments.extend(self.play.story.events().iter().map(|event| event.time_ms));
 
@@ -191,9 +191,9 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Places the labels of messages. A message to several actors is labelled once, on the first
     /// arrow.
-    fn place_labels(&mut self) {
+    fn place_message_labels(&mut self) {
         let mut labels: BTreeMap<u32, Vec<Label>> = BTreeMap::new();
-        for (envelope, _) in self.sent_messages() {
+        for (envelope, _) in self.sent_messages_with_loss_time() {
             let (left, _) = self.run.flights[&envelope.id];
             let text = message_label(&self.play.program, &self.play.cluster, envelope);
             let here = labels.entry(left).or_default();
@@ -244,7 +244,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     /// Draws the names of the lanes, as an SVG of their own.
-    fn draw_header(&self, looks: &RoleLooks) -> String {
+    fn draw_actor_name_header(&self, looks: &RoleLooks) -> String {
         let mut svg = SVG::new()
             .set("class", "names")
             .set("viewBox", format!("0 0 {} {HEADER_HEIGHT}", self.width))
@@ -263,7 +263,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     /// Creates an empty `<svg>` that shows this vertical range of the diagram.
-    fn svg_for_y_range(&self, Range { start, end }: Range<i32>) -> SVG {
+    fn empty_svg_for_y_range(&self, Range { start, end }: Range<i32>) -> SVG {
         let view = format!("0 {start} {} {}", self.width, end - start);
         SVG::new()
             .set("class", "lanes")
@@ -297,7 +297,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         for (number, moment) in (1..).zip(story) {
             let x = self.lane_x(moment.actor);
-            let y = self.moment_y[&moment.at] + 5;
+            let y = self.moment_y[&moment.time_ms] + 5;
             body = body.add(draw_sentence_number(format!("{number}"), x, y));
         }
 
@@ -307,7 +307,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             let mut end = Group::new()
                 .set("data-end", sign)
                 .set("stroke", FALLBACK_STROKE);
-            let last = Some((sign, events[verdict.event].time_ms));
+            let last = Some((sign, events[verdict.event_index].time_ms));
             let repeats = verdict
                 .repeats_from
                 .map(|index| ("↻", events[index].time_ms));
@@ -336,7 +336,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         // The y coordinates at which the actor last crashed or restarted, and became isolated.
         let mut from = 0;
         let mut alive = opening.alive;
-        let mut isolated_since = opening.is_cut_off().then_some(0);
+        let mut isolated_since = opening.is_disconnected().then_some(0);
 
         for event in self.play.story.events() {
             let Step::ActorFault(fault, who) = event.step else {
@@ -391,7 +391,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     /// a cross. The arrowheads come from CSS.
     fn draw_message_arrows(&self) -> Vec<Group> {
         let mut groups: BTreeMap<(&str, bool), Group> = BTreeMap::new();
-        for (envelope, lost_at) in self.sent_messages() {
+        for (envelope, lost_at) in self.sent_messages_with_loss_time() {
             let (sent_ms, arrives) = self.run.flights[&envelope.id];
 
             let is_lost = lost_at.is_some();
@@ -427,7 +427,7 @@ impl<'a> SpaceTimeDiagram<'a> {
 
     /// Returns every message that is sent during the story, with the time at which it was lost, if
     /// that happens during the story too.
-    fn sent_messages(&self) -> Vec<(&'a Envelope, Option<u32>)> {
+    fn sent_messages_with_loss_time(&self) -> Vec<(&'a Envelope, Option<u32>)> {
         let story_events = self.play.story.events();
         let sent: BTreeSet<EnvelopeId> = story_events
             .iter()

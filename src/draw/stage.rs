@@ -16,7 +16,7 @@ use crate::draw::measure;
 use crate::draw::message_placement::{
     self, MessageToPlace, PlacementArea, point_at_fraction, truncate_polyline,
 };
-use crate::draw::number::format_number;
+use crate::draw::number::format_two_decimals_max;
 use crate::draw::sequence_diagram;
 use crate::draw::to_inline_svg;
 use crate::draw::viewport::{BESIDE_PANEL, LEGIBLE_FONT_PX, PRINT_FRAME, WIDE};
@@ -65,14 +65,14 @@ pub struct ArrangementStyle {
 
 /// Draws the picture of a slide. `described_by` is the id of the element that describes it.
 pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) -> Picture {
-    let wide = layout::arrange_scene(scene, WIDE);
-    let tall = layout::arrange_on_phone(scene);
-    let beside = layout::arrange_scene(scene, BESIDE_PANEL);
+    let wide = layout::arrange_scene_landscape(scene, WIDE);
+    let tall = layout::arrange_scene_portrait(scene);
+    let beside = layout::arrange_scene_landscape(scene, BESIDE_PANEL);
 
-    let mut world = scaled_root_group(&wide, WIDE.width);
+    let mut world = root_group_scaled_to_width(&wide, WIDE.width);
 
     for (class, arrangement) in [("wide", &wide), ("beside", &beside), ("tall", &tall)] {
-        let background = draw_background(scene, arrangement).set("class", class);
+        let background = draw_cluster_box_and_connections(scene, arrangement).set("class", class);
         world = world.add(background.set("data-lines", arrangement.message_lines_max));
 
         if let Some(history) = &scene.sequence_diagram {
@@ -91,7 +91,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
 
     for actor in scene.cast.actors() {
         let figure = draw_positioned_actor(scene, looks, &wide, actor);
-        world = world.add(figure::add_actor_attributes(figure, scene, actor));
+        world = world.add(figure::add_data_and_aria_attributes(figure, scene, actor));
     }
     let square = Rect {
         x: 0,
@@ -118,11 +118,11 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
             width_min: min_legible_size(&wide).width,
         },
         beside: ArrangementStyle {
-            style: arrangement_css(scene, &beside),
+            style: css_to_apply_arrangement(scene, &beside),
             width_min: min_legible_size(&beside).width,
         },
         tall: ArrangementStyle {
-            style: arrangement_css(scene, &tall),
+            style: css_to_apply_arrangement(scene, &tall),
             width_min: min_legible_size(&tall).width,
         },
     }
@@ -130,7 +130,7 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
 
 /// Draws a small, purely visual copy of a slide's picture: nothing in it is labelled or focusable.
 pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
-    let wide = layout::arrange_scene(scene, WIDE);
+    let wide = layout::arrange_scene_landscape(scene, WIDE);
     let used = content_bounds(&wide);
 
     // Thumbnails are 16:9, and the minimum width keeps a small cast from being blown up.
@@ -150,7 +150,7 @@ pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
 
 /// Draws the initial picture for print, cropped to its contents.
 pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
-    let wide = layout::arrange_scene(scene, WIDE);
+    let wide = layout::arrange_scene_landscape(scene, WIDE);
     let backdrop = &mut Backdrop::new(scene, looks, &wide, content_bounds(&wide));
 
     let history = scene.sequence_diagram.clone();
@@ -162,7 +162,11 @@ pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
 }
 
 /// Draws the beats of a scene for print, each with the messages that travelled in it.
-pub fn draw_key_frames(scene: &Scene, looks: &RoleLooks, frames: &[KeyFrame]) -> Vec<String> {
+pub fn draw_key_frames_for_print(
+    scene: &Scene,
+    looks: &RoleLooks,
+    frames: &[KeyFrame],
+) -> Vec<String> {
     // All frames share one arrangement, which has room for everything shown later, so actors stay
     // in place from one frame to the next.
     let Some(first) = frames.first() else {
@@ -171,7 +175,7 @@ pub fn draw_key_frames(scene: &Scene, looks: &RoleLooks, frames: &[KeyFrame]) ->
 
     // A single frame is printed below the picture of its slide, and so has the same layout.
     let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
-    let arrangement = layout::arrange_scene(&first.scene, viewport);
+    let arrangement = layout::arrange_scene_landscape(&first.scene, viewport);
     let backdrop = &mut Backdrop::new(scene, looks, &arrangement, content_bounds(&arrangement));
 
     frames
@@ -191,7 +195,7 @@ pub fn draw_key_frames(scene: &Scene, looks: &RoleLooks, frames: &[KeyFrame]) ->
 
 /// Returns the font size of values on a 1280 by 720 screen, in pixels.
 pub fn value_font_size_px(scene: &Scene) -> i32 {
-    let wide = layout::arrange_scene(scene, WIDE);
+    let wide = layout::arrange_scene_landscape(scene, WIDE);
     wide.font.value_size * WIDE.width / wide.size.width
 }
 
@@ -246,7 +250,7 @@ impl<'a> Backdrop<'a> {
         }
 
         let figure = draw_positioned_actor(scene, looks, self.arrangement, actor);
-        let figure = Blob::new(markup::serialize_svg(&figure, looks));
+        let figure = Blob::new(markup::serialize_svg_with_fallbacks(&figure, looks));
         self.figures.insert(actor, (appearance, figure.clone()));
         figure
     }
@@ -258,17 +262,17 @@ fn draw_still_picture(
     looks: &RoleLooks,
     backdrop: &mut Backdrop<'_>,
     flights: &[Flight],
-    history: Option<&SequenceDiagram>,
+    diagram: Option<&SequenceDiagram>,
 ) -> SVG {
     let arrangement = backdrop.arrangement;
-    let mut world = scaled_root_group(arrangement, arrangement.size.width)
-        .add(draw_background(scene, arrangement));
+    let mut world = root_group_scaled_to_width(arrangement, arrangement.size.width)
+        .add(draw_cluster_box_and_connections(scene, arrangement));
 
-    match history {
-        Some(history) => {
+    match diagram {
+        Some(diagram) => {
             world = world.add(sequence_diagram::draw_sequence_diagram(
                 scene,
-                history,
+                diagram,
                 looks,
                 arrangement,
             ));
@@ -331,11 +335,11 @@ pub(super) fn content_bounds(arrangement: &Arrangement) -> Rect {
 
 /// Creates the empty group that will contain everything, scaled from the size of its arrangement to
 /// `width`.
-pub(super) fn scaled_root_group(arrangement: &Arrangement, width: i32) -> Group {
+pub(super) fn root_group_scaled_to_width(arrangement: &Arrangement, width: i32) -> Group {
     let group = Group::new()
         .set("class", "world")
         .set("font-size", arrangement.font.value_size);
-    let scale = format_number(f64::from(width) / f64::from(arrangement.size.width));
+    let scale = format_two_decimals_max(f64::from(width) / f64::from(arrangement.size.width));
     if scale == "1" {
         group
     } else {
@@ -344,7 +348,7 @@ pub(super) fn scaled_root_group(arrangement: &Arrangement, width: i32) -> Group 
 }
 
 /// Draws the box around a cluster, and the lines along which messages travel.
-pub(super) fn draw_background(scene: &Scene, arrangement: &Arrangement) -> Group {
+pub(super) fn draw_cluster_box_and_connections(scene: &Scene, arrangement: &Arrangement) -> Group {
     let mut group = Group::new().set("class", "wide");
     let cluster = arrangement.cluster.zip(scene.cluster.as_ref());
 
@@ -405,7 +409,7 @@ fn role_name_rects(scene: &Scene, arrangement: &Arrangement) -> Vec<Rect> {
     if arrangement.name_positions.len() < 2 {
         return Vec::new();
     }
-    let size = arrangement.font.label_size();
+    let size = arrangement.font.label_font_size();
 
     let mut rects = Vec::new();
     for ((role, n_actors), name) in scene.cast.roles.iter().zip(&arrangement.name_positions) {
@@ -496,7 +500,7 @@ fn draw_messages(
         .partition(|flight| flight.status == FlightStatus::Arrived);
     let resting: Vec<MessageToPlace> = others
         .iter()
-        .map(|flight| message_to_place(flight, &space))
+        .map(|flight| placement_request_for_flight(flight, &space))
         .collect();
     let (placements, scale) = message_placement::place_messages(&resting, &space);
 
@@ -509,7 +513,7 @@ fn draw_messages(
         let travelled = truncate_polyline(line, place.fraction);
         arrows = arrows.add(draw_arrow(&format!("{class} arrow short"), &travelled));
 
-        let label = place.abbreviate_if_needed(&flight_label(flight));
+        let label = place.abbreviate_if_needed(&label_with_loss_mark(flight));
         let state = if flight.status == FlightStatus::Lost {
             "lost"
         } else {
@@ -523,7 +527,7 @@ fn draw_messages(
 
     for flight in arrived {
         let class = looks.look_of_actor(&scene.cast, flight.from).class;
-        let MessageToPlace { line, size, .. } = message_to_place(flight, &space);
+        let MessageToPlace { line, size, .. } = placement_request_for_flight(flight, &space);
         arrows = arrows.add(draw_arrow(&format!("{class} arrow"), &line));
 
         if let Some(place) = find_free_label_rect(&line, size, &space, &taken) {
@@ -542,16 +546,18 @@ fn draw_messages(
 }
 
 /// Describes a message for placement. It prefers the middle of its line.
-fn message_to_place(flight: &Flight, space: &PlacementArea<'_>) -> MessageToPlace {
+fn placement_request_for_flight(flight: &Flight, space: &PlacementArea<'_>) -> MessageToPlace {
     let Arrangement {
         font,
         message_lines_max: lines,
         ..
     } = *space.arrangement;
-    let size = connection::measure_message_pill(&flight_label(flight), font, lines);
+    let size = connection::measure_message_pill(&label_with_loss_mark(flight), font, lines);
     MessageToPlace {
         ends: (flight.from, flight.to),
-        line: space.line_between(flight.from, flight.to, size.width).0,
+        line: space
+            .route_and_is_always_drawn(flight.from, flight.to, size.width)
+            .0,
         size,
         preferred_fraction: 0.5,
         time: 0..0,
@@ -559,14 +565,8 @@ fn message_to_place(flight: &Flight, space: &PlacementArea<'_>) -> MessageToPlac
 }
 
 /// Returns the text of a message, with a cross if it was lost.
-fn flight_label(
-    Flight {
-        label,
-        status: fate,
-        ..
-    }: &Flight,
-) -> String {
-    match fate {
+fn label_with_loss_mark(Flight { label, status, .. }: &Flight) -> String {
+    match status {
         FlightStatus::Lost => format!("✕\u{a0}{label}"),
         _ => label.clone(),
     }
@@ -604,7 +604,7 @@ pub(super) fn draw_message_pill(
     label: &str,
     class: &str,
     rect: Rect,
-    scale: i32,
+    text_scale_percent: i32,
     arrangement: &Arrangement,
 ) -> Group {
     let panel = Rectangle::new()
@@ -620,15 +620,15 @@ pub(super) fn draw_message_pill(
         .add(panel);
 
     let lines = connection::wrap_message_text(label, arrangement.message_lines_max);
-    let step = arrangement.font.label_size() * 6 / 5;
+    let step = arrangement.font.label_font_size() * 6 / 5;
     let count = i32::try_from(lines.len()).expect("one or two");
     for (index, line) in (0..).zip(lines) {
         let y = (2 * index + 1 - count) * step / 2;
         let mut text = Text::new(line).set("y", y).set("dy", ".35em");
         // Only the text is scaled, because `rect` already has the scaled size.
-        if scale != 100 {
-            let scale = format_number(f64::from(scale) / 100.0);
-            text = text.set("transform", format!("scale({scale})"));
+        if text_scale_percent != 100 {
+            let text_scale_percent = format_two_decimals_max(f64::from(text_scale_percent) / 100.0);
+            text = text.set("transform", format!("scale({text_scale_percent})"));
         }
         group = group.add(text);
     }
@@ -639,7 +639,9 @@ pub(super) fn draw_message_pill(
 fn min_legible_size(arrangement: &Arrangement) -> Size {
     // The initial has a font size of 25 in a badge of radius 30, and is scaled with it.
     let badges = arrangement.cards.iter().map(|card| card.radius * 25 / 30);
-    let smallest = badges.fold(arrangement.font.label_size(), i32::min).max(1);
+    let smallest = badges
+        .fold(arrangement.font.label_font_size(), i32::min)
+        .max(1);
 
     let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
     Size {
@@ -656,15 +658,15 @@ fn picture_size_css(arrangement: &Arrangement) -> String {
 }
 
 /// Returns the CSS rules that move everything to its position in this arrangement.
-fn arrangement_css(scene: &Scene, arrangement: &Arrangement) -> String {
+fn css_to_apply_arrangement(scene: &Scene, arrangement: &Arrangement) -> String {
     // A browser fits the square view box to the shorter side of the available space.
     let Size { width, height } = arrangement.size;
-    let zoom = format_number(f64::from(VIEW_BOX_SIDE) / f64::from(width.min(height)));
+    let zoom = format_two_decimals_max(f64::from(VIEW_BOX_SIDE) / f64::from(width.min(height)));
     let font = arrangement.font;
     let mut style = format!(
         "{}.world{{--name:{}px;font-size:{}px;transform:scale({zoom})}}",
         picture_size_css(arrangement),
-        font.label_size(),
+        font.label_font_size(),
         font.value_size
     );
 
@@ -719,15 +721,15 @@ fn arrangement_css(scene: &Scene, arrangement: &Arrangement) -> String {
 fn card_css_rules(card: &Card, font: FontMetrics) -> Vec<(String, String)> {
     let mut rules = Vec::new();
     for (selector, outset) in [(".panel", 0), (".ring", figure::RING_GAP)] {
-        let area = figure::outline_rect(card, outset);
+        let area = figure::card_outline_rect(card, outset);
         let (x, y, width, height) = (area.left(), area.top(), area.width, area.height);
-        let corner = figure::corner_radius(card, area, font);
+        let corner = figure::outline_corner_radius(card, area, font);
         let declarations =
             format!("x:{x}px;y:{y}px;width:{width}px;height:{height}px;rx:{corner}px");
         rules.push((selector.to_string(), declarations));
     }
 
-    let scale = format_number(f64::from(figure::badge_scale_percent(card)) / 100.0);
+    let scale = format_two_decimals_max(f64::from(figure::badge_scale_percent(card)) / 100.0);
     let badge = format!("transform:{} scale({scale})", css_translate(card.badge));
     rules.push((".badge".to_string(), badge));
 

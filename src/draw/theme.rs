@@ -16,11 +16,11 @@ pub struct ThemeColour {
 /// Parses the custom properties of a theme, by name without the `--`.
 pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
     let mut colours = BTreeMap::new();
-    for block in css::parse_rules(css)
+    for block in css::parse_css_rules(css)
         .into_iter()
         .filter_map(|rule| rule.block)
     {
-        for (name, value) in css::parse_declarations(block) {
+        for (name, value) in css::parse_css_declarations(block) {
             let Some(bare_name) = name.strip_prefix("--") else {
                 continue;
             };

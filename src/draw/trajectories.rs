@@ -58,18 +58,18 @@ pub struct Trajectories {
 }
 
 /// Computes the trajectories of all messages. Lost ones stay visible for `lost_visible_ms`.
-pub fn plan_trajectories(
+pub fn plan_message_trajectories(
     scene: &Scene,
     play: &Play,
     space: &PlacementArea<'_>,
-    lost_ms: u32,
+    lost_visible_ms: u32,
 ) -> Trajectories {
     let mut trips = Vec::new();
-    for trip in self::collect_trips(scene, play) {
+    for trip in self::collect_message_trips(scene, play) {
         // A lost message stays for a while where it was lost.
         let lost = trip.is_lost.then(|| MessageTrip {
             label: format!("✕\u{a0}{}", trip.label),
-            time: trip.time.end..trip.time.end + lost_ms,
+            time: trip.time.end..trip.time.end + lost_visible_ms,
             ..trip
         });
         trips.push(MessageTrip {
@@ -89,12 +89,12 @@ pub fn plan_trajectories(
             arrangement.font,
             arrangement.message_lines_max,
         );
-        let (line, is_shown) = space.line_between(trip.from, trip.to, size.width);
+        let (line, is_shown) = space.route_and_is_always_drawn(trip.from, trip.to, size.width);
 
         let (preferred_fraction, time) = if trip.is_lost {
             (1.0, trip.time.clone())
         } else {
-            (0.5, resting_interval(&trip.time))
+            (0.5, mid_flight_pause_interval(&trip.time))
         };
 
         are_shown.push(is_shown);
@@ -117,7 +117,7 @@ pub fn plan_trajectories(
         let stops = if trip.is_lost {
             vec![(trip.time.start, placement.rect.centre())]
         } else {
-            compute_waypoints(&line, &placement, &trip.time)
+            waypoints_via_resting_position(&line, &placement, &trip.time)
         };
 
         planned.push(Trajectory {
@@ -139,7 +139,7 @@ pub fn plan_trajectories(
 
 /// Returns the last of `moments` at which the most messages are in flight and readable. All times
 /// are in milliseconds.
-pub fn find_busiest_moment(
+pub fn time_with_most_readable_messages(
     trajectories: &[Trajectory],
     arrangement: &Arrangement,
     moments: impl Iterator<Item = u32>,
@@ -178,15 +178,19 @@ fn readability_score(
 }
 
 /// Returns the interval in which a message rests, given that in which it is in flight.
-fn resting_interval(flight_time: &Range<u32>) -> Range<u32> {
+fn mid_flight_pause_interval(flight_time: &Range<u32>) -> Range<u32> {
     let half = TRAVEL_MS.min(flight_time.end - flight_time.start) / 2;
     flight_time.start + half..flight_time.end - half
 }
 
 /// Returns the waypoints of a message from its sender to its resting position, and from there to
 /// its receiver.
-fn compute_waypoints(line: &Polyline, placement: &Placement, time: &Range<u32>) -> Vec<Waypoint> {
-    let rests = resting_interval(time);
+fn waypoints_via_resting_position(
+    line: &Polyline,
+    placement: &Placement,
+    time: &Range<u32>,
+) -> Vec<Waypoint> {
+    let rests = mid_flight_pause_interval(time);
     let approach_ms = rests.start - time.start;
     let departure_ms = time.end - rests.end;
     let steps = if line.len() > 2 {
@@ -218,11 +222,19 @@ fn compute_waypoints(line: &Polyline, placement: &Placement, time: &Range<u32>) 
 
 /// Returns the position of a message that has covered `progress` (0 to 1) of the way from
 /// `start_fraction` of its line to its resting position, which may be beside the line.
-fn position_towards_rest(line: &Polyline, placement: &Placement, end: f64, progress: f64) -> Point {
+fn position_towards_rest(
+    line: &Polyline,
+    placement: &Placement,
+    start_fraction: f64,
+    progress: f64,
+) -> Point {
     let middle = point_at_fraction(line, placement.fraction);
     let right = f64::from(placement.rect.x - middle.x) * progress;
     let down = f64::from(placement.rect.y - middle.y) * progress;
-    let Point { x, y } = point_at_fraction(line, end + (placement.fraction - end) * progress);
+    let Point { x, y } = point_at_fraction(
+        line,
+        start_fraction + (placement.fraction - start_fraction) * progress,
+    );
     point(x + right.round() as i32, y + down.round() as i32)
 }
 
@@ -256,15 +268,15 @@ struct MessageTrip {
 fn trip_of_envelope(
     scene: &Scene,
     play: &Play,
-    ends: &MessageOutcomes,
+    outcomes: &MessageOutcomes,
     envelope: &Envelope,
 ) -> Option<MessageTrip> {
     let (sent_ms, _) = play.story.run.flights.get(&envelope.id)?;
-    let end = ends.get(&envelope.id).copied();
+    let end = outcomes.get(&envelope.id).copied();
     let (arrives, is_lost) = end.unwrap_or((u32::MAX, false));
     Some(MessageTrip {
-        from: play.cast_actor(&scene.cast, envelope.from)?,
-        to: play.cast_actor(&scene.cast, envelope.to)?,
+        from: play.actor_id_to_cast_actor(&scene.cast, envelope.from)?,
+        to: play.actor_id_to_cast_actor(&scene.cast, envelope.to)?,
         label: message_label(&play.program, &play.cluster, envelope),
         time: *sent_ms..arrives,
         is_lost,
@@ -272,8 +284,8 @@ fn trip_of_envelope(
 }
 
 /// Replays the story and collects all messages that the picture shows.
-fn collect_trips(scene: &Scene, play: &Play) -> Vec<MessageTrip> {
-    let ends = sequence_diagram::message_outcomes(play);
+fn collect_message_trips(scene: &Scene, play: &Play) -> Vec<MessageTrip> {
+    let ends = sequence_diagram::message_arrivals_and_losses(play);
     let trip = |envelope: &Envelope| trip_of_envelope(scene, play, &ends, envelope);
     let mut world = play.opening.clone();
     let mut trips: Vec<MessageTrip> = world.flying.iter().filter_map(trip).collect();

@@ -50,12 +50,13 @@ static SCRIPTS: [(&str, &str); 7] = [
 
 /// Returns all built-in templates.
 pub fn template_files() -> TemplateFiles {
-    static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(load_template_files);
+    static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(collect_embedded_templates);
     SOURCES.clone()
 }
 
-fn load_template_files() -> TemplateFiles {
-    let scripts = SCRIPTS.map(|(path, text)| (path.to_string(), normalized_source(path, text)));
+fn collect_embedded_templates() -> TemplateFiles {
+    let scripts =
+        SCRIPTS.map(|(path, text)| (path.to_string(), built_in_source_with_lf(path, text)));
     let mut sources = TemplateFiles::from(scripts);
     let mut folders = vec![&TEMPLATES];
 
@@ -64,7 +65,7 @@ fn load_template_files() -> TemplateFiles {
         for file in folder.files() {
             let path = file.path().to_string_lossy().replace('\\', "/");
             let text = file.contents_utf8().expect("templates are text");
-            let source = normalized_source(&path, text);
+            let source = built_in_source_with_lf(&path, text);
             sources.insert(path, source);
         }
     }
@@ -74,20 +75,20 @@ fn load_template_files() -> TemplateFiles {
 
 /// Creates the source of a built-in file. Its text has CRLF if the program was compiled from such a
 /// checkout, and pages must not depend on that.
-fn normalized_source(path: &str, text: &str) -> Arc<Source> {
+fn built_in_source_with_lf(path: &str, text: &str) -> Arc<Source> {
     Source::new(format!("{PATH_PREFIX}{path}"), text.replace("\r\n", "\n"))
 }
 
 /// Returns whether a template belongs to the program and not to the deck.
-pub fn is_built_in(file: &Source) -> bool {
+pub fn is_built_in_template(file: &Source) -> bool {
     file.path.starts_with(PATH_PREFIX)
 }
 
 /// Returns the name of a language in that language, such as `Deutsch`, or its tag if we have no
 /// words in it.
-pub fn language_name(language: &str, files: &TemplateFiles) -> String {
+pub fn native_language_name(language: &str, files: &TemplateFiles) -> String {
     let name = |language| {
-        let words = load_words(language, files, &mut Diagnostics::new());
+        let words = load_words_for_language(language, files, &mut Diagnostics::new());
         words.text("this_language").to_string()
     };
     // For an unknown language, the lookup falls back to English, and would call it "English".
@@ -99,7 +100,11 @@ pub fn language_name(language: &str, files: &TemplateFiles) -> String {
 
 /// Loads the words of `language`, or the English ones if there is no file for it. Adds problems
 /// with them to `diagnostics`.
-pub fn load_words(language: &str, files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Words {
+pub fn load_words_for_language(
+    language: &str,
+    files: &TemplateFiles,
+    diagnostics: &mut Diagnostics,
+) -> Words {
     let languages = words::available_languages(files.keys());
     let spoken =
         words::best_language_match(language, &languages).unwrap_or(words::DEFAULT_LANGUAGE);
@@ -126,7 +131,7 @@ mod tests {
     #[test]
     fn a_checkout_with_crlf_has_the_same_templates() {
         assert_eq!(
-            super::normalized_source("a.css", "a {\r\n}\r\n").text,
+            super::built_in_source_with_lf("a.css", "a {\r\n}\r\n").text,
             "a {\n}\n"
         );
     }

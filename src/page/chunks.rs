@@ -23,7 +23,7 @@ impl Chunk {
     fn as_bytes(&self) -> &[u8] {
         match self {
             Chunk::Owned(bytes) => bytes,
-            Chunk::Shared(text) => value_as_str(text).as_bytes(),
+            Chunk::Shared(text) => as_str_or_empty(text).as_bytes(),
         }
     }
 
@@ -31,13 +31,13 @@ impl Chunk {
     fn as_str(&self) -> &str {
         match self {
             Chunk::Owned(bytes) => str::from_utf8(bytes).expect("templates and words are text"),
-            Chunk::Shared(text) => value_as_str(text),
+            Chunk::Shared(text) => as_str_or_empty(text),
         }
     }
 }
 
 /// Returns the string in a value, or `""` if it holds another type.
-pub fn value_as_str(value: &Value) -> &str {
+pub fn as_str_or_empty(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
@@ -64,7 +64,7 @@ impl Contents {
     }
 
     /// Returns the chunks that no other page shares.
-    pub(super) fn owned_chunks(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn unshared_chunks(&self) -> impl Iterator<Item = &str> {
         let owned = self
             .0
             .iter()
@@ -132,7 +132,7 @@ impl<'v> ChunkWriter<'v> {
 
 impl Write for ChunkWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let is_same = |value: &&&Value| value_as_str(value).as_bytes() == bytes;
+        let is_same = |value: &&&Value| as_str_or_empty(value).as_bytes() == bytes;
         if bytes.len() >= SHARED_BYTES_MIN
             && let Some(&value) = self.shared.iter().find(is_same)
         {
@@ -167,7 +167,7 @@ mod tests {
         }
 
         let contents = writer.into_contents();
-        assert!(contents.owned_chunks().eq(["<p", &format!("{other}>")]));
+        assert!(contents.unshared_chunks().eq(["<p", &format!("{other}>")]));
         assert_eq!(contents.text(), format!("<p{script}{other}>"));
         assert!(contents == Contents::from(contents.text().into_bytes()));
         assert!(contents != Contents::from(b"<p>".to_vec()));

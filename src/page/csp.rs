@@ -5,7 +5,7 @@
 //! text of each script and style. The contents of the built-in templates are known. With custom
 //! templates, the page has to be parsed to find them.
 
-use crate::page::chunks::{Contents, value_as_str};
+use crate::page::chunks::{Contents, as_str_or_empty};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
@@ -26,7 +26,7 @@ use tera::Value;
 pub const POLICY_PLACEHOLDER: &str = "\u{1}policy";
 
 /// Whether the first placeholder in a page, or in a chunk of it, is inside the policy's `<meta>`.
-pub fn has_policy_meta_tag(html: &str) -> bool {
+pub fn has_csp_meta_placeholder(html: &str) -> bool {
     let before = html.split_once(POLICY_PLACEHOLDER);
     let before = before.map_or("", |(before, _)| before);
     let tag = before.rsplit('<').next().unwrap_or_default().to_lowercase();
@@ -50,40 +50,37 @@ pub struct FinishedPage {
 }
 
 /// Replaces the placeholder in a page with its policy.
-pub fn insert_policy(page: PageWithoutPolicy) -> FinishedPage {
-    let policy = build_policy([&page.resources].into_iter());
-    replace_policy_placeholder(page, &policy)
+pub fn insert_csp(page: PageWithoutPolicy) -> FinishedPage {
+    let policy = build_csp([&page.resources].into_iter());
+    replace_csp_placeholder(page, &policy)
 }
 
 /// Like [`insert_csp`], for a page that shows other pages in frames: either pages from its own
 /// folder, or `embedded`. It contains those as text, and their frames inherit its policy, so it
 /// must allow their styles and scripts too.
-pub fn insert_policy_with_frames(
+pub fn insert_csp_allowing_frames(
     page: PageWithoutPolicy,
     embedded: &[&FinishedPage],
 ) -> FinishedPage {
     let embedded = embedded.iter().map(|page| &page.resources);
-    let policy = build_policy([&page.resources].into_iter().chain(embedded)) + "; frame-src 'self'";
-    replace_policy_placeholder(page, &policy)
+    let policy = build_csp([&page.resources].into_iter().chain(embedded)) + "; frame-src 'self'";
+    replace_csp_placeholder(page, &policy)
 }
 
-fn replace_policy_placeholder(
+fn replace_csp_placeholder(
     PageWithoutPolicy {
         mut html,
-        resources: code,
+        resources,
     }: PageWithoutPolicy,
     policy: &str,
 ) -> FinishedPage {
     html.replace_first(POLICY_PLACEHOLDER, policy);
-    FinishedPage {
-        html,
-        resources: code,
-    }
+    FinishedPage { html, resources }
 }
 
-fn build_policy<'c>(pages: impl Iterator<Item = &'c PageResources> + Clone) -> String {
-    let scripts = format_source_list(pages.clone().map(|code| (&code.scripts, &code.handlers)));
-    let styles = format_source_list(pages.map(|code| (&code.styles, &code.style_attributes)));
+fn build_csp<'c>(pages: impl Iterator<Item = &'c PageResources> + Clone) -> String {
+    let scripts = format_csp_source_list(pages.clone().map(|code| (&code.scripts, &code.handlers)));
+    let styles = format_csp_source_list(pages.map(|code| (&code.styles, &code.style_attributes)));
     format!(
         "default-src 'none'; script-src {scripts}; style-src {styles}; img-src data:; \
          font-src data:; base-uri 'none'; form-action 'none'"
@@ -112,11 +109,12 @@ impl HashCache {
     /// the cache keeps their strings alive.
     pub fn get_or_compute(&self, content: &Value) -> String {
         let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_same =
-            |(text, _): &(Value, String)| std::ptr::eq(value_as_str(text), value_as_str(content));
+        let is_same = |(text, _): &(Value, String)| {
+            std::ptr::eq(as_str_or_empty(text), as_str_or_empty(content))
+        };
         let entry = match entries.iter().rposition(is_same) {
             Some(index) => entries.remove(index),
-            None => (content.clone(), csp_hash(value_as_str(content))),
+            None => (content.clone(), csp_hash(as_str_or_empty(content))),
         };
         let source = entry.1.clone();
 
@@ -131,7 +129,7 @@ impl HashCache {
 
 /// Formats a CSP source list from the hashes of each page's elements and attributes, without
 /// duplicates. An empty list is `'none'`.
-fn format_source_list<'c>(
+fn format_csp_source_list<'c>(
     hashes: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + Clone,
 ) -> String {
     let mut sources: Vec<&str> = Vec::new();
@@ -196,7 +194,7 @@ impl PageResources {
         tokenizer.sink.resources.into_inner()
     }
 
-    fn add_attributes(&mut self, tag: &Tag) {
+    fn collect_from_attributes(&mut self, tag: &Tag) {
         // Other links, such as to a licence, are followed and not loaded.
         let is_loaded = |rel: &str| rel.contains("stylesheet") || rel.contains("icon");
         let mut rels = tag.attrs.iter().filter(|attr| &*attr.name.local == "rel");
@@ -246,7 +244,7 @@ impl TokenSink for ResourceCollector {
                 }
             }
             Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
-                code.add_attributes(&tag);
+                code.collect_from_attributes(&tag);
                 // The tokenizer relies on its sink to say which elements contain raw text.
                 let kind = match &*tag.name {
                     "script" => RawKind::ScriptData,
@@ -255,7 +253,7 @@ impl TokenSink for ResourceCollector {
                     _ => return TokenSinkResult::Continue,
                 };
 
-                let needs_hash = kind != RawKind::Rcdata && !is_data_block(&tag);
+                let needs_hash = kind != RawKind::Rcdata && !is_non_executable_script(&tag);
                 *open = needs_hash.then(String::new);
                 return TokenSinkResult::RawData(kind);
             }
@@ -272,7 +270,7 @@ impl TokenSink for ResourceCollector {
 }
 
 /// Whether a script is data, such as JSON, and never runs.
-fn is_data_block(tag: &Tag) -> bool {
+fn is_non_executable_script(tag: &Tag) -> bool {
     let kind = tag
         .attrs
         .iter()
@@ -283,13 +281,13 @@ fn is_data_block(tag: &Tag) -> bool {
 #[cfg(test)]
 mod tests {
     use super::{
-        POLICY_PLACEHOLDER, PageResources, PageWithoutPolicy, csp_hash, has_policy_meta_tag,
+        POLICY_PLACEHOLDER, PageResources, PageWithoutPolicy, csp_hash, has_csp_meta_placeholder,
     };
 
     fn with_policy(page: &str) -> String {
         let html = page.as_bytes().to_vec().into();
         let code = PageResources::from_html(page);
-        super::insert_policy(PageWithoutPolicy {
+        super::insert_csp(PageWithoutPolicy {
             html,
             resources: code,
         })
@@ -376,15 +374,15 @@ mod tests {
     fn the_placeholder_counts_only_inside_the_meta_tag() {
         let meta =
             format!("<META http-equiv='Content-Security-Policy' content='{POLICY_PLACEHOLDER}'>");
-        assert!(has_policy_meta_tag(&format!("<head>{meta}")));
+        assert!(has_csp_meta_placeholder(&format!("<head>{meta}")));
         for page in [
             "",
             POLICY_PLACEHOLDER,
             "<meta http-equiv='Content-Security-Policy' content=''>",
         ] {
-            assert!(!has_policy_meta_tag(page), "{page}");
+            assert!(!has_csp_meta_placeholder(page), "{page}");
         }
-        assert!(!has_policy_meta_tag(&format!(
+        assert!(!has_csp_meta_placeholder(&format!(
             "<title>{POLICY_PLACEHOLDER}</title>{meta}"
         )));
     }

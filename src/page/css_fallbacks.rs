@@ -27,7 +27,7 @@ const FEATURES: [Feature; 6] = [
     }),
     // Chrome 111, Firefox 113, Safari 16.2.
     ("color:color-mix(in srgb,red,red)", |name, value| {
-        let plain = css::replace_function_calls(value, "color-mix", dominant_colour);
+        let plain = css::replace_function_calls(value, "color-mix", dominant_colour_of_mix);
         (plain != value).then(|| format!("{name}:{plain}"))
     }),
     // Chrome 108, Firefox 101, Safari 15.4.
@@ -37,7 +37,8 @@ const FEATURES: [Feature; 6] = [
     }),
     // Chrome 77, Firefox 128, Safari 17.4.
     ("content:\"\"/\"\"", |name, value| {
-        let parts = (name == "content").then(|| css::split_top_level(value, &Token::Delim('/')))?;
+        let parts =
+            (name == "content").then(|| css::split_outside_brackets(value, &Token::Delim('/')))?;
         (parts.len() > 1).then(|| format!("content:{}", parts[0]))
     }),
     // Chrome 104, Firefox 72, Safari 14.1.
@@ -74,7 +75,7 @@ pub fn add_css_fallbacks(style: &str) -> String {
         text,
         prelude,
         block,
-    } in css::parse_rules(style)
+    } in css::parse_css_rules(style)
     {
         match block {
             Some(block)
@@ -88,14 +89,14 @@ pub fn add_css_fallbacks(style: &str) -> String {
                 output.extend([&text[..start], &add_css_fallbacks(block), &text[end..]]);
             }
             Some(block) if !prelude.starts_with('@') => {
-                let lists = isolate_new_selectors(prelude);
+                let lists = split_off_unsupported_selectors(prelude);
                 if lists.len() == 1 {
                     output.push_str(text);
-                    write_fallbacks(prelude, block, &mut output);
+                    append_css_fallback_rules(prelude, block, &mut output);
                 }
                 for selectors in lists.iter().filter(|_| lists.len() > 1) {
                     let _ = write!(output, "{selectors}{{{block}}}");
-                    write_fallbacks(selectors, block, &mut output);
+                    append_css_fallback_rules(selectors, block, &mut output);
                 }
             }
             _ => output.push_str(text),
@@ -106,13 +107,13 @@ pub fn add_css_fallbacks(style: &str) -> String {
 }
 
 /// Splits a selector list so that each selector that may be unsupported gets a rule of its own.
-fn isolate_new_selectors(selectors: &str) -> Vec<String> {
+fn split_off_unsupported_selectors(selectors: &str) -> Vec<String> {
     let is_newer = |selector: &&str| NEW_SELECTORS.iter().any(|newer| selector.contains(newer));
     if !is_newer(&selectors) {
         return vec![selectors.to_string()];
     }
 
-    let all = css::split_top_level(selectors, &Token::Comma);
+    let all = css::split_outside_brackets(selectors, &Token::Comma);
     let (newer, known): (Vec<&str>, Vec<&str>) = all.into_iter().partition(is_newer);
 
     let known = Some(known.join(",")).filter(|known| !known.is_empty());
@@ -121,8 +122,8 @@ fn isolate_new_selectors(selectors: &str) -> Vec<String> {
 }
 
 /// Appends the fallbacks for one rule to `output`.
-fn write_fallbacks(selectors: &str, block: &str, output: &mut String) {
-    let declarations = css::parse_declarations(block);
+fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) {
+    let declarations = css::parse_css_declarations(block);
 
     for (condition, fallback) in FEATURES {
         let fallback: Vec<String> = declarations
@@ -174,7 +175,7 @@ fn color_scheme_fallback(selectors: &str, schemes: &str) -> String {
 
 /// Returns the colour with the larger share, given the arguments of a `color-mix()` such as
 /// `in srgb, red 10%, blue`.
-fn dominant_colour(arguments: &[String]) -> String {
+fn dominant_colour_of_mix(arguments: &[String]) -> String {
     let colours: Vec<(String, Option<f64>)> = arguments
         .iter()
         .skip(1)

@@ -45,11 +45,11 @@ impl<'t> SharedStrings<'t> {
 
     /// Splits a page into a JSON array of literal strings and of indices into
     /// [`SharedStrings::used_strings`].
-    pub fn split_page(&mut self, chunks: impl Iterator<Item = &'t str>) -> Value {
+    pub fn encode_page_with_references(&mut self, chunks: impl Iterator<Item = &'t str>) -> Value {
         let mut output = Vec::new();
         for chunk in chunks {
             if !self.split_chunks.contains_key(chunk) {
-                let parts = self.split_chunk(chunk);
+                let parts = self.encode_chunk_with_references(chunk);
                 self.split_chunks.insert(chunk, parts);
             }
             output.extend_from_slice(&self.split_chunks[chunk]);
@@ -62,7 +62,7 @@ impl<'t> SharedStrings<'t> {
         &self.used
     }
 
-    fn split_chunk(&mut self, text: &'t str) -> Vec<Value> {
+    fn encode_chunk_with_references(&mut self, text: &'t str) -> Vec<Value> {
         let mut parts: Vec<Value> = Vec::new();
         let mut end = 0;
 
@@ -129,7 +129,10 @@ mod tests {
             ("\"data:b\" \"data:a\"", json!(["\"data:b\" \"", 2, "\""])),
             ("long script", json!([1])),
         ] {
-            assert_eq!(shared.split_page([page].into_iter()), expected);
+            assert_eq!(
+                shared.encode_page_with_references([page].into_iter()),
+                expected
+            );
         }
         assert_eq!(shared.used_strings(), ["style", "long script", "data:a"]);
     }

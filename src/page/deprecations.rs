@@ -7,16 +7,16 @@ use crate::words::Words;
 use std::sync::Arc;
 
 /// Returns the files that the deck adds or overrides.
-fn custom_files(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {
+fn custom_template_files(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {
     files
         .iter()
-        .filter(|(_, file)| !built_in::is_built_in(file))
+        .filter(|(_, file)| !built_in::is_built_in_template(file))
 }
 
 /// Whether custom templates or scripts assume that pages are named by number, as they all were in
 /// earlier versions.
 pub fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
-    custom_files(files).any(|(path, file)| match path.as_str() {
+    custom_template_files(files).any(|(path, file)| match path.as_str() {
         "page.html" | "overview.html" => !file.text.contains("deck.pages"),
         "bundles/reader.js" | "bundles/player.js" => !file.text.contains("dataset.pages"),
         _ => false,
@@ -29,19 +29,19 @@ pub const SPLIT_OFF_STYLES: [&str; 6] =
 
 /// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
 /// sheets itself. The current file names them in a comment, which its copies are recognized by.
-pub fn has_unsplit_slide_css(files: &TemplateFiles) -> bool {
-    custom_files(files)
+pub fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
+    custom_template_files(files)
         .any(|(path, file)| path == "style/slide.css" && !file.text.contains("cover.css"))
 }
 
 /// Warns about each `words.NAME` in a custom template that is not defined.
-pub fn warn_about_unknown_words(
+pub fn warn_about_unknown_word_keys(
     files: &TemplateFiles,
     words: &Words,
     diagnostics: &mut Diagnostics,
 ) {
     let known = words.to_json();
-    let templates = custom_files(files).filter(|(path, _)| path.ends_with(".html"));
+    let templates = custom_template_files(files).filter(|(path, _)| path.ends_with(".html"));
     let references = templates.flat_map(|(_, file)| {
         let found = file.text.match_indices("words.");
         found.map(move |(offset, name_start)| (file, offset, offset + name_start.len()))

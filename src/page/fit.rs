@@ -38,26 +38,26 @@ pub fn fits_below_headline(html: &str, has_images: bool) -> bool {
     } else {
         FULL_BOX
     };
-    let blocks = parse_blocks(html);
+    let blocks = measure_html_blocks(html);
     // Without images, tables or code, a long text has two columns.
     let needs_full_width = |block: &Block| matches!(block, Block::Table(_) | Block::Code(_));
     let has_columns = !has_images && !blocks.iter().any(needs_full_width);
 
-    total_height(&blocks, width, FONT_SIZE_MIN).is_some_and(|needed| needed <= height)
+    total_height_if_width_fits(&blocks, width, FONT_SIZE_MIN).is_some_and(|needed| needed <= height)
         || has_columns
-            && total_height(&blocks, width / 2 - FONT_SIZE_MIN, FONT_SIZE_MIN)
+            && total_height_if_width_fits(&blocks, width / 2 - FONT_SIZE_MIN, FONT_SIZE_MIN)
                 .is_some_and(|needed| needed + FONT_SIZE_MIN <= 2 * height)
 }
 
 /// Returns the total height of the blocks, or `None` if one of them is too wide.
-fn total_height<'b>(
+fn total_height_if_width_fits<'b>(
     blocks: impl IntoIterator<Item = &'b Block>,
     width: i32,
     font_size: i32,
 ) -> Option<i32> {
     blocks
         .into_iter()
-        .map(|block| block.height(width, font_size))
+        .map(|block| block.height_if_width_fits(width, font_size))
         .sum()
 }
 
@@ -69,7 +69,7 @@ const HEADLINE_FONT_SIZES: (i32, i32) = (38, 46);
 
 /// Returns the largest font size at which a headline fits on one line, or else the default size, so
 /// that larger text takes no space from the picture.
-pub fn headline_font_size(text: &str) -> i32 {
+pub fn largest_fitting_headline_size(text: &str) -> i32 {
     let (normal, largest) = HEADLINE_FONT_SIZES;
     let width = TextWidth::measure(text);
     // Headlines have a negative `letter-spacing`, which makes them about 3 % narrower.
@@ -83,8 +83,8 @@ pub fn headline_font_size(text: &str) -> i32 {
 /// Returns the largest font size at which no sentence is taller than two lines of the default size,
 /// so that the picture has the same position on every slide. It is at most 4 pixels below the
 /// default. Long captions have font sizes of their own.
-pub fn sentence_font_size<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
-    let mut sentences: Vec<Vec<Block>> = sentences.map(parse_blocks).collect();
+pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
+    let mut sentences: Vec<Vec<Block>> = sentences.map(measure_html_blocks).collect();
     for blocks in &mut sentences {
         blocks.retain(|block| *block != Block::Gap);
     }
@@ -94,7 +94,7 @@ pub fn sentence_font_size<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
     let fits = |size: &i32| {
         let mut heights = sentences
             .iter()
-            .map(|blocks| total_height(blocks, CAPTION_BOX.0, *size));
+            .map(|blocks| total_height_if_width_fits(blocks, CAPTION_BOX.0, *size));
         heights.all(|heights| heights.is_some_and(|height| height <= height_max))
     };
     (normal - 4..=largest)
@@ -108,7 +108,7 @@ pub fn fits_below_picture(html: &str, length_class: usize) -> bool {
     // As `[data-length]` in `slide.css`, where columns are 3rem apart.
     let (size, columns) = [(32, 1), (26, 1), (22, 1), (18, 2)][length_class.clamp(1, 4) - 1];
     let width = (CAPTION_BOX.0 - 48 * (columns - 1)) / columns;
-    let height = total_height(&parse_blocks(html), width, size);
+    let height = total_height_if_width_fits(&measure_html_blocks(html), width, size);
     height.is_some_and(|height| height / columns <= CAPTION_BOX.1)
 }
 
@@ -129,14 +129,14 @@ enum Block {
 
 impl Block {
     /// Returns the height of the block, or `None` if it is too wide.
-    fn height(&self, width: i32, font_size: i32) -> Option<i32> {
+    fn height_if_width_fits(&self, width: i32, font_size: i32) -> Option<i32> {
         let line_height = font_size * LINE_HEIGHT_PERCENT / 100;
         match self {
             Block::Text(text, depth) => {
                 // Each level of nesting indents by about 1.25em.
                 Some(line_height * count_lines(text, width - depth * font_size * 5 / 4, font_size))
             }
-            Block::Table(rows) => table_height(rows, width, font_size),
+            Block::Table(rows) => table_height_if_width_fits(rows, width, font_size),
             Block::Code(n_chars) => {
                 // Code is set at 0.72em with a line height of 1.5, so a line takes 1.08em, and a
                 // monospace character about 0.44em. The rest is padding.
@@ -161,7 +161,7 @@ fn count_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
 
 /// Returns the height of a table, or `None` if it is too wide. Cells may wrap only in a box with
 /// the full width of the slide.
-fn table_height(rows: &[Vec<TextWidth>], width: i32, font_size: i32) -> Option<i32> {
+fn table_height_if_width_fits(rows: &[Vec<TextWidth>], width: i32, font_size: i32) -> Option<i32> {
     // Cells have a padding of 0.9em at each side, and of 0.25em above and below.
     let cell_width = |cell: &TextWidth| cell.regular_at_size(font_size) + font_size * 9 / 5;
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
@@ -189,7 +189,7 @@ fn table_height(rows: &[Vec<TextWidth>], width: i32, font_size: i32) -> Option<i
 }
 
 /// Splits a caption into blocks. It is sanitized HTML, so every `<` begins a tag.
-fn parse_blocks(html: &str) -> Vec<Block> {
+fn measure_html_blocks(html: &str) -> Vec<Block> {
     let mut parser = BlockParser::default();
 
     for part in html.split('<') {
@@ -280,11 +280,14 @@ mod tests {
             text("four", 1),
             Block::Gap,
         ];
-        assert_eq!(parse_blocks(html), expected);
+        assert_eq!(measure_html_blocks(html), expected);
         let html = "<table><tr><td>a</td><td>b</td></tr></table><pre><code>c\n  d</code></pre>";
         let table = Block::Table(vec![vec![TextWidth::measure("a"), TextWidth::measure("b")]]);
         let [c, d] = [1, 3].map(Block::Code);
-        assert_eq!(parse_blocks(html), [table, Block::Gap, c, d, Block::Gap]);
+        assert_eq!(
+            measure_html_blocks(html),
+            [table, Block::Gap, c, d, Block::Gap]
+        );
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::page::chunks::Contents;
 use crate::page::context::{
     Card, DeckContext, FrontPage, FrontPageEntry, PageHead, Prerequisite, TextDirection,
 };
-use crate::page::csp::{POLICY_PLACEHOLDER, insert_policy};
+use crate::page::csp::{POLICY_PLACEHOLDER, insert_csp};
 use crate::page::series::{STUDIO_FOLDER, encode_path_segment};
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
@@ -19,7 +19,11 @@ use tera::Value;
 impl PageRenderer<'_> {
     /// Builds the deck's card for the front page. `scenes` has one entry per slide, and `featured`
     /// is the scene to animate.
-    pub fn build_card(&self, scenes: &[Option<&Scene>], featured: Option<&Scene>) -> Card {
+    pub fn build_front_page_card(
+        &self,
+        scenes: &[Option<&Scene>],
+        featured: Option<&Scene>,
+    ) -> Card {
         let settings = &self.deck.settings;
         let words = &self.templates.words;
         let minutes = self.reading_minutes(scenes);
@@ -69,7 +73,7 @@ impl PageRenderer<'_> {
         let slides = self.deck.slides.iter().zip(scenes).map(|(slide, scene)| {
             let play = scene.and_then(|scene| scene.play.as_ref());
             let story_ms = play
-                .and_then(|play| play.story.times.beat_ends_ms.last())
+                .and_then(|play| play.story.schedule.beat_ends_ms.last())
                 .copied()
                 .unwrap_or(0);
 
@@ -95,15 +99,11 @@ fn resolve_prerequisites<'a>(
     diagnostics: &mut Diagnostics,
 ) -> Vec<Prerequisite<'a>> {
     let mut prerequisites = Vec::new();
-    for Spanned {
-        value: name,
-        span: place,
-    } in &card.needs
-    {
+    for Spanned { value: name, span } in &card.needs {
         let Some((folder, deck)) = earlier_decks.iter().find(|(folder, _)| folder == name) else {
             let message = format!("`{name}` does not come before this deck");
             let help = format!("name `{name}` earlier in the command, or remove it from `needs`");
-            diagnostics.push(Diagnostic::warning(place.clone(), message).help(help));
+            diagnostics.push(Diagnostic::warning(span.clone(), message).help(help));
             continue;
         };
 
@@ -165,5 +165,5 @@ pub fn render_front_page(
         },
         decks: decks.collect(),
     };
-    Some(insert_policy(templates.render("front.html", &context, diagnostics)?).html)
+    Some(insert_csp(templates.render("front.html", &context, diagnostics)?).html)
 }

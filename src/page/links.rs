@@ -7,7 +7,7 @@ const LINK_PREFIX: &str = "<a href=\"";
 
 /// Turns links to slides into links to their anchors, if `html` has them: `lock.html#beat=2`
 /// becomes `#lock.html`.
-pub fn rewrite_links_to_anchors(html: &str) -> String {
+pub fn slide_links_to_local_anchors(html: &str) -> String {
     let ids = html.split(" id=\"").skip(1);
     let ids: BTreeSet<&str> = ids.filter_map(|rest| rest.split('"').next()).collect();
 
@@ -20,7 +20,7 @@ pub fn rewrite_links_to_anchors(html: &str) -> String {
 
 /// Makes links to other pages of the deck absolute. If `base_url` is empty, disables them, because
 /// a standalone document has no pages beside it.
-pub fn make_links_absolute(html: &str, base_url: &str) -> String {
+pub fn make_links_absolute_or_disable(html: &str, base_url: &str) -> String {
     rewrite_links(html, |target| {
         let is_relative = !target.contains(':') && !target.starts_with('#');
         is_relative.then(|| match base_url {
@@ -47,19 +47,19 @@ fn rewrite_links(html: &str, rewrite: impl Fn(&str) -> Option<String>) -> String
 
 #[cfg(test)]
 mod tests {
-    use super::{make_links_absolute, rewrite_links_to_anchors};
+    use super::{make_links_absolute_or_disable, slide_links_to_local_anchors};
 
     #[test]
     fn a_document_links_to_itself_and_to_the_web() {
         let page = "<p id=\"lock.html\"> <a href=\"lock.html#beat=1\">a</a> \
                     <a href=\"overview.html\">b</a> <a href=\"https://example.org\">c</a>";
         let own = page.replace("\"lock.html#beat=1", "\"#lock.html");
-        assert_eq!(rewrite_links_to_anchors(page), own);
+        assert_eq!(slide_links_to_local_anchors(page), own);
 
         let dead = own.replace("href=\"over", "data-href=\"over");
         let live = own.replace("\"over", "\"https://a.org/b/over");
         for (address, expected) in [("", dead), ("https://a.org/b/", live)] {
-            assert_eq!(make_links_absolute(&own, address), expected);
+            assert_eq!(make_links_absolute_or_disable(&own, address), expected);
         }
     }
 }

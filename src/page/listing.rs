@@ -15,7 +15,7 @@ use std::ops::RangeInclusive;
 
 /// Renders the roles of `program` as HTML. Lines with a label in `disabled` are struck out, and
 /// readers can toggle those with a label in `switches`.
-pub fn render_listing(
+pub fn render_protocol_listing(
     program: &Program,
     disabled: &[LabelId],
     switches: &[LabelId],
@@ -74,7 +74,7 @@ pub fn render_listing(
         let is_omitted = is_absent || is_after_absent && line.trim().is_empty();
         if !is_omitted {
             let coloured = highlight_protocol_line(&program.source, range, class_of);
-            html.push_str(&render_line(
+            html.push_str(&render_listing_line(
                 program, &coloured, &labels, disabled, switches,
             ));
         }
@@ -94,7 +94,7 @@ pub fn render_listing(
 
 /// Renders one highlighted line, struck out if it is disabled, and with its labels if readers can
 /// toggle it.
-fn render_line(
+fn render_listing_line(
     program: &Program,
     highlighted: &str,
     labels: &BTreeSet<LabelId>,
@@ -162,11 +162,11 @@ impl LineInfo {
             for rule in role
                 .rules
                 .iter()
-                .filter(|rule| rule.initialized_register().is_none())
+                .filter(|rule| rule.register_chosen_at_start().is_none())
             {
                 let (first, last) = (
                     line_of(rule.range.start),
-                    line_of(last_offset_in_rule(rule)),
+                    line_of(start_of_last_item_in_rule(rule)),
                 );
                 label(first..=last, rule.label);
                 ends[first] = last;
@@ -178,7 +178,7 @@ impl LineInfo {
                 visit::walk_statements(&rule.body, &mut |statement| {
                     let (first, last) = (
                         line_of(statement.range.start),
-                        line_of(last_offset_in_statement(statement)),
+                        line_of(start_of_last_nested_statement(statement)),
                     );
                     label(first..=last, statement.label);
                 });
@@ -190,15 +190,15 @@ impl LineInfo {
 }
 
 /// Returns the offset at which the last guard or statement of a rule starts.
-fn last_offset_in_rule(rule: &Rule) -> usize {
+fn start_of_last_item_in_rule(rule: &Rule) -> usize {
     let guards = rule.guards.iter().map(|guard| guard.range.start);
-    let body = rule.body.iter().map(last_offset_in_statement);
+    let body = rule.body.iter().map(start_of_last_nested_statement);
     let last = guards.chain(body).max().unwrap_or_default();
     last.max(rule.range.start)
 }
 
 /// Returns the offset at which the last nested statement starts, or else the statement itself.
-fn last_offset_in_statement(statement: &Statement) -> usize {
+fn start_of_last_nested_statement(statement: &Statement) -> usize {
     let mut last = 0;
     visit::walk_statements(std::slice::from_ref(statement), &mut |inner| {
         last = last.max(inner.range.start);

@@ -19,7 +19,7 @@ pub enum ListEncoding {
 }
 
 /// Encodes the states of the slides in order, as ranges with an optional step: `0-3,7,4,10-90/10`.
-pub fn encode_states(slides: &[Slide], encoding: ListEncoding) -> String {
+pub fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEncoding) -> String {
     let states: Vec<u32> = slides.iter().map(|slide| slide.state).collect();
     let mut ranges = Vec::new();
 

@@ -5,8 +5,8 @@ use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
 use crate::page::context::{OverviewEntry, OverviewPage};
-use crate::page::csp::{FinishedPage, insert_policy_with_frames};
-use crate::page::slide::{PageRenderer, rich_text_stylesheet_for};
+use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
+use crate::page::slide::{PageRenderer, rich_text_css_name_for};
 use crate::scene::Scene;
 use tera::Value;
 
@@ -18,7 +18,7 @@ pub fn render_overview(
 ) -> Option<FinishedPage> {
     let (deck, templates) = (pages.deck, pages.templates);
     let images = deck.slides.iter().map(|it| it.caption.images.as_str());
-    let text = rich_text_stylesheet_for(images);
+    let text = rich_text_css_name_for(images);
     let style = templates
         .styles
         .concat_with_common(&["stage", "history", text, "overview"]);
@@ -41,7 +41,7 @@ pub fn render_overview(
     };
 
     let page = templates.render("overview.html", &page, diagnostics)?;
-    Some(insert_policy_with_frames(page, &[]))
+    Some(insert_csp_allowing_frames(page, &[]))
 }
 
 fn build_overview_entry(
@@ -69,7 +69,7 @@ fn build_overview_entry(
 fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
     let is_visible = slide.opacity > 0.0;
     let caption = is_visible.then_some(slide.caption.text.as_str());
-    let more = slide.texts_where(SlideColumn::is_template_text);
+    let more = slide.texts_where(SlideColumn::is_text_passed_to_template);
     let more = more.map(|(_, text)| text.text.as_str());
 
     let play = scene.and_then(|scene| scene.play.as_ref());

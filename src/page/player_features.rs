@@ -41,11 +41,11 @@ pub fn needs_full_player(scene: &Scene) -> bool {
     };
 
     scene.sequence_diagram.is_some()
-        || play.drive.is_network()
+        || play.drive.has_manual_delivery()
         || play.findings.dare.is_some()
         || play.endings.is_some() && !play.findings.endings.is_empty()
         || !play.numbers.is_empty()
-        || play.controls.needs_player_parts()
+        || play.controls.needs_full_player_script()
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use crate::draw::stage;
 use crate::page::context::{
     DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
 };
-use crate::page::csp::{FinishedPage, insert_policy};
+use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::slide::{self, PageRenderer};
 use crate::scene::Scene;
 use crate::scene::picture::describe;
@@ -43,18 +43,18 @@ impl PageRenderer<'_> {
                 Value::safe_string(&self.print_css(scenes)),
                 "".into(),
             ),
-            sheets: self.build_sheets(scenes, has_notes),
+            sheets: self.build_print_sheets(scenes, has_notes),
             has_notes,
             script: self.templates.scripts.get("paper"),
         };
 
         let page = self.templates.render("print.html", &words, diagnostics)?;
-        Some(insert_policy(page))
+        Some(insert_csp(page))
     }
 
     /// Returns the CSS for the print version of the whole deck.
     pub(super) fn print_css(&self, scenes: &[Option<&Scene>]) -> String {
-        let text = self.rich_text_stylesheet(scenes);
+        let text = self.rich_text_css_name_if_needed(scenes);
         let logo = if self.deck.logo.is_empty() {
             ""
         } else {
@@ -75,7 +75,7 @@ impl PageRenderer<'_> {
     }
 
     /// Returns the name of the style sheet for rich text if any text in the deck needs it, or `""`.
-    pub(super) fn rich_text_stylesheet(&self, scenes: &[Option<&Scene>]) -> &'static str {
+    pub(super) fn rich_text_css_name_if_needed(&self, scenes: &[Option<&Scene>]) -> &'static str {
         let slides = self.deck.slides.iter().zip(scenes);
         let texts = slides.flat_map(|(slide, scene)| slide::slide_html_texts(slide, *scene));
         let notes = self
@@ -83,11 +83,11 @@ impl PageRenderer<'_> {
             .slides
             .iter()
             .map(|slide| slide.notes.html.as_str());
-        slide::rich_text_stylesheet_for(texts.chain(notes))
+        slide::rich_text_css_name_for(texts.chain(notes))
     }
 
     /// Builds the print version of every slide, with the diagrams of their stories.
-    pub(super) fn build_sheets(
+    pub(super) fn build_print_sheets(
         &self,
         scenes: &[Option<&Scene>],
         has_notes: bool,
@@ -96,7 +96,7 @@ impl PageRenderer<'_> {
             .iter()
             .enumerate()
             .map(|(index, scene)| {
-                let mut sheet = self.build_sheet(index, *scene);
+                let mut sheet = self.build_print_sheet(index, *scene);
                 let slide = &self.deck.slides[index];
                 if has_notes {
                     sheet.notes.clone_from(&slide.notes.text);
@@ -105,10 +105,10 @@ impl PageRenderer<'_> {
 
                 // The one picture of a short story is enough.
                 if let (Some(story), Some(play)) =
-                    (&mut sheet.play, scene.and_then(play_with_story))
+                    (&mut sheet.play, scene.and_then(play_if_it_has_story))
                     && story.only.is_none()
                 {
-                    story.parts = draw_diagram_parts(slide.number, play, self.looks);
+                    story.parts = draw_print_diagram_parts(slide.number, play, self.looks);
                 }
                 sheet
             })
@@ -118,8 +118,8 @@ impl PageRenderer<'_> {
     /// Like [`PageRenderer::build_print_sheet`], but smaller, for the slide's own page. That page
     /// shows the sheet only while its script runs, and so with its CSS, which makes presentation
     /// attributes redundant.
-    pub(super) fn build_compact_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
-        let mut sheet = self.build_sheet(index, Some(scene));
+    pub(super) fn build_minified_print_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
+        let mut sheet = self.build_print_sheet(index, Some(scene));
         sheet.picture = sheet.picture.as_deref().map(strip_redundant_attributes);
 
         if let Some(play) = &mut sheet.play {
@@ -131,9 +131,9 @@ impl PageRenderer<'_> {
     }
 
     /// Builds the print version of a slide, with a picture for each sentence of its story.
-    pub(super) fn build_sheet(&self, index: usize, scene: Option<&Scene>) -> Sheet<'_> {
+    pub(super) fn build_print_sheet(&self, index: usize, scene: Option<&Scene>) -> Sheet<'_> {
         let slide = &self.deck.slides[index];
-        let (caption, images) = slide::caption_and_images_html(slide, scene);
+        let (caption, images) = slide::caption_and_standalone_images(slide, scene);
 
         // The page of a slide and the printable document show the same pictures.
         let printed = scene.map(|scene| {
@@ -157,7 +157,7 @@ impl PageRenderer<'_> {
             answers: answers.unwrap_or_default(),
             cover: index == 0 && slide.title.text.is_empty(),
             caption: caption.into_owned(),
-            length: slide::length_class(&slide.caption.text),
+            length: slide::word_count_class(&slide.caption.text),
             picture: picture.or(images),
             described,
             notes: String::new(),
@@ -202,32 +202,33 @@ fn strip_redundant_attributes(svg: &str) -> String {
 fn draw_printed_scene(scene: &Scene, looks: &RoleLooks) -> PrintedScene {
     PrintedScene {
         picture: Some(stage::draw_print_picture(scene, looks)),
-        description: describe::describe_scene(scene),
-        play: play_with_story(scene).map(|play| draw_story_frames(scene, play, looks)),
+        description: describe::scene_alt_text(scene),
+        play: play_if_it_has_story(scene).map(|play| draw_story_frames(scene, play, looks)),
     }
 }
 
 /// Returns the play of a scene if it has a story.
-fn play_with_story(scene: &Scene) -> Option<&Play> {
+fn play_if_it_has_story(scene: &Scene) -> Option<&Play> {
     let play = scene.play.as_ref();
     play.filter(|play| !play.story.beats.is_empty())
 }
 
 /// Draws a story as one picture per beat.
 fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedStory {
-    let pictures = stage::draw_key_frames(scene, looks, &key_frames::build_key_frames(scene, play));
+    let pictures =
+        stage::draw_key_frames_for_print(scene, looks, &key_frames::build_key_frames(scene, play));
     let mut frames: Vec<PrintedFrame> = pictures
         .into_iter()
         .enumerate()
         .map(|(index, picture)| PrintedFrame {
             number: index + 1,
-            told: slide::sentence_with_verdict(play, index),
+            told: slide::sentence_html_with_verdict(play, index),
             picture,
         })
         .collect();
 
     let is_short =
-        frames.len() == 1 && describe::describe_story(play).len() <= SHORT_STORY_STEPS_MAX;
+        frames.len() == 1 && describe::describe_story_events(play).len() <= SHORT_STORY_STEPS_MAX;
     let only = if is_short { frames.pop() } else { None };
     PrintedStory {
         only,
@@ -237,9 +238,9 @@ fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedSt
 }
 
 /// Draws every step of a story as a space-time diagram, split over sheets.
-fn draw_diagram_parts(slide_number: u32, play: &Play, looks: &RoleLooks) -> Vec<DiagramPart> {
-    let story = describe::describe_story(play);
-    let pieces = space_time_diagram::draw_diagram_for_print(
+fn draw_print_diagram_parts(slide_number: u32, play: &Play, looks: &RoleLooks) -> Vec<DiagramPart> {
+    let story = describe::describe_story_events(play);
+    let pieces = space_time_diagram::draw_diagram_in_page_slices(
         play,
         looks,
         &story,

@@ -42,15 +42,19 @@ impl Scripts {
                 continue;
             };
 
-            if !built_in::is_built_in(file) {
-                check_unsafe_sequences(file, diagnostics);
+            if !built_in::is_built_in_template(file) {
+                report_script_closing_sequences(file, diagnostics);
             }
             scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
         }
 
         // A custom player also replaces the smaller players, so that it is on every page that
         // plays.
-        let custom = |path: &str| files.get(path).filter(|file| !built_in::is_built_in(file));
+        let custom = |path: &str| {
+            files
+                .get(path)
+                .filter(|file| !built_in::is_built_in_template(file))
+        };
         for part in ["basic", "lists"] {
             let is_custom = custom(&format!("bundles/{part}.js")).is_some();
             if let Some(player) = custom("bundles/player.js").filter(|_| !is_custom) {
@@ -69,7 +73,7 @@ impl Scripts {
         let (file, script) = &self.files[name];
         let script = script.get_or_init(|| {
             if LOCALIZED_SCRIPTS.contains(&name) {
-                Value::safe_string(&prepend_translations(&file.text, &self.words))
+                Value::safe_string(&prepend_used_translations(&file.text, &self.words))
             } else {
                 Value::safe_string(&file.text)
             }
@@ -79,7 +83,7 @@ impl Scripts {
 }
 
 /// Prefixes a script with the translations whose keys occur in it.
-fn prepend_translations(script: &str, words: &Words) -> String {
+fn prepend_used_translations(script: &str, words: &Words) -> String {
     let mut words = words.to_json();
 
     // Most identifiers in a minified script are shorter than any key, and need not be hashed.
@@ -96,7 +100,7 @@ fn prepend_translations(script: &str, words: &Words) -> String {
 }
 
 /// Reports [`UNSAFE_SEQUENCES`] in a script.
-fn check_unsafe_sequences(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
+fn report_script_closing_sequences(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = source.text.to_ascii_lowercase();
     for (sequence, replacement) in UNSAFE_SEQUENCES {
         if let Some(offset) = text.find(sequence) {
@@ -110,7 +114,7 @@ fn check_unsafe_sequences(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
 
 #[cfg(test)]
 mod tests {
-    use super::check_unsafe_sequences;
+    use super::report_script_closing_sequences;
     use crate::diagnostic::Source;
     use crate::page::built_in;
 
@@ -123,7 +127,7 @@ mod tests {
         ] {
             let source = Source::new("a", text);
             let mut diagnostics = Vec::new();
-            check_unsafe_sequences(&source, &mut diagnostics);
+            report_script_closing_sequences(&source, &mut diagnostics);
             let diagnostics = diagnostics
                 .iter()
                 .map(|diagnostic| diagnostic.place.line_and_column());
@@ -136,7 +140,7 @@ mod tests {
         let mut diagnostics = Vec::new();
         for (_, source) in built_in::template_files() {
             if source.path.ends_with(".js") {
-                check_unsafe_sequences(&source, &mut diagnostics);
+                report_script_closing_sequences(&source, &mut diagnostics);
             }
         }
         assert_eq!(diagnostics, []);

@@ -22,7 +22,7 @@ pub const SOURCE_ARCHIVE: &str = "lesson.zip";
 
 /// Returns the URL that opens a copy of the deck in `folder` in the studio. The caller appends a
 /// page name.
-pub fn studio_copy_url(folder: &str) -> String {
+pub fn url_to_copy_deck_in_studio(folder: &str) -> String {
     format!(
         "../{STUDIO_FOLDER}/index.html#copy=../{}/",
         encode_path_segment(folder)

@@ -7,7 +7,7 @@ use crate::deck::highlight::escape_html;
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::look::RoleLooks;
-use crate::draw::number::format_number;
+use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, Picture};
 use crate::page::context::{
@@ -16,7 +16,7 @@ use crate::page::context::{
     SlidePage, TextDirection,
 };
 use crate::page::csp::{
-    self, FinishedPage, POLICY_PLACEHOLDER, insert_policy, insert_policy_with_frames,
+    self, FinishedPage, POLICY_PLACEHOLDER, insert_csp, insert_csp_allowing_frames,
 };
 use crate::page::fit::{self, UNIT_PX};
 use crate::page::player_features;
@@ -89,7 +89,7 @@ impl<'a> PageRenderer<'a> {
             author: settings.author.clone(),
             language: settings.language.clone(),
             direction: TextDirection::for_language(&settings.language),
-            states: order::encode_states(&deck.slides, encoding),
+            states: order::encode_slide_states_as_ranges(&deck.slides, encoding),
             pages: order::encode_page_names(&deck.slides, encoding),
             last: deck.slides.last().map_or(0, |slide| slide.number),
             footer: deck.footer.html.clone(),
@@ -127,17 +127,17 @@ impl<'a> PageRenderer<'a> {
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let mut style_hashes = Vec::new();
-        let context = self.build_slide_page(index, scenes, &mut style_hashes);
+        let context = self.build_slide_page_context(index, scenes, &mut style_hashes);
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
         page.resources.styles.append(&mut style_hashes);
 
         // In full screen, a page shows the next slides in a frame.
-        Some(insert_policy_with_frames(page, &[]))
+        Some(insert_csp_allowing_frames(page, &[]))
     }
 
     /// Renders the page under the name that an earlier version gave to a slide. It redirects to the
     /// current page, and keeps the query and the fragment, which describe the run.
-    pub fn render_redirect(
+    pub fn render_redirect_to_slide(
         &self,
         slide: &Slide,
         diagnostics: &mut Diagnostics,
@@ -153,12 +153,12 @@ impl<'a> PageRenderer<'a> {
         };
 
         let page = self.templates.render("moved.html", &context, diagnostics)?;
-        Some(insert_policy(page))
+        Some(insert_csp(page))
     }
 
     /// Builds the template variables for the slide at `index`. If its pictures contain `<style>`
     /// elements, their hashes are added to `style_hashes`.
-    fn build_slide_page(
+    fn build_slide_page_context(
         &self,
         index: usize,
         scenes: &[Option<&Scene>],
@@ -167,7 +167,7 @@ impl<'a> PageRenderer<'a> {
         let slides = &self.deck.slides;
         let (slide, scene) = (&slides[index], scenes[index]);
         let scripts = &self.templates.scripts;
-        let (caption, images) = caption_and_images_html(slide, scene);
+        let (caption, images) = caption_and_standalone_images(slide, scene);
         let is_cover = self.is_cover(index);
 
         let previous = index.checked_sub(1).filter(|_| slide.navigation.back);
@@ -184,7 +184,7 @@ impl<'a> PageRenderer<'a> {
             scene.map(|scene| stage::draw_slide_picture(scene, self.looks, "picture"));
         let is_plain = scene.is_none() && !is_cover;
         let is_opening =
-            is_plain && images.is_none() && is_title_slide(index, &caption, &slide.caption.text);
+            is_plain && images.is_none() && is_section_opener(index, &caption, &slide.caption.text);
         let mut picture_css = picture
             .as_ref()
             .map(|picture| responsive_layout_css(picture, is_cover));
@@ -193,7 +193,7 @@ impl<'a> PageRenderer<'a> {
             let style = picture_css.take().unwrap_or_default();
             picture.svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
         }
-        let sizes = font_size_css(self.heading_text(slide), &caption, scene);
+        let sizes = fitting_font_size_css(self.heading_text(slide), &caption, scene);
         let style = self.slide_css(index, scenes, sizes, picture_css.unwrap_or_default());
 
         let play = scene.and_then(|scene| scene.play.as_ref());
@@ -210,15 +210,19 @@ impl<'a> PageRenderer<'a> {
                 state: slide.number,
                 page: &slide.page,
                 headings: self.build_heading_context(slide),
-                score: is_last && scenes.iter().flatten().any(|scene| scene.has_answers()),
+                score: is_last
+                    && scenes
+                        .iter()
+                        .flatten()
+                        .any(|scene| scene.has_quiz_answers()),
                 cover: is_cover,
                 caption,
                 points: count_incremental_items(slide, scene),
-                length: length_class(&slide.caption.text),
+                length: word_count_class(&slide.caption.text),
                 plain: is_plain,
                 opens: is_opening,
                 beside: false,
-                columns: template_columns(slide),
+                columns: column_html_for_templates(slide),
                 prev: previous,
                 next: following.or_else(|| next_deck.as_ref().map(|link| link.page.clone())),
                 first: index == 0,
@@ -226,10 +230,10 @@ impl<'a> PageRenderer<'a> {
                 reset: slide.navigation.reset,
                 hint: self.shows_legend(index, scenes),
                 stage: picture.map(|picture| picture.svg).or(images),
-                described: scene.map(describe::describe_scene).unwrap_or_default(),
+                described: scene.map(describe::scene_alt_text).unwrap_or_default(),
                 play,
             },
-            sheet: scene.map(|scene| self.build_compact_sheet(index, scene)),
+            sheet: scene.map(|scene| self.build_minified_print_sheet(index, scene)),
         }
     }
 
@@ -240,7 +244,7 @@ impl<'a> PageRenderer<'a> {
         style_hashes: &mut Vec<String>,
     ) -> Vec<CastVariant> {
         let drawn = scene
-            .variants_with_other_casts()
+            .variant_indices_with_new_cast()
             .into_iter()
             .filter_map(|index| {
                 let variant = &scene.play.as_ref()?.number_variants[index];
@@ -257,7 +261,7 @@ impl<'a> PageRenderer<'a> {
                         &responsive_layout_css(&picture, false),
                         style_hashes,
                     ),
-                    described: describe::describe_scene(variant),
+                    described: describe::scene_alt_text(variant),
                 })
             });
         drawn.collect()
@@ -290,10 +294,7 @@ impl<'a> PageRenderer<'a> {
             ),
             ("playing", plays),
             ("plain", !is_drawn),
-            (
-                rich_text_stylesheet_for(slide_html_texts(slide, scene)),
-                true,
-            ),
+            (rich_text_css_name_for(slide_html_texts(slide, scene)), true),
             ("stage", is_drawn),
             (
                 "history",
@@ -310,7 +311,7 @@ impl<'a> PageRenderer<'a> {
         .collect();
 
         if slide.opacity < 1.0 {
-            let opacity = format_number(slide.opacity);
+            let opacity = format_two_decimals_max(slide.opacity);
             text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
         }
         self.cached_css(SlideStyle {
@@ -440,7 +441,7 @@ impl<'a> PageRenderer<'a> {
 
 /// Returns the HTML of a slide's caption, and that of its images if they take the place of the
 /// picture. On a slide with a scene, the images stay in the caption.
-pub(super) fn caption_and_images_html<'s>(
+pub(super) fn caption_and_standalone_images<'s>(
     slide: &'s Slide,
     scene: Option<&Scene>,
 ) -> (Cow<'s, str>, Option<String>) {
@@ -450,12 +451,12 @@ pub(super) fn caption_and_images_html<'s>(
         _ if slide.opacity <= 0.0 => (Cow::default(), None),
         Some(_) if !images.is_empty() => (format!("{html}\n<p>{images}</p>").into(), None),
         Some(_) => (html.into(), None),
-        None => (html.into(), images_as_picture(slide, "")),
+        None => (html.into(), caption_images_as_stage_html(slide, "")),
     }
 }
 
 /// Wraps the images of a slide in an element with these attributes, to stand in for a picture.
-fn images_as_picture(slide: &Slide, attributes: &str) -> Option<String> {
+fn caption_images_as_stage_html(slide: &Slide, attributes: &str) -> Option<String> {
     let images = &slide.caption.images;
     if images.is_empty() {
         return None;
@@ -475,9 +476,7 @@ fn images_as_picture(slide: &Slide, attributes: &str) -> Option<String> {
 
 /// Returns `"text"`, the style sheet for tables, code, formulas and images, if any of these texts
 /// needs it, or else `""`.
-pub(super) fn rich_text_stylesheet_for<'t>(
-    mut texts: impl Iterator<Item = &'t str>,
-) -> &'static str {
+pub(super) fn rich_text_css_name_for<'t>(mut texts: impl Iterator<Item = &'t str>) -> &'static str {
     // `<su` matches both `<sub>` and `<sup>`.
     let tags = ["<table", "<pre", "<math", "<img", "<su", "class=\"columns"];
     let is_needed = texts.any(|text| tags.iter().any(|tag| text.contains(tag)));
@@ -485,15 +484,15 @@ pub(super) fn rich_text_stylesheet_for<'t>(
 }
 
 /// Returns the HTML of the columns that templates get under their own name.
-fn template_columns(slide: &Slide) -> BTreeMap<&'static str, &str> {
-    let texts = slide.texts_where(SlideColumn::is_template_text);
+fn column_html_for_templates(slide: &Slide) -> BTreeMap<&'static str, &str> {
+    let texts = slide.texts_where(SlideColumn::is_text_passed_to_template);
     texts
         .map(|(column, text)| (column.name(), text.html.as_str()))
         .collect()
 }
 
 /// Returns the HTML of the controls of a scene, by the name of their key.
-fn control_texts(play: &Play) -> BTreeMap<&'static str, Vec<String>> {
+fn control_html_by_key(play: &Play) -> BTreeMap<&'static str, Vec<String>> {
     let keys = play.controls.texts_by_key().into_iter();
     keys.map(|(key, texts)| {
         (
@@ -521,7 +520,7 @@ pub(super) fn slide_html_texts<'s>(
 
 /// Counts the steps within a slide: the beats of its story, or the list items that are revealed one
 /// by one.
-pub(super) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
+pub(super) fn count_beats_or_incremental_items(slide: &Slide, scene: Option<&Scene>) -> usize {
     let play = scene.and_then(|scene| scene.play.as_ref());
     play.map_or_else(
         || count_incremental_items(slide, scene),
@@ -531,7 +530,7 @@ pub(super) fn count_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
 
 /// Returns the URL of a slide at its last step, which is where going back leads.
 fn last_step_url(slide: &Slide, scene: Option<&Scene>) -> String {
-    match count_steps(slide, scene) {
+    match count_beats_or_incremental_items(slide, scene) {
         0 => slide.page.clone(),
         beats => format!("{}#beat={beats}", slide.page),
     }
@@ -563,7 +562,7 @@ const OPENING_WORDS_MAX: usize = 20;
 
 /// Whether a slide only introduces what follows: it has nothing but a headline, or it is the first
 /// one and has little more.
-fn is_title_slide(index: usize, caption_html: &str, caption_text: &str) -> bool {
+fn is_section_opener(index: usize, caption_html: &str, caption_text: &str) -> bool {
     let mut tags = ["<li", "<table", "<pre", "display=\"block\""].iter();
     let has_only_lines = !tags.any(|tag| caption_html.contains(tag));
     let is_short = caption_text.split_whitespace().count() <= OPENING_WORDS_MAX;
@@ -572,17 +571,19 @@ fn is_title_slide(index: usize, caption_html: &str, caption_text: &str) -> bool 
 
 /// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
 /// sentences below a picture fit, in multiples of `--unit`.
-fn font_size_css(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
-    let units = |size: i32| format_number(f64::from(size) / f64::from(UNIT_PX));
-    let headline = units(fit::headline_font_size(heading));
+fn fitting_font_size_css(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
+    let units = |size: i32| format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
+    let headline = units(fit::largest_fitting_headline_size(heading));
     let Some(scene) = scene else {
         return format!("h1{{--fits:{headline}}}");
     };
 
     let beats = scene.play.iter().flat_map(|play| &play.story.beats);
     let sentences = beats.map(|beat| beat.html.as_str());
-    let short = [caption].into_iter().filter(|html| length_class(html) == 1);
-    let size = units(fit::sentence_font_size(short.chain(sentences)));
+    let short = [caption]
+        .into_iter()
+        .filter(|html| word_count_class(html) == 1);
+    let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
     format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}")
 }
 
@@ -621,15 +622,18 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
         format!("@media {MEDIA_WIDE}{{{}}}", rules("beside", &beside.style))
     } else {
         format!(
-            "@media {MEDIA_SIDE_PANEL}{{[data-tab]:not([data-tab=closed]) main:has(#explore){{{}}}}}",
+            "@media {MEDIA_SIDE_PANEL}\
+             {{[data-tab]:not([data-tab=closed]) main:has(#explore){{{}}}}}",
             rules("beside", &beside.style)
         )
     };
 
     // Print always uses the wide layout, so the others are under `@media screen`.
     format!(
-        "{}@media screen{{@media {MEDIA_PORTRAIT}{{{}}}@media {MEDIA_SQUARE} and (max-aspect-ratio: 29/20), \
-         {MEDIA_WIDE} and (max-width: {wide_breakpoint}px), {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{}}}\
+        "{}@media screen{{@media {MEDIA_PORTRAIT}{{{}}}\
+         @media {MEDIA_SQUARE} and (max-aspect-ratio: 29/20), \
+         {MEDIA_WIDE} and (max-width: {wide_breakpoint}px), \
+         {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{}}}\
          {narrower}}}",
         wide.style,
         rules("tall", &tall.style),
@@ -639,7 +643,7 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
 
 /// Returns the length class of a text, from 1 to 4, which determines its font size.
 /// `web/reader/say.js` has the same limits.
-pub fn length_class(text: &str) -> usize {
+pub fn word_count_class(text: &str) -> usize {
     let words = text.split_whitespace().count();
     1 + [25, 40, 70].iter().filter(|limit| words > **limit).count()
 }
@@ -650,9 +654,9 @@ fn build_play_context(
     looks: &RoleLooks,
     mode: wire::SceneMode,
 ) -> PlayContext {
-    let story = describe::describe_story(play);
+    let story = describe::describe_story_events(play);
     let judged = play
-        .visible_judgments()
+        .displayed_judge_claims()
         .map(|(claim, yes, no)| initial_verdict_text(play, claim, yes, no).to_string());
 
     let label = |label: &String| play.full_program.find_label(label);
@@ -660,7 +664,7 @@ fn build_play_context(
         .full_program
         .labels
         .iter()
-        .filter(|label| play.lacks_label(label))
+        .filter(|label| play.omits_labelled_lines(label))
         .filter_map(label)
         .collect();
     let switches: Vec<LabelId> = play.switchable_labels().filter_map(label).collect();
@@ -670,13 +674,13 @@ fn build_play_context(
         judged: judged.collect(),
         lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
-        told: story_sentences(play),
+        told: story_sentences_html(play),
         about: play.introduction_html.clone(),
-        listing: listing::render_listing(&play.full_program, &disabled, &switches, looks),
+        listing: listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks),
         answers: build_answer_contexts(play),
-        controls: control_texts(play),
+        controls: control_html_by_key(play),
         values: !play.controls.values.is_empty(),
-        network: play.drive.is_network(),
+        network: play.drive.has_manual_delivery(),
         dare: dare.map(|dare| build_dare_context(play, dare)),
         endings: build_ending_contexts(play),
         reveal: play.controls.reveal.map(|(actor, register)| {
@@ -686,7 +690,7 @@ fn build_play_context(
         numbers: build_number_contexts(play),
         casts,
         seeds: play.timings.len(),
-        scene: embed::to_script_safe_json(&wire::serialize_scene(play, mode)),
+        scene: embed::to_script_safe_json(&wire::serialize_scene_for_player(play, mode)),
     }
 }
 
@@ -708,7 +712,7 @@ fn build_number_contexts(play: &Play) -> Vec<NumberContext> {
 fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
     let mut reachable = play.opening.clone();
     for actor in reachable.actors.iter_mut() {
-        actor.alive &= !actor.is_cut_off();
+        actor.alive &= !actor.is_disconnected();
     }
 
     let [holds, holds_without_isolated] = [&play.opening, &reachable]
@@ -732,24 +736,24 @@ fn sentence_html(beat: &Beat) -> String {
 }
 
 /// Returns the sentence of a beat as HTML, followed by the verdict if the run reaches one in it.
-pub(super) fn sentence_with_verdict(play: &Play, beat_index: usize) -> String {
+pub(super) fn sentence_html_with_verdict(play: &Play, beat_index: usize) -> String {
     let sentence = sentence_html(&play.story.beats[beat_index]);
     match play.story.verdict_in_beat(beat_index) {
-        Some(verdict) => format!("{sentence} {}", escape_html(&verdict.words)),
+        Some(verdict) => format!("{sentence} {}", escape_html(&verdict.text)),
         None => sentence,
     }
 }
 
 /// Returns the sentences of a story as HTML. An author's own sentence is expected to say what went
 /// wrong; where a search continues the story, the verdict is appended instead.
-fn story_sentences(play: &Play) -> Vec<String> {
+fn story_sentences_html(play: &Play) -> Vec<String> {
     play.story
         .beats
         .iter()
         .enumerate()
         .map(|(index, beat)| {
             if play.story.has_authored_sentences() && beat.say.is_none() {
-                sentence_with_verdict(play, index)
+                sentence_html_with_verdict(play, index)
             } else {
                 sentence_html(beat)
             }
@@ -803,11 +807,12 @@ fn is_playable_run(play: &Play, run_fragment: &str) -> bool {
         seed < play.timings.len()
             && clicks
                 .iter()
-                .all(|click| link::is_click_allowed(play, click))
+                .all(|click| link::is_click_allowed_for_reader(play, click))
     })
 }
 
-/// Formats an outcome from [`claims::world_outcome`] in the language of the page: `learnt 1 and 2`.
+/// Formats an outcome from [`claims::format_world_outcome`] in the language of the page: `learnt 1
+/// and 2`.
 fn format_outcome(words: &Words, label: &str, outcome: &str) -> String {
     if outcome == claims::NO_VALUE {
         return words.format_text("ends_with_none", &[("word", label)]);

@@ -18,7 +18,7 @@ impl Styles {
     /// Collects the style sheets among `files`, with the file at the path `theme` as the theme.
     pub fn new(files: &TemplateFiles, theme_path: &str) -> Styles {
         // Otherwise the built-in rules would come later and override those of the custom file.
-        let is_unsplit = deprecations::has_unsplit_slide_css(files);
+        let is_unsplit = deprecations::has_legacy_monolithic_slide_css(files);
         let mut styles = BTreeMap::new();
         for (path, file) in files {
             let name = path.strip_prefix("style/");
@@ -42,8 +42,8 @@ impl Styles {
             return "";
         };
         style.get_or_init(|| {
-            if built_in::is_built_in(file) {
-                prepare_built_in_css(file)
+            if built_in::is_built_in_template(file) {
+                minified_css_with_fallbacks(file)
             } else {
                 escape_for_style_element(&css_fallbacks::add_css_fallbacks(
                     &strip_comments_and_indentation(&file.text),
@@ -68,12 +68,12 @@ impl Styles {
 
 /// Minifies a built-in style sheet and adds fallbacks. The result is cached for the whole process,
 /// because it is the same for every deck of a site and for every rebuild.
-fn prepare_built_in_css(file: &Source) -> String {
+fn minified_css_with_fallbacks(file: &Source) -> String {
     static KNOWN: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
     let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let prepared = || {
-        css_fallbacks::add_css_fallbacks(&minify_whitespace(&strip_comments_and_indentation(
+        css_fallbacks::add_css_fallbacks(&minify_css_whitespace(&strip_comments_and_indentation(
             &file.text,
         )))
     };
@@ -115,7 +115,7 @@ const WHITESPACE_REPLACEMENTS: [(&str, &str); 9] = [
 
 /// Removes insignificant whitespace from built-in CSS. Its strings contain no `"`, so every second
 /// part between quotes is a string, which is left alone.
-fn minify_whitespace(style: &str) -> String {
+fn minify_css_whitespace(style: &str) -> String {
     let mut parts: Vec<String> = style.split('"').map(String::from).collect();
     for part in parts.iter_mut().step_by(2) {
         for (long, short) in WHITESPACE_REPLACEMENTS {
@@ -127,7 +127,7 @@ fn minify_whitespace(style: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Styles, minify_whitespace, strip_comments_and_indentation};
+    use super::{Styles, minify_css_whitespace, strip_comments_and_indentation};
     use crate::diagnostic::Source;
     use crate::page::built_in;
 
@@ -168,7 +168,7 @@ mod tests {
         let style =
             "\na, b > c :d { e: f g; h: \" > { \" / \"\"; }\n@media (i: j) and (k) { l { m: n } }";
         let expected = "a,b>c :d{e:f g;h:\" > { \" / \"\"}@media (i:j) and (k){l{m:n}}";
-        assert_eq!(minify_whitespace(style), expected);
+        assert_eq!(minify_css_whitespace(style), expected);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::Diagnostics;
 use crate::page::context::{Sheet, TalkPage};
-use crate::page::csp::{FinishedPage, insert_policy_with_frames};
+use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::dedup::SharedStrings;
 use crate::page::embed;
 use crate::page::slide::{self, PageRenderer};
@@ -16,7 +16,7 @@ const OVERVIEW: &str = "overview.html";
 
 /// Returns whether a page from [`PageRenderer::render_presenter_page`] was rendered with speaker
 /// notes.
-pub fn includes_notes(page: &[u8]) -> bool {
+pub fn page_includes_speaker_notes(page: &[u8]) -> bool {
     memchr::memmem::find(page, br#""hasNotes":true"#).is_some()
 }
 
@@ -37,18 +37,18 @@ impl PageRenderer<'_> {
             .map(|it| it.notes.html.as_str());
         let style = templates
             .styles
-            .concat_with_common(&[slide::rich_text_stylesheet_for(notes), "present"]);
+            .concat_with_common(&[slide::rich_text_css_name_for(notes), "present"]);
 
         let mut talk = json!({ "hasNotes": has_notes });
         talk["pages"] = self.slide_list_json(scenes, has_notes, |_| None).into();
-        let context = self.build_talk_page(&style, &talk, Vec::new(), false);
+        let context = self.build_presenter_page_context(&style, &talk, Vec::new(), false);
         let page = templates.render("present.html", &context, diagnostics)?;
-        Some(insert_policy_with_frames(page, &[]))
+        Some(insert_csp_allowing_frames(page, &[]))
     }
 
     /// Renders the deck as a single file: the presenter window, or the print version if scripts are
     /// disabled. `pages` are the finished pages, by file name.
-    pub fn render_single_file(
+    pub fn render_deck_as_single_file(
         &self,
         scenes: &[Option<&Scene>],
         pages: &BTreeMap<&str, &FinishedPage>,
@@ -67,7 +67,8 @@ impl PageRenderer<'_> {
             .map(|slide| slide.caption.images.as_str());
 
         let mut shared = SharedStrings::new(code.chain([self.deck.logo.as_str()]), images);
-        let mut html = |name: &str| Some(shared.split_page(pages.get(name)?.html.chunks()));
+        let mut html =
+            |name: &str| Some(shared.encode_page_with_references(pages.get(name)?.html.chunks()));
 
         let mut talk = json!({ "hasNotes": has_notes });
         talk["pages"] = self.slide_list_json(scenes, has_notes, &mut html).into();
@@ -75,15 +76,15 @@ impl PageRenderer<'_> {
         talk["shared"] = shared.used_strings().into();
 
         let style = self.print_css(scenes) + templates.styles.get("present");
-        let sheets = self.build_sheets(scenes, has_notes);
-        let context = self.build_talk_page(&style, &talk, sheets, has_notes);
+        let sheets = self.build_print_sheets(scenes, has_notes);
+        let context = self.build_presenter_page_context(&style, &talk, sheets, has_notes);
         let page = templates.render("deck.html", &context, diagnostics)?;
 
         let embedded: Vec<&FinishedPage> = pages.values().copied().collect();
-        Some(insert_policy_with_frames(page, &embedded))
+        Some(insert_csp_allowing_frames(page, &embedded))
     }
 
-    fn build_talk_page<'s>(
+    fn build_presenter_page_context<'s>(
         &'s self,
         style: &str,
         talk: &Value,
@@ -120,7 +121,7 @@ impl PageRenderer<'_> {
                     "title": self.window_title(slide),
                     "heading": self.heading_text(slide),
                     "place": format!("{} / {}", slide.number, self.deck_context.last),
-                    "beats": slide::count_steps(slide, *scene),
+                    "beats": slide::count_beats_or_incremental_items(slide, *scene),
                 });
 
                 if has_notes {

@@ -72,7 +72,7 @@ impl Templates {
         words: &Arc<Words>,
         diagnostics: &mut Diagnostics,
     ) -> Templates {
-        deprecations::warn_about_unknown_words(files, words, diagnostics);
+        deprecations::warn_about_unknown_word_keys(files, words, diagnostics);
         let scripts = Scripts::new(files, words, diagnostics);
 
         let mut tera = Tera::new();
@@ -82,7 +82,7 @@ impl Templates {
         };
         tera.register_filter("filled", filled);
         let linked = |sheets: &str, _: Kwargs, _: &State| {
-            Value::safe_string(&links::rewrite_links_to_anchors(sheets))
+            Value::safe_string(&links::slide_links_to_local_anchors(sheets))
         };
         tera.register_filter("linked", linked);
 
@@ -93,15 +93,15 @@ impl Templates {
         }
 
         for (path, file) in files {
-            if path.ends_with(".css") && !built_in::is_built_in(file) {
-                check_css_urls(file, diagnostics);
+            if path.ends_with(".css") && !built_in::is_built_in_template(file) {
+                warn_about_external_css_urls(file, diagnostics);
             }
         }
 
         let has_own = custom_html_templates(files).next().is_some();
         let has_scripts = files
             .iter()
-            .any(|(path, file)| path.ends_with(".js") && !built_in::is_built_in(file));
+            .any(|(path, file)| path.ends_with(".js") && !built_in::is_built_in_template(file));
         Templates {
             tera,
             files: files.clone(),
@@ -116,13 +116,8 @@ impl Templates {
 
     /// Warns if a page rendered from `template` has no content security policy. Anything injected
     /// into such a page could run freely, which is unlikely to be intended.
-    fn warn_if_policy_missing(
-        &self,
-        template: &str,
-        page: &Contents,
-        diagnostics: &mut Diagnostics,
-    ) {
-        if page.owned_chunks().any(csp::has_policy_meta_tag) {
+    fn warn_if_csp_missing(&self, template: &str, page: &Contents, diagnostics: &mut Diagnostics) {
+        if page.unshared_chunks().any(csp::has_csp_meta_placeholder) {
             return;
         }
 
@@ -147,7 +142,7 @@ impl Templates {
     }
 
     /// Collects the scripts and styles of a page that was rendered with `context`.
-    fn collect_resources(&self, page: &Contents, context: &Context) -> PageResources {
+    fn collect_csp_resources(&self, page: &Contents, context: &Context) -> PageResources {
         // Custom templates may contain anything, so the page has to be parsed.
         if self.has_custom_html {
             return PageResources::from_html(&page.text());
@@ -158,7 +153,7 @@ impl Templates {
             let texts = names
                 .iter()
                 .filter_map(|name| context.get(name))
-                .filter(|text| !chunks::value_as_str(text).is_empty());
+                .filter(|text| !chunks::as_str_or_empty(text).is_empty());
             texts
                 .map(|text| self.hash_cache.get_or_compute(text))
                 .collect()
@@ -169,7 +164,7 @@ impl Templates {
             ..PageResources::default()
         };
 
-        page.owned_chunks()
+        page.unshared_chunks()
             .for_each(|chunk| resources.add_formula_styles(chunk));
         resources
     }
@@ -221,8 +216,8 @@ impl Templates {
         rendered.map_err(|failure| diagnostics.push(failure)).ok()?;
         let html = writer.into_contents();
 
-        self.warn_if_policy_missing(template, &html, diagnostics);
-        let code = self.collect_resources(&html, &context);
+        self.warn_if_csp_missing(template, &html, diagnostics);
+        let code = self.collect_csp_resources(&html, &context);
         self.warn_about_external_urls(template, &code.external_urls, diagnostics);
         Some(PageWithoutPolicy {
             html,
@@ -232,7 +227,7 @@ impl Templates {
 }
 
 /// Warns about each external URL in a style sheet.
-fn check_css_urls(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
+fn warn_about_external_css_urls(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = &style.text;
     let starts = ["url(", "@import "].map(|start| text.match_indices(start));
     for (offset, start) in starts.into_iter().flatten() {
@@ -266,7 +261,7 @@ fn blocked_url_warning(url: &str, span: Span) -> Diagnostic {
 fn custom_html_templates(files: &TemplateFiles) -> impl Iterator<Item = &Arc<Source>> {
     let custom = files
         .iter()
-        .filter(|(path, file)| path.ends_with(".html") && !built_in::is_built_in(file));
+        .filter(|(path, file)| path.ends_with(".html") && !built_in::is_built_in_template(file));
     custom.map(|(_, file)| file)
 }
 

@@ -36,14 +36,17 @@ pub enum SceneMode {
 }
 
 /// Serializes a scene for the player.
-pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
-    let mut fields = serialize_fields(play);
-    let turned = play
+pub fn serialize_scene_for_player(play: &Play, mode: SceneMode) -> Value {
+    let mut fields = serialize_play_without_variants(play);
+    let number_variants = play
         .number_variants
         .iter()
         .filter_map(|scene| scene.play.as_ref())
         .map(|variant| serialize_number_variant(variant, &fields));
-    let switches: Vec<Value> = serialize_switches(play).into_iter().chain(turned).collect();
+    let switches: Vec<Value> = serialize_switchable_lines(play)
+        .into_iter()
+        .chain(number_variants)
+        .collect();
 
     // This comes after the variants, which list their differences from the original fields.
     if mode == SceneMode::Recording {
@@ -61,12 +64,12 @@ pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
 /// Serializes a variant with other numbers in the same form as one with a struck-out line, followed
 /// by the fields that differ from `original`.
 fn serialize_number_variant(variant: &Play, original: &Map<String, Value>) -> Value {
-    let mut changes = serialize_fields(variant);
+    let mut changes = serialize_play_without_variants(variant);
     changes.retain(|name, value| original.get(name) != Some(value));
     // The run that a search has found is only played on request, so it is not the variant's story.
     changes.insert("told".to_string(), Value::Null);
 
-    let mut switch = serialize_switch(variant);
+    let mut switch = serialize_variant_findings(variant);
     switch[1] = variant.findings.summary_sentence().into();
     switch.extend([
         json!(variant.findings.dare.as_ref().map(serialize_dare)),
@@ -76,7 +79,7 @@ fn serialize_number_variant(variant: &Play, original: &Map<String, Value>) -> Va
 }
 
 /// Serializes all fields of a scene except its variants.
-fn serialize_fields(play: &Play) -> Map<String, Value> {
+fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
     let Play {
         switchable_program: program,
         cluster,
@@ -103,9 +106,9 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
     });
 
     let judges = play
-        .visible_judgments()
+        .displayed_judge_claims()
         .map(|(claim, yes, no)| json!([claim.condition.body, yes, no]));
-    let judged_by = verdict::select_judged_claims(play);
+    let judged_by = verdict::claims_to_check_during_playback(play);
 
     let scene = json!({
         "cast": cast.collect::<Vec<_>>(),
@@ -114,7 +117,7 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
             Drive::Auto => "auto",
             Drive::Network(_) => "network",
         },
-        "arrives": instant_messages(play),
+        "arrives": instantly_delivered_message_ids(play),
         "dare": play.findings.dare.as_ref().map(serialize_dare),
         "faults": serialize_faults(play, SceneMode::Playing),
         "seeds": seeds.collect::<Vec<_>>(),
@@ -126,12 +129,14 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
         "steps": serialize_step_claims(play, &judged_by.steps),
         "endings": program.outcome.and(play.endings.as_ref()),
         "reveal": reveal,
-        "buttons": buttons.iter().map(serialize_button).collect::<Vec<_>>(),
+        "buttons": buttons.iter().map(serialize_button_clicks).collect::<Vec<_>>(),
         "values": values,
-        "carried": has_message_menus(play).then_some(&program.message_parameter_names),
-        "lacks": play.switchable_labels().filter(|label| play.lacks_label(label)).collect::<Vec<_>>(),
-        "off": play.switchable_labels().filter(|label| play.is_label_off(label)).collect::<Vec<_>>(),
-        "limits": named_limits(play),
+        "carried": allows_message_faults(play).then_some(&program.message_parameter_names),
+        "lacks": play.switchable_labels()
+            .filter(|label| play.omits_labelled_lines(label)).collect::<Vec<_>>(),
+        "off": play.switchable_labels()
+            .filter(|label| play.is_label_off_by_default(label)).collect::<Vec<_>>(),
+        "limits": limit_labels_and_values(play),
         "constants": simulation_constants(),
     });
 
@@ -141,7 +146,10 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
     // Inside `json!`, the largest fields would be copied.
     let told = (!play.story.beats.is_empty()).then(|| serialize_story(play));
     fields.insert("told".to_string(), told.into());
-    fields.insert("program".to_string(), serialize_program(program));
+    fields.insert(
+        "program".to_string(),
+        serialize_program_without_claims(program),
+    );
     fields
 }
 
@@ -162,7 +170,7 @@ fn simulation_constants() -> Value {
 }
 
 /// Serializes the clicks of a button. The player ignores their time.
-fn serialize_button(button: &Button) -> Vec<Value> {
+fn serialize_button_clicks(button: &Button) -> Vec<Value> {
     let acts = button.acts.iter();
     acts.map(|act| {
         serialize_click(&Click {
@@ -175,7 +183,7 @@ fn serialize_button(button: &Button) -> Vec<Value> {
 
 /// Returns whether readers may cause a fault in a message. They can then open a menu for it, which
 /// also shows its payload.
-fn has_message_menus(play: &Play) -> bool {
+fn allows_message_faults(play: &Play) -> bool {
     let mut faults = FAULTS
         .iter()
         .filter(|row| row.target == FaultTarget::Message);
@@ -200,7 +208,7 @@ fn serialize_faults(play: &Play, mode: SceneMode) -> Vec<Value> {
 }
 
 /// Returns the indices of the messages that arrive at once even though readers deliver the others.
-fn instant_messages(play: &Play) -> Vec<usize> {
+fn instantly_delivered_message_ids(play: &Play) -> Vec<usize> {
     let to_u8 = |index: usize| u8::try_from(index).expect("a protocol has fewer messages");
     (0..play.program.messages.len())
         .filter(|index| play.drive.delivers_instantly(MessageId(to_u8(*index))))
@@ -218,7 +226,7 @@ fn serialize_dare(dare: &DareSolution) -> Value {
 }
 
 /// Returns the display names of the protocol's limits, with their values in this scene.
-fn named_limits(play: &Play) -> Vec<(String, i32)> {
+fn limit_labels_and_values(play: &Play) -> Vec<(String, i32)> {
     let names = play
         .program
         .limits
@@ -229,7 +237,7 @@ fn named_limits(play: &Play) -> Vec<(String, i32)> {
 
 /// Serializes a program without its claims and limits. The scene adds only the claims that it
 /// judges, and its own limits.
-fn serialize_program(program: &Program) -> Value {
+fn serialize_program_without_claims(program: &Program) -> Value {
     let mut program = json!(program);
     let fields = program.as_object_mut().expect("it is an object");
     for list in [
@@ -310,23 +318,23 @@ pub fn serialize_click(click: &Click) -> Value {
             actor,
             ActionChoice {
                 rule,
-                parameter_index: nth,
+                parameter_index: index,
             },
-        ) => json!([at, "do", actor, rule, nth]),
+        ) => json!([at, "do", actor, rule, index]),
         ClickAction::ActorFault(fault, actor) => json!([at, fault.info().name, actor]),
-        ClickAction::MessageFault(fault, from, to, nth) => {
-            json!([at, fault.info().name, from, to, nth])
+        ClickAction::MessageFault(fault, from, to, index) => {
+            json!([at, fault.info().name, from, to, index])
         }
-        ClickAction::Deliver(from, to, nth) => json!([at, "deliver", from, to, nth]),
+        ClickAction::Deliver(from, to, index) => json!([at, "deliver", from, to, index]),
         ClickAction::LeaveStory(story) => json!([at, "leave", story]),
     }
 }
 
 /// Serializes the lines that readers may strike out or insert, each with its search result,
 /// followed by those that they may restore.
-fn serialize_switches(play: &Play) -> Vec<Value> {
+fn serialize_switchable_lines(play: &Play) -> Vec<Value> {
     let changed = play.switch_variants.iter().map(|variant| {
-        let mut items = serialize_switch(variant);
+        let mut items = serialize_variant_findings(variant);
         items.extend(variant.findings.dare.as_ref().map(serialize_dare));
         Value::from(items)
     });
@@ -339,7 +347,7 @@ fn serialize_switches(play: &Play) -> Vec<Value> {
 }
 
 /// Serializes the label of a variant, and what a search has found in it.
-fn serialize_switch(variant: &Play) -> Vec<Value> {
+fn serialize_variant_findings(variant: &Play) -> Vec<Value> {
     let (label, findings) = (&variant.variant_label, &variant.findings);
     let story = variant
         .story
@@ -357,7 +365,11 @@ fn serialize_switch(variant: &Play) -> Vec<Value> {
 /// Serializes a story: its clicks, latencies and beats, whether its sentences are the author's, and
 /// the verdict if it is about liveness.
 fn serialize_story(play: &Play) -> Value {
-    let Story { beats, times, .. } = &play.story;
+    let Story {
+        beats,
+        schedule: times,
+        ..
+    } = &play.story;
     let latencies = times
         .latencies
         .iter()
@@ -395,8 +407,8 @@ fn serialize_until(until: &Until) -> Option<Value> {
 /// event and beat at which the loop starts.
 fn serialize_liveness_verdict(play: &Play, verdict: &RunVerdict) -> Value {
     let RunVerdict {
-        event,
-        words,
+        event_index: event,
+        text: words,
         repeats_from,
         ..
     } = verdict;

@@ -64,12 +64,12 @@ impl Answer {
 /// Parses the table of one answer.
 pub(crate) fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
     let reader = keys.reader;
-    let place = keys.span().clone();
+    let span = keys.span().clone();
     let say = keys.take_string("say");
     let (declared, _) = keys.take_true_or_strings("right");
-    let declared = declared.map(|place| {
+    let declared = declared.map(|span| {
         let value = String::new();
-        ("right", Spanned { value, span: place })
+        ("right", Spanned { value, span })
     });
     let right = ["when", "always", "breaks"].map(|key| Some((key, keys.take_string(key)?)));
     keys.report_unknown_keys();
@@ -77,7 +77,7 @@ pub(crate) fn parse_answer(mut keys: TableReader<'_>) -> Option<RawAnswer> {
     let Some(say) = say else {
         let help = "write the answer: `{ say = \"The logs differ\", when = \"…\" }`";
         return reader
-            .error(&place, "this answer has no text", help)
+            .error(&span, "this answer has no text", help)
             .into_none();
     };
 
@@ -100,7 +100,7 @@ pub(crate) fn resolve_answers(
     program: &Program,
     reader: &Reader,
 ) -> Option<Vec<Answer>> {
-    let mut is_valid = check_answer_list(raw, reader);
+    let mut is_valid = validate_answer_list(raw, reader);
 
     // New conditions are parsed together after the loop, because the program must know all of them.
     let mut texts: Vec<(&str, Span)> = Vec::new();
@@ -111,7 +111,7 @@ pub(crate) fn resolve_answers(
             continue;
         };
         if *key != "when" {
-            let claim = resolve_searched_claim(key, text, program, reader);
+            let claim = resolve_always_or_breaks(key, text, program, reader);
             is_valid &= claim.is_some();
             resolved.push(claim);
         } else if let Some(claim) = program.find_claim(text.value.trim()) {
@@ -124,7 +124,7 @@ pub(crate) fn resolve_answers(
     }
 
     let mut conditions = compile_conditions(program, &texts)
-        .map_err(|mistakes| reader.report_all(mistakes))
+        .map_err(|errors| reader.report_all(errors))
         .ok()
         .filter(|_| is_valid)?
         .into_iter();
@@ -149,7 +149,7 @@ pub(crate) fn resolve_answers(
 
 /// Checks the number and the length of the answers, and that something says which one is right.
 /// Returns whether they are valid.
-fn check_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
+fn validate_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
     let mut is_valid = true;
     if !ANSWER_COUNTS.contains(&raw.len())
         && let Some(first) = raw.first()
@@ -187,7 +187,7 @@ fn check_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
 }
 
 /// Returns a phrase for the subject of a claim that no single state or step can break.
-fn describe_claim_subject(kind: &ClaimKind) -> &'static str {
+fn phrase_for_claim_kind(kind: &ClaimKind) -> &'static str {
     match kind {
         ClaimKind::Eventually => "happens sooner or later",
         ClaimKind::Possible => "can still happen",
@@ -198,11 +198,11 @@ fn describe_claim_subject(kind: &ClaimKind) -> &'static str {
 
 /// Whether a search of all states and steps can find out that a claim is broken.
 fn is_safety_claim(claim: &Claim) -> bool {
-    claim.is_invariant() || matches!(claim.kind.scope(), ClaimScope::Steps)
+    claim.is_invariant() || matches!(claim.kind.evaluation_scope(), ClaimScope::Steps)
 }
 
 /// Resolves the value of `always` or `breaks` to a claim that a search can decide.
-fn resolve_searched_claim(
+fn resolve_always_or_breaks(
     key: &str,
     name: &Spanned<String>,
     program: &Program,
@@ -220,7 +220,7 @@ fn resolve_searched_claim(
         let message = format!(
             "`{key}` is for what holds in every state, but `{}` is about what {}",
             name.value,
-            describe_claim_subject(&other.kind)
+            phrase_for_claim_kind(&other.kind)
         );
         let help = "write `when = …`, a condition at the end of the story, or name an `invariant`";
         return reader.error(&name.span, message, help).into_none();

@@ -55,11 +55,11 @@ impl Controls {
     ) -> Controls {
         let (reveal, buttons) = (raw.reveal.as_ref(), raw.buttons.iter());
         Controls {
-            reveal: reveal.and_then(|reveal| resolve_reveal(reveal, rules, reader)),
+            reveal: reveal.and_then(|reveal| resolve_register_to_reveal(reveal, rules, reader)),
             buttons: buttons
                 .map(|button| resolve_button(button, rules, opening, reader))
                 .collect(),
-            values: resolve_values(&raw.values, rules.program, reader),
+            values: resolve_value_table_registers(&raw.values, rules.program, reader),
             never: raw.never.as_ref().map(MarkdownText::new),
         }
     }
@@ -93,7 +93,7 @@ impl Controls {
     }
 
     /// Whether the page needs the larger script with `web/player/parts.js`, and `parts.css`.
-    pub fn needs_player_parts(&self) -> bool {
+    pub fn needs_full_player_script(&self) -> bool {
         // `never` only appears with a dare, which needs them anyway.
         let Controls {
             reveal: _,
@@ -115,7 +115,7 @@ impl MarkdownText {
 }
 
 /// Resolves `"proposer 1: phase"` to an actor and the index of its register.
-fn resolve_reveal(
+fn resolve_register_to_reveal(
     reveal: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
@@ -156,13 +156,13 @@ fn resolve_button(
     Button {
         text: MarkdownText::new(&raw.say),
         acts: parsed
-            .flat_map(|click| clicks::resolve_click(&click.act, rules, opening))
+            .flat_map(|click| clicks::resolve_click(&click.action, rules, opening))
             .collect(),
     }
 }
 
 /// Resolves each name to the registers of that name in all roles.
-fn resolve_values(
+fn resolve_value_table_registers(
     names: &[Spanned<String>],
     program: &Program,
     reader: &Reader,

@@ -106,7 +106,7 @@ impl Scene {
 
     /// Renders the Markdown of the story, the answers and the controls. `introductions` has the
     /// HTML that each protocol addresses to readers, by the name of the protocol.
-    pub fn render_texts(
+    pub fn render_markdown_texts(
         &mut self,
         introductions: &BTreeMap<&str, String>,
         render: &mut RenderMarkdown<'_>,

@@ -151,13 +151,14 @@ impl Play {
     }
 
     /// Whether the scene lacks the lines with this label.
-    pub fn lacks_label(&self, label: &String) -> bool {
-        self.without.contains(label) || self.is_label_off(label) && !self.with.contains(label)
+    pub fn omits_labelled_lines(&self, label: &String) -> bool {
+        self.without.contains(label)
+            || self.is_label_off_by_default(label) && !self.with.contains(label)
     }
 
     /// Whether the protocol marks this label as `off`, so that only scenes `with` it have its
     /// lines.
-    pub fn is_label_off(&self, label: &str) -> bool {
+    pub fn is_label_off_by_default(&self, label: &str) -> bool {
         let id = self.full_program.find_label(label);
         id.is_some_and(|id| self.full_program.off_labels.contains(&id))
     }
@@ -205,7 +206,7 @@ impl Play {
 
     /// Returns the `judge` claims that the picture shows, each with its texts for true and for
     /// false. Those that use `alive(a)` appear only if readers may crash actors.
-    pub fn visible_judgments(&self) -> impl Iterator<Item = (&Claim, &str, &str)> {
+    pub fn displayed_judge_claims(&self) -> impl Iterator<Item = (&Claim, &str, &str)> {
         self.program.claims.iter().filter_map(|claim| {
             let ClaimKind::Judge { yes, no } = &claim.kind else {
                 return None;
@@ -213,7 +214,7 @@ impl Play {
 
             let mut uses_alive = false;
             visit::walk_expressions(&claim.condition.body, &mut |expr| {
-                uses_alive |= expr.reads_crashes();
+                uses_alive |= expr.queries_alive_status();
             });
             let is_shown = self.faults.contains(Fault::Kill) || !uses_alive;
             is_shown.then_some((claim, yes.as_str(), no.as_str()))
@@ -221,7 +222,7 @@ impl Play {
     }
 
     /// Converts the id of an actor in a run to the same actor in the cast of the picture.
-    pub fn cast_actor(&self, cast: &Cast, id: ActorId) -> Option<Actor> {
+    pub fn actor_id_to_cast_actor(&self, cast: &Cast, id: ActorId) -> Option<Actor> {
         let role = cast.role_index(&self.program.roles[self.cluster.role_of(id)].name)?;
         Some(Actor {
             role,
@@ -230,7 +231,7 @@ impl Play {
     }
 
     /// Returns each text that the author has written in Markdown, with its HTML.
-    pub fn rendered_texts(&self) -> impl Iterator<Item = (&Spanned<String>, &str)> {
+    pub fn markdown_texts_with_html(&self) -> impl Iterator<Item = (&Spanned<String>, &str)> {
         let beats = self.story.beats.iter();
         let beats = beats.filter_map(|beat| Some((beat.say.as_ref()?, beat.html.as_str())));
         let answers = self.answers.iter();
@@ -253,7 +254,7 @@ impl Play {
     /// Returns the configuration of a run that follows the story until the reader leaves it.
     pub fn story_run_config(&self, timing_index: usize) -> RunConfig<'_> {
         RunConfig {
-            story: Some(&self.story.times),
+            story: Some(&self.story.schedule),
             ..self.run_config(timing_index)
         }
     }

@@ -253,7 +253,7 @@ impl SceneKey {
     }
 
     /// Whether the key narrates a run or asks for one, so that another run would replace it.
-    pub fn describes_run(self) -> bool {
+    pub fn narrates_or_requests_run(self) -> bool {
         matches!(self.spec().purpose, Purpose::Narration | Purpose::Challenge)
     }
 
@@ -266,7 +266,7 @@ impl SceneKey {
     /// Returns the editor's label for the string at `path` inside the key's value, or `None` if
     /// readers do not see that string. A path has field names and list indices from 0: for the key
     /// `story`, `["0", "say"]` is "sentence 1".
-    pub fn text_label(self, path: &[&str]) -> Option<String> {
+    pub fn editor_label_for_path(self, path: &[&str]) -> Option<String> {
         match (self.spec().texts, path) {
             (ReaderTexts::Whole(label), []) => Some(label.to_string()),
             (ReaderTexts::Field(field, label), [name]) if field == *name => Some(label.to_string()),
@@ -283,7 +283,7 @@ impl SceneKey {
 
 impl RawScene {
     /// Returns a copy with only the keys that [apply to variants](SceneKey::applies_to_variants).
-    pub fn to_variant(&self) -> RawScene {
+    pub fn clone_without_run_specific_keys(&self) -> RawScene {
         let mut variant = self.clone();
         for key in SceneKey::ALL {
             if !key.applies_to_variants() {
@@ -366,23 +366,27 @@ macro_rules! key_types {
 key_types! {
     Text, String, |keys, name| keys.take_string(name);
     Strings, Strings, |keys, name| keys.take_strings(name);
-    Option<Strings>, Strings, |keys, name| keys.contains_key(name).then_some(keys.take_strings(name));
+    Option<Strings>, Strings,
+        |keys, name| keys.contains_key(name).then_some(keys.take_strings(name));
     Integers, Integers, |keys, name| keys.take_integers(name);
-    Table<u32>, Table, |keys, name| parse_entries(keys, name, TableReader::into_integer_entries);
-    Table<Integers>, Table, |keys, name| parse_entries(keys, name, TableReader::into_integer_list_entries);
-    Table<Spanned<String>>, Table, |keys, name| parse_entries(keys, name, TableReader::into_string_entries);
+    Table<u32>, Table,
+        |keys, name| parse_optional_table(keys, name, TableReader::into_integer_entries);
+    Table<Integers>, Table,
+        |keys, name| parse_optional_table(keys, name, TableReader::into_integer_list_entries);
+    Table<Spanned<String>>, Table,
+        |keys, name| parse_optional_table(keys, name, TableReader::into_string_entries);
     Option<Table<NamedStrings>>, Table,
         |keys, name| keys.take_table(name).map(TableReader::into_list_or_table_entries);
     RawCast, Table, |keys, name| parse_cast(keys, name);
     Option<RawCluster>, Table, |keys, name| keys.take_table(name).map(parse_cluster);
     RawSwitches, StringsOrTrue, |keys, name| parse_switches(keys, name);
-    Vec<RawBeat>, Tables, |keys, name| parse_tables(keys, name, parse_beat);
-    Vec<RawAnswer>, Tables, |keys, name| parse_tables(keys, name, answer::parse_answer);
-    Vec<RawButton>, Tables, |keys, name| parse_tables(keys, name, parse_button);
+    Vec<RawBeat>, Tables, |keys, name| parse_array_of_tables(keys, name, parse_beat);
+    Vec<RawAnswer>, Tables, |keys, name| parse_array_of_tables(keys, name, answer::parse_answer);
+    Vec<RawButton>, Tables, |keys, name| parse_array_of_tables(keys, name, parse_button);
 }
 
 /// Parses the table at `name`, which may be missing.
-fn parse_entries<'a, T>(
+fn parse_optional_table<'a, T>(
     keys: &mut TableReader<'a>,
     name: &'static str,
     parse: fn(TableReader<'a>) -> Table<T>,
@@ -391,7 +395,7 @@ fn parse_entries<'a, T>(
 }
 
 /// Parses the list of tables at `name`, and skips the invalid ones.
-fn parse_tables<T>(
+fn parse_array_of_tables<T>(
     keys: &mut TableReader<'_>,
     name: &'static str,
     parse: fn(TableReader<'_>) -> Option<T>,
@@ -406,7 +410,7 @@ fn parse_cast(keys: &mut TableReader<'_>, name: &'static str) -> RawCast {
     // A missing cast is reported later, because the scene may inherit one. The key is still asked
     // for, so that it is suggested for a typo.
     if !keys.contains_key(name) {
-        keys.skip_key(name);
+        keys.take_value_span(name);
         return RawCast::Missing;
     }
 

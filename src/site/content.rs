@@ -58,7 +58,7 @@ pub struct Content {
 
 /// Parses a deck, applies `translation` if there is one, and searches its protocols. Adds errors
 /// and warnings to `diagnostics`.
-pub fn parse_and_verify(
+pub fn parse_and_model_check(
     inputs: &Inputs,
     translation: Option<&Translation>,
     template_files: &built_in::TemplateFiles,
@@ -73,12 +73,12 @@ pub fn parse_and_verify(
             &deck_settings.language
         })
         .to_string();
-    let mut words = built_in::load_words(&language, template_files, diagnostics);
+    let mut words = built_in::load_words_for_language(&language, template_files, diagnostics);
     let slides = load_table(content, "slides", &language, diagnostics);
 
     let n_earlier_diagnostics = diagnostics.len();
     let protocols = load_protocols(content, translation, diagnostics);
-    add_translated_values(&mut words, &protocols);
+    add_protocol_value_translations(&mut words, &protocols);
     let words = Arc::new(words);
 
     let role_settings = settings
@@ -90,7 +90,7 @@ pub fn parse_and_verify(
 
     // After an error, some roles may be missing, because the error may be in their declaration.
     let is_complete = !has_errors(&diagnostics[n_earlier_diagnostics..]);
-    let looks = RoleLooks::assign(
+    let looks = RoleLooks::assign_to_roles(
         &collect_role_names(&scenes, &protocols),
         is_complete,
         role_settings,
@@ -112,7 +112,7 @@ pub fn parse_and_verify(
     render_scene_texts(&mut scenes, &protocols, &captions, diagnostics);
 
     let mut cache = load_search_cache(inputs, diagnostics);
-    let verified = run_searches(
+    let verified = run_model_checker_searches(
         inputs,
         &protocols,
         &mut scenes,
@@ -216,7 +216,7 @@ fn theme_css<'f>(settings: Option<&Settings>, files: &'f built_in::TemplateFiles
 
 /// Runs the searches whose results are not in `cache`, and applies the results to the scenes.
 /// Searches nothing if the deck already has an error.
-fn run_searches(
+fn run_model_checker_searches(
     inputs: &Inputs,
     protocols: &Protocols,
     scenes: &mut [Scene],
@@ -280,7 +280,7 @@ pub(super) fn load_settings(
 
 /// Parses the search cache. Warns if it has entries, but none is readable.
 fn load_search_cache(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCache {
-    if ResultCache::is_unreadable(&inputs.checks) {
+    if ResultCache::has_only_unparsable_entries(&inputs.checks) {
         let path = format!("{}/.checks", inputs.content.name);
         let file = Source::new(path, "");
         let message = "the results of earlier searches cannot be read";
@@ -301,7 +301,7 @@ fn load_scenes(
     diagnostics: &mut Diagnostics,
 ) -> Vec<Scene> {
     let Some(bytes) = content.files.get("scenes.toml") else {
-        if suggest_file_rename(content, "scenes.toml").is_some() {
+        if misnamed_file_hint(content, "scenes.toml").is_some() {
             // This call only reports the missing file, with a hint to rename the other one.
             load_required_file(content, "scenes.toml", diagnostics);
         }
@@ -312,7 +312,7 @@ fn load_scenes(
 }
 
 /// Adds the translations of the protocols' symbolic values to `words`.
-fn add_translated_values(words: &mut Words, protocols: &Protocols) {
+fn add_protocol_value_translations(words: &mut Words, protocols: &Protocols) {
     for program in protocols.values().flatten() {
         words.add_register_translations(program.words.iter().zip(&program.translated_words));
     }
@@ -335,24 +335,24 @@ fn role_display_names(
     protocols: &Protocols,
     translation: Option<&Translation>,
 ) -> RoleNames {
-    let mut called: RoleNames = role_settings
+    let mut display_names: RoleNames = role_settings
         .iter()
         .filter_map(|settings| Some((settings.role.value.clone(), settings.display_name.clone()?)))
         .collect();
     let Some(translation) = translation else {
-        return called;
+        return display_names;
     };
 
     for program in protocols.values().flatten() {
         let protocol_span = program.source.span(0..0);
         for role in &program.roles {
-            if called.contains_key(&role.name) {
+            if display_names.contains_key(&role.name) {
                 continue;
             }
             // Earlier versions asked translators for this plural, whatever the protocol declared,
             // and their tables must keep working.
             let legacy_plural = legacy_plural(&role.name);
-            let many = translation.translate_name(&legacy_plural);
+            let many = translation.translate_if_available(&legacy_plural);
             let many = if many == legacy_plural {
                 translation.translate_at(&role.plural, &protocol_span)
             } else {
@@ -362,11 +362,11 @@ fn role_display_names(
             let one = translation.translate_at(&role.name, &protocol_span);
             if one != role.name {
                 let names = Vec::new();
-                called.insert(role.name.clone(), RoleName { one, many, names });
+                display_names.insert(role.name.clone(), RoleName { one, many, names });
             }
         }
     }
-    called
+    display_names
 }
 
 /// Returns the scene `name` if it plays a protocol. Otherwise reports an error.
@@ -423,8 +423,8 @@ fn render_scene_texts(
         .collect();
 
     for scene in scenes {
-        scene.render_texts(&about, &mut |raw_text| {
-            let Caption { html, text, .. } = render_sentence(raw_text, captions, diagnostics);
+        scene.render_markdown_texts(&about, &mut |raw_text| {
+            let Caption { html, text, .. } = render_scene_markdown(raw_text, captions, diagnostics);
             // The source serves as the plain text unless the two really differ: a formula becomes
             // its characters, images and speaker notes are left out, and a translation replaces it.
             let has_other_text = html.contains("<math")
@@ -474,16 +474,16 @@ fn blank_all_but_reader_comment(line: &str) -> String {
 }
 
 /// Renders a string from `scenes.toml` as HTML.
-fn render_sentence(
-    say: &Spanned<String>,
+fn render_scene_markdown(
+    markdown: &Spanned<String>,
     captions: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     // The span includes the quotation marks.
-    let Span { source, range } = &say.span;
+    let Span { source, range } = &markdown.span;
     let range = range.start + 1..range.end - 1;
     let cell = Cell {
-        text: &say.value,
+        text: &markdown.value,
         span: source.span(range),
     };
 
@@ -492,13 +492,13 @@ fn render_sentence(
     // In double quotes, TOML silently turns the start of `\times`, `\neq` or `\rho` into a control
     // character.
     if caption.html.contains("<math") {
-        let literal = source.text[say.span.range.clone()].replace("\\\\", "");
+        let literal = source.text[markdown.span.range.clone()].replace("\\\\", "");
         let is_lost = |escape| literal.starts_with('"') && literal.contains(escape);
         if ["\\t", "\\n", "\\r"].into_iter().any(is_lost) {
             let message = "a formula in this text has lost a backslash";
             let help = "put the text in single quotes, `'` `'`: in double quotes, `\\t`, `\\n` and \
                         `\\r` are spaces";
-            diagnostics.push(Diagnostic::error(say.span.clone(), message).help(help));
+            diagnostics.push(Diagnostic::error(markdown.span.clone(), message).help(help));
         }
     }
 
@@ -704,7 +704,7 @@ pub fn load_required_file(
     let language = name
         .strip_prefix(TRANSLATIONS_DIR)
         .and_then(|name| name.split('.').next());
-    let help = match (suggest_file_rename(content, name), language) {
+    let help = match (misnamed_file_hint(content, name), language) {
         (Some(help), _) => help,
         (None, Some(language)) => format!("`synod translate {language}` makes it"),
         (None, None) => "`synod new DIR` makes a deck to start from".to_string(),
@@ -715,7 +715,7 @@ pub fn load_required_file(
 
 /// Returns a hint if another file is probably meant to be `name`: it has nearly this name, or is
 /// the only table.
-fn suggest_file_rename(content: &Folder, name: &str) -> Option<String> {
+fn misnamed_file_hint(content: &Folder, name: &str) -> Option<String> {
     let (stem, extension) = name.rsplit_once('.')?;
     if extension == "toml" {
         let is_near = |other: &&String| other.to_lowercase().starts_with(name);
@@ -794,7 +794,7 @@ fn table_conversion_hint(file: &str, name: &str) -> Option<String> {
 
 /// Returns the built-in templates, overridden and extended by the deck's own. Warns about those
 /// that no page uses.
-pub fn merge_templates(
+pub fn merge_with_built_in_templates(
     deck_templates: &Folder,
     diagnostics: &mut Diagnostics,
 ) -> built_in::TemplateFiles {

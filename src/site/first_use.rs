@@ -42,7 +42,7 @@ impl<'c> FirstUseIndex<'c> {
         let mut slides_of_scenes = BTreeMap::new();
         for slide in content.deck.iter().flat_map(|deck| &deck.slides) {
             let first_use = FirstUse::OnSlide(slide.number, SlidePart::Texts);
-            index.rows.insert(row_key(&slide.span), first_use);
+            index.rows.insert(file_and_row_key(&slide.span), first_use);
             slides_of_scenes.entry(&slide.scene).or_insert(slide.number);
         }
 
@@ -52,7 +52,7 @@ impl<'c> FirstUseIndex<'c> {
                 |part| slide.map_or(FirstUse::Nowhere, |number| FirstUse::OnSlide(*number, part));
             index
                 .rows
-                .insert(row_key(&scene.span), use_as(SlidePart::Scene));
+                .insert(file_and_row_key(&scene.span), use_as(SlidePart::Scene));
 
             if let Some(play) = &scene.play {
                 let path = play.full_program.source.path.as_str();
@@ -71,7 +71,7 @@ impl<'c> FirstUseIndex<'c> {
         };
 
         // A text belongs to the nearest slide or scene that begins at or above it in the same file.
-        let (path, row) = row_key(span);
+        let (path, row) = file_and_row_key(span);
         let above = self.rows.range((path, 0)..=(path, row)).next_back();
         let first_use = above
             .map(|(_, first_use)| first_use)
@@ -81,7 +81,7 @@ impl<'c> FirstUseIndex<'c> {
 }
 
 /// Returns a sort key for a span: its file, and its spreadsheet row or the offset of its line.
-fn row_key(span: &Span) -> (&str, usize) {
+fn file_and_row_key(span: &Span) -> (&str, usize) {
     let before = &span.source.text[..span.range.start];
     let row = match span.cell() {
         Some(cell) => cell.row as usize,

@@ -12,7 +12,7 @@ use crate::draw::measure::WordWidths;
 use crate::draw::stage;
 use crate::draw::theme::parse_theme_colours;
 use crate::page::fit;
-use crate::page::slide::{count_incremental_items, length_class};
+use crate::page::slide::{count_incremental_items, word_count_class};
 use crate::protocol::format;
 use crate::protocol::program::{Rule, Trigger};
 use crate::protocol::value::{ActorId, Value};
@@ -46,17 +46,17 @@ const COLOUR_PAIRS: [(&str, &[&str]); 3] = [
 ];
 
 /// Warns about slides, texts and scenes that readers cannot see, or not without scrolling.
-pub fn warn_about_hidden_content(
+pub fn warn_about_unseen_content(
     deck: &Deck,
     slide_scenes: &[Option<&Scene>],
     scenes: &[Scene],
     diagnostics: &mut Diagnostics,
 ) {
-    warn_about_dead_ends(deck, diagnostics);
+    warn_about_navigation_dead_ends(deck, diagnostics);
     warn_about_ignored_cover_parts(&deck.slides[0], slide_scenes[0], diagnostics);
     for (slide, scene) in deck.slides.iter().zip(slide_scenes) {
         warn_about_long_caption(slide, *scene, diagnostics);
-        warn_about_ineffective_reveal(slide, *scene, diagnostics);
+        warn_if_one_by_one_has_no_effect(slide, *scene, diagnostics);
     }
 
     let shown = used_scene_names(deck);
@@ -91,14 +91,14 @@ pub fn run_optional_lints(
     let shown = used_scene_names(deck);
     let is_shown = |scene: &&Scene| shown.contains(scene.name.as_str());
     for scene in scenes.iter().filter(is_shown) {
-        warn_if_crowded(scene, diagnostics);
+        warn_if_picture_text_too_small(scene, diagnostics);
         if let Some(play) = &scene.play {
             lint_story(play, diagnostics);
             warn_about_long_correct_answer(&play.answers, diagnostics);
         }
     }
 
-    warn_about_absolute_answers(scenes, diagnostics);
+    warn_if_always_never_only_wrong(scenes, diagnostics);
     if let Some(theme) = theme {
         warn_about_low_contrast(theme, diagnostics);
     }
@@ -108,7 +108,7 @@ pub fn run_optional_lints(
 const FONT_SIZE_MIN: i32 = 16;
 
 /// Warns if a picture is too crowded to be legible.
-fn warn_if_crowded(scene: &Scene, diagnostics: &mut Diagnostics) {
+fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) {
     let size = stage::value_font_size_px(scene);
     if size < FONT_SIZE_MIN {
         let message =
@@ -128,7 +128,11 @@ const BEAT_MS_MAX: u32 = 8_000;
 /// Warns about things that make a story hard to follow.
 fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
     let mut start_ms = 0;
-    let beats = play.story.beats.iter().zip(&play.story.times.beat_ends_ms);
+    let beats = play
+        .story
+        .beats
+        .iter()
+        .zip(&play.story.schedule.beat_ends_ms);
     for (index, (beat, end)) in beats.enumerate() {
         let duration_ms = end - std::mem::replace(&mut start_ms, *end);
         let Some(say) = &beat.say else { continue };
@@ -211,7 +215,7 @@ fn find_enabled_timed_action(play: &Play, world: &World, actor: ActorId) -> Opti
 
     let role = &play.program.roles[play.cluster.role_of(actor)];
     let enabled = world
-        .actor_context(play.rules(), actor)
+        .rule_evaluator(play.rules(), actor)
         .enabled_actions()
         .ok()?;
     let rules = enabled.iter().map(|choice| &role.rules[choice.rule]);
@@ -292,11 +296,11 @@ fn warn_about_long_correct_answer(answers: &[Answer], diagnostics: &mut Diagnost
 const ABSOLUTE_WORDS: [&str; 2] = ["always", "never"];
 
 /// Warns if several answers of a deck say “always” or “never”, and all of them are wrong.
-fn warn_about_absolute_answers(scenes: &[Scene], diagnostics: &mut Diagnostics) {
+fn warn_if_always_never_only_wrong(scenes: &[Scene], diagnostics: &mut Diagnostics) {
     let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
     let answers = plays.flat_map(|play| &play.answers);
     let all: Vec<&Answer> = answers
-        .filter(|answer| contains_absolute_word(answer))
+        .filter(|answer| contains_always_or_never(answer))
         .collect();
 
     let [first, others @ ..] = all.as_slice() else {
@@ -316,7 +320,7 @@ fn warn_about_absolute_answers(scenes: &[Scene], diagnostics: &mut Diagnostics) 
     diagnostics.push(others.iter().fold(warning, also));
 }
 
-fn contains_absolute_word(answer: &Answer) -> bool {
+fn contains_always_or_never(answer: &Answer) -> bool {
     let text = answer.say.value.to_lowercase();
     let mut words = text.split(|letter: char| !letter.is_alphanumeric());
     words.any(|word| ABSOLUTE_WORDS.contains(&word))
@@ -354,7 +358,7 @@ fn warn_about_ignored_cover_parts(
 }
 
 /// Warns about slides whose disabled buttons leave readers stuck.
-fn warn_about_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
+fn warn_about_navigation_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
     let last = deck.slides.len().saturating_sub(1);
     for (index, slide) in deck.slides.iter().enumerate() {
         let (can_go_on, can_go_back) = (
@@ -402,7 +406,7 @@ fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &m
         html, text, images, ..
     } = &slide.caption;
     let fits = match scene {
-        Some(_) => fit::fits_below_picture(html, length_class(text)),
+        Some(_) => fit::fits_below_picture(html, word_count_class(text)),
         None => fit::fits_below_headline(html, !images.is_empty()),
     };
 
@@ -414,7 +418,7 @@ fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &m
 }
 
 /// Warns if the author asks for points to appear one by one, but none does.
-fn warn_about_ineffective_reveal(
+fn warn_if_one_by_one_has_no_effect(
     slide: &Slide,
     scene: Option<&Scene>,
     diagnostics: &mut Diagnostics,

@@ -243,7 +243,7 @@ fn other_language_links(
         .filter(|(tag, _)| *tag != current);
     all.map(|(tag, folder)| OtherLanguage {
         tag: tag.to_string(),
-        name: built_in::language_name(tag, files),
+        name: built_in::native_language_name(tag, files),
         folder: format!("{to_root}{folder}"),
     })
     .collect()
@@ -278,11 +278,16 @@ pub fn find_missing_translations(
         return MissingTranslations::default();
     };
 
-    let files = content::merge_templates(&inputs.templates, diagnostics);
+    let files = content::merge_with_built_in_templates(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
     // The translation records each text that it is asked for and does not have.
-    let content =
-        content::parse_and_verify(inputs, Some(&translation), &files, on_progress, diagnostics);
+    let content = content::parse_and_model_check(
+        inputs,
+        Some(&translation),
+        &files,
+        on_progress,
+        diagnostics,
+    );
 
     let first_uses = FirstUseIndex::from_content(&content);
     let missing =
@@ -313,14 +318,15 @@ fn build_one_language(
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let files = content::merge_templates(&inputs.templates, diagnostics);
-    let content = content::parse_and_verify(inputs, translation, &files, on_progress, diagnostics);
+    let files = content::merge_with_built_in_templates(&inputs.templates, diagnostics);
+    let content =
+        content::parse_and_model_check(inputs, translation, &files, on_progress, diagnostics);
     let Content {
         deck,
         looks,
         words,
         scenes,
-        search_cache: kept,
+        search_cache: cache,
         n_postponed: unsearched,
         ..
     } = content;
@@ -333,7 +339,7 @@ fn build_one_language(
 
     let all_scenes = &scenes;
     let scenes = scenes_by_slide(&deck, all_scenes);
-    lint::warn_about_hidden_content(&deck, &scenes, all_scenes, diagnostics);
+    lint::warn_about_unseen_content(&deck, &scenes, all_scenes, diagnostics);
     if inputs.extras.advice {
         let theme = files.get(&templates::theme_file_path(&deck.settings.theme));
         lint::run_optional_lints(&deck, all_scenes, theme, diagnostics);
@@ -362,9 +368,9 @@ fn build_one_language(
     let previewed = deck.slides.iter().filter(|_| !address.is_empty());
     let site = Site {
         title: deck.settings.title.clone(),
-        card: pages.build_card(&scenes, preview),
+        card: pages.build_front_page_card(&scenes, preview),
         files: page_files,
-        checks: kept.write(),
+        checks: cache.write(),
         unsearched,
         previews: previewed.map(|slide| slide.page.clone()).collect(),
         address,
@@ -389,10 +395,14 @@ pub fn build_front_page(
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let files = content::merge_templates(own_templates, diagnostics);
+    let files = content::merge_with_built_in_templates(own_templates, diagnostics);
     let first = cards.first().map(|(_, card)| card);
     let language = first.map_or(words::DEFAULT_LANGUAGE, |card| &card.language);
-    let words = Arc::new(built_in::load_words(language, &files, diagnostics));
+    let words = Arc::new(built_in::load_words_for_language(
+        language,
+        &files,
+        diagnostics,
+    ));
     let theme = first.map_or(deck::settings::DEFAULT_THEME, |card| &card.theme);
     let templates = Templates::new(&files, theme, &words, diagnostics);
 
@@ -413,8 +423,8 @@ pub fn load_content(
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Content {
-    let files = content::merge_templates(&inputs.templates, diagnostics);
-    content::parse_and_verify(inputs, None, &files, on_progress, diagnostics)
+    let files = content::merge_with_built_in_templates(&inputs.templates, diagnostics);
+    content::parse_and_model_check(inputs, None, &files, on_progress, diagnostics)
 }
 
 /// A scene as a self-contained animated SVG.
@@ -445,16 +455,17 @@ pub fn render_scene_animation(
         None => None,
     };
 
-    let files = content::merge_templates(&inputs.templates, diagnostics);
+    let files = content::merge_with_built_in_templates(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
     let translation = translation.as_ref();
 
-    let content = content::parse_and_verify(inputs, translation, &files, on_progress, diagnostics);
+    let content =
+        content::parse_and_model_check(inputs, translation, &files, on_progress, diagnostics);
     let deck = content.deck.as_ref().filter(|_| !has_errors(diagnostics))?;
     let (scene, play) =
         content::find_playable_scene(&content.scenes, name, &inputs.content, diagnostics)?;
 
-    if let Some((message, help)) = animation_error(name, play) {
+    if let Some((message, help)) = reason_scene_cannot_be_animated(name, play) {
         diagnostics.push(Diagnostic::error(scene.span.clone(), message).help(help));
         return None;
     }
@@ -468,7 +479,7 @@ pub fn render_scene_animation(
 }
 
 /// Returns an error message and a hint if a scene cannot be animated.
-fn animation_error(name: &str, play: &Play) -> Option<(String, String)> {
+fn reason_scene_cannot_be_animated(name: &str, play: &Play) -> Option<(String, String)> {
     let seconds = animation::loop_duration_ms(play).div_ceil(1000);
     if play.story.beats.is_empty() && play.find.is_some() {
         Some((
@@ -566,7 +577,8 @@ fn render_all_pages(
         let inner = slides.iter().chain(overview);
         let inner = inner.map(|(name, page)| (&**name, page)).collect();
 
-        let single = pages.render_single_file(scenes, &inner, options.notes, diagnostics)?;
+        let single =
+            pages.render_deck_as_single_file(scenes, &inner, options.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
     }
 
@@ -591,7 +603,10 @@ fn render_slide_pages(
             pages.render_slide(index, scenes, diagnostics)?,
         ));
         if let Some(former) = &slide.former_page {
-            rendered.push((former.clone(), pages.render_redirect(slide, diagnostics)?));
+            rendered.push((
+                former.clone(),
+                pages.render_redirect_to_slide(slide, diagnostics)?,
+            ));
         }
         let _ = on_progress(Progress::Pages {
             pages: index + 1,

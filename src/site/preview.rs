@@ -48,7 +48,7 @@ impl PreviewCache {
         inputs: &Inputs,
         paths: &[String],
     ) -> BTreeMap<String, Contents> {
-        let language = paths.first().and_then(|path| split_language(path).0);
+        let language = paths.first().and_then(|path| split_language_prefix(path).0);
         self.0 = match self.0.take() {
             Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
                 parsed.reparse_slides(inputs)
@@ -66,8 +66,8 @@ impl PreviewCache {
 
 /// Renders the slide at `path` for an author who records a story on it. Returns `None` if there is
 /// no such slide, or if the deck has errors.
-pub fn render_for_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
-    let parsed = PreviewDeck::parse(inputs, split_language(path).0)?;
+pub fn render_slide_for_story_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
+    let parsed = PreviewDeck::parse(inputs, split_language_prefix(path).0)?;
     let mut slides = parsed.render_slides(&[path.to_string()], SceneMode::Recording)?;
     slides.remove(path)
 }
@@ -85,10 +85,10 @@ impl PreviewDeck {
             None => None,
         };
 
-        let files = content::merge_templates(&inputs.templates, &mut diagnostics);
+        let files = content::merge_with_built_in_templates(&inputs.templates, &mut diagnostics);
         let settings = content::load_settings(&inputs.content, &files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let content = content::parse_and_verify(
+        let content = content::parse_and_model_check(
             inputs,
             translation.as_ref(),
             &files,
@@ -157,7 +157,7 @@ impl PreviewDeck {
             .with_scene_mode(mode);
 
         let rendered = paths.iter().filter_map(|path| {
-            let (language, name) = split_language(path);
+            let (language, name) = split_language_prefix(path);
             let index = deck.slides.iter().position(|slide| slide.page == name);
             let index = index.filter(|_| language == self.language())?;
 
@@ -176,7 +176,7 @@ impl PreviewDeck {
 }
 
 /// Splits the path of a page into its language, if it is translated, and its file name.
-fn split_language(path: &str) -> (Option<&str>, &str) {
+fn split_language_prefix(path: &str) -> (Option<&str>, &str) {
     match path.split_once('/') {
         Some((language, name)) => (Some(language), name),
         None => (None, path),

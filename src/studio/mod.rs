@@ -20,7 +20,7 @@ use crate::verify::SearchMode;
 use crate::verify::session::SearchEvent;
 use crate::workspace::Workspace;
 use crate::workspace::deck_files::{
-    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template,
+    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template_path,
     to_project_files,
 };
 use crate::workspace::live::LiveDeck;
@@ -106,10 +106,12 @@ impl Studio {
                 StudioResponse::Done
             }
 
-            StudioRequest::NewDeck { lesson } => return self.create_deck(lesson.as_deref()),
+            StudioRequest::NewDeck { lesson } => {
+                return self.respond_with_new_deck_files(lesson.as_deref());
+            }
             StudioRequest::Build => return self.rebuild(),
             StudioRequest::Edit { body } => return self.handle_editor_request(&body),
-            StudioRequest::GetSearchJob => return self.serialize_search_job(),
+            StudioRequest::GetSearchJob => return self.respond_with_search_job(),
             StudioRequest::GetFiles => {
                 let inputs = self.workspace.inputs_with_cached_results();
                 return (StudioResponse::Done, self.all_project_files(&inputs));
@@ -117,7 +119,7 @@ impl Studio {
             StudioRequest::Export { format } => {
                 return respond_with_file(self.export_deck(format, on_progress));
             }
-            StudioRequest::Pack => return respond_with_file(self.pack_project()),
+            StudioRequest::Pack => return respond_with_file(self.pack_project_as_zip()),
             StudioRequest::Unpack => return unpack_project(files),
         };
         (response, Files::new())
@@ -132,7 +134,7 @@ impl Studio {
         StudioResponse::LoadLessons { lessons }
     }
 
-    fn create_deck(&self, lesson_name: Option<&str>) -> (StudioResponse, Files) {
+    fn respond_with_new_deck_files(&self, lesson_name: Option<&str>) -> (StudioResponse, Files) {
         let lesson = self.lessons.iter().find(|it| Some(it.name) == lesson_name);
         let files = starter::new_deck_files(lesson).into_iter();
         let files = files.map(|(name, bytes)| (format!("{CONTENT_FOLDER}{name}"), bytes));
@@ -149,10 +151,10 @@ impl Studio {
                 // A Mac stores `ö` as two characters, and authors type it as one.
                 let path = raster_image::normalize_to_nfc(&path);
                 if let Some(name) = path.strip_prefix(TEMPLATES_FOLDER) {
-                    if is_style_or_words(name) {
-                        set_file(&mut inputs.templates.files, name, bytes);
+                    if is_css_or_translation_file(name) {
+                        insert_or_remove_file(&mut inputs.templates.files, name, bytes);
                     } else {
-                        set_file(&mut self.withheld, name, bytes);
+                        insert_or_remove_file(&mut self.withheld, name, bytes);
                     }
                 } else if let Some(name) = path.strip_prefix(CONTENT_FOLDER) {
                     match (classify_file(name), bytes) {
@@ -160,7 +162,7 @@ impl Studio {
                             inputs.checks = String::from_utf8(bytes).unwrap_or_default();
                         }
                         (None, Some(_)) => {}
-                        (_, bytes) => set_file(&mut inputs.content.files, name, bytes),
+                        (_, bytes) => insert_or_remove_file(&mut inputs.content.files, name, bytes),
                     }
                 }
             }
@@ -189,7 +191,7 @@ impl Studio {
         let response = StudioResponse::Build {
             status: self.live_deck.status(),
             title: site::parse_deck_title(self.workspace.inputs()),
-            withheld: self.withheld_templates().into_keys().collect(),
+            withheld: self.untrusted_templates().into_keys().collect(),
             job: self.workspace.search_job().map(|job| job.id),
         };
         (response, files)
@@ -216,7 +218,7 @@ impl Studio {
         (StudioResponse::Edit { body, removed }, files)
     }
 
-    fn serialize_search_job(&self) -> (StudioResponse, Files) {
+    fn respond_with_search_job(&self) -> (StudioResponse, Files) {
         let job = self.workspace.search_job();
         let files = job.map(|job| to_project_files(&job.inputs));
         let job = job.map(|job| job.id);
@@ -237,7 +239,7 @@ impl Studio {
             ..BuildOptions::default()
         };
         // An export is only downloaded, never shown.
-        inputs.templates.files.extend(self.withheld_templates());
+        inputs.templates.files.extend(self.untrusted_templates());
 
         let (build, _) = Build::run(Arc::new(inputs), on_progress);
         let site = build.site;
@@ -255,7 +257,7 @@ impl Studio {
     }
 
     /// Returns the name and bytes of an archive with all files of the deck.
-    fn pack_project(&self) -> Result<(String, Vec<u8>), String> {
+    fn pack_project_as_zip(&self) -> Result<(String, Vec<u8>), String> {
         let inputs = self.workspace.inputs();
         let folder =
             archive::folder_name_for_title(&site::parse_deck_title(inputs).unwrap_or_default());
@@ -274,15 +276,15 @@ impl Studio {
     }
 
     /// Returns the withheld files that the command line would read as templates.
-    fn withheld_templates(&self) -> Files {
+    fn untrusted_templates(&self) -> Files {
         let mut files = self.withheld.clone();
-        files.retain(|name, _| is_template(name));
+        files.retain(|name, _| is_template_path(name));
         files
     }
 }
 
 /// Inserts a file, or removes it if there are no `bytes`.
-fn set_file(files: &mut Files, name: &str, bytes: Option<Vec<u8>>) {
+fn insert_or_remove_file(files: &mut Files, name: &str, bytes: Option<Vec<u8>>) {
     match bytes {
         Some(bytes) => files.insert(name.to_string(), bytes),
         None => files.remove(name),
@@ -290,16 +292,16 @@ fn set_file(files: &mut Files, name: &str, bytes: Option<Vec<u8>>) {
 }
 
 /// Returns whether a template is data that pages escape, so that it cannot add a script to them.
-fn is_style_or_words(name: &str) -> bool {
+fn is_css_or_translation_file(name: &str) -> bool {
     let is_words = name.starts_with("words/") && name.ends_with(".toml");
-    is_template(name) && (is_words || name.ends_with(".css"))
+    is_template_path(name) && (is_words || name.ends_with(".css"))
 }
 
 fn unpack_project(attachments: Files) -> (StudioResponse, Files) {
     let bytes = attachments.into_values().next().unwrap_or_default();
     match archive::unpack(&bytes) {
         Ok(files) => {
-            let (project, omitted) = import::extract_project(files);
+            let (project, omitted) = import::split_project_and_omitted_files(files);
             (StudioResponse::Unpack { omitted }, project)
         }
         Err(error) => respond_with_file(Err(error.to_string())),

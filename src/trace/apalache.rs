@@ -13,14 +13,14 @@ const PROPERTY_SUFFIX: &str = "_init";
 
 /// Returns whether a file with this description is a counterexample from Apalache. The names of
 /// files that only show a run begin with `example`.
-pub fn is_counterexample(description: &str, path: &str) -> bool {
+pub fn is_apalache_counterexample(description: &str, path: &str) -> bool {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
     description.starts_with("Created by Apalache") && !name.starts_with("example")
 }
 
 /// Detects a loop and the property that it violates, and records both in `trace`. The last state of
 /// such a trace equals the one in which the loop begins.
-pub fn detect_loop(trace: &mut RawTrace) {
+pub fn mark_apalache_loop(trace: &mut RawTrace) {
     let Some(last) = trace.states.len().checked_sub(1) else {
         return;
     };
@@ -42,7 +42,7 @@ pub fn detect_loop(trace: &mut RawTrace) {
 
     let loop_start = (0..last).rev().find(|index| {
         let state = trace.parse_state(*index, None);
-        state.is_ok_and(|state| is_loop_start(&state, &last_state))
+        state.is_ok_and(|state| matches_saved_loop_state(&state, &last_state))
     });
 
     if let Some(loop_start) = loop_start {
@@ -59,7 +59,7 @@ pub fn detect_loop(trace: &mut RawTrace) {
 }
 
 /// Returns whether `state` has the values that are saved in `last_state`.
-fn is_loop_start(state: &State, last_state: &State) -> bool {
+fn matches_saved_loop_state(state: &State, last_state: &State) -> bool {
     let mut saved = last_state.variables.iter().filter_map(|(name, value)| {
         let name = name.strip_prefix(SAVED_PREFIX)?;
         Some((name, value))

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 
 /// Removes terminal colours, unusual spaces, typographic quotes and line prefixes. A clean text is
 /// not copied.
-pub fn restore_tool_output(text: &str) -> Cow<'_, str> {
+pub fn strip_log_and_paste_artifacts(text: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(text);
     if text.contains('\u{1b}') {
         text = anstream::adapter::strip_str(&text).to_string().into();
@@ -24,7 +24,7 @@ pub fn restore_tool_output(text: &str) -> Cow<'_, str> {
 
     // Whatever precedes the trace on its first line is the prefix of all lines.
     let first = find_line_prefix(&text, find_state_header)
-        .or_else(|| find_line_prefix(&text, find_opening_bracket));
+        .or_else(|| find_line_prefix(&text, find_trace_opening_bracket));
     let Some(before) = first.filter(|before| !before.trim().is_empty()) else {
         return text;
     };
@@ -146,7 +146,7 @@ fn find_state_header(line: &str) -> Option<usize> {
 
 /// Returns the offset at which a trace that is a single value begins: `{` in JSON, or `<<` for a
 /// sequence of records.
-fn find_opening_bracket(line: &str) -> Option<usize> {
+fn find_trace_opening_bracket(line: &str) -> Option<usize> {
     let line = line.trim_end();
     let opens = |bracket: &str| line.ends_with(bracket).then(|| line.len() - bracket.len());
     let whole = line.find("{\"").or_else(|| opens("{"));
@@ -155,7 +155,7 @@ fn find_opening_bracket(line: &str) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::restore_tool_output;
+    use super::strip_log_and_paste_artifacts;
 
     #[test]
     fn prefixes_and_typography_are_removed() {
@@ -184,14 +184,14 @@ mod tests {
                 text.lines().map(|line| line.trim().to_string()).collect()
             };
             assert_eq!(
-                words(&restore_tool_output(&copied)),
+                words(&strip_log_and_paste_artifacts(&copied)),
                 words(trace),
                 "{copied}"
             );
         }
         let text = "/\\ a = \"10\u{a0}000\"\n";
         assert_eq!(
-            restore_tool_output(text),
+            strip_log_and_paste_artifacts(text),
             text,
             "what the model says stays as it is"
         );

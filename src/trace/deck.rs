@@ -115,7 +115,7 @@ impl DeckGenerator<'_> {
 
         // The last scene changes nothing, so nothing is highlighted, and readers compare the final
         // values.
-        if self.has_final_slide() {
+        if self.needs_verdict_slide() {
             let last = self.scene_name(self.snapshots.len() - 1);
             text.push_str(&format!("\n[scene.end]\nafter = \"{last}\"\n"));
         }
@@ -160,7 +160,7 @@ impl DeckGenerator<'_> {
             text.push_str(&format!("channels = [\"{role} {role}\"]\n"));
         }
 
-        text.push_str(&self.shared_values_toml(snapshot));
+        text.push_str(&self.global_values_toml(snapshot));
         text.push_str(&self.dead_actors_toml(snapshot));
         text.push_str(&self.messages_toml(snapshot, snapshot.messages.len()));
         if own.is_empty() {
@@ -190,7 +190,7 @@ impl DeckGenerator<'_> {
         }
 
         if previous.shared != current.shared {
-            text.push_str(&self.shared_values_toml(current));
+            text.push_str(&self.global_values_toml(current));
         }
         if previous.down != current.down {
             text.push_str(&self.dead_actors_toml(current));
@@ -221,8 +221,8 @@ impl DeckGenerator<'_> {
 
     /// Returns the `cluster` line, which shows the shared values as the title of a box around the
     /// actors.
-    fn shared_values_toml(&self, snapshot: &Snapshot) -> String {
-        let mut title = self.format_shared_values(snapshot, |shown| &shown.label);
+    fn global_values_toml(&self, snapshot: &Snapshot) -> String {
+        let mut title = self.format_global_values(snapshot, |shown| &shown.label);
         if title.is_empty() {
             return title;
         }
@@ -230,14 +230,14 @@ impl DeckGenerator<'_> {
         // If the labels are too long, try the last component of each path.
         if title.chars().count() > TEXT_MAX {
             let short =
-                self.format_shared_values(snapshot, |shown| &shown.path[shown.path.len() - 1]);
+                self.format_global_values(snapshot, |shown| &shown.path[shown.path.len() - 1]);
             title = truncate_label(&short);
         }
         format!("cluster = {{ title = {} }}\n", quote_toml_string(&title))
     }
 
     /// Formats all shared values as `name: value`, separated by dots.
-    fn format_shared_values(
+    fn format_global_values(
         &self,
         snapshot: &Snapshot,
         name_of: fn(&DisplayedValue) -> &String,
@@ -283,7 +283,7 @@ impl DeckGenerator<'_> {
         ] {
             let formatted = messages
                 .iter()
-                .map(|message| self.format_scene_message(message));
+                .map(|message| self.message_arrow_count_and_entries(message));
             let (lines, all): (Vec<usize>, Vec<Vec<String>>) = formatted.unzip();
             let all: Vec<String> = all
                 .concat()
@@ -300,7 +300,7 @@ impl DeckGenerator<'_> {
 
     /// Returns the number of channels on which a message is drawn, and its entries for the
     /// `messages` line.
-    fn format_scene_message(&self, message: &Message) -> (usize, Vec<String>) {
+    fn message_arrow_count_and_entries(&self, message: &Message) -> (usize, Vec<String>) {
         let Message { from, to, .. } = message;
         let text = message.short_label();
 
@@ -324,7 +324,7 @@ impl DeckGenerator<'_> {
     }
 
     /// Returns whether the deck has a final slide about the verdict.
-    fn has_final_slide(&self) -> bool {
+    fn needs_verdict_slide(&self) -> bool {
         self.end != TraceEnd::Open || *self.verdict != TraceVerdict::NoViolation
     }
 
@@ -333,8 +333,8 @@ impl DeckGenerator<'_> {
         let mut rows: Vec<SlideRow> = (0..self.snapshots.len())
             .map(|index| self.snapshot_slide_row(index))
             .collect();
-        if self.has_final_slide() {
-            rows.push(self.final_slide_row());
+        if self.needs_verdict_slide() {
+            rows.push(self.verdict_slide_row());
         }
 
         let header = ["scene", "title", "headline", "subtitle", "more"].map(str::to_string);
@@ -373,7 +373,7 @@ impl DeckGenerator<'_> {
     fn snapshot_slide_row(&self, snapshot_index: usize) -> SlideRow {
         let current = &self.snapshots[snapshot_index];
         let wording = if let Some(before) = snapshot_index.checked_sub(1) {
-            narrate::narrate_step(
+            narrate::describe_step(
                 self.plan,
                 &self.settings.say,
                 &self.snapshots[before],
@@ -408,7 +408,7 @@ impl DeckGenerator<'_> {
         }
     }
 
-    fn final_slide_row(&self) -> SlideRow {
+    fn verdict_slide_row(&self) -> SlideRow {
         let broken = match self.verdict {
             TraceVerdict::Violation(Some(name)) => format!("So {name} does not hold."),
             TraceVerdict::Violation(None) => "So a property does not hold.".to_string(),
@@ -453,16 +453,16 @@ impl DeckGenerator<'_> {
 /// Formats the registers of a card as an inline TOML table: all of them, or those that differ from
 /// `previous`.
 fn format_register_table(
-    shown: &[DisplayedValue],
+    registers: &[DisplayedValue],
     values: &[String],
     previous: Option<&[String]>,
 ) -> String {
     let mut entries = Vec::new();
-    for (index, (shown, value)) in shown.iter().zip(values).enumerate() {
+    for (index, (registers, value)) in registers.iter().zip(values).enumerate() {
         if previous.is_none_or(|previous| previous[index] != *value) {
             entries.push(format!(
                 "{} = {}",
-                format_toml_key(&shown.label),
+                format_toml_key(&registers.label),
                 quote_toml_string(value)
             ));
         }

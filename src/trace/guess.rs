@@ -29,7 +29,7 @@ const DOWN_WORDS: [&str; 6] = ["down", "crashed", "dead", "failed", "offline", "
 
 /// Returns the domain that most functions share, or an empty list if there is none. Records and
 /// sequences count less, because they need not be meant as functions.
-pub fn guess_actors(states: &[State]) -> Vec<String> {
+pub fn guess_actor_names(states: &[State]) -> Vec<String> {
     // Each domain with its total weight, and the number of functions over it.
     let mut candidates: Vec<(Vec<String>, usize, usize)> = Vec::new();
 
@@ -100,7 +100,7 @@ fn lookup_record_path<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value
 /// Calls `visit` with a value and the fields of its nested records, down to `depth`. Any of them
 /// may be a function.
 fn visit_nested_fields(value: &Value, depth: usize, visit: &mut dyn FnMut(&[String], &Value)) {
-    fn visit_recursively(
+    fn visit_fields_recursively(
         value: &Value,
         path: &mut ValuePath,
         depth: usize,
@@ -112,12 +112,12 @@ fn visit_nested_fields(value: &Value, depth: usize, visit: &mut dyn FnMut(&[Stri
         {
             for (name, field) in fields {
                 path.push(name.clone());
-                visit_recursively(field, path, depth - 1, visit);
+                visit_fields_recursively(field, path, depth - 1, visit);
                 path.pop();
             }
         }
     }
-    visit_recursively(value, &mut Vec::new(), depth, visit);
+    visit_fields_recursively(value, &mut Vec::new(), depth, visit);
 }
 
 /// Returns the value of `actor` at a path that passes through a function over `domain`. The actor's
@@ -128,7 +128,7 @@ pub fn lookup_actor_value(
     domain: &[String],
     actor: &str,
 ) -> Option<Value> {
-    fn lookup_below(
+    fn lookup_actor_value_below(
         value: &Value,
         path: &[String],
         domain: &[String],
@@ -138,9 +138,9 @@ pub fn lookup_actor_value(
             return value.lookup_key(actor)?.lookup_path(path);
         }
         let (first, rest) = path.split_first()?;
-        lookup_below(&*value.lookup_key(first)?, rest, domain, actor)
+        lookup_actor_value_below(&*value.lookup_key(first)?, rest, domain, actor)
     }
-    lookup_below(
+    lookup_actor_value_below(
         state.variable_value(path.first()?)?,
         &path[1..],
         domain,
@@ -149,7 +149,7 @@ pub fn lookup_actor_value(
 }
 
 /// Returns the value at a path that does not depend on an actor.
-pub fn lookup_shared_value(state: &State, path: &[String]) -> Option<Value> {
+pub fn lookup_global_value(state: &State, path: &[String]) -> Option<Value> {
     state.variable_value(path.first()?)?.lookup_path(&path[1..])
 }
 
@@ -165,20 +165,20 @@ pub struct CandidatePaths {
 }
 
 /// Finds and classifies the paths to all values of the model.
-pub fn find_candidate_paths(states: &[State], domain: &[String]) -> CandidatePaths {
+pub fn find_displayable_value_paths(states: &[State], domain: &[String]) -> CandidatePaths {
     let mut paths = CandidatePaths::default();
     for (name, _) in states[0].model_variables() {
         let values: Vec<&Value> = states
             .iter()
             .filter_map(|state| state.variable_value(name))
             .collect();
-        classify_path(vec![name.to_string()], &values, domain, &mut paths);
+        classify_value_path(vec![name.to_string()], &values, domain, &mut paths);
     }
     paths
 }
 
 /// Classifies `path`, or the paths below it, given its value in each state.
-fn classify_path(
+fn classify_value_path(
     path: ValuePath,
     values: &[&Value],
     domain: &[String],
@@ -211,7 +211,7 @@ fn classify_path(
                     .iter()
                     .filter_map(|record| lookup_record_path(record, &suffix))
                     .collect();
-                classify_path([path.as_slice(), &suffix].concat(), &inner, domain, paths);
+                classify_value_path([path.as_slice(), &suffix].concat(), &inner, domain, paths);
             }
         }
         Some(Value::Map(pairs)) => {
@@ -299,7 +299,7 @@ fn relevance_score<T: PartialEq>(path: &[String], values: &[T], n_distinct: usiz
 }
 
 /// Chooses the per-actor values to show.
-pub fn choose_actor_paths(
+pub fn choose_actor_values_to_show(
     paths: &[ValuePath],
     states: &[State],
     domain: &[String],
@@ -330,7 +330,7 @@ pub fn choose_actor_paths(
 /// Chooses the shared values to show: up to six without actors, and otherwise at most one. That one
 /// has to name an actor, or change in the last step. A value that changes in every step only
 /// describes the step itself.
-pub fn choose_shared_paths(
+pub fn choose_global_values_to_show(
     paths: &[ValuePath],
     states: &[State],
     domain: &[String],
@@ -339,7 +339,7 @@ pub fn choose_shared_paths(
         return top_scoring_or_first_paths(paths, 6, |path| {
             let values: Vec<_> = states
                 .iter()
-                .map(|state| lookup_shared_value(state, path))
+                .map(|state| lookup_global_value(state, path))
                 .collect();
             relevance_score(path, &values, 1)
         });
@@ -348,10 +348,10 @@ pub fn choose_shared_paths(
     top_scoring_paths(paths, 1, |path| {
         let values: Vec<_> = states
             .iter()
-            .map(|state| lookup_shared_value(state, path))
+            .map(|state| lookup_global_value(state, path))
             .collect();
         let always_changes = values.len() > 3 && values.windows(2).all(|pair| pair[0] != pair[1]);
-        if is_counter(&values) || always_changes || name_means_up(path).is_some() {
+        if is_step_counter_sequence(&values) || always_changes || name_means_alive(path).is_some() {
             return 0;
         }
 
@@ -374,7 +374,7 @@ fn is_actor_name(value: &Value, domain: &[String]) -> bool {
 }
 
 /// Returns whether the values are numbers that never decrease, and increase by at most 1.
-fn is_counter(values: &[Option<Value>]) -> bool {
+fn is_step_counter_sequence(values: &[Option<Value>]) -> bool {
     let number = |value: &Option<Value>| value.as_ref()?.as_atom()?.parse::<i64>().ok();
     values.windows(2).all(|pair| {
         let after = number(&pair[1]).unwrap_or(-1);
@@ -415,7 +415,7 @@ fn top_scoring_paths(
 
 /// Returns whether the last name in a path means "up" (`true`) or "down" (`false`), or `None` for
 /// neither.
-pub fn name_means_up(path: &[String]) -> Option<bool> {
+pub fn name_means_alive(path: &[String]) -> Option<bool> {
     let words = split_into_words(path.last()?);
     let has_word_from =
         |vocabulary: &[&str]| words.iter().any(|word| vocabulary.contains(&word.as_str()));
@@ -444,7 +444,7 @@ pub fn guess_crash_status_path(
 
     let named = own
         .chain(shared)
-        .filter(|path| name_means_up(path).is_some());
+        .filter(|path| name_means_alive(path).is_some());
     named
         .min_by_key(|path| split_into_words(&path[path.len() - 1]).len())
         .cloned()
@@ -460,7 +460,7 @@ fn is_boolean_per_actor(state: &State, path: &ValuePath, domain: &[String]) -> b
 
 /// Returns whether the value at `path` is a set of actors.
 fn is_set_of_actors(state: &State, path: &ValuePath, domain: &[String]) -> bool {
-    let Some(Value::Set(items)) = lookup_shared_value(state, path) else {
+    let Some(Value::Set(items)) = lookup_global_value(state, path) else {
         return false;
     };
     let mut names = items.iter().map(Value::as_atom);

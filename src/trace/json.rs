@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Source;
 use crate::trace::apalache;
-use crate::trace::parse::{ParseError, Parser};
+use crate::trace::parse::{ParseError, ValueParser};
 use crate::trace::quint::parse_field_ranges;
 use crate::trace::raw::{NameInterner, RawState, RawTrace, TraceEnd, TraceVerdict};
 use std::cmp::Ordering;
@@ -19,7 +19,7 @@ pub fn find_json_start(text: &str) -> Option<usize> {
 
 /// Parses the JSON trace that begins at `offset`.
 pub fn parse_json_trace(source: &Arc<Source>, offset: usize) -> Result<RawTrace, ParseError> {
-    let mut parser = Parser::new(&source.text, offset);
+    let mut parser = ValueParser::new(&source.text, offset);
     let mut trace = JsonTraceBuilder {
         trace: RawTrace::new(source),
         names: NameInterner::default(),
@@ -43,8 +43,8 @@ pub fn parse_json_trace(source: &Arc<Source>, offset: usize) -> Result<RawTrace,
         state.action = actions.remove(&state.number);
     }
 
-    let mut written = written.finish_parsing(result)?;
-    apalache::detect_loop(&mut written);
+    let mut written = written.finish_tolerating_truncation(result)?;
+    apalache::mark_apalache_loop(&mut written);
     Ok(written)
 }
 
@@ -58,17 +58,21 @@ struct JsonTraceBuilder {
 
 impl JsonTraceBuilder {
     /// Parses the top-level object, or the counterexample nested in it.
-    fn parse_trace_object(&mut self, parser: &mut Parser<'_>) -> Result<(), ParseError> {
+    fn parse_trace_object(&mut self, parser: &mut ValueParser<'_>) -> Result<(), ParseError> {
         parser.expect("{")?;
         parser.parse_comma_separated("}", |parser| {
             let name = parser.parse_name()?;
             parser.expect(":")?;
-            self.parse_trace_field(&name, parser)
+            self.parse_top_level_field(&name, parser)
         })
     }
 
     /// Parses the value of the field `name`. Unknown fields are skipped.
-    fn parse_trace_field(&mut self, name: &str, parser: &mut Parser<'_>) -> Result<(), ParseError> {
+    fn parse_top_level_field(
+        &mut self,
+        name: &str,
+        parser: &mut ValueParser<'_>,
+    ) -> Result<(), ParseError> {
         match name {
             // ITF numbers states from 0, and TLC from 1.
             "states" if parser.consume_if_next("[") => self.parse_state_list(parser, 0)?,
@@ -92,7 +96,7 @@ impl JsonTraceBuilder {
                 };
 
                 let is_broken = meta_field("status") == "violation"
-                    || apalache::is_counterexample(
+                    || apalache::is_apalache_counterexample(
                         &meta_field("description"),
                         &self.trace.source.path,
                     );
@@ -111,7 +115,7 @@ impl JsonTraceBuilder {
     /// unless each is a pair `[number, state]`.
     fn parse_state_list(
         &mut self,
-        parser: &mut Parser<'_>,
+        parser: &mut ValueParser<'_>,
         first_number: usize,
     ) -> Result<(), ParseError> {
         parser.parse_comma_separated("]", |parser| {
@@ -140,7 +144,7 @@ impl JsonTraceBuilder {
 
     /// Parses one of TLC's transitions, `[state, action, next state]`. One that does not lead
     /// forward tells how the trace ends.
-    fn parse_transition(&mut self, parser: &mut Parser<'_>) -> Result<(), ParseError> {
+    fn parse_transition(&mut self, parser: &mut ValueParser<'_>) -> Result<(), ParseError> {
         parser.expect("[")?;
         let from = skip_numbered_state(parser)?;
         parser.expect(",")?;
@@ -161,7 +165,7 @@ impl JsonTraceBuilder {
 }
 
 /// Skips a pair `[number, state]`, and returns the number.
-fn skip_numbered_state(parser: &mut Parser<'_>) -> Result<usize, ParseError> {
+fn skip_numbered_state(parser: &mut ValueParser<'_>) -> Result<usize, ParseError> {
     parser.expect("[")?;
     let number = parse_state_number(parser)?;
     parser.skip_value()?;
@@ -170,7 +174,7 @@ fn skip_numbered_state(parser: &mut Parser<'_>) -> Result<usize, ParseError> {
 }
 
 /// Parses the number of a state, and the comma after it.
-fn parse_state_number(parser: &mut Parser<'_>) -> Result<usize, ParseError> {
+fn parse_state_number(parser: &mut ValueParser<'_>) -> Result<usize, ParseError> {
     let value = parser.parse_value()?;
     let number = value.as_atom().and_then(|number| number.parse().ok());
     let Some(number) = number else {

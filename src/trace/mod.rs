@@ -53,13 +53,13 @@ pub struct GeneratedDeck {
 /// Generates a deck from a trace. `name` names the trace where nothing better is known. Adds errors
 /// to `diagnostics`; returns `None` if there is one.
 pub fn generate_deck(
-    written: &RawTrace,
+    trace: &RawTrace,
     settings: &TraceSettings,
     name: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<GeneratedDeck> {
-    diagnostics.extend(written.warnings.iter().cloned());
-    let states = parse_relevant_states(written, settings.from, diagnostics)?;
+    diagnostics.extend(trace.warnings.iter().cloned());
+    let states = parse_states_to_show(trace, settings.from, diagnostics)?;
     let plan = plan::build_display_plan(settings, &states, diagnostics);
     if has_errors(diagnostics) {
         return None;
@@ -70,7 +70,7 @@ pub fn generate_deck(
         snapshots.drain(1..=snapshots.len() - SLIDES_MAX);
     }
     snapshots.truncate(SLIDES_MAX);
-    let last_number = written.states[written.states.len() - 1].number;
+    let last_number = trace.states[trace.states.len() - 1].number;
 
     // If the deck stops before the last state, it shows nothing wrong, and must not claim
     // otherwise.
@@ -78,7 +78,7 @@ pub fn generate_deck(
         .last()
         .is_some_and(|final_snapshot| final_snapshot.state_numbers.1 == last_number);
     let (end, verdict) = if shows_end {
-        (written.end, &written.verdict)
+        (trace.end, &trace.verdict)
     } else {
         (raw::TraceEnd::Open, &raw::TraceVerdict::NoViolation)
     };
@@ -98,14 +98,14 @@ pub fn generate_deck(
         .sum();
     Some(GeneratedDeck {
         files: generator.generate_files(),
-        state_counts: (written.states.len(), n_shown),
+        state_counts: (trace.states.len(), n_shown),
         plan,
     })
 }
 
 /// Parses the states that the deck may show: those from the number `from` on, or else the first one
 /// and the last ones.
-fn parse_relevant_states(
+fn parse_states_to_show(
     trace: &RawTrace,
     from: Option<usize>,
     diagnostics: &mut Diagnostics,

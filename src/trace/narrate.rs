@@ -22,7 +22,7 @@ pub struct StepText {
 
 /// Describes the step from `before` to `after`. `sentences` has the author's sentence for each
 /// action. Without an informative action name, the first change becomes the headline.
-pub fn narrate_step(
+pub fn describe_step(
     plan: &DisplayPlan,
     sentences: &BTreeMap<String, String>,
     before: &Snapshot,
@@ -57,7 +57,7 @@ pub fn narrate_step(
     }
 
     if changes.is_empty() {
-        changes.push(describe_invisible_step(after));
+        changes.push(describe_undisplayed_changes(after));
     }
 
     let headline = action_headline.unwrap_or_else(|| changes.remove(0));
@@ -152,22 +152,22 @@ fn describe_message_changes(
 
     for MessageClause {
         subject: who,
-        verb: does,
+        verb,
         text,
-        preposition: way,
+        preposition,
         others,
     } in merged
     {
         let mut ends = String::new();
         if !others.is_empty() {
-            ends = format!(" {way} {}", names(&others));
+            ends = format!(" {preposition} {}", names(&others));
         }
 
         match sentences.last_mut().filter(|(last, _)| *last == who) {
             // An actor often gets a message and sends an answer.
-            Some((_, sentence)) => sentence.push_str(&format!(" and {does} {text}{ends}")),
+            Some((_, sentence)) => sentence.push_str(&format!(" and {verb} {text}{ends}")),
             None => {
-                let sentence = format!("{} {does} {text}{ends}", plan.actor_label(&who));
+                let sentence = format!("{} {verb} {text}{ends}", plan.actor_label(&who));
                 sentences.push((who, sentence));
             }
         }
@@ -282,7 +282,7 @@ fn describe_value_changes(
 }
 
 /// Describes a step that changes nothing in the picture.
-fn describe_invisible_step(snapshot: &Snapshot) -> String {
+fn describe_undisplayed_changes(snapshot: &Snapshot) -> String {
     match &snapshot.changed_variables[..] {
         [] => "Nothing changes".to_string(),
         [only] => format!("Only {only} changes"),

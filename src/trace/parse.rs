@@ -36,7 +36,7 @@ const EXPECTED_CLOSING_QUOTE: &str = "a text that ends with `\"`";
 type ParseResult<T> = Result<T, ParseError>;
 
 /// A recursive-descent parser for values.
-pub struct Parser<'a> {
+pub struct ValueParser<'a> {
     text: &'a str,
     /// The byte offset of the next character.
     pub offset: usize,
@@ -51,7 +51,7 @@ pub fn parse_single_value(text: &str) -> ParseResult<Value> {
 
 /// Parses the value that fills `range` of `text`.
 pub fn parse_value_in_range(text: &str, range: Range<usize>) -> ParseResult<Value> {
-    let mut parser = Parser::new(&text[..range.end], range.start);
+    let mut parser = ValueParser::new(&text[..range.end], range.start);
     let value = parser.parse_value()?;
     parser.skip_whitespace();
     if parser.remaining_text().is_empty() {
@@ -61,10 +61,10 @@ pub fn parse_value_in_range(text: &str, range: Range<usize>) -> ParseResult<Valu
     }
 }
 
-impl<'a> Parser<'a> {
+impl<'a> ValueParser<'a> {
     /// Creates a parser that starts at `offset`.
-    pub fn new(text: &'a str, offset: usize) -> Parser<'a> {
-        Parser {
+    pub fn new(text: &'a str, offset: usize) -> ValueParser<'a> {
+        ValueParser {
             text,
             offset,
             depth: 0,
@@ -398,7 +398,7 @@ fn find_string_end(text: &str, start: usize) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::{ParseError, Parser, parse_single_value};
+    use super::{ParseError, ValueParser, parse_single_value};
 
     #[test]
     fn values_of_all_tools_are_parsed() {
@@ -435,7 +435,7 @@ mod tests {
                 Ok(expected),
                 "{text}"
             );
-            let skipped = Parser::new(text, 0).skip_value();
+            let skipped = ValueParser::new(text, 0).skip_value();
             assert_eq!(skipped, Ok(0..text.len()), "{text}");
         }
     }

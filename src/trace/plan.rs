@@ -54,16 +54,16 @@ pub fn build_display_plan(
     states: &[State],
     diagnostics: &mut Diagnostics,
 ) -> DisplayPlan {
-    let domain = guess::guess_actors(states);
-    let paths = guess::find_candidate_paths(states, &domain);
+    let domain = guess::guess_actor_names(states);
+    let paths = guess::find_displayable_value_paths(states, &domain);
 
     let down = match &settings.down {
-        Some(down) => resolve_path(down, &paths, diagnostics),
+        Some(down) => parse_and_check_value_path(down, &paths, diagnostics),
         None => guess::guess_crash_status_path(&paths, states, &domain),
     };
 
     let messages = match &settings.messages {
-        Some(messages) => resolve_path(messages, &paths, diagnostics),
+        Some(messages) => parse_and_check_value_path(messages, &paths, diagnostics),
         None => paths.messages.first().cloned(),
     };
 
@@ -80,16 +80,16 @@ pub fn build_display_plan(
     let mut own = Vec::new();
     let mut shared = Vec::new();
     if settings.show.is_empty() {
-        own = guess::choose_actor_paths(&unused(&paths.per_actor), states, &domain);
-        shared = guess::choose_shared_paths(&unused(&paths.shared), states, &domain);
+        own = guess::choose_actor_values_to_show(&unused(&paths.per_actor), states, &domain);
+        shared = guess::choose_global_values_to_show(&unused(&paths.shared), states, &domain);
     }
 
     let role = settings.role.as_ref().map(|role| role.value.clone());
     let mut plan = DisplayPlan {
         role: role.unwrap_or_else(|| guess::guess_role_name(&domain)),
-        actors: choose_actors(settings, &domain, states, diagnostics),
-        per_actor: label_paths(own),
-        shared: label_paths(shared),
+        actors: choose_actors_to_show(settings, &domain, states, diagnostics),
+        per_actor: assign_short_labels(own),
+        shared: assign_short_labels(shared),
         crash_status_path: down,
         messages,
         words: settings.words.clone(),
@@ -117,7 +117,7 @@ pub fn build_display_plan(
                 guess::lookup_actor_value(state, &shown.path, &plan.domain, actor).is_some()
             })
         };
-        let is_shared = |state: &State| guess::lookup_shared_value(state, &shown.path).is_some();
+        let is_shared = |state: &State| guess::lookup_global_value(state, &shown.path).is_some();
 
         if states.iter().any(is_own) {
             plan.per_actor.push(shown);
@@ -133,7 +133,7 @@ pub fn build_display_plan(
 
 /// Chooses the actors to show: those in the settings, or else as many as fit, preferring those
 /// whose state changes.
-fn choose_actors(
+fn choose_actors_to_show(
     settings: &TraceSettings,
     domain: &[String],
     states: &[State],
@@ -187,7 +187,7 @@ fn parse_dotted_path(path: &str) -> ValuePath {
 }
 
 /// Parses a path from the settings. Reports an error if it matches nothing in the trace.
-fn resolve_path(
+fn parse_and_check_value_path(
     path: &Spanned<String>,
     paths: &CandidatePaths,
     diagnostics: &mut Diagnostics,
@@ -224,7 +224,7 @@ fn report_unknown_path(
 }
 
 /// Labels each path with its last component, or with more of them if that is ambiguous.
-fn label_paths(paths: Vec<ValuePath>) -> Vec<DisplayedValue> {
+fn assign_short_labels(paths: Vec<ValuePath>) -> Vec<DisplayedValue> {
     let last = |path: &ValuePath| path[path.len() - 1].clone();
     let mut labels: Vec<String> = Vec::new();
     for path in &paths {

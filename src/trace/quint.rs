@@ -1,7 +1,7 @@
 //! Locates the states in the output of `quint run`.
 
 use crate::diagnostic::Source;
-use crate::trace::parse::{ParseError, Parser};
+use crate::trace::parse::{ParseError, ValueParser};
 use crate::trace::raw::{
     NameInterner, RawState, RawTrace, TraceVerdict, VariableRanges, strip_module_prefix,
 };
@@ -30,10 +30,10 @@ pub fn parse_quint_output(source: &Arc<Source>) -> Result<RawTrace, ParseError> 
         // Something else in the text may look similar.
         let Ok(number) = number else { continue };
 
-        let mut parser = Parser::new(text, start);
+        let mut parser = ValueParser::new(text, start);
         let variables = match parse_state_variables(&mut parser, &mut names) {
             Ok(variables) => variables,
-            Err(unexpected) => return trace.finish_parsing(Err(unexpected)),
+            Err(unexpected) => return trace.finish_tolerating_truncation(Err(unexpected)),
         };
         offset = parser.offset;
 
@@ -53,7 +53,7 @@ pub fn parse_quint_output(source: &Arc<Source>) -> Result<RawTrace, ParseError> 
 
 /// Parses the rest of `[State 1] { … }`, starting at the number.
 fn parse_state_variables(
-    parser: &mut Parser<'_>,
+    parser: &mut ValueParser<'_>,
     names: &mut NameInterner,
 ) -> Result<VariableRanges, ParseError> {
     parser.parse_name()?;
@@ -79,7 +79,7 @@ fn parse_verdict(text: &str) -> TraceVerdict {
 /// Parses a record after its opening brace, and returns the range of each field's value without
 /// parsing it.
 pub fn parse_field_ranges(
-    parser: &mut Parser<'_>,
+    parser: &mut ValueParser<'_>,
     names: &mut NameInterner,
 ) -> Result<VariableRanges, ParseError> {
     let mut fields = Vec::new();

@@ -75,12 +75,12 @@ pub struct State {
 }
 
 /// Converts a syntax error in a trace into a diagnostic.
-pub fn parse_error_diagnostic(source: &Arc<Source>, unexpected: ParseError) -> Box<Diagnostic> {
-    let is_truncated = unexpected.is_unexpected_eof(&source.text);
+pub fn parse_error_diagnostic(source: &Arc<Source>, error: ParseError) -> Box<Diagnostic> {
+    let is_truncated = error.is_unexpected_eof(&source.text);
     let ParseError {
         range: at,
         expected,
-    } = unexpected;
+    } = error;
     let is_token = expected.chars().all(|letter| letter.is_ascii_punctuation());
     let quote = if is_token { "`" } else { "" };
     let message = format!("this trace cannot be read: expected {quote}{expected}{quote}");
@@ -106,7 +106,7 @@ impl RawTrace {
 
     /// Returns the trace, given the result of parsing it. A text that is truncated after at least
     /// one state causes a warning instead of an error.
-    pub fn finish_parsing(
+    pub fn finish_tolerating_truncation(
         mut self,
         result: Result<(), ParseError>,
     ) -> Result<RawTrace, ParseError> {
@@ -260,7 +260,7 @@ impl State {
         }
 
         let action = self.variables.iter().rev().find_map(|(name, value)| {
-            if !ACTION_VARIABLES.contains(&&**name) && !is_action_variable(name) {
+            if !ACTION_VARIABLES.contains(&&**name) && !is_last_action_variable(name) {
                 return None;
             }
             let named = value.lookup_key("name").unwrap_or(Cow::Borrowed(&**value));
@@ -282,7 +282,7 @@ impl State {
             .variables
             .iter()
             .filter(|(name, _)| !is_added_by_quint(name) && !name.starts_with("__"));
-        own.filter(|(name, _)| !is_action_variable(name))
+        own.filter(|(name, _)| !is_last_action_variable(name))
     }
 }
 
@@ -293,7 +293,7 @@ fn is_added_by_quint(name: &str) -> bool {
 
 /// Returns whether the name suggests that a variable records the last action. Many models have one,
 /// to make traces readable.
-fn is_action_variable(name: &str) -> bool {
+fn is_last_action_variable(name: &str) -> bool {
     matches!(
         &*humanize_name(name),
         "event" | "action" | "last event" | "last action" | "action taken"

@@ -1,7 +1,7 @@
 //! Detects the format of a trace, and locates its states.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::trace::cleanup::restore_tool_output;
+use crate::trace::cleanup::strip_log_and_paste_artifacts;
 use crate::trace::parse::ParseError;
 use crate::trace::raw::{RawTrace, parse_error_diagnostic};
 use crate::trace::{json, quint, records, tlc};
@@ -21,7 +21,7 @@ pub fn decode_trace_file(path: &str, bytes: Vec<u8>) -> Arc<Source> {
         }
     };
 
-    let cleaned = match restore_tool_output(&text) {
+    let cleaned = match strip_log_and_paste_artifacts(&text) {
         Cow::Owned(cleaned) => Some(cleaned),
         Cow::Borrowed(_) => None,
     };
@@ -31,7 +31,7 @@ pub fn decode_trace_file(path: &str, bytes: Vec<u8>) -> Arc<Source> {
 /// Locates the states in the output of TLC or Quint, in a JSON trace, or in a sequence of TLA+
 /// records.
 pub fn parse_trace(source: &Arc<Source>) -> Result<RawTrace, Box<Diagnostic>> {
-    let mut trace = parse_any_format(source)
+    let mut trace = parse_trace_in_any_format(source)
         .map_err(|unexpected| parse_error_diagnostic(source, unexpected))?;
     trace.fill_omitted_variables();
     if trace.states.is_empty() {
@@ -44,7 +44,7 @@ pub fn parse_trace(source: &Arc<Source>) -> Result<RawTrace, Box<Diagnostic>> {
 }
 
 /// Parses a trace in whichever format it has. The result has no states if there is none.
-fn parse_any_format(source: &Arc<Source>) -> Result<RawTrace, ParseError> {
+fn parse_trace_in_any_format(source: &Arc<Source>) -> Result<RawTrace, ParseError> {
     let text = &source.text;
     if quint::has_state_header(text.lines()) {
         return quint::parse_quint_output(source);
@@ -68,11 +68,14 @@ fn parse_any_format(source: &Arc<Source>) -> Result<RawTrace, ParseError> {
 /// Returns the error for a file without any state.
 fn no_trace_error(source: &Arc<Source>) -> Box<Diagnostic> {
     let text = &source.text;
-    let at = ["No error has been found", "[ok] No violation found"]
+    let success_range = ["No error has been found", "[ok] No violation found"]
         .iter()
-        .find_map(|phrase| text.find(phrase).map(|at| at..at + phrase.len()));
+        .find_map(|phrase| {
+            text.find(phrase)
+                .map(|success_range| success_range..success_range + phrase.len())
+        });
 
-    let help = match at {
+    let help = match success_range {
         Some(_) => "the tool has found no mistake, so there is nothing to tell",
         None => {
             "save what TLC or `quint run` prints, or a trace in JSON: from TLC with `-dumpTrace \
@@ -81,6 +84,6 @@ fn no_trace_error(source: &Arc<Source>) -> Box<Diagnostic> {
         }
     };
 
-    let span = source.span(at.unwrap_or(0..0));
+    let span = source.span(success_range.unwrap_or(0..0));
     Box::new(Diagnostic::error(span, format!("`{}` contains no trace", source.path)).help(help))
 }

@@ -2,7 +2,7 @@
 //! in trace exploration modules.
 
 use crate::diagnostic::Source;
-use crate::trace::parse::{ParseError, Parser};
+use crate::trace::parse::{ParseError, ValueParser};
 use crate::trace::raw::{NameInterner, RawState, RawTrace, TraceVerdict};
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ const ACTION_FIELD: &str = "_TEAction";
 pub fn find_record_sequence(text: &str) -> Option<usize> {
     let mut candidates = text.match_indices("<<").map(|(offset, _)| offset);
     candidates.find(|offset| {
-        let mut parser = Parser::new(text, *offset + 2);
+        let mut parser = ValueParser::new(text, *offset + 2);
         parser.consume_if_next("(");
         parser.consume_if_next("[") && parser.parse_name().is_ok() && parser.consume_if_next("|->")
     })
@@ -21,7 +21,7 @@ pub fn find_record_sequence(text: &str) -> Option<usize> {
 
 /// Parses the sequence that begins at `offset`.
 pub fn parse_record_sequence(source: &Arc<Source>, offset: usize) -> Result<RawTrace, ParseError> {
-    let mut parser = Parser::new(&source.text, offset);
+    let mut parser = ValueParser::new(&source.text, offset);
     let mut names = NameInterner::default();
     let mut trace = RawTrace::new(source);
     // Only counterexamples can be copied.
@@ -33,12 +33,12 @@ pub fn parse_record_sequence(source: &Arc<Source>, offset: usize) -> Result<RawT
         trace.states.push(state);
         Ok(())
     });
-    trace.finish_parsing(result)
+    trace.finish_tolerating_truncation(result)
 }
 
 /// Parses one record, which may be in parentheses, as a state.
 fn parse_state_record(
-    parser: &mut Parser<'_>,
+    parser: &mut ValueParser<'_>,
     names: &mut NameInterner,
     number: usize,
 ) -> Result<RawState, ParseError> {

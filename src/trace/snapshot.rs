@@ -94,7 +94,7 @@ fn snapshot_of_state(plan: &DisplayPlan, state: &State, previous: Option<&State>
     });
 
     let shared = plan.shared.iter();
-    let shared = shared.map(|shown| guess::lookup_shared_value(state, &shown.path));
+    let shared = shared.map(|shown| guess::lookup_global_value(state, &shown.path));
     let down = plan
         .actors
         .iter()
@@ -103,7 +103,7 @@ fn snapshot_of_state(plan: &DisplayPlan, state: &State, previous: Option<&State>
     let messages = plan
         .messages
         .as_ref()
-        .and_then(|path| guess::lookup_shared_value(state, path))
+        .and_then(|path| guess::lookup_global_value(state, path))
         .map(|all| message::find_messages(&all, &plan.domain))
         .unwrap_or_default();
     let action = state.action.clone();
@@ -152,14 +152,14 @@ fn is_actor_down(plan: &DisplayPlan, state: &State, actor: &str) -> bool {
     };
     // The value is either a boolean per actor or a set of actors. If its name does not tell, it
     // means "down".
-    let says_up = guess::name_means_up(path).unwrap_or(false);
+    let says_up = guess::name_means_alive(path).unwrap_or(false);
     if let Some(flag) = guess::lookup_actor_value(state, path, &plan.domain, actor)
         .and_then(|value| value.as_bool())
     {
         return flag != says_up;
     }
 
-    let set = guess::lookup_shared_value(state, path);
+    let set = guess::lookup_global_value(state, path);
     let members = set
         .as_ref()
         .and_then(|set| set.as_elements())

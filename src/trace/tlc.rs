@@ -11,7 +11,7 @@ pub fn parse_tlc_output(source: &Arc<Source>) -> RawTrace {
         trace: RawTrace::new(source),
         names: NameInterner::default(),
         is_in_state: false,
-        nesting: Nesting::default(),
+        nesting: BracketTracker::default(),
         state_end: 0,
     };
 
@@ -33,19 +33,19 @@ struct TlcParser {
     /// Whether the following variables belong to the last state.
     is_in_state: bool,
     /// The open brackets and strings of the last value.
-    nesting: Nesting,
+    nesting: BracketTracker,
     /// The offset at which the last line of a state ends.
     state_end: usize,
 }
 
 /// Tracks open brackets and strings, because a value may span any number of lines.
 #[derive(Default)]
-struct Nesting {
+struct BracketTracker {
     brackets: usize,
     is_in_string: bool,
 }
 
-impl Nesting {
+impl BracketTracker {
     fn scan_line(&mut self, line: &str) {
         let mut previous = ' ';
         for letter in line.chars() {
@@ -80,7 +80,7 @@ impl TlcParser {
     /// Parses a trimmed line that begins at `offset`. Unrecognized lines are ignored anywhere.
     fn parse_line(&mut self, line: &str, offset: usize) {
         if let Some(header) = parse_state_header(line) {
-            self.apply_header(&header);
+            self.apply_state_header(&header);
             self.state_end = offset + line.len();
         } else if line.starts_with("@!@!@") {
             self.is_in_state = false;
@@ -89,12 +89,12 @@ impl TlcParser {
             self.trace.verdict = verdict;
             // In this case, the variables of a single state follow without a header.
             if line.ends_with("by the initial state:") {
-                self.apply_header(&StateHeader::State(1, None));
+                self.apply_state_header(&StateHeader::State(1, None));
             }
         }
     }
 
-    fn apply_header(&mut self, header: &StateHeader<'_>) {
+    fn apply_state_header(&mut self, header: &StateHeader<'_>) {
         let RawTrace { states, end, .. } = &mut self.trace;
         match *header {
             StateHeader::State(number, action) => {
@@ -109,7 +109,7 @@ impl TlcParser {
                     ..RawState::default()
                 });
                 self.is_in_state = true;
-                self.nesting = Nesting::default();
+                self.nesting = BracketTracker::default();
             }
             StateHeader::Stutters => *end = TraceEnd::Stutters,
             StateHeader::BackTo(number) => *end = TraceEnd::Repeats(number),
@@ -149,7 +149,7 @@ impl TlcParser {
         let value = value.trim_start();
         let name = self.names.intern(name.trim());
         state.variables.push((name, end - value.len()..end));
-        self.nesting = Nesting::default();
+        self.nesting = BracketTracker::default();
         self.nesting.scan_line(value);
         self.state_end = end;
         true

@@ -65,12 +65,15 @@ impl ResultCache {
         }
         ResultCache {
             // The header has no valid checksum, so it is skipped like a damaged line.
-            facts: text.lines().filter_map(parse_entry).collect(),
+            facts: text
+                .lines()
+                .filter_map(parse_checksummed_cache_line)
+                .collect(),
         }
     }
 
     /// Returns whether `text` has entries, but this version can parse none of them.
-    pub fn is_unreadable(text: &str) -> bool {
+    pub fn has_only_unparsable_entries(text: &str) -> bool {
         let has_results = text.lines().any(|line| line != CURRENT_HEADER);
         has_results && ResultCache::read(text).facts.is_empty()
     }
@@ -93,7 +96,7 @@ impl ResultCache {
 }
 
 /// Parses a line into its key and result. Returns `None` if it is damaged.
-fn parse_entry(line: &str) -> Option<(String, SearchResult)> {
+fn parse_checksummed_cache_line(line: &str) -> Option<(String, SearchResult)> {
     let (sum, json) = line.split_once(' ')?;
     if sum != checksum(json) {
         return None;
@@ -176,7 +179,11 @@ mod tests {
             ("format 2\n", false),
             ("", false),
         ] {
-            assert_eq!(ResultCache::is_unreadable(text), is_foreign, "{text}");
+            assert_eq!(
+                ResultCache::has_only_unparsable_entries(text),
+                is_foreign,
+                "{text}"
+            );
         }
     }
 

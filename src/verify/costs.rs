@@ -23,7 +23,7 @@ pub fn report_expensive_claims_and_rules(
     cast_span: &Span,
     diagnostics: &mut Diagnostics,
 ) -> bool {
-    let claims = program.searched_claims();
+    let claims = program.claims_evaluated_in_search();
     let has_expensive_claims =
         report_expensive_claims(claims, cluster, SEARCH_COST_MAX, cast_span, diagnostics);
     let has_expensive_rules = report_expensive_rules(program, cluster, cast_span, diagnostics);
@@ -41,7 +41,7 @@ fn report_expensive_rules(
     let before = diagnostics.len();
 
     for rule in program.roles.iter().flat_map(|role| &role.rules) {
-        let cost = claims::block_cost(&rule.body, cluster);
+        let cost = claims::max_block_eval_cost(&rule.body, cluster);
         if cost > PAGE_COST_MAX {
             let message = format!("this rule may look at {cost} values in a single step");
             let help = format!(
@@ -63,7 +63,7 @@ fn report_expensive_rules(
 /// Reports the claims that are too expensive for a page to evaluate while the scene plays, and
 /// returns whether there are any.
 pub fn report_expensive_page_claims(play: &Play, diagnostics: &mut Diagnostics) -> bool {
-    let displayed = play.visible_judgments().map(|(claim, ..)| claim);
+    let displayed = play.displayed_judge_claims().map(|(claim, ..)| claim);
     let requested = play
         .find
         .iter()
@@ -91,7 +91,7 @@ fn report_expensive_claims<'c>(
 ) -> bool {
     let before = diagnostics.len();
     for claim in claims {
-        let cost = claims::claim_cost(claim, cluster);
+        let cost = claims::max_claim_eval_cost(claim, cluster);
         if cost > cost_max {
             let message = format!("`{}` looks at {cost} values in a single state", claim.name);
             let help = format!(

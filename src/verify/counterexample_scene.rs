@@ -7,7 +7,7 @@ use crate::scene::authoring::story_source::{self, Sentence};
 use crate::simulation::moves;
 use crate::simulation::timeline::{Event, RunConfig};
 use crate::simulation::timing::Timing;
-use crate::story::record::{RecordedBeat, write_beat_scripts};
+use crate::story::record::{RecordedBeat, derive_scripts_from_recording};
 use crate::verify::violations::narrate_moves;
 use crate::words::capitalize_sentences;
 
@@ -44,7 +44,7 @@ pub fn counterexample_to_toml(
         });
         parts.push(RecordedBeat {
             events: events.collect::<Option<_>>()?,
-            end: 0,
+            end_ms: 0,
             existing: None,
         });
     }
@@ -58,7 +58,7 @@ pub fn counterexample_to_toml(
         story: None,
         randomizes_initial_values: false,
     };
-    let scripts = write_beat_scripts(config, false, &parts).ok()?;
+    let scripts = derive_scripts_from_recording(config, false, &parts).ok()?;
     let (sentences, _) = narrate_moves(rules, &spec.start, &counterexample.moves, spec.drive);
     let story: Vec<Sentence> = sentences
         .into_iter()
@@ -87,7 +87,7 @@ pub fn counterexample_to_toml(
     if !rules.cluster.limits.is_empty() {
         scene += &format!("limits = {}\n", format_inline_table(limits));
     }
-    Some(scene + &story_source::format_story_key(&story) + "\n")
+    Some(scene + &story_source::format_story_as_toml(&story) + "\n")
 }
 
 /// Formats an inline TOML table: `{ client = 1, server = 3 }`.

@@ -8,7 +8,7 @@ use crate::protocol::program::{Claim, ClaimId, Program, RoleId};
 use crate::scene::Scene;
 use crate::scene::play::{Play, Protocols};
 use crate::simulation::claims;
-use crate::verify::violations::describe_claim;
+use crate::verify::violations::describe_claim_as_clause;
 
 /// Warns about claims that no search and no scene checks.
 pub fn warn_about_unchecked_claims(
@@ -26,9 +26,12 @@ pub fn warn_about_unchecked_claims(
 
         for (id, claim) in program.claims_with_ids() {
             if !is_claim_checked(program, &plays, id) {
-                let message = format!("no search checks whether {}", describe_claim(program, id));
+                let message = format!(
+                    "no search checks whether {}",
+                    describe_claim_as_clause(program, id)
+                );
                 let warning = Diagnostic::warning(claim.span.clone(), message);
-                diagnostics.push(warning.help(suggest_search(program, claim)));
+                diagnostics.push(warning.help(hint_for_unchecked_claim(program, claim)));
             }
         }
     }
@@ -44,7 +47,7 @@ fn is_claim_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
     let claim = &program.claims[id];
     let is_goal = |claim: ClaimId| program.claims[claim].kind == ClaimKind::Goal;
 
-    match claim.kind.scope() {
+    match claim.kind.evaluation_scope() {
         ClaimScope::Nothing => true,
         ClaimScope::Futures => program.searches.iter().any(|search| {
             // A search with `duplicates` does not check `eventually` claims.
@@ -59,14 +62,14 @@ fn is_claim_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
             }
 
             let is_applicable =
-                play.is_protocol_unmodified() && cast_covers_claim(claim, &play.cluster);
+                play.is_protocol_unmodified() && cast_has_roles_read_by_claim(claim, &play.cluster);
             is_applicable && (requested == Some(id) || requested.is_none_or(is_goal))
         }),
     }
 }
 
 /// Returns a hint that names the search that would check a claim.
-fn suggest_search(program: &Program, claim: &Claim) -> String {
+fn hint_for_unchecked_claim(program: &Program, claim: &Claim) -> String {
     match claim.kind {
         ClaimKind::Eventually => {
             "add a search of every order without `duplicates`: `search every order of …`".into()
@@ -87,8 +90,8 @@ fn suggest_search(program: &Program, claim: &Claim) -> String {
 }
 
 /// Returns whether the cast has an actor of every role that a claim reads.
-fn cast_covers_claim(claim: &Claim, cluster: &Cluster) -> bool {
+fn cast_has_roles_read_by_claim(claim: &Claim, cluster: &Cluster) -> bool {
     // Both the roles of a claim and the actors of a role are 64-bit sets.
-    let roles = claims::observed_roles_mask(claim);
-    (0..64).all(|role| roles >> role & 1 == 0 || cluster.role_mask(RoleId(role)) != 0)
+    let roles = claims::mask_of_roles_read_by(claim);
+    (0..64).all(|role| roles >> role & 1 == 0 || cluster.actor_mask_of_role(RoleId(role)) != 0)
 }

@@ -96,12 +96,12 @@ pub fn verify(
 
     let mut jobs: Vec<SearchJob<'_>> = Vec::new();
     for (name, program) in &programs {
-        jobs.extend(session.create_jobs(name, program));
+        jobs.extend(session.create_search_jobs(name, program));
     }
     jobs.iter_mut()
         .for_each(|job| session.load_cached_result(job));
     for job in jobs.iter_mut().filter(|job| job.search.runs == Runs::Every) {
-        session.run_job(job, FIRST_PASS_STATES_MAX);
+        session.run_search_if_pending(job, FIRST_PASS_STATES_MAX);
     }
     jobs.iter_mut()
         .for_each(|job| session.probe_with_random_walks(job));
@@ -111,7 +111,7 @@ pub fn verify(
         .map(|scene| search_scene_and_variants(&mut session, scene))
         .collect();
     jobs.iter_mut()
-        .for_each(|job| session.run_job(job, usize::MAX));
+        .for_each(|job| session.run_search_if_pending(job, usize::MAX));
     session.report_unreached_goals(&jobs);
 
     let unsearched = session.n_postponed + jobs.iter().filter(|job| job.result.is_none()).count();

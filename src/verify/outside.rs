@@ -37,7 +37,8 @@ pub fn warn_about_crashing_clients(
         let plural = &role.plural;
         let message = format!("{plural} can crash too, because no role is `outside` the service");
         let span = program.source.span(range);
-        diagnostics.push(Diagnostic::warning(span, message).help(declare_outside_hint(role)));
+        diagnostics
+            .push(Diagnostic::warning(span, message).help(hint_to_declare_role_outside(role)));
     }
 }
 
@@ -54,7 +55,7 @@ fn find_undeclared_client_role(program: &Program) -> Option<&Role> {
 }
 
 /// Returns the hint on how to declare a role `outside`.
-fn declare_outside_hint(role: &Role) -> String {
+fn hint_to_declare_role_outside(role: &Role) -> String {
     let name = &role.name;
     format!("write `role {name} outside` if they are not part of it")
 }
@@ -65,6 +66,6 @@ pub fn client_crash_hint(program: &Program, mut crashes: impl FnMut(&Role) -> bo
     let Some(role) = find_undeclared_client_role(program).filter(|role| crashes(role)) else {
         return String::new();
     };
-    let remedy = declare_outside_hint(role).replace("of it", "of the service");
+    let remedy = hint_to_declare_role_outside(role).replace("of it", "of the service");
     format!("\n{} crash, too: {remedy}", role.plural)
 }

@@ -13,7 +13,9 @@ use crate::simulation::world::{Rules, World};
 use crate::story::errors;
 use crate::verify::cache::cache_key;
 use crate::verify::counterexample_scene;
-use crate::verify::session::{BYTES_MAX, STATES_MAX, Session, describe_bounds, resource_limits};
+use crate::verify::session::{
+    BYTES_MAX, STATES_MAX, Session, default_resource_limits, describe_bounds,
+};
 use crate::verify::{costs, violations};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +59,7 @@ impl SearchJob<'_> {
             ..
         } = *self.search;
         // Where a loss makes a difference, the search has to ask for it explicitly.
-        let losses = self.search.losses || self.program.reason_against_duplicates().is_none();
+        let losses = self.search.losses || self.program.why_duplicates_are_impossible().is_none();
         let is_timed = matches!(runs, Runs::Timed(_));
         Some(SearchSpec {
             rules,
@@ -83,7 +85,7 @@ impl SearchJob<'_> {
 impl Session<'_, '_> {
     /// Creates a job for each search of a protocol. Reports and omits those that are too expensive
     /// or have no valid initial state.
-    pub fn create_jobs<'a>(
+    pub fn create_search_jobs<'a>(
         &mut self,
         protocol_name: &'a str,
         program: &'a Program,
@@ -161,7 +163,7 @@ impl Session<'_, '_> {
 
     /// Runs a job unless it has a result. If `states_max` cuts it short of its own state limit, no
     /// result is recorded, so that a later call can run it in full.
-    pub fn run_job(&mut self, job: &mut SearchJob<'_>, states_max: usize) {
+    pub fn run_search_if_pending(&mut self, job: &mut SearchJob<'_>, states_max: usize) {
         let Some(spec) = self.spec_if_pending(job) else {
             return;
         };
@@ -177,12 +179,12 @@ impl Session<'_, '_> {
                 let pass_limits = ResourceLimits {
                     bytes_max: bytes,
                     infinite_states_max: endless,
-                    ..resource_limits(own_states_max.min(states_max))
+                    ..default_resource_limits(own_states_max.min(states_max))
                 };
                 let finding = self.run_checker(&name, &spec, SearchMethod::Exhaustive, pass_limits);
                 let full_limits = ResourceLimits {
                     bytes_max: bytes,
-                    ..resource_limits(own_states_max)
+                    ..default_resource_limits(own_states_max)
                 };
                 self.check_liveness(job, &spec, full_limits, finding)
             }
@@ -190,13 +192,13 @@ impl Session<'_, '_> {
                 &name,
                 &spec,
                 SearchMethod::RandomWalks(walks),
-                resource_limits(STATES_MAX),
+                default_resource_limits(STATES_MAX),
             ),
             Runs::Timed(runs) => self.run_checker(
                 &name,
                 &spec,
                 SearchMethod::TimedRuns(runs),
-                resource_limits(STATES_MAX),
+                default_resource_limits(STATES_MAX),
             ),
         };
 
@@ -278,7 +280,7 @@ impl Session<'_, '_> {
             &name,
             &spec,
             SearchMethod::RandomWalks(PROBE_WALKS),
-            resource_limits(STATES_MAX),
+            default_resource_limits(STATES_MAX),
         );
         if let Some(counterexample) = &finding.counterexample {
             self.report_violation(job, &spec, counterexample, false);
@@ -314,7 +316,7 @@ impl Session<'_, '_> {
                     &name,
                     spec,
                     SearchMethod::Exhaustive,
-                    resource_limits(SHORTENING_STATES_MAX),
+                    default_resource_limits(SHORTENING_STATES_MAX),
                 );
                 finding.counterexample
             })

@@ -20,7 +20,7 @@ use crate::simulation::timeline::hash_world;
 use crate::simulation::world::Rules;
 use crate::story::Until;
 use crate::verify::cache::cache_key;
-use crate::verify::session::{STATES_MAX, Session, describe_bounds, resource_limits};
+use crate::verify::session::{STATES_MAX, Session, default_resource_limits, describe_bounds};
 use crate::verify::{costs, violations};
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -103,8 +103,8 @@ impl Session<'_, '_> {
         play: &Play,
         claim: ClaimId,
     ) -> Option<SearchResult> {
-        let program = without_competing_claims(&play.program, claim);
-        let question = SearchSpec {
+        let program = without_claims_that_may_mask(&play.program, claim);
+        let spec = SearchSpec {
             within: SearchBounds::default(),
             ..scene_search_spec(play, &program)
         };
@@ -113,7 +113,7 @@ impl Session<'_, '_> {
         let subject = format!("{name} ({})", play.protocol);
         let description = format!("whether `{claim_name}` always holds");
 
-        let key = cache_key(&("answer", &question, play.budget.states));
+        let key = cache_key(&("answer", &spec, play.budget.states));
         let cached = self
             .old_cache
             .facts
@@ -131,7 +131,7 @@ impl Session<'_, '_> {
             None => {
                 let name = format!("{subject}: {description}");
                 SearchResult::from_finding(
-                    &self.search_with_large_budget(&name, play, &question),
+                    &self.search_with_large_budget(&name, play, &spec),
                     &program,
                 )
             }
@@ -148,13 +148,13 @@ impl Session<'_, '_> {
 
     /// Searches a scene. Returns `None` after reporting a violation that the scene does not expect.
     fn search_scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
-        let mut program = program_to_search(play);
+        let mut program = program_with_claims_to_search(play);
         let mut finding = self.search_with_best_method(name, play, &program);
         // A step claim may stop the search before the requested claim is violated; see
         // `program_with_claims_to_search`.
         if matches!(program, Cow::Owned(_))
             && violates_step_claim(&finding, &program)
-            && requested_run(play, &finding).is_none()
+            && run_requested_by_scene(play, &finding).is_none()
         {
             program = Cow::Owned(retain_claims(&program, |_, claim| {
                 claim.forbidden_change().is_none()
@@ -163,7 +163,7 @@ impl Session<'_, '_> {
         }
 
         let mut result = SearchResult::from_finding(&finding, &program);
-        result.run = encode_run(play, requested_run(play, &finding));
+        result.run = encode_moves_for_cache(play, run_requested_by_scene(play, &finding));
 
         if let Some(broken) = &finding.counterexample {
             if !is_violation_expected(play, &broken.violation) {
@@ -175,7 +175,7 @@ impl Session<'_, '_> {
             // The search stopped at the violation, so it has not seen the states beyond it.
             let is_missing = result.run.is_empty() && play.find.is_some();
             if is_missing || play.endings.is_some() {
-                result = self.search_past_violation(name, play, &program, result);
+                result = self.search_again_ignoring_violations(name, play, &program, result);
             }
         }
 
@@ -187,7 +187,7 @@ impl Session<'_, '_> {
 
     /// Searches a scene again without the claims that may be violated, and merges the result with
     /// `first_result`.
-    fn search_past_violation(
+    fn search_again_ignoring_violations(
         &mut self,
         name: &str,
         play: &Play,
@@ -199,7 +199,7 @@ impl Session<'_, '_> {
         });
         let finding = self.search_with_best_method(name, play, &program);
         let run = if first_result.run.is_empty() {
-            encode_run(play, requested_run(play, &finding))
+            encode_moves_for_cache(play, run_requested_by_scene(play, &finding))
         } else {
             first_result.run
         };
@@ -220,9 +220,8 @@ impl Session<'_, '_> {
 
         // Only the exhaustive search is breadth-first.
         let is_shortest = finding.unit == Unit::States;
-        let question = scene_search_spec(play, program);
-        let mut error =
-            violations::counterexample_error(&question, broken, &play.span, is_shortest);
+        let spec = scene_search_spec(play, program);
+        let mut error = violations::counterexample_error(&spec, broken, &play.span, is_shortest);
 
         if let Violation::Claim(claim) = broken.violation
             && play.find.is_none()
@@ -254,7 +253,7 @@ impl Session<'_, '_> {
             .counterexample
             .as_ref()
             .map(|broken| &broken.moves[..]);
-        let run = encode_run(play, run);
+        let run = encode_moves_for_cache(play, run);
         SearchResult {
             run,
             ..SearchResult::from_finding(&finding, &play.program)
@@ -264,20 +263,23 @@ impl Session<'_, '_> {
     /// Looks for the requested run within the bounds of the protocol's own searches. Most such runs
     /// fit in them, and without bounds a search may never end. Returns `None` if this shortcut does
     /// not apply or finds nothing.
-    fn try_bounded_search(
+    fn find_run_within_protocol_bounds(
         &mut self,
         name: &str,
         play: &Play,
         spec: &SearchSpec<'_>,
     ) -> Option<Finding> {
-        let search_bounds = protocol_bounds(play);
+        let search_bounds = loosest_protocol_search_bounds(play);
 
         let needs_unbounded_search = play.find.as_ref().is_some_and(|find| {
             let kind = &spec.rules.program.claims[find.claim].kind;
             find.is_dare || matches!(kind, ClaimKind::Eventually | ClaimKind::Possible)
         });
 
-        if !looks_for_a_run(play) || search_bounds.is_unrestricted() || needs_unbounded_search {
+        if !search_must_produce_run(play)
+            || search_bounds.is_unrestricted()
+            || needs_unbounded_search
+        {
             return None;
         }
 
@@ -289,17 +291,18 @@ impl Session<'_, '_> {
             name,
             &spec,
             SearchMethod::Exhaustive,
-            resource_limits(SCENE_UNBOUNDED_STATES_MAX),
+            default_resource_limits(SCENE_UNBOUNDED_STATES_MAX),
         );
-        let is_found = finding.counterexample.is_some() || requested_run(play, &finding).is_some();
+        let is_found =
+            finding.counterexample.is_some() || run_requested_by_scene(play, &finding).is_some();
         is_found.then_some(finding)
     }
 
     /// Chooses a search method for a scene and runs it: exhaustive if possible, random walks if
     /// there are too many states, or timed runs if that is how the protocol is searched.
     fn search_with_best_method(&mut self, name: &str, play: &Play, program: &Program) -> Finding {
-        let question = scene_search_spec(play, program);
-        if let Some(finding) = self.try_bounded_search(name, play, &question) {
+        let spec = scene_search_spec(play, program);
+        if let Some(finding) = self.find_run_within_protocol_bounds(name, play, &spec) {
             return finding;
         }
 
@@ -309,22 +312,27 @@ impl Session<'_, '_> {
         match requested_kind {
             Some(ClaimKind::Eventually) => {
                 let method = SearchMethod::Liveness { fair_losses: false };
-                return self.run_checker(name, &question, method, resource_limits(FIND_STATES_MAX));
+                return self.run_checker(
+                    name,
+                    &spec,
+                    method,
+                    default_resource_limits(FIND_STATES_MAX),
+                );
             }
             Some(ClaimKind::Possible) => {
                 return self.run_checker(
                     name,
-                    &question,
+                    &spec,
                     SearchMethod::Exhaustive,
-                    resource_limits(FIND_STATES_MAX),
+                    default_resource_limits(FIND_STATES_MAX),
                 );
             }
             _ if uses_timed_runs(play) => {
                 let method = SearchMethod::TimedRuns(SCENE_TIMED_RUNS);
-                return self.run_checker(name, &question, method, resource_limits(STATES_MAX));
+                return self.run_checker(name, &spec, method, default_resource_limits(STATES_MAX));
             }
             _ if find.is_some_and(|find| find.is_dare) => {
-                return self.search_dare(name, play, &question);
+                return self.search_shortest_dare_solution(name, play, &spec);
             }
             _ => {}
         }
@@ -332,31 +340,36 @@ impl Session<'_, '_> {
         let scene_limits = ResourceLimits {
             bytes_max: SCENE_BYTES_MAX,
             infinite_states_max: requested_kind.map_or(SCENE_UNBOUNDED_STATES_MAX, |_| usize::MAX),
-            ..resource_limits(play.budget.states as usize)
+            ..default_resource_limits(play.budget.states as usize)
         };
-        let finding = self.run_checker(name, &question, SearchMethod::Exhaustive, scene_limits);
+        let finding = self.run_checker(name, &spec, SearchMethod::Exhaustive, scene_limits);
 
         if finding.complete || finding.counterexample.is_some() {
             return finding;
         }
 
         let walks = SearchMethod::RandomWalks(play.budget.orders);
-        let walks = self.run_checker(name, &question, walks, resource_limits(STATES_MAX));
+        let walks = self.run_checker(name, &spec, walks, default_resource_limits(STATES_MAX));
         if play.find.is_none()
             || walks.counterexample.is_some()
-            || requested_run(play, &walks).is_some()
+            || run_requested_by_scene(play, &walks).is_some()
         {
             return walks;
         }
 
         // Random walks have not found the run that the scene asks for, so it must be rare.
-        self.search_with_large_budget(name, play, &question)
+        self.search_with_large_budget(name, play, &spec)
     }
 
     /// Searches for the fewest moves that win a dare. If the state space is infinite, only the runs
     /// within the protocol's bounds are searched to their end.
-    fn search_dare(&mut self, name: &str, play: &Play, spec: &SearchSpec<'_>) -> Finding {
-        let search_bounds = protocol_bounds(play);
+    fn search_shortest_dare_solution(
+        &mut self,
+        name: &str,
+        play: &Play,
+        spec: &SearchSpec<'_>,
+    ) -> Finding {
+        let search_bounds = loosest_protocol_search_bounds(play);
         if search_bounds.is_unrestricted() {
             return self.search_with_large_budget(name, play, spec);
         }
@@ -365,7 +378,7 @@ impl Session<'_, '_> {
         // is the shortest, or that there is none.
         let budget = ResourceLimits {
             infinite_states_max: SCENE_UNBOUNDED_STATES_MAX,
-            ..resource_limits(play.budget.states as usize)
+            ..default_resource_limits(play.budget.states as usize)
         };
         let unbounded = self.run_checker(name, spec, SearchMethod::Exhaustive, budget);
         if unbounded.complete || unbounded.counterexample.is_some() || self.is_stopped {
@@ -377,7 +390,7 @@ impl Session<'_, '_> {
             ..spec.clone()
         };
         let bounded = self.search_with_large_budget(name, play, &spec);
-        if bounded.counterexample.is_none() && requested_run(play, &unbounded).is_some() {
+        if bounded.counterexample.is_none() && run_requested_by_scene(play, &unbounded).is_some() {
             return unbounded;
         }
 
@@ -398,14 +411,16 @@ impl Session<'_, '_> {
         play: &Play,
         spec: &SearchSpec<'_>,
     ) -> Finding {
-        let limits = resource_limits(FIND_STATES_MAX.max(play.budget.states as usize));
+        let limits = default_resource_limits(FIND_STATES_MAX.max(play.budget.states as usize));
         let early_limits = ResourceLimits {
             infinite_states_max: SCENE_UNBOUNDED_STATES_MAX,
             ..limits
         };
 
         let finding = self.run_checker(name, spec, SearchMethod::Exhaustive, early_limits);
-        if finding.unbounded.is_none() || requested_run(play, &finding).is_some() || self.is_stopped
+        if finding.unbounded.is_none()
+            || run_requested_by_scene(play, &finding).is_some()
+            || self.is_stopped
         {
             return finding;
         }
@@ -498,11 +513,11 @@ pub(super) fn uses_timed_runs(play: &Play) -> bool {
 }
 
 /// Encodes a run for the cache. The result is empty if there is no run.
-fn encode_run(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
+fn encode_moves_for_cache(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
     let Some(run) = run else { return Vec::new() };
     let rules = play.rules();
     let start = play.search_start_world();
-    let run = moves::remove_unused_duplicates(rules, &start, play.drive, run);
+    let run = moves::remove_unused_message_duplications(rules, &start, play.drive, run);
     moves::encode_moves(rules, &start, play.drive, &run).unwrap_or_default()
 }
 
@@ -510,19 +525,19 @@ fn encode_run(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
 /// for.
 fn is_cached_result_valid(play: &Play, result: &SearchResult) -> bool {
     let is_run_valid = play.find.as_ref().is_none_or(|find| {
-        let program = program_to_search(play);
-        let question = scene_search_spec(play, &program);
+        let program = program_with_claims_to_search(play);
+        let spec = scene_search_spec(play, &program);
 
-        let run = moves::decode_moves(question.rules, &question.start, question.drive, &result.run);
+        let run = moves::decode_moves(spec.rules, &spec.start, spec.drive, &result.run);
         let Some(run) = run.filter(|run| !run.is_empty()) else {
             // Only a dare may have no run: then it cannot be won, or no win was found.
             return find.is_dare && result.run.is_empty();
         };
         match program.claims[find.claim].kind {
-            ClaimKind::Goal => claim_holds_after(&question, find.claim, &run) == Some(true),
-            ClaimKind::Eventually => run_closes_loop(&question, &run, result.repeats_from),
-            ClaimKind::Possible => is_impossible_after_run(&question, find.claim, &run),
-            _ => reproduces_violation(&question, &Violation::Claim(find.claim), &run),
+            ClaimKind::Goal => claim_holds_after(&spec, find.claim, &run) == Some(true),
+            ClaimKind::Eventually => run_closes_loop(&spec, &run, result.repeats_from),
+            ClaimKind::Possible => is_claim_unreachable_after_run(&spec, find.claim, &run),
+            _ => reproduces_violation(&spec, &Violation::Claim(find.claim), &run),
         }
     });
 
@@ -556,7 +571,7 @@ fn run_closes_loop(spec: &SearchSpec<'_>, run: &[Move], loop_start: Option<usize
 }
 
 /// Returns whether a `possible` claim can no longer come true at the end of a run.
-fn is_impossible_after_run(spec: &SearchSpec<'_>, claim: ClaimId, run: &[Move]) -> bool {
+fn is_claim_unreachable_after_run(spec: &SearchSpec<'_>, claim: ClaimId, run: &[Move]) -> bool {
     let mut start = spec.start.clone();
     if moves::replay_moves(spec.rules, &mut start, run, spec.drive).is_err() {
         return false;
@@ -578,7 +593,7 @@ fn is_impossible_after_run(spec: &SearchSpec<'_>, claim: ClaimId, run: &[Move]) 
     let finding = checker::search(
         &spec,
         SearchMethod::Exhaustive,
-        resource_limits(FIND_STATES_MAX),
+        default_resource_limits(FIND_STATES_MAX),
         never_cancel,
     );
 
@@ -592,7 +607,7 @@ fn is_impossible_after_run(spec: &SearchSpec<'_>, claim: ClaimId, run: &[Move]) 
 }
 
 /// Returns the run that reaches the goal, or violates the claim, that the scene names in `find`.
-fn requested_run<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
+fn run_requested_by_scene<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
     let claim = play.find.as_ref()?.claim;
     match &finding.counterexample {
         Some(broken) if broken.violation == Violation::Claim(claim) => Some(&broken.moves),
@@ -610,12 +625,12 @@ fn requested_run<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
 /// messages that are really dead, and its answer is right: a shortest run, or none at all. If a
 /// step violates one of them first, as may happen in a scene that leaves out lines, nothing is
 /// known about what follows, and the search is repeated without them.
-fn program_to_search(play: &Play) -> Cow<'_, Program> {
+fn program_with_claims_to_search(play: &Play) -> Cow<'_, Program> {
     let requested = play.find.as_ref().map(|find| find.claim);
     if let Some(requested) = requested
         && play.program.claims[requested].kind != ClaimKind::Goal
     {
-        return Cow::Owned(without_competing_claims(&play.program, requested));
+        return Cow::Owned(without_claims_that_may_mask(&play.program, requested));
     }
 
     let expected_violations = claims_expected_to_fail(play);
@@ -629,7 +644,7 @@ fn program_to_search(play: &Play) -> Cow<'_, Program> {
 
 /// Returns the program without the claims whose violation might stop the search before that of
 /// `target` is found.
-fn without_competing_claims(program: &Program, target: ClaimId) -> Program {
+fn without_claims_that_may_mask(program: &Program, target: ClaimId) -> Program {
     let kind = &program.claims[target].kind;
     retain_claims(program, |id, claim| match claim.kind {
         _ if id == target => true,
@@ -659,21 +674,21 @@ fn claims_expected_to_fail(play: &Play) -> BTreeSet<ClaimId> {
 
 /// Returns the search bounds of a scene: those of its protocol, or none if it looks for a run.
 fn scene_bounds(play: &Play) -> SearchBounds {
-    if looks_for_a_run(play) {
+    if search_must_produce_run(play) {
         SearchBounds::default()
     } else {
-        protocol_bounds(play)
+        loosest_protocol_search_bounds(play)
     }
 }
 
 /// Returns whether the search has to produce a run: one named by `find`, or one that shows what
 /// goes wrong in a variant.
-fn looks_for_a_run(play: &Play) -> bool {
+fn search_must_produce_run(play: &Play) -> bool {
     play.find.is_some() || play.variant_label.is_some()
 }
 
 /// Returns the loosest bounds among the exhaustive searches of the scene's protocol.
-fn protocol_bounds(play: &Play) -> SearchBounds {
+fn loosest_protocol_search_bounds(play: &Play) -> SearchBounds {
     let searches = play
         .program
         .searches

@@ -4,7 +4,7 @@ use crate::checker;
 use crate::checker::finding::Finding;
 use crate::checker::result::SearchResult;
 use crate::checker::spec::{ResourceLimits, SearchBounds, SearchMethod, SearchSpec};
-use crate::diagnostic::{Diagnostics, format_count};
+use crate::diagnostic::{Diagnostics, format_count_with_noun};
 use crate::verify::cache::ResultCache;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -117,10 +117,12 @@ impl Session<'_, '_> {
 
 /// Describes the bounds as a suffix: `, with at most 4 clicks`. It is empty if there are none.
 pub(super) fn describe_bounds(bounds: SearchBounds) -> String {
-    let clicks = bounds.clicks.map(|most| format_count(most, "click"));
+    let clicks = bounds
+        .clicks
+        .map(|most| format_count_with_noun(most, "click"));
     let messages = bounds
         .per_channel
-        .map(|most| format_count(most, "message") + " per channel");
+        .map(|most| format_count_with_noun(most, "message") + " per channel");
 
     let most: Vec<String> = clicks.into_iter().chain(messages).collect();
     if most.is_empty() {
@@ -130,7 +132,7 @@ pub(super) fn describe_bounds(bounds: SearchBounds) -> String {
 }
 
 /// Returns the default resource limits for a search of up to `states_max` states on all cores.
-pub(super) fn resource_limits(states_max: usize) -> ResourceLimits {
+pub(super) fn default_resource_limits(states_max: usize) -> ResourceLimits {
     let threads = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     ResourceLimits {
         states_max,

@@ -19,9 +19,9 @@ use crate::simulation::fault::Fault;
 use crate::simulation::moves::{Move, replay_moves};
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::Event;
-use crate::simulation::world::{Envelope, Rules, Step, StepOutcome, World, is_queued};
+use crate::simulation::world::{Envelope, Rules, Step, StepOutcome, World, is_queued_on_arrival};
 use crate::verify::outside::client_crash_hint;
-use crate::verify::session::resource_limits;
+use crate::verify::session::default_resource_limits;
 use std::ops::ControlFlow;
 
 /// The maximum number of steps of a run that an error lists.
@@ -61,26 +61,26 @@ pub fn counterexample_error(
         describe_timed_run(spec, events)
     };
 
-    let mut mistake = match (violation, lasso) {
+    let mut error = match (violation, lasso) {
         (Violation::Claim(claim), Some(lasso)) => {
-            let mut mistake = liveness_error(spec.rules, *claim, lasso, search_span, &run);
+            let mut error = liveness_error(spec.rules, *claim, lasso, search_span, &run);
             if lasso.loop_start < moves.len() {
-                let help = mistake.help.get_or_insert_default();
+                let help = error.help.get_or_insert_default();
                 help.text.push_str(&suggest_liveness_fix(spec, *claim));
             }
-            mistake
+            error
         }
-        _ => finite_violation_error(spec.rules, violation, search_span, &run),
+        _ => error_for_non_liveness_violation(spec.rules, violation, search_span, &run),
     };
 
     if has_delayed_action(spec.rules.program) && !moves.is_empty() {
-        let help = mistake.help.get_or_insert_default();
+        let help = error.help.get_or_insert_default();
         help.text.push_str(
             "\nIn this search, an action can happen at any time, no matter what its `after` \
              says; `search 10000 runs of …` respects these times",
         );
     }
-    mistake
+    error
 }
 
 /// Describes a run that consists of the checker's moves.
@@ -124,13 +124,13 @@ fn describe_timed_run(spec: &SearchSpec<'_>, events: &[Event]) -> RunDescription
     for Event {
         time_ms: at,
         step,
-        outcome: happened,
+        outcome,
     } in events
     {
-        let sentence = if happened.sentence.is_empty() {
-            default_event_sentence(rules, *step, happened)
+        let sentence = if outcome.sentence.is_empty() {
+            default_event_sentence(rules, *step, outcome)
         } else {
-            happened.sentence.clone()
+            outcome.sentence.clone()
         };
         sentences.push(format!("{at} ms: {sentence}"));
         end.apply(rules, *step).expect("it was taken before");
@@ -205,7 +205,7 @@ fn liveness_error(
         format_numbered_steps(sentences, Some(loop_start))
     );
 
-    let explanation = verdict::claim_sentence_for_members(rules, claim, end, members.clone());
+    let explanation = verdict::claim_sentence_for_binding(rules, claim, end, members.clone());
     if !explanation.is_empty() {
         help.push_str(&format!("\nThen: {explanation}"));
     } else if !sentences.is_empty() {
@@ -239,15 +239,15 @@ fn can_handle_message(rules: Rules<'_>, world: &World, envelope: &Envelope) -> b
     let Envelope {
         from, to, message, ..
     } = envelope;
-    !is_queued(rules, *to, message)
+    !is_queued_on_arrival(rules, *to, message)
         || world
-            .actor_context(rules, *to)
+            .rule_evaluator(rules, *to)
             .accepts_message(message, *from)
             == Ok(true)
 }
 
 fn has_enabled_action(rules: Rules<'_>, world: &World, actor: ActorId) -> bool {
-    let enabled = world.actor_context(rules, actor).enabled_actions();
+    let enabled = world.rule_evaluator(rules, actor).enabled_actions();
     world.actors[actor].alive && enabled.is_ok_and(|all| !all.is_empty())
 }
 
@@ -305,7 +305,7 @@ fn passes_small_search(spec: &SearchSpec<'_>, program: &Program, method: SearchM
     let finding = checker::search(
         &spec,
         method,
-        resource_limits(SUGGESTION_STATES_MAX),
+        default_resource_limits(SUGGESTION_STATES_MAX),
         never_cancel,
     );
     finding.counterexample.is_none() && finding.complete && finding.undecided.is_empty()
@@ -322,7 +322,7 @@ fn has_delayed_action(program: &Program) -> bool {
 
 /// Returns the error for a violation with a finite run: a runtime error, or any claim except
 /// `eventually`.
-fn finite_violation_error(
+fn error_for_non_liveness_violation(
     rules: Rules<'_>,
     violation: &Violation,
     search_span: &Span,
@@ -389,11 +389,11 @@ fn explain_violation(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     let intro = match claim.kind {
         _ if claim.register.is_some() => return String::new(),
         _ if !claim.say.is_empty() => {
-            let sentence = match claim.kind.scope() {
+            let sentence = match claim.kind.evaluation_scope() {
                 ClaimScope::Futures => {
-                    verdict::claim_sentence_for_members(rules, claim, end, Vec::new())
+                    verdict::claim_sentence_for_binding(rules, claim, end, Vec::new())
                 }
-                _ => verdict::claim_sentence(rules, claim, end),
+                _ => verdict::interpolate_claim_sentence(rules, claim, end),
             };
             format!("\nThen: {sentence}")
         }
@@ -486,7 +486,7 @@ pub fn incomplete_search_warning(
 pub fn unbounded_search_warning(
     program: &Program,
     result: &SearchResult,
-    by: &Span,
+    search_span: &Span,
 ) -> Option<Diagnostic> {
     let Unbounded {
         what,
@@ -526,8 +526,11 @@ pub fn unbounded_search_warning(
     let (states, depth) = (result.states, result.depth);
     let progress = format!("{states} states, including all up to depth {depth}");
     let range = program.roles[*role].rules[*rule].range.clone();
-    let warning = Diagnostic::warning(by.clone(), format!("this search would never end: {what}"))
-        .with_related_span(program.source.span(range), effect);
+    let warning = Diagnostic::warning(
+        search_span.clone(),
+        format!("this search would never end: {what}"),
+    )
+    .with_related_span(program.source.span(range), effect);
 
     Some(warning.help(format!("{help}\nit has seen {progress}")))
 }
@@ -544,7 +547,7 @@ pub fn undecided_claim_warnings(
         .map(|(id, claim)| {
             let message = format!(
                 "the search could not tell whether {}",
-                describe_claim(program, id)
+                describe_claim_as_clause(program, id)
             );
             Diagnostic::warning(claim.span.clone(), message)
                 .with_related_span(search_span.clone(), "this search has too many states")
@@ -554,7 +557,7 @@ pub fn undecided_claim_warnings(
 }
 
 /// Describes a claim as a clause that can follow "whether".
-pub fn describe_claim(program: &Program, id: ClaimId) -> String {
+pub fn describe_claim_as_clause(program: &Program, id: ClaimId) -> String {
     let claim = &program.claims[id];
     match claim.forbidden_change() {
         Some(_) => describe_violated_claim(program, id),

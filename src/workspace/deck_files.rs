@@ -65,7 +65,7 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
 
     Some(match folder {
         "" if name == SEARCH_CACHE_FILE => FileKind::SearchCache,
-        _ if is_hidden(path) => return None,
+        _ if is_dotfile_or_node_modules(path) => return None,
         _ if depth <= image::DEPTH_MAX && has_extension(name, &image::EXTENSIONS) => {
             FileKind::Image
         }
@@ -88,13 +88,13 @@ pub fn looks_like_table(name: &str) -> bool {
 }
 
 /// Returns whether a build reads this path in the folder of templates.
-pub fn is_template(path: &str) -> bool {
-    !is_hidden(path) && has_extension(path, &TEMPLATE_EXTENSIONS)
+pub fn is_template_path(path: &str) -> bool {
+    !is_dotfile_or_node_modules(path) && has_extension(path, &TEMPLATE_EXTENSIONS)
 }
 
 /// Returns whether a path leads through a hidden file or folder, or through npm's packages. This
 /// includes the `._NAME` files in an archive from a Mac.
-pub fn is_hidden(path: &str) -> bool {
+pub fn is_dotfile_or_node_modules(path: &str) -> bool {
     let mut parts = path.split('/');
     parts.any(|part| part.starts_with('.') || part == "node_modules")
 }

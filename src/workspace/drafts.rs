@@ -4,7 +4,9 @@
 //! can move its field, so the field is looked up again in each version of the deck.
 
 use crate::site::Inputs;
-use crate::workspace::edit::fields::{TextField, TextLocation, list_fields, relocate_field};
+use crate::workspace::edit::fields::{
+    TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
+};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
 use serde::Serialize;
@@ -111,10 +113,13 @@ impl Drafts {
         if self.drafts.is_empty() {
             return;
         }
-        let location = target.current_location(before, inputs, deck);
+        let location = target.locate_field_in_deck(before, inputs, deck);
         self.drafts.retain(|draft| {
             let is_same_field = location.is_some()
-                && location == draft.target.current_location(&draft.before, inputs, deck);
+                && location
+                    == draft
+                        .target
+                        .locate_field_in_deck(&draft.before, inputs, deck);
             !is_same_field && draft.target != *target
         });
     }
@@ -127,7 +132,9 @@ impl Drafts {
         deck: &ParsedDeck,
     ) -> Vec<FieldWithDraft> {
         let located = self.drafts.iter().filter_map(|draft| {
-            let location = draft.target.current_location(&draft.before, inputs, deck)?;
+            let location = draft
+                .target
+                .locate_field_in_deck(&draft.before, inputs, deck)?;
             Some((location, draft))
         });
         let located: Vec<(TextLocation, &Draft)> = located.collect();
@@ -153,7 +160,7 @@ impl DraftTarget {
     }
 
     /// Finds the field in this version of the deck. `before` is the text that it used to have.
-    fn current_location(
+    fn locate_field_in_deck(
         &self,
         before: &str,
         inputs: &Inputs,
@@ -178,13 +185,13 @@ impl DraftTarget {
         let mut named = slides.filter(|it| Some(it.heading_text()) == slide.as_deref());
         let page = named.next().map_or(page, |slide| &slide.page);
 
-        let fields = list_fields(inputs, deck, page).ok()?;
+        let fields = list_editable_fields(inputs, deck, page).ok()?;
         let field = match location.column() {
             // The row is stale as soon as a slide is inserted above it.
             Some(column) => fields
                 .iter()
                 .find(|it| it.location.column() == Some(column)),
-            None => relocate_field(&fields, location, before),
+            None => find_possibly_moved_field(&fields, location, before),
         };
         field.map(|field| field.location.clone())
     }

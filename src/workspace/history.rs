@@ -6,7 +6,7 @@
 
 use crate::site::Inputs;
 use crate::workspace::error::EditError;
-use crate::workspace::transaction::{FileChange, Transaction, Write};
+use crate::workspace::transaction::{FileChange, SaveChanges, Transaction};
 use serde::Serialize;
 
 /// The maximum number of edits that can be undone.
@@ -64,7 +64,11 @@ impl History {
     /// # Errors
     ///
     /// If there is no edit, if others have changed the same part of a file, or if `write` fails.
-    pub fn undo(&mut self, deck: &mut Inputs, write: &mut Write<'_>) -> Result<String, EditError> {
+    pub fn undo(
+        &mut self,
+        deck: &mut Inputs,
+        write: &mut SaveChanges<'_>,
+    ) -> Result<String, EditError> {
         let entry = self.undo_stack.last();
         let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to undo"))?;
         let inverse = revert_entry(entry, deck, write)?;
@@ -77,7 +81,11 @@ impl History {
     /// # Errors
     ///
     /// As for [`History::undo`].
-    pub fn redo(&mut self, deck: &mut Inputs, write: &mut Write<'_>) -> Result<String, EditError> {
+    pub fn redo(
+        &mut self,
+        deck: &mut Inputs,
+        write: &mut SaveChanges<'_>,
+    ) -> Result<String, EditError> {
         let entry = self.redo_stack.last();
         let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to redo"))?;
         let inverse = revert_entry(entry, deck, write)?;
@@ -90,7 +98,7 @@ impl History {
 fn revert_entry(
     entry: &Entry,
     deck: &mut Inputs,
-    write: &mut Write<'_>,
+    write: &mut SaveChanges<'_>,
 ) -> Result<Entry, EditError> {
     let mut transaction = Transaction::new(deck);
     for change in &entry.changes {

@@ -70,7 +70,7 @@ impl LiveDeck {
             .filter(|(name, _)| name.ends_with(".html"));
         LiveDeck {
             pages: pages
-                .map(|(name, page)| self.hash_page(name, page))
+                .map(|(name, page)| self.page_entry_with_hash(name, page))
                 .collect(),
             inputs: inputs.clone(),
             errors: None,
@@ -89,7 +89,7 @@ impl LiveDeck {
         let mut deck = self.clone();
         let pages = preview.pages.iter();
         deck.pages
-            .extend(pages.map(|(name, page)| self.hash_page(name.clone(), page)));
+            .extend(pages.map(|(name, page)| self.page_entry_with_hash(name.clone(), page)));
         deck.inputs = preview.inputs.clone();
         Some(deck)
     }
@@ -118,20 +118,21 @@ impl LiveDeck {
 
     /// Returns the HTML to serve for an address. The page is editable unless `token` is empty.
     pub fn render_page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
-        let name = page_name(path);
+        let name = page_name_or_index(path);
         let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
             let awaits_build = self.pages.is_empty() && name == "index.html";
-            return awaits_build.then(|| inject_live_script(name, "", "", BLANK_PAGE));
+            return awaits_build.then(|| inject_live_reload_script(name, "", "", BLANK_PAGE));
         };
 
         let is_recording = query == Some(RECORDING_QUERY);
-        let recording = is_recording.then(|| preview::render_for_recording(&self.inputs, name));
+        let recording =
+            is_recording.then(|| preview::render_slide_for_story_recording(&self.inputs, name));
         let page = recording.flatten();
         let page = page.as_ref().unwrap_or(contents).text();
 
         let is_read_only = READ_ONLY_PAGES.iter().any(|page| name.ends_with(page));
         let token = if is_read_only { "" } else { token };
-        Some(inject_live_script(name, hash, token, &page))
+        Some(inject_live_reload_script(name, hash, token, &page))
     }
 
     fn find_equal_page(&self, name: &str, contents: &Contents) -> Option<&Arc<LivePage>> {
@@ -140,7 +141,7 @@ impl LiveDeck {
     }
 
     /// Returns an entry for `pages`. Most pages survive an edit, and those are not hashed again.
-    fn hash_page(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
+    fn page_entry_with_hash(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
         let unchanged = self.find_equal_page(&name, contents).cloned();
         let page = unchanged.unwrap_or_else(|| {
             let mut hasher = DefaultHasher::new();
@@ -154,7 +155,7 @@ impl LiveDeck {
     }
 }
 
-fn page_name(path: &str) -> &str {
+fn page_name_or_index(path: &str) -> &str {
     if path.is_empty() { "index.html" } else { path }
 }
 
@@ -162,12 +163,12 @@ fn page_name(path: &str) -> &str {
 pub fn slide_page_name(path: &str) -> Option<&str> {
     let file = path.rsplit('/').next().unwrap_or_default();
     let is_about_deck = READ_ONLY_PAGES.contains(&file) || file == "overview.html";
-    (!is_about_deck).then(|| page_name(path))
+    (!is_about_deck).then(|| page_name_or_index(path))
 }
 
 /// Adds the script for live reload to a page, and allows it in the content security policy. With a
 /// token, the page may also load the editor's scripts.
-fn inject_live_script(name: &str, hash: &str, token: &str, page: &str) -> String {
+fn inject_live_reload_script(name: &str, hash: &str, token: &str, page: &str) -> String {
     let (editor_source, token) = if token.is_empty() {
         ("", String::new())
     } else {
@@ -191,7 +192,7 @@ fn inject_live_script(name: &str, hash: &str, token: &str, page: &str) -> String
 
 #[cfg(test)]
 mod tests {
-    use super::inject_live_script;
+    use super::inject_live_reload_script;
 
     #[test]
     fn a_served_page_runs_one_script_more_and_nothing_else() {
@@ -205,7 +206,7 @@ mod tests {
                 "connect-src 'self'; script-src 'sha256-",
             ),
         ] {
-            let served = inject_live_script("1.html", "ab", "", page);
+            let served = inject_live_reload_script("1.html", "ab", "", page);
             assert!(served.starts_with(expected), "{served}");
             assert!(
                 served.contains("<script data-page=\"1.html\" data-build=\"ab\">"),

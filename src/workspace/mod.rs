@@ -110,7 +110,7 @@ impl Workspace {
 
     /// Stores the outcome of a search job. The next rebuild reports it.
     pub fn finish_search(&mut self, outcome: SearchOutcome) {
-        self.rebuilder.finish_search(outcome);
+        self.rebuilder.store_search_outcome(outcome);
     }
 
     /// Renders only the slides at `paths`, which is much faster than a rebuild.

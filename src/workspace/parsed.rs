@@ -78,8 +78,9 @@ impl ParsedDeck {
             content::load_translation(&inputs.content, language, &mut diagnostics)
         });
         // No edit changes a template, so their errors must not block one.
-        let templates = content::merge_templates(&inputs.templates, &mut Diagnostics::new());
-        let content = content::parse_and_verify(
+        let templates =
+            content::merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
+        let content = content::parse_and_model_check(
             inputs,
             translation.as_ref(),
             &templates,

@@ -3,13 +3,13 @@
 //! A rebuild uses cached search results only. If some are missing, there is a [`SearchJob`]: a
 //! complete build that the host runs in the background, on a thread or in a second web worker. The
 //! host keeps whatever it runs in step with [`Workspace::search_job`], passes the outcome to
-//! [`Workspace::finish_search`], and rebuilds.
+//! [`Workspace::store_search_outcome`], and rebuilds.
 //!
 //! **Invariant:** once no job is left, a rebuild reports what a fresh build of the same files
 //! would. Search results are safe to reuse because they are keyed by what was searched.
 //!
 //! [`Workspace::search_job`]: super::Workspace::search_job
-//! [`Workspace::finish_search`]: super::Workspace::finish_search
+//! [`Workspace::store_search_outcome`]: super::Workspace::finish_search
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, report};
 use crate::site::{self, Inputs, Progress, ProgressCallback, Site};
@@ -184,7 +184,7 @@ impl Rebuilder {
             },
             None => Build::run(cached, &mut |_| ControlFlow::Continue(())).0,
         };
-        self.update_job(&build);
+        self.start_or_cancel_search_job(&build);
 
         if build.pending_searches == 0 {
             let cache = build.site.as_ref().map(|site| &site.checks);
@@ -208,7 +208,7 @@ impl Rebuilder {
     }
 
     /// Stores the outcome of a job for the next rebuild.
-    pub fn finish_search(&mut self, outcome: SearchOutcome) {
+    pub fn store_search_outcome(&mut self, outcome: SearchOutcome) {
         // A job can finish just as it is cancelled. Its results are still valid, but its errors are
         // about other files.
         let job = self.job.take_if(|job| job.id == outcome.job);
@@ -253,7 +253,7 @@ impl Rebuilder {
         })
     }
 
-    fn update_job(&mut self, build: &Build) {
+    fn start_or_cancel_search_job(&mut self, build: &Build) {
         let inputs = &build.inputs;
         let finished = self.finished.as_ref();
         let is_finished = finished.is_some_and(|(job, _)| is_same_deck(&job.inputs, inputs));
@@ -324,7 +324,7 @@ mod tests {
         rebuilder.rebuild(&inputs);
         assert_eq!(rebuilder.search_job().map(|job| job.id), Some(outcome.job));
 
-        rebuilder.finish_search(outcome);
+        rebuilder.store_search_outcome(outcome);
         let cache = rebuilder.rebuild(&inputs).new_search_cache;
         inputs.checks = cache.expect("all searches are done");
         assert!(rebuilder.search_job().is_none() && !rebuilder.needs_rebuild(&inputs));
@@ -336,7 +336,7 @@ mod tests {
         let (mut rebuilder, mut inputs) = (Rebuilder::default(), starter_deck());
         append(&mut inputs, PROTOCOL, BROKEN_CLAIM);
         rebuilder.rebuild(&inputs);
-        rebuilder.finish_search(run_job(&rebuilder));
+        rebuilder.store_search_outcome(run_job(&rebuilder));
 
         let errors = rebuilder.rebuild(&inputs).error_report();
         assert!(errors.as_ref().is_some_and(|it| it.scene.is_some()));
@@ -356,7 +356,7 @@ mod tests {
         let outcome = run_job(&rebuilder);
 
         rebuilder.rebuild(&starter_deck());
-        rebuilder.finish_search(outcome);
+        rebuilder.store_search_outcome(outcome);
         let build = rebuilder.rebuild(&starter_deck());
         assert!(build.site.is_some() && build.previous_errors.is_none());
         assert!(rebuilder.search_job().is_some());

@@ -4,7 +4,7 @@
 use crate::workspace::Workspace;
 use crate::workspace::api::{Request, Response};
 use crate::workspace::drafts::{DraftTarget, FieldWithDraft};
-use crate::workspace::edit::fields::list_fields;
+use crate::workspace::edit::fields::list_editable_fields;
 use crate::workspace::edit::slides::{LessonSlides, SlideEdit};
 use crate::workspace::edit::text::{SaveFileRequest, SetTextRequest};
 use crate::workspace::edit::{Edit, claims, picture, shortest_path, slides, story};
@@ -12,13 +12,13 @@ use crate::workspace::error::EditError;
 use crate::workspace::ide::code;
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
 use crate::workspace::slice;
-use crate::workspace::transaction::{FileChange, Transaction, Write};
+use crate::workspace::transaction::{FileChange, SaveChanges, Transaction};
 use crate::workspace::validate::validate_transaction;
 
 impl Workspace {
     /// Handles a request from the editor, given as JSON. If it changes files, `write` saves them
     /// first, and can refuse. Returns the response, and whether files have changed.
-    pub fn handle_request(&mut self, json: &[u8], write: &mut Write<'_>) -> (Response, bool) {
+    pub fn handle_request(&mut self, json: &[u8], write: &mut SaveChanges<'_>) -> (Response, bool) {
         let mut has_changed = false;
         let write = &mut |changes: &[FileChange]| write(changes).map(|()| has_changed = true);
         let response = serde_json::from_slice(json)
@@ -30,7 +30,7 @@ impl Workspace {
     fn dispatch_request(
         &mut self,
         request: Request,
-        write: &mut Write<'_>,
+        write: &mut SaveChanges<'_>,
     ) -> Result<Response, EditError> {
         Ok(match request {
             Request::Texts { page } => Response::Texts {
@@ -44,7 +44,7 @@ impl Workspace {
                 draft: self.drafts.find_for_file(&file).cloned(),
             },
             Request::Code(request) => Response::Code {
-                result: code::respond(&mut self.inputs, &request),
+                result: code::answer_code_editor_request(&mut self.inputs, &request),
             },
             Request::Conditions(request) => Response::Conditions {
                 conditions: claims::suggest_conditions(self.parsed_deck(), &request),
@@ -56,7 +56,7 @@ impl Workspace {
             }
             Request::Picture { page } => {
                 let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-                let picture = picture::list_settings(&self.inputs, deck, &page);
+                let picture = picture::picture_settings_for_page(&self.inputs, deck, &page);
                 Response::Picture { picture }
             }
             Request::Story { page } => Response::Story {
@@ -66,19 +66,21 @@ impl Workspace {
                 drafts: self.drafts.list().to_vec(),
             },
 
-            Request::SetText(request) => self.set_text_or_draft(request, write),
-            Request::SaveFile(request) => self.save_file_or_draft(request, write),
-            Request::AddImage(request) => self.run_edit(&request, write)?,
+            Request::SetText(request) => self.set_text_or_keep_draft(request, write),
+            Request::SaveFile(request) => self.save_file_or_keep_draft(request, write),
+            Request::AddImage(request) => self.validate_and_commit_edit(&request, write)?,
             Request::ChangeSlide(request) => {
-                self.run_edit(&SlideEdit::new(request, &self.lessons), write)?
+                self.validate_and_commit_edit(&SlideEdit::new(request, &self.lessons), write)?
             }
-            Request::AddCounterexample(request) => self.run_edit(&request, write)?,
-            Request::AddClaim(request) => self.run_edit(&request, write)?,
-            Request::SetQuestion(request) => self.run_edit(&request, write)?,
-            Request::SetStart(request) => self.run_edit(&request, write)?,
-            Request::SetKey(request) => self.run_edit(&request, write)?,
-            Request::SetStory(request) => self.run_edit(&request, write)?,
-            Request::RecordStory(request) => self.run_edit(&request, write)?,
+            Request::AddCounterexample(request) => {
+                self.validate_and_commit_edit(&request, write)?
+            }
+            Request::AddClaim(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::SetQuestion(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::SetStart(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::SetKey(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::SetStory(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::RecordStory(request) => self.validate_and_commit_edit(&request, write)?,
 
             Request::Undo => self.undo_edit(write)?,
             Request::Redo => self.redo_edit(write)?,
@@ -90,9 +92,13 @@ impl Workspace {
     }
 
     /// Patches the files, validates the result once, and then commits or rolls back.
-    fn run_edit(&mut self, edit: &dyn Edit, write: &mut Write<'_>) -> Result<Response, EditError> {
+    fn validate_and_commit_edit(
+        &mut self,
+        edit: &dyn Edit,
+        write: &mut SaveChanges<'_>,
+    ) -> Result<Response, EditError> {
         let (language, page) = split_page_path(edit.page().unwrap_or_default());
-        let language = language.filter(|_| edit.is_translatable());
+        let language = language.filter(|_| edit.applies_to_translations());
         let before = self.parsed.get_or_parse(&mut self.inputs, language);
 
         let mut transaction = Transaction::new(&mut self.inputs);
@@ -114,29 +120,39 @@ impl Workspace {
         })
     }
 
-    fn set_text_or_draft(&mut self, request: SetTextRequest, write: &mut Write<'_>) -> Response {
+    fn set_text_or_keep_draft(
+        &mut self,
+        request: SetTextRequest,
+        write: &mut SaveChanges<'_>,
+    ) -> Response {
         let (language, _) = split_page_path(&request.page);
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
         let target = DraftTarget::from_field(deck, &request.page, &request.location);
         // Either the save or a new draft replaces them.
         (self.drafts).discard_superseded(&target, &request.before, &self.inputs, deck);
 
-        self.run_edit(&request, write).unwrap_or_else(|error| {
-            self.reject_with_draft(target, request.before, request.text, error)
-        })
+        self.validate_and_commit_edit(&request, write)
+            .unwrap_or_else(|error| {
+                self.keep_draft_and_report_error(target, request.before, request.text, error)
+            })
     }
 
-    fn save_file_or_draft(&mut self, request: SaveFileRequest, write: &mut Write<'_>) -> Response {
+    fn save_file_or_keep_draft(
+        &mut self,
+        request: SaveFileRequest,
+        write: &mut SaveChanges<'_>,
+    ) -> Response {
         if let Some(id) = self.drafts.find_for_file(&request.file).map(|it| it.id) {
             self.drafts.discard(id);
         }
-        self.run_edit(&request, write).unwrap_or_else(|error| {
-            let target = DraftTarget::File { file: request.file };
-            self.reject_with_draft(target, request.before, request.text, error)
-        })
+        self.validate_and_commit_edit(&request, write)
+            .unwrap_or_else(|error| {
+                let target = DraftTarget::File { file: request.file };
+                self.keep_draft_and_report_error(target, request.before, request.text, error)
+            })
     }
 
-    fn reject_with_draft(
+    fn keep_draft_and_report_error(
         &mut self,
         target: DraftTarget,
         before: String,
@@ -148,14 +164,14 @@ impl Workspace {
         Response::Error { error, draft }
     }
 
-    fn undo_edit(&mut self, write: &mut Write<'_>) -> Result<Response, EditError> {
+    fn undo_edit(&mut self, write: &mut SaveChanges<'_>) -> Result<Response, EditError> {
         let undone = self.history.undo(&mut self.inputs, write)?;
         self.parsed.clear();
         let history = self.history.status();
         Ok(Response::Undo { undone, history })
     }
 
-    fn redo_edit(&mut self, write: &mut Write<'_>) -> Result<Response, EditError> {
+    fn redo_edit(&mut self, write: &mut SaveChanges<'_>) -> Result<Response, EditError> {
         let redone = self.history.redo(&mut self.inputs, write)?;
         self.parsed.clear();
         let history = self.history.status();
@@ -170,7 +186,7 @@ impl Workspace {
     fn list_page_fields(&mut self, path: &str) -> Result<Vec<FieldWithDraft>, EditError> {
         let (language, page) = split_page_path(path);
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
-        let fields = list_fields(&self.inputs, deck, page)?;
+        let fields = list_editable_fields(&self.inputs, deck, page)?;
         Ok(self.drafts.attach_to_fields(fields, &self.inputs, deck))
     }
 

@@ -4,8 +4,8 @@
 use crate::deck::columns::{Presence, SlideColumn};
 use crate::diagnostic::Source;
 use crate::site::Inputs;
-use crate::table::toml_reader::quote_string;
-use crate::table::toml_syntax::{Section, sections};
+use crate::table::toml_reader::to_toml_string_literal;
+use crate::table::toml_syntax::{Section, find_subtable_sections};
 use crate::verify::SearchMode;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -23,7 +23,7 @@ pub fn decode_text_file(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
 
 /// Returns the deck without the stories and slides that do not affect the text at an offset in
 /// `file`. Offsets in `file` stay valid.
-pub fn slice_deck_around(deck: &Inputs, file: &str, offset: usize) -> Inputs {
+pub fn reduce_deck_to_offset_context(deck: &Inputs, file: &str, offset: usize) -> Inputs {
     let mut slice = Inputs {
         searches: SearchMode::CachedOnly,
         ..deck.clone()
@@ -34,14 +34,14 @@ pub fn slice_deck_around(deck: &Inputs, file: &str, offset: usize) -> Inputs {
 
     let scenes = if file == SCENES_FILE {
         files.retain(|name, _| !name.starts_with("slides."));
-        files.insert("slides.tsv".to_string(), slides_stub().into_bytes());
+        files.insert("slides.tsv".to_string(), minimal_slides_tsv().into_bytes());
         // The cursor may be at the very end of its scene.
-        keep_scenes(&scenes, |range| {
+        blank_unselected_scenes(&scenes, |range| {
             range.start <= offset && offset <= range.end
         })
     } else {
         // Slides may name any scene, but what happens in it makes no difference to them.
-        scene_stubs(&scenes)
+        reduce_scenes_to_stubs(&scenes)
     };
     files.insert(SCENES_FILE.to_string(), scenes.into_bytes());
     slice
@@ -49,7 +49,7 @@ pub fn slice_deck_around(deck: &Inputs, file: &str, offset: usize) -> Inputs {
 
 /// Replaces scenes by spaces, except those that have a section whose range is selected. Offsets and
 /// line numbers stay the same.
-pub fn keep_scenes(text: &str, is_selected: impl Fn(&Range<usize>) -> bool) -> String {
+pub fn blank_unselected_scenes(text: &str, is_selected: impl Fn(&Range<usize>) -> bool) -> String {
     let sections = scene_sections(text);
     let selected: BTreeSet<&str> = sections
         .iter()
@@ -73,7 +73,7 @@ pub fn keep_scenes(text: &str, is_selected: impl Fn(&Range<usize>) -> bool) -> S
 
 /// Returns the sections of `scenes.toml`, even if it has errors.
 pub fn scene_sections(text: &str) -> Vec<Section> {
-    sections(text, "scene")
+    find_subtable_sections(text, "scene")
 }
 
 /// Returns the name and the lines of each section of `scenes.toml`.
@@ -85,7 +85,7 @@ pub fn scene_names_and_ranges(text: &str) -> Vec<(String, Range<usize>)> {
 }
 
 /// Returns the smallest valid `slides.tsv`: one slide, with the required columns.
-fn slides_stub() -> String {
+fn minimal_slides_tsv() -> String {
     let header: Vec<&str> = SlideColumn::ALL
         .iter()
         .filter(|column| column.spec().presence == Presence::Required)
@@ -96,11 +96,16 @@ fn slides_stub() -> String {
 }
 
 /// Returns a `scenes.toml` with the same names, in which each scene is as small as possible.
-fn scene_stubs(text: &str) -> String {
+fn reduce_scenes_to_stubs(text: &str) -> String {
     let mut seen = BTreeSet::new();
     let names = scene_sections(text).into_iter().map(|section| section.name);
     names
         .filter(|name| seen.insert(name.clone()))
-        .map(|name| format!("[scene.{}]\ncast = {{ client = 1 }}\n", quote_string(&name)))
+        .map(|name| {
+            format!(
+                "[scene.{}]\ncast = {{ client = 1 }}\n",
+                to_toml_string_literal(&name)
+            )
+        })
         .collect()
 }

@@ -11,7 +11,7 @@ use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::{Change, apply_change};
 use crate::table::header::Column;
-use crate::table::toml_patch::{Edit, KeyValue, set_key_edit};
+use crate::table::toml_patch::{Edit, KeyValue, edit_to_set_key};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::path_in_deck;
 use crate::workspace::slice::{self, SCENES_FILE};
@@ -38,7 +38,7 @@ pub struct FileChange {
 }
 
 /// The host's function for storing changes. It must store all of them, or none.
-pub type Write<'a> = dyn FnMut(&[FileChange]) -> Result<(), EditError> + 'a;
+pub type SaveChanges<'a> = dyn FnMut(&[FileChange]) -> Result<(), EditError> + 'a;
 
 impl<'w> Transaction<'w> {
     /// Starts a transaction without changes.
@@ -111,7 +111,7 @@ impl<'w> Transaction<'w> {
         value: &KeyValue,
     ) -> Result<(), EditError> {
         let source = Source::from_bytes(file, self.read_bytes(file)?, &mut Diagnostics::new());
-        let edit = set_key_edit(&source, path, value).ok_or_else(|| {
+        let edit = edit_to_set_key(&source, path, value).ok_or_else(|| {
             let table = path[..path.len() - 1].join(".");
             EditError::from_message(format!("`{table}` in {file} is not a table"))
         })?;
@@ -165,7 +165,7 @@ impl<'w> Transaction<'w> {
     /// # Errors
     ///
     /// The error of `write`. The transaction is then rolled back.
-    pub fn commit(mut self, write: &mut Write<'_>) -> Result<Vec<FileChange>, EditError> {
+    pub fn commit(mut self, write: &mut SaveChanges<'_>) -> Result<Vec<FileChange>, EditError> {
         let changes = self.changed_files().map(|name| FileChange {
             name: name.clone(),
             before: self.originals[name].clone(),
@@ -193,9 +193,9 @@ impl<'w> Transaction<'w> {
 
     /// Calls `read` with the deck as it was at the start, which it has to leave as it is.
     pub(super) fn with_original_deck<T>(&mut self, read: impl FnOnce(&mut Inputs) -> T) -> T {
-        self.swap_originals();
+        self.swap_patched_and_original_files();
         let result = read(self.inputs);
-        self.swap_originals();
+        self.swap_patched_and_original_files();
         result
     }
 
@@ -212,7 +212,7 @@ impl<'w> Transaction<'w> {
     }
 
     /// Exchanges each patched file with the version that is set aside.
-    fn swap_originals(&mut self) {
+    fn swap_patched_and_original_files(&mut self) {
         for (name, original) in &mut self.originals {
             *original = swap_file(self.inputs, name, mem::take(original));
         }
@@ -221,7 +221,7 @@ impl<'w> Transaction<'w> {
 
 impl Drop for Transaction<'_> {
     fn drop(&mut self) {
-        self.swap_originals();
+        self.swap_patched_and_original_files();
     }
 }
 

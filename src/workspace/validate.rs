@@ -10,8 +10,8 @@ use crate::scene::Scene;
 use crate::simulation::world::World;
 use crate::site::Inputs;
 use crate::table::tsv;
-use crate::workspace::edit::Outcome;
-use crate::workspace::edit::model_check::search_scene;
+use crate::workspace::edit::EditOutcome;
+use crate::workspace::edit::model_check::model_check_scene;
 use crate::workspace::error::{EditError, Problem, Replacement, SlideLink};
 use crate::workspace::ide::diagnostics::suggested_replacements;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};
@@ -26,7 +26,7 @@ use crate::workspace::transaction::Transaction;
 pub fn validate_transaction(
     transaction: &mut Transaction<'_>,
     before: &ParsedDeck,
-    outcome: &Outcome,
+    outcome: &EditOutcome,
     page: &str,
 ) -> Result<ParsedDeck, EditError> {
     let language = before.language.as_deref();
@@ -35,10 +35,10 @@ pub fn validate_transaction(
 
     if errors.is_empty() {
         if let Some(expected) = &outcome.expected_opening {
-            check_opening(&after, page, expected)?;
+            check_slide_opening_state(&after, page, expected)?;
         }
         if let Some(scene) = &outcome.scene_to_search {
-            errors = search_for_new_errors(transaction, scene);
+            errors = model_check_for_new_errors(transaction, scene);
         }
     }
     if errors.is_empty() {
@@ -65,18 +65,22 @@ fn select_new_errors(after: &[Diagnostic], before: &[Diagnostic]) -> Diagnostics
     errors.filter(|error| !is_known(error)).cloned().collect()
 }
 
-fn search_for_new_errors(transaction: &mut Transaction<'_>, scene: &str) -> Diagnostics {
-    let (_, after) = transaction.with_patched_deck(|inputs| search_scene(inputs, scene));
+fn model_check_for_new_errors(transaction: &mut Transaction<'_>, scene: &str) -> Diagnostics {
+    let (_, after) = transaction.with_patched_deck(|inputs| model_check_scene(inputs, scene));
     if !has_errors(&after) {
         return Diagnostics::new();
     }
-    let (_, before) = transaction.with_original_deck(|inputs| search_scene(inputs, scene));
+    let (_, before) = transaction.with_original_deck(|inputs| model_check_scene(inputs, scene));
     select_new_errors(&after, &before)
 }
 
 /// Checks that all actors are in the `expected` state when the slide opens. They are not if
 /// messages were still in flight then, because `start` delivers all of them.
-fn check_opening(deck: &ParsedDeck, page: &str, expected: &World) -> Result<(), EditError> {
+fn check_slide_opening_state(
+    deck: &ParsedDeck,
+    page: &str,
+    expected: &World,
+) -> Result<(), EditError> {
     let is_expected = deck.find_playing_scene(page).is_ok_and(|(_, play)| {
         let [actual, expected] = [&play.opening, expected]
             .map(|world| world.actors.iter().map(|it| (it.alive, &it.registers)));

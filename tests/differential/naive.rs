@@ -95,7 +95,7 @@ pub fn explore_all_worlds(spec: &SearchSpec<'_>, worlds_max: usize) -> Explorati
             if is_at_rest(spec, (world, *clicks), &ways) {
                 exploration
                     .outcomes
-                    .extend(claims::world_outcome(spec.rules, world));
+                    .extend(claims::format_world_outcome(spec.rules, world));
             }
             for successor in ways {
                 let Ok(transition) = successor else {
@@ -170,18 +170,19 @@ fn initial_worlds(spec: &SearchSpec<'_>) -> Result<Vec<World>, RuntimeError> {
     let mut all = vec![start.clone()];
     for actor in rules.cluster.actors() {
         let actor_index = usize::from(actor.0);
-        for (register, rule) in start.actors[actor_index].open_initial_choices(rules, actor) {
+        for (register, rule) in start.actors[actor_index].undecided_initial_values(rules, actor) {
             let count = start
-                .actor_context(rules, actor)
-                .action_parameters(rule)?
+                .rule_evaluator(rules, actor)
+                .possible_action_arguments(rule)?
                 .len();
             for mut world in std::mem::take(&mut all) {
-                world.actors[actor_index].fix_initial_value(register);
+                world.actors[actor_index].finalize_initial_value(register);
                 for option in 0..count {
                     let mut world = world.clone();
-                    let chosen = start.actor_context(rules, actor).action_parameters(rule)?[option]
-                        [0]
-                    .clone();
+                    let chosen = start
+                        .rule_evaluator(rules, actor)
+                        .possible_action_arguments(rule)?[option][0]
+                        .clone();
                     world.actors[actor_index].registers[register] = chosen;
                     all.push(world);
                 }
@@ -214,8 +215,8 @@ pub fn next_transitions(
             continue;
         }
         let (id, to) = (envelope.id, envelope.to);
-        let is_counted =
-            spec.rules.program.observed_message_mask() != 0 || spec.within.per_channel.is_some();
+        let is_counted = spec.rules.program.queried_in_flight_message_mask() != 0
+            || spec.within.per_channel.is_some();
         if keeps_order {
             let channel = envelope.channel(spec.rules);
             let before = world.flying[..index].iter();
@@ -283,7 +284,7 @@ fn enabled_actor_steps(
         Err(error) => all.push(Err(error)),
         Ok(can) => all.extend(can.then_some(Ok(Step::Act(actor)))),
     }
-    match world.actor_context(rules, actor).enabled_actions() {
+    match world.rule_evaluator(rules, actor).enabled_actions() {
         Err(error) => all.push(Err(error)),
         Ok(enabled) => all.extend(
             enabled
@@ -306,7 +307,7 @@ fn can_handle_queued_message(
     world: &World,
     actor: ActorId,
 ) -> Result<bool, RuntimeError> {
-    let acting = world.actor_context(spec.rules, actor);
+    let acting = world.rule_evaluator(spec.rules, actor);
     for envelope in &world.actors[usize::from(actor.0)].inbox {
         if acting
             .receive_message(&envelope.message, envelope.from)?
@@ -433,7 +434,7 @@ fn next_immediate_step(
     if can_handle_queued_message(spec, world, actor)? {
         return Ok(Some(Step::Act(actor)));
     }
-    let enabled = world.actor_context(spec.rules, actor).enabled_actions()?;
+    let enabled = world.rule_evaluator(spec.rules, actor).enabled_actions()?;
     let first = enabled
         .into_iter()
         .find(|choice| is_immediate_action(spec, actor, choice.rule));
@@ -858,7 +859,8 @@ fn labelled_steps(spec: &SearchSpec<'_>, world: &World) -> Option<Vec<LabelledSt
         channels.push(channel);
         let losses = spec.faults.losses;
         // Fairness does not force a message that may be lost to arrive, unless a claim observes it.
-        let is_observed = spec.rules.program.observed_message_mask() >> message.name.0 & 1 == 1;
+        let is_observed =
+            spec.rules.program.queried_in_flight_message_mask() >> message.name.0 & 1 == 1;
         let obligation = (!losses || is_observed).then(|| format!("{from:?} {to:?} {message:?}"));
         if is_first || !spec.rules.program.has_fifo_channels() {
             all.push((Step::Deliver(*id), *to, false, obligation.clone()));

@@ -46,10 +46,10 @@ const CHUNK_STATES: usize = 256;
 pub fn search(
     spec: &SearchSpec<'_>,
     limits: ResourceLimits,
-    progress: &mut OnProgress<'_>,
+    on_progress: &mut OnProgress<'_>,
 ) -> Finding {
     match BreadthFirstSearch::new(spec, limits.threads.max(1)) {
-        Ok(mut search) => search.run(limits, progress),
+        Ok(mut search) => search.run(limits, on_progress),
         Err(error) => Counterexample::from_error(error, Vec::new()).into(),
     }
 }
@@ -94,7 +94,7 @@ struct StateFindings {
 impl StateFindings {
     /// Records the results for a state, unless the same ones occur earlier in the order of the
     /// search.
-    fn record(&mut self, results: &ClaimResults, order: StepOrder, state: StateId) {
+    fn record_if_earliest(&mut self, results: &ClaimResults, order: StepOrder, state: StateId) {
         if let Some(violation) = &results.violation
             && self
                 .violation
@@ -116,23 +116,27 @@ impl<'a> BreadthFirstSearch<'a> {
         spec: &'a SearchSpec<'a>,
         threads: usize,
     ) -> Result<BreadthFirstSearch<'a>, RuntimeError> {
-        let explored = StateSpace::new(spec)?;
+        let space = StateSpace::new(spec)?;
         Ok(BreadthFirstSearch {
-            workers: (0..threads).map(|_| Worker::new(&explored.model)).collect(),
+            workers: (0..threads).map(|_| Worker::new(&space.model)).collect(),
             goals: BTreeMap::new(),
             unbounded: None,
             next_unbounded_check: FIRST_UNBOUNDED_CHECK,
-            space: explored,
+            space,
         })
     }
 
-    fn run(&mut self, limits: ResourceLimits, progress: &mut OnProgress<'_>) -> Finding {
-        let mut result = self.explore_levels(limits, progress);
+    fn run(&mut self, limits: ResourceLimits, on_progress: &mut OnProgress<'_>) -> Finding {
+        let mut result = self.explore_levels(limits, on_progress);
 
         let mut undecided = Vec::new();
         if result.is_ok() && self.space.model.spec.possibles {
-            match possible::check_possible_claims(&self.space, result == Ok(true), limits, progress)
-            {
+            match possible::check_possible_claims(
+                &self.space,
+                result == Ok(true),
+                limits,
+                on_progress,
+            ) {
                 Ok(unknown) => undecided = unknown,
                 Err(counterexample_run) => result = Err(counterexample_run),
             }
@@ -176,7 +180,7 @@ impl<'a> BreadthFirstSearch<'a> {
     fn explore_levels(
         &mut self,
         limits: ResourceLimits,
-        progress: &mut OnProgress<'_>,
+        on_progress: &mut OnProgress<'_>,
     ) -> Result<bool, Counterexample> {
         self.space.level_starts = vec![vec![0; SHARDS]];
         self.next_unbounded_check = FIRST_UNBOUNDED_CHECK.min(limits.infinite_states_max);
@@ -197,8 +201,8 @@ impl<'a> BreadthFirstSearch<'a> {
                 }
 
                 let transitions = self.workers.iter().map(|worker| worker.transitions).sum();
-                let is_stopped = progress(self.space.n_states(), transitions).is_break();
-                if is_stopped || self.should_give_up(limits) {
+                let is_stopped = on_progress(self.space.n_states(), transitions).is_break();
+                if is_stopped || self.should_abandon_infinite_search(limits) {
                     return Ok(false);
                 }
             }
@@ -211,7 +215,7 @@ impl<'a> BreadthFirstSearch<'a> {
     }
 
     /// Whether to give up, because the state space is infinite and enough of it has been explored.
-    fn should_give_up(&mut self, limits: ResourceLimits) -> bool {
+    fn should_abandon_infinite_search(&mut self, limits: ResourceLimits) -> bool {
         let work = self.space.n_states() as usize + STATES_PER_LEVEL * self.space.n_levels();
         if self.unbounded.is_none()
             && work > self.next_unbounded_check
@@ -234,7 +238,7 @@ impl<'a> BreadthFirstSearch<'a> {
         // Eight bytes per word, for a generous estimate of the successors of one state.
         let bytes = self.space.model.layout.width * 8 * (2 * fan_out + 8);
         let states_max = (BATCH_BYTES_MAX / bytes).clamp(1, BATCH_STATES_MAX);
-        self.space.model.spec.progress_interval(states_max)
+        self.space.model.spec.states_per_progress_report(states_max)
     }
 
     /// Stores and checks the initial states. Returns `false` if there are too many.
@@ -307,7 +311,7 @@ impl<'a> BreadthFirstSearch<'a> {
         let model = &self.space.model;
         let shards = &self.space.shards;
         let chunks = Mutex::new(batch.chunks(size).enumerate());
-        run_workers(&mut self.workers[..threads], &|worker| {
+        run_workers_in_parallel(&mut self.workers[..threads], &|worker| {
             while let Some((chunk_index, states)) = take_next_job(&chunks) {
                 for (position, state) in (chunk_index * size..).zip(states) {
                     let batch_position = u32::try_from(position).expect("a batch is small");
@@ -380,7 +384,7 @@ impl<'a> BreadthFirstSearch<'a> {
 
         let model = &self.space.model;
         let shards = Mutex::new(self.space.shards.iter_mut().enumerate());
-        run_workers(workers, &|worker| {
+        run_workers_in_parallel(workers, &|worker| {
             while let Some((shard_index, shard)) = take_next_job(&shards) {
                 let found: Vec<&SuccessorBatch> =
                     found.iter().map(|found| &found[shard_index]).collect();
@@ -390,7 +394,7 @@ impl<'a> BreadthFirstSearch<'a> {
                     &mut |step, stored, row| {
                         shard.parents.push(batch[step.order.0 as usize]);
                         if step.affected_groups != 0 {
-                            worker.check_new_state(
+                            worker.check_claims_in_new_state(
                                 model,
                                 to_state_id(shard_index, stored),
                                 row,
@@ -480,11 +484,11 @@ impl Worker {
     fn record_successors(&mut self, model: &Model<'_>, source: &[u64], position: u32) {
         let Successors { rows, edges, .. } = &self.successors;
         self.transitions += edges.len() as u64;
-        if model.may_run_end(source, edges) {
+        if model.can_run_end_in_state(source, edges) {
             self.outcomes.count_final_state(model.layout, source);
         }
 
-        let is_network = model.spec.drive.is_network();
+        let is_network = model.spec.drive.has_manual_delivery();
         for (edge_index, (row, edge)) in (0..).zip(rows.chunks_exact(model.layout.width).zip(edges))
         {
             let transition = model.table.transition(model.actor_and_transition(*edge).1);
@@ -495,9 +499,9 @@ impl Worker {
                 && !transition.affects_step_invariants;
             if self.step_violation.is_none() && (is_network || !needs_no_check) {
                 let check = if is_network {
-                    check_with_instant_deliveries
+                    find_violation_with_deliveries
                 } else {
-                    check_within_transition
+                    find_violation_in_transition
                 };
                 let violation = check(
                     model,
@@ -526,14 +530,15 @@ impl Worker {
 
     /// Checks a newly stored state.
     #[inline]
-    fn check_new_state(
+    fn check_claims_in_new_state(
         &mut self,
         model: &Model<'_>,
         state: StateId,
         row: &[u64],
         step: &SuccessorInfo,
     ) {
-        let mut record = |results: &ClaimResults| self.findings.record(results, step.order, state);
+        let mut record =
+            |results: &ClaimResults| self.findings.record_if_earliest(results, step.order, state);
         let checker = &mut self.state_checker;
         checker.check_state(
             step.affected_groups,
@@ -548,7 +553,7 @@ impl Worker {
 /// Returns a violation that happens during a transition: of a step invariant, or of an invariant in
 /// an intermediate state.
 #[cold]
-fn check_within_transition(
+fn find_violation_in_transition(
     model: &Model<'_>,
     source: &[u64],
     edge: Edge,
@@ -567,7 +572,7 @@ fn check_within_transition(
     let mut sent = 0;
     let last = (transition.local, transition.sends.len());
     for (index, (local, sends)) in transition.intermediates.iter().chain([&last]).enumerate() {
-        layout.set_local_state(&mut row, actor, *local);
+        layout.set_local_state_id(&mut row, actor, *local);
         model
             .send_messages(&mut row, &transition.sends[sent..*sends])
             .expect("the whole step is known");
@@ -576,7 +581,7 @@ fn check_within_transition(
         if transition.affects_step_invariants {
             violation =
                 violation.or_else(|| step_checker.check_step(table, *layout, &before, &row));
-            layout.set_local_state(&mut before, actor, *local);
+            layout.set_local_state_id(&mut before, actor, *local);
         }
 
         // The state after the step is checked when it is stored.
@@ -591,7 +596,7 @@ fn check_within_transition(
 
 /// Like [`find_violation_in_transition`], but for `Drive::Network`, where a transition also
 /// includes the instant deliveries that follow it.
-fn check_with_instant_deliveries(
+fn find_violation_with_deliveries(
     model: &Model<'_>,
     source: &[u64],
     edge: Edge,
@@ -624,8 +629,8 @@ fn check_with_instant_deliveries(
     let transition = table.transition(id);
     let last = (transition.local, transition.sends.len());
     for (local, sends) in transition.intermediates.iter().chain([&last]) {
-        layout.set_local_state(&mut row, actor, *local);
-        let sent = model.row_with_messages(&row, &transition.sends[..*sends]);
+        layout.set_local_state_id(&mut row, actor, *local);
+        let sent = model.row_with_observable_sends(&row, &transition.sends[..*sends]);
         check(id, &sent.expect("the whole step is known"));
     }
     model
@@ -635,7 +640,7 @@ fn check_with_instant_deliveries(
 }
 
 /// Runs `work` for each worker in parallel. The first one uses the calling thread.
-fn run_workers(workers: &mut [Worker], work: &(dyn Fn(&mut Worker) + Sync)) {
+fn run_workers_in_parallel(workers: &mut [Worker], work: &(dyn Fn(&mut Worker) + Sync)) {
     let (first, others) = workers.split_first_mut().expect("there is at least one");
     threads::scope(|scope| {
         for worker in others {

@@ -15,10 +15,10 @@ pub type Word = i64;
 /// Encodes `none`. Numbers have 32 bits, so no number has this value.
 const NONE: Word = Word::MIN;
 /// Stands for a list, a record or a table, which have no integer form.
-const LIST: Word = Word::MIN + 1;
+const NO_INTEGER_FORM: Word = Word::MIN + 1;
 
 /// Encodes a value as an integer.
-pub fn encode_word(value: &Value) -> Word {
+pub fn encode_value_as_word(value: &Value) -> Word {
     match value {
         Value::None => NONE,
         Value::Number(number) => Word::from(*number),
@@ -26,7 +26,7 @@ pub fn encode_word(value: &Value) -> Word {
         Value::Actor(actor) => Word::from(actor.0),
         Value::Set(set) => set.cast_signed(),
         Value::Truth(truth) => Word::from(*truth),
-        Value::List(_) | Value::Record(_) | Value::Table(..) => LIST,
+        Value::List(_) | Value::Record(_) | Value::Table(..) => NO_INTEGER_FORM,
     }
 }
 
@@ -72,8 +72,10 @@ impl CompiledExpr {
         let constant = |word| CompiledExpr::Operand(Operand::Value(word));
 
         Some(match expr {
-            Expr::Value(value) => constant(Some(encode_word(value)).filter(|word| *word != LIST)?),
-            Expr::Everyone(role) => constant(cluster.role_mask(*role).cast_signed()),
+            Expr::Value(value) => {
+                constant(Some(encode_value_as_word(value)).filter(|word| *word != NO_INTEGER_FORM)?)
+            }
+            Expr::Everyone(role) => constant(cluster.actor_mask_of_role(*role).cast_signed()),
             Expr::Limit(index) => constant(Word::from(cluster.limits[usize::from(*index)])),
             Expr::Local(index) => CompiledExpr::Operand(Operand::Local(*index)),
             Expr::RegisterOf(actor, role, register) => match **actor {
@@ -122,7 +124,7 @@ impl CompiledExpr {
                 // The actors of a role have consecutive ids.
                 let mut actors = cluster.actors_of_role(role).map(|actor| actor.0);
                 let from = actors.next().unwrap_or(0);
-                let actors = from..from + cluster.role_mask(role).count_ones() as u8;
+                let actors = from..from + cluster.actor_mask_of_role(role).count_ones() as u8;
                 let locals = *first..*first + names.len() as u8;
                 CompiledExpr::Quantifier(*each, locals, actors, compile_child(body)?)
             }
@@ -164,7 +166,7 @@ impl WordState<'_> {
             )?,
 
             CompiledExpr::Call(function, inner) => {
-                self.call_function(*function, self.eval_number(inner, locals)?)?
+                self.call_function(*function, self.eval_non_none(inner, locals)?)?
             }
             CompiledExpr::RegisterOf(actor, role, register) => {
                 let actor = ActorId(u8::try_from(self.eval(actor, locals)?).ok()?);
@@ -173,13 +175,13 @@ impl WordState<'_> {
                 }
 
                 let word = self.registers[usize::from(actor.0)][usize::from(*register)];
-                return Some(word).filter(|word| *word != LIST);
+                return Some(word).filter(|word| *word != NO_INTEGER_FORM);
             }
             CompiledExpr::Not(inner) => 1 - self.eval(inner, locals)?,
-            CompiledExpr::Negative(inner) => check_number_range(-self.eval_number(inner, locals)?)?,
+            CompiledExpr::Negative(inner) => checked_i32_word(-self.eval_non_none(inner, locals)?)?,
             CompiledExpr::Max(a, b) => self
-                .eval_number(a, locals)?
-                .max(self.eval_number(b, locals)?),
+                .eval_non_none(a, locals)?
+                .max(self.eval_non_none(b, locals)?),
             CompiledExpr::Binary(operator, a, b) => self.eval_binary(*operator, a, b, locals)?,
             CompiledExpr::Quantifier(each, names, actors, body) => {
                 self.eval_quantifier(*each, names.clone(), actors, body, locals)?
@@ -195,7 +197,7 @@ impl WordState<'_> {
             Operand::Field(local, register) => {
                 let actor = locals[usize::from(local)];
                 let word = self.registers[usize::from(actor)][usize::from(register)];
-                Some(word).filter(|word| *word != LIST)
+                Some(word).filter(|word| *word != NO_INTEGER_FORM)
             }
         }
     }
@@ -213,7 +215,7 @@ impl WordState<'_> {
         })
     }
 
-    fn eval_number(&self, compiled: &CompiledExpr, locals: &mut [u8; 8]) -> Option<Word> {
+    fn eval_non_none(&self, compiled: &CompiledExpr, locals: &mut [u8; 8]) -> Option<Word> {
         self.eval(compiled, locals).filter(|value| *value != NONE)
     }
 
@@ -235,19 +237,20 @@ impl WordState<'_> {
     fn eval_quantifier(
         &self,
         quantifier: Quantifier,
-        mut names: Range<u8>,
+        mut unbound_locals: Range<u8>,
         actors: &Range<u8>,
         body: &CompiledExpr,
         locals: &mut [u8; 8],
     ) -> Option<Word> {
-        let Some(name) = names.next() else {
+        let Some(local) = unbound_locals.next() else {
             return self.eval(body, locals);
         };
 
         let mut sum = 0;
         for actor in actors.clone() {
-            locals[usize::from(name)] = actor;
-            let inner = self.eval_quantifier(quantifier, names.clone(), actors, body, locals)?;
+            locals[usize::from(local)] = actor;
+            let inner =
+                self.eval_quantifier(quantifier, unbound_locals.clone(), actors, body, locals)?;
             match quantifier {
                 Quantifier::Count => sum += inner,
                 Quantifier::All if inner == 0 => return Some(0),
@@ -282,18 +285,18 @@ fn apply_operator(operator: Operator, a: Word, b: Word) -> Option<Word> {
         O::LessOrEqual => Word::from(a <= b),
         O::Greater => Word::from(a > b),
         O::GreaterOrEqual => Word::from(a >= b),
-        O::Plus => check_number_range(a + b)?,
-        O::Minus => check_number_range(a - b)?,
-        O::Times => check_number_range(a * b)?,
+        O::Plus => checked_i32_word(a + b)?,
+        O::Minus => checked_i32_word(a - b)?,
+        O::Times => checked_i32_word(a * b)?,
         _ if b == 0 => return None,
         // Division rounds down, so the remainder has the sign of the divisor.
         O::Remainder if b < 0 => -(-a).rem_euclid(-b),
         O::Remainder => a.rem_euclid(b),
-        _ => check_number_range((a * b.signum()).div_euclid(b.abs()))?,
+        _ => checked_i32_word((a * b.signum()).div_euclid(b.abs()))?,
     })
 }
 
 /// Returns `value` if it fits the 32-bit numbers of the language.
-fn check_number_range(value: Word) -> Option<Word> {
+fn checked_i32_word(value: Word) -> Option<Word> {
     i32::try_from(value).ok().map(Word::from)
 }

@@ -20,17 +20,17 @@ use std::collections::BTreeSet;
 
 /// Returns the moves that lead to a state, with the names that actors had at the start.
 pub fn moves_to_state(space: &StateSpace<'_>, state: StateId) -> Vec<Move> {
-    reconstruct_path(space, state).0
+    reconstruct_moves_and_actor_names(space, state).0
 }
 
 /// Returns the moves that lead to a state, followed by one of its edges.
 pub fn moves_through_edge(space: &StateSpace<'_>, state: StateId, edge_index: usize) -> Vec<Move> {
-    let (mut moves, names) = reconstruct_path(space, state);
+    let (mut moves, names) = reconstruct_moves_and_actor_names(space, state);
     let mut edges = Vec::new();
     space
         .model
         .collect_edges(space.row(state), &mut edges)
-        .expect(EXPANDED);
+        .expect(ALREADY_EXPANDED);
     moves.push(rename_actors(
         space.model.edge_to_move(edges[edge_index]),
         &names,
@@ -38,10 +38,13 @@ pub fn moves_through_edge(space: &StateSpace<'_>, state: StateId, edge_index: us
     moves
 }
 
-const EXPANDED: &str = "this state was expanded before, so all that it asks for is known";
+const ALREADY_EXPANDED: &str = "this state was expanded before, so all that it asks for is known";
 
 /// Returns the moves that lead to a state, and the original name of each of its actors.
-fn reconstruct_path(space: &StateSpace<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
+fn reconstruct_moves_and_actor_names(
+    space: &StateSpace<'_>,
+    state: StateId,
+) -> (Vec<Move>, Vec<u8>) {
     let mut states = vec![state];
     let mut first = state;
     while space.parent(first) != first {
@@ -54,7 +57,7 @@ fn reconstruct_path(space: &StateSpace<'_>, state: StateId) -> (Vec<Move>, Vec<u
     let mut moves = initial_moves.clone();
 
     for pair in states.windows(2).rev() {
-        let (mv, permutation) = find_step_between(space, pair[1], pair[0]);
+        let (mv, permutation) = find_move_and_permutation(space, pair[1], pair[0]);
         moves.push(rename_actors(mv, &names));
 
         // The permutation moves each actor to a new position, and its original name goes with it.
@@ -71,18 +74,18 @@ fn reconstruct_path(space: &StateSpace<'_>, state: StateId) -> (Vec<Move>, Vec<u
 /// Finds the first step from one state to another. Returns it with the actor names of the former,
 /// and the permutation that sorts the actors of the latter. Only parents are stored, so the step
 /// has to be recomputed.
-fn find_step_between(space: &StateSpace<'_>, from: StateId, to: StateId) -> (Move, usize) {
+fn find_move_and_permutation(space: &StateSpace<'_>, from: StateId, to: StateId) -> (Move, usize) {
     let model = &space.model;
     let mut edges = Vec::new();
     model
         .collect_edges(space.row(from), &mut edges)
-        .expect(EXPANDED);
+        .expect(ALREADY_EXPANDED);
 
     for edge in edges {
         let mut row = space.row(from).to_vec();
         let permutation = model
             .apply_edge_and_canonicalize(&mut row, edge, &mut Default::default())
-            .expect(EXPANDED);
+            .expect(ALREADY_EXPANDED);
 
         if row == space.row(to) {
             return (model.edge_to_move(edge), permutation);
@@ -100,8 +103,8 @@ fn invert_permutation(permutation: &[u8]) -> Vec<u8> {
 }
 
 /// Replaces the actors in a move by their original names.
-fn rename_actors(mut mv: Move, names: &[u8]) -> Move {
-    let rename = |actor: &mut ActorId| *actor = ActorId(names[usize::from(actor.0)]);
+fn rename_actors(mut mv: Move, original_ids: &[u8]) -> Move {
+    let rename = |actor: &mut ActorId| *actor = ActorId(original_ids[usize::from(actor.0)]);
     match &mut mv {
         Move::Receive {
             from, to, message, ..
@@ -111,14 +114,14 @@ fn rename_actors(mut mv: Move, names: &[u8]) -> Move {
         } => {
             rename(from);
             rename(to);
-            *message = permute_message(message, names);
+            *message = permute_message(message, original_ids);
         }
 
         Move::Act(actor, _, argument) => {
             rename(actor);
             *argument = argument
                 .take()
-                .map(|argument| permute_value(&argument, names));
+                .map(|argument| permute_value(&argument, original_ids));
         }
 
         Move::Handle(actor)
@@ -136,7 +139,7 @@ fn chooses_initial_value(rules: Rules<'_>, mv: &Move) -> bool {
     };
     rule_indices
         .first()
-        .and_then(|rule| rules.role(*actor).rules[usize::from(*rule)].initialized_register())
+        .and_then(|rule| rules.role(*actor).rules[usize::from(*rule)].register_chosen_at_start())
         .is_some()
 }
 
@@ -235,7 +238,8 @@ pub fn reproduces_violation(spec: &SearchSpec<'_>, violation: &Violation, moves:
         }
     }
 
-    reproduces || (matches!(violation, Violation::Error(_)) && has_failing_step(spec, world))
+    reproduces
+        || (matches!(violation, Violation::Error(_)) && can_next_step_raise_error(spec, world))
 }
 
 /// Whether a step respects the capacity of channels. One that is overfull already must not grow.
@@ -270,7 +274,7 @@ pub fn respects_channel_capacity(spec: &SearchSpec<'_>, before: &World, after: &
 }
 
 /// Whether a step that is possible in `start` causes a runtime error.
-fn has_failing_step(spec: &SearchSpec<'_>, start: World) -> bool {
+fn can_next_step_raise_error(spec: &SearchSpec<'_>, start: World) -> bool {
     let spec = SearchSpec {
         start,
         reduced: false,
@@ -296,7 +300,7 @@ fn step_shows_violation(
     after: &World,
 ) -> bool {
     let rules = spec.rules;
-    let holds = |claim: &Claim, before: &World| match claim.kind.scope() {
+    let holds = |claim: &Claim, before: &World| match claim.kind.evaluation_scope() {
         ClaimScope::Nothing | ClaimScope::States => {
             claims::condition_holds_in_world(rules, &claim.condition, after)
         }

@@ -53,7 +53,8 @@ impl DeadMessageCache {
         actor: usize,
     ) -> Result<(), CacheMiss> {
         for word in 0..layout.width - layout.local_words {
-            let mut rest = row[layout.local_words + word] & table.actor_message_mask(actor, word);
+            let mut rest =
+                row[layout.local_words + word] & table.actor_message_mask_word(actor, word);
             while rest != 0 {
                 let message = word as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
@@ -73,16 +74,16 @@ impl DeadMessageCache {
         row: &[u64],
         message: u32,
     ) -> Result<bool, CacheMiss> {
-        let local = layout.local_state(row, table.receiver(message));
-        match get_cell(&self.relevance, message, local)
+        let local = layout.local_state_id(row, table.receiver(message));
+        match lookup_by_message_and_state(&self.relevance, message, local)
             .ok_or(CacheMiss::MessageRelevance(message, local))?
         {
             Relevance::Live => Ok(false),
             Relevance::Dead => Ok(true),
             Relevance::RepliesOnly => {
                 let sender = usize::from(table.message(message).from.0);
-                let local = layout.local_state(row, sender);
-                get_cell(&self.dead_replies, message, local)
+                let local = layout.local_state_id(row, sender);
+                lookup_by_message_and_state(&self.dead_replies, message, local)
                     .ok_or(CacheMiss::DeadReplies(message, local))
             }
         }
@@ -102,19 +103,21 @@ impl DeadMessageCache {
         match miss {
             CacheMiss::MessageRelevance(number, local) => {
                 let InFlight { to, message, .. } = table.message(number);
-                let relevance = if table.is_observed_message(message.name) {
+                let relevance = if table.is_message_read_by_claims(message.name) {
                     Relevance::Live
                 } else {
                     actor(*to, local).message_relevance(message, table)
                 };
-                self.bytes += set_cell(&mut self.relevance, number, local, relevance);
+                self.bytes +=
+                    store_and_count_added_bytes(&mut self.relevance, number, local, relevance);
             }
 
             CacheMiss::DeadReplies(number, local) => {
                 let sent = table.message(number);
                 let role = table.role(usize::from(sent.to.0));
-                let are_dead = actor(sent.from, local).ignores_replies(role, &sent.message);
-                self.bytes += set_cell(&mut self.dead_replies, number, local, are_dead);
+                let are_dead = actor(sent.from, local).ignores_all_replies_to(role, &sent.message);
+                self.bytes +=
+                    store_and_count_added_bytes(&mut self.dead_replies, number, local, are_dead);
             }
             _ => unreachable!("others fill other misses"),
         }
@@ -122,12 +125,21 @@ impl DeadMessageCache {
 }
 
 #[inline]
-fn get_cell<T: Copy>(cells: &[Vec<Option<T>>], message: u32, local: u16) -> Option<T> {
-    *cells.get(message as usize)?.get(usize::from(local))?
+fn lookup_by_message_and_state<T: Copy>(
+    cells: &[Vec<Option<T>>],
+    message: u32,
+    local_state: u16,
+) -> Option<T> {
+    *cells.get(message as usize)?.get(usize::from(local_state))?
 }
 
 /// Stores a value, and returns how many more bytes that takes.
-fn set_cell<T: Copy>(cells: &mut Vec<Vec<Option<T>>>, message: u32, local: u16, value: T) -> usize {
+fn store_and_count_added_bytes<T: Copy>(
+    cells: &mut Vec<Vec<Option<T>>>,
+    message: u32,
+    local: u16,
+    value: T,
+) -> usize {
     let n_rows = cells.len();
     let row = message as usize;
     cells.resize(n_rows.max(row + 1), Vec::new());
@@ -162,18 +174,18 @@ impl Receiver<'_> {
     /// Returns the effect that `message` can still have.
     fn message_relevance(&self, message: &Message, table: &TransitionTable<'_>) -> Relevance {
         let mut relevance = Relevance::Dead;
-        for rule in self.program.roles[self.role].rules_for(message.name) {
+        for rule in self.program.roles[self.role].rules_for_message(message.name) {
             match self.guard_status(rule, &message.carries) {
                 GuardStatus::MayError => return Relevance::Live,
                 GuardStatus::NeverAgain => continue,
-                GuardStatus::MayHold if has_no_effect(&rule.body) => continue,
+                GuardStatus::MayHold if is_block_without_effect(&rule.body) => continue,
                 GuardStatus::MayHold => {}
             }
 
             // A reply that a claim observes is never dead.
             let mut is_observed = false;
             visit::walk_sends(&rule.body, &mut |name, _, _| {
-                is_observed |= table.is_observed_message(name);
+                is_observed |= table.is_message_read_by_claims(name);
             });
             if is_observed || !only_replies_to_sender(&rule.body, message.carries.len()) {
                 return Relevance::Live;
@@ -184,9 +196,9 @@ impl Receiver<'_> {
     }
 
     /// Whether every reply to `message` by an actor of `role` is dead when it reaches this actor.
-    fn ignores_replies(&self, role: usize, message: &Message) -> bool {
+    fn ignores_all_replies_to(&self, replier_role: usize, message: &Message) -> bool {
         let mut dead = true;
-        for rule in self.program.roles[role].rules_for(message.name) {
+        for rule in self.program.roles[replier_role].rules_for_message(message.name) {
             visit::walk_sends(&rule.body, &mut |name, carried, _| {
                 // Only the values that a reply copies from the message are known. The others become
                 // `none`, which never rules out a guard.
@@ -196,20 +208,20 @@ impl Receiver<'_> {
                 });
                 let carries: Vec<Value> = copied.map(|copy| copy.unwrap_or(Value::None)).collect();
 
-                let mut rules = self.program.roles[self.role].rules_for(name);
+                let mut rules = self.program.roles[self.role].rules_for_message(name);
                 dead &= rules.all(|rule| match self.guard_status(rule, &carries) {
                     GuardStatus::MayError => false,
                     GuardStatus::NeverAgain => true,
-                    GuardStatus::MayHold => has_no_effect(&rule.body),
+                    GuardStatus::MayHold => is_block_without_effect(&rule.body),
                 });
             });
         }
         dead
     }
 
-    fn guard_status(&self, rule: &Rule, carries: &[Value]) -> GuardStatus {
+    fn guard_status(&self, rule: &Rule, message_arguments: &[Value]) -> GuardStatus {
         for guard in &rule.guards {
-            if self.is_false_forever(&guard.condition, carries) {
+            if self.is_false_forever(&guard.condition, message_arguments) {
                 return GuardStatus::NeverAgain;
             }
             if !guard.condition.is_infallible() {
@@ -220,21 +232,21 @@ impl Receiver<'_> {
     }
 
     /// Whether a condition is false forever, and can always be evaluated.
-    fn is_false_forever(&self, expr: &Expr, carries: &[Value]) -> bool {
+    fn is_false_forever(&self, expr: &Expr, message_arguments: &[Value]) -> bool {
         let Expr::Binary(operator, a, b) = expr else {
             return false;
         };
         if *operator == Operator::And {
             // The second condition is evaluated only if the first one holds.
-            return self.is_false_forever(a, carries)
-                || (a.is_infallible() && self.is_false_forever(b, carries));
+            return self.is_false_forever(a, message_arguments)
+                || (a.is_infallible() && self.is_false_forever(b, message_arguments));
         }
 
         // Normalize comparisons to `carried operator register`.
         let (operator, local, register) = match (&**a, &**b) {
             (Expr::Local(local), Expr::Register(register)) => (*operator, *local, *register),
             (Expr::Register(register), Expr::Local(local)) => {
-                (flip_comparison(*operator), *local, *register)
+                (mirror_comparison(*operator), *local, *register)
             }
             (Expr::Register(register), Expr::Value(Value::None)) => {
                 return *operator == Operator::Equal
@@ -244,7 +256,7 @@ impl Receiver<'_> {
             _ => return false,
         };
 
-        let carried = carries.get(usize::from(local));
+        let carried = message_arguments.get(usize::from(local));
         let (Some(Value::Number(carried)), Value::Number(current)) =
             (carried, &self.registers[register])
         else {
@@ -272,11 +284,13 @@ impl Receiver<'_> {
 }
 
 /// Whether a block only says something, and cannot cause a runtime error.
-fn has_no_effect(block: &[Statement]) -> bool {
+fn is_block_without_effect(block: &[Statement]) -> bool {
     block.iter().all(|statement| match &statement.does {
         Instruction::Say(parts) => parts.iter().all(is_infallible_text),
         Instruction::If(condition, then, other) => {
-            condition.is_infallible() && has_no_effect(then) && has_no_effect(other)
+            condition.is_infallible()
+                && is_block_without_effect(then)
+                && is_block_without_effect(other)
         }
         _ => false,
     })
@@ -302,7 +316,7 @@ fn is_infallible_text(part: &TextPart) -> bool {
 }
 
 /// Returns the comparison that gives the same result with its operands swapped.
-fn flip_comparison(operator: Operator) -> Operator {
+fn mirror_comparison(operator: Operator) -> Operator {
     match operator {
         Operator::Less => Operator::Greater,
         Operator::LessOrEqual => Operator::GreaterOrEqual,

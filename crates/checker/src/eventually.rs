@@ -42,14 +42,14 @@
 use crate::finding::{Counterexample, Finding, Lasso, Violation};
 use crate::local_state::InFlight;
 use crate::model::{Edge, Model, Successors};
-use crate::properties::observe_row;
+use crate::properties::observation_from_row;
 use crate::spec::{Faults, OnProgress, ResourceLimits, SearchSpec};
 use crate::visited::StateSet;
 use protocol::claim::ClaimKind;
 use protocol::evaluate::EvalResult;
 use protocol::program::{Claim, ClaimId, Condition, MessageId, Program};
 use protocol::value::{ActorId, Value};
-use protocol::visit::observed_message_mask;
+use protocol::visit::queried_in_flight_message_mask;
 use rustc_hash::{FxHashMap, FxHashSet};
 use simulation::claims::evaluate_per_binding;
 use simulation::initial_states::InitialStates;
@@ -129,13 +129,13 @@ pub fn search(
     spec: &SearchSpec<'_>,
     fair_losses: bool,
     limits: ResourceLimits,
-    progress: &mut OnProgress<'_>,
+    on_progress: &mut OnProgress<'_>,
 ) -> Finding {
     let mut states = 0;
     let mut transitions = 0;
     let mut record_progress = |visited: u64, steps: u64| {
         (states, transitions) = (visited, steps);
-        progress(visited, steps)
+        on_progress(visited, steps)
     };
 
     let finding = match check_eventually_claims(spec, fair_losses, limits, &mut record_progress) {
@@ -199,8 +199,8 @@ fn check_eventually_claims(
     }
 
     for (id, claim) in program.claims_of_kind(&ClaimKind::Eventually) {
-        for instance in graph.instantiate_claim(claim)? {
-            let Some((moves, loop_start)) = graph.find_lasso(&instance) else {
+        for instance in graph.evaluate_claim_per_binding(claim)? {
+            let Some((moves, loop_start)) = graph.find_violating_lasso(&instance) else {
                 continue;
             };
 
@@ -225,7 +225,7 @@ fn check_eventually_claims(
 /// # Errors
 ///
 /// Returns a shortest run to a state from which a goal has become unreachable.
-pub fn check_possible_on_graph(
+pub fn check_possible_claims_on_graph(
     spec: &SearchSpec<'_>,
     limits: ResourceLimits,
     progress: &mut OnProgress<'_>,
@@ -244,14 +244,14 @@ pub fn check_possible_on_graph(
 
     for (id, claim) in claims() {
         let targets = graph
-            .truth_per_state(&claim.condition)?
+            .evaluate_in_every_state(&claim.condition)?
             .into_iter()
             .zip(0..)
             .map(|(holds, state)| holds || graph.is_blocked_by_click_bound(state));
-        let reaches_goal = graph.backward_closure(targets.collect());
+        let reaches_goal = graph.states_reaching_without_faults(targets.collect());
 
         let demanded = match &claim.when {
-            Some(when) => Some(graph.truth_per_state(when)?),
+            Some(when) => Some(graph.evaluate_in_every_state(when)?),
             None => None,
         };
         let is_demanded = |state: usize| demanded.as_ref().is_none_or(|demanded| demanded[state]);
@@ -400,7 +400,7 @@ impl<'a> StateGraph<'a> {
         let table = &self.model.table;
         match edge {
             Edge::Receive(message, _) | Edge::Lose(message)
-                if !self.model.is_counted_message(message) =>
+                if !self.model.is_arrival_always_a_step(message) =>
             {
                 None
             }
@@ -416,8 +416,8 @@ impl<'a> StateGraph<'a> {
             Edge::Receive(mut message, _) | Edge::Lose(mut message) => {
                 // A message's number changes as it moves up, so the first copy identifies the
                 // obligation.
-                while table.previous_copy(message) != message {
-                    message = table.previous_copy(message);
+                while table.previous_message_copy(message) != message {
+                    message = table.previous_message_copy(message);
                 }
                 Some(FairnessObligation::Arrival(message))
             }
@@ -457,7 +457,7 @@ impl<'a> StateGraph<'a> {
     }
 
     /// Returns, for each state, whether a condition holds for all bindings.
-    fn truth_per_state(&self, condition: &Condition) -> Result<Vec<bool>, Counterexample> {
+    fn evaluate_in_every_state(&self, condition: &Condition) -> Result<Vec<bool>, Counterexample> {
         let mut truths = Vec::new();
         for state in 0..index_to_u32(self.rows.len()) {
             let values = self.truth_per_binding(condition, state)?;
@@ -472,15 +472,15 @@ impl<'a> StateGraph<'a> {
         let Model { table, layout, .. } = &self.model;
         let row = self.rows.row(state as usize);
         let has_manual_action = |actor: usize| {
-            let local = layout.local_state(row, actor);
+            let local = layout.local_state_id(row, actor);
             let actions = table.lookup_actions(actor, local).unwrap_or_default();
             actions.iter().any(|id| table.transition(*id).is_click)
         };
-        !self.model.may_click(row) && (0..table.n_actors()).any(has_manual_action)
+        !self.model.is_below_click_bound(row) && (0..table.n_actors()).any(has_manual_action)
     }
 
     /// Extends a set of states by all that can reach it without crashes and losses.
-    fn backward_closure(&self, mut reaches_target: Vec<bool>) -> Vec<bool> {
+    fn states_reaching_without_faults(&self, mut reaches_target: Vec<bool>) -> Vec<bool> {
         let mut predecessors: Vec<Vec<u32>> = vec![Vec::new(); reaches_target.len()];
         for state in 0..index_to_u32(reaches_target.len()) {
             for step in self
@@ -507,7 +507,10 @@ impl<'a> StateGraph<'a> {
     }
 
     /// Evaluates a claim in every state, for each binding of its quantified variables.
-    fn instantiate_claim(&self, claim: &Claim) -> Result<Vec<ClaimInstance>, Counterexample> {
+    fn evaluate_claim_per_binding(
+        &self,
+        claim: &Claim,
+    ) -> Result<Vec<ClaimInstance>, Counterexample> {
         let mut instances: Vec<ClaimInstance> = Vec::new();
 
         for state in 0..index_to_u32(self.rows.len()) {
@@ -547,8 +550,8 @@ impl<'a> StateGraph<'a> {
     ) -> Result<Vec<(Vec<Value>, bool)>, Counterexample> {
         let table = &self.model.table;
         let row = self.rows.row(state as usize);
-        let observed_messages = observed_message_mask(&condition.body);
-        let seen = observe_row(observed_messages, table, self.model.layout, row);
+        let observed_messages = queried_in_flight_message_mask(&condition.body);
+        let seen = observation_from_row(observed_messages, table, self.model.layout, row);
 
         let mut truths = Vec::new();
         for (binding, value) in evaluate_per_binding(table.rules, condition, &seen) {
@@ -562,10 +565,10 @@ impl<'a> StateGraph<'a> {
     /// Finds a short fair run that, once the goal is demanded, stays in the states allowed by
     /// `may_stay`, and lacks the goal infinitely often. Returns its moves, and how many of them
     /// come before the loop.
-    fn find_lasso(&self, instance: &ClaimInstance) -> Option<(Vec<Move>, usize)> {
+    fn find_violating_lasso(&self, instance: &ClaimInstance) -> Option<(Vec<Move>, usize)> {
         let pending =
-            PendingStates::from_shortest_paths(self, &instance.may_stay, &instance.demands_goal);
-        let components = self.strongly_fair_components(&pending);
+            GoalPendingStates::from_graph(self, &instance.may_stay, &instance.demands_goal);
+        let components = self.strongly_fair_component_ids(&pending);
         let is_fair = self.weak_fairness_per_component(&components);
 
         let mut best: Option<(u32, GraphPath)> = None;
@@ -605,10 +608,10 @@ impl<'a> StateGraph<'a> {
     }
     /// Returns the components that remain after removing the states which a strongly fair run
     /// cannot visit infinitely often.
-    fn strongly_fair_components(&self, pending: &PendingStates) -> Vec<u32> {
+    fn strongly_fair_component_ids(&self, pending: &GoalPendingStates) -> Vec<u32> {
         let mut excluded = vec![false; self.rows.len()];
         loop {
-            let components = self.strongly_connected_components(pending, &excluded);
+            let components = self.strongly_connected_component_ids(pending, &excluded);
             let unfair = self.strongly_unfair_states(&components);
             if unfair.is_empty() {
                 return components;
@@ -646,9 +649,9 @@ impl<'a> StateGraph<'a> {
     /// Returns the strongly connected component of each pending state, ignoring excluded states,
     /// crashes and restarts (Tarjan, "Depth-first search and linear graph algorithms", 1972). An
     /// explicit stack replaces recursion, because paths can be very long.
-    fn strongly_connected_components(
+    fn strongly_connected_component_ids(
         &self,
-        pending: &PendingStates,
+        pending: &GoalPendingStates,
         excluded: &[bool],
     ) -> Vec<u32> {
         let count = self.rows.len();
@@ -877,7 +880,7 @@ impl<'a> StateGraph<'a> {
 
 /// The states in which a goal is pending, with a shortest run to each: one in which the goal was
 /// demanded, and which has stayed in the states allowed by `may_stay` ever since.
-struct PendingStates {
+struct GoalPendingStates {
     /// These states, in the order of their distance from the start.
     order: Vec<u32>,
     /// For each state, the length of the shortest such run; [`NONE`] if there is none.
@@ -886,16 +889,16 @@ struct PendingStates {
     parents: Vec<u32>,
 }
 
-impl PendingStates {
+impl GoalPendingStates {
     /// Runs Dijkstra's algorithm from all states that demand the goal. Each of them starts at its
     /// own depth, so a plain breadth-first search would not do.
-    fn from_shortest_paths(
+    fn from_graph(
         graph: &StateGraph<'_>,
         may_stay: &[bool],
         demands_goal: &[bool],
-    ) -> PendingStates {
+    ) -> GoalPendingStates {
         let count = may_stay.len();
-        let mut pending = PendingStates {
+        let mut pending = GoalPendingStates {
             order: Vec::new(),
             distances: vec![NONE; count],
             parents: vec![NONE; count],

@@ -1,6 +1,6 @@
 //! The output of a search: statistics, reached goals, outcomes and counterexamples.
 
-use crate::growth::{Growth, Unbounded};
+use crate::growth::{DistinctValueCounts, Unbounded};
 use protocol::evaluate::RuntimeError;
 use protocol::program::ClaimId;
 use protocol::value::Value;
@@ -36,7 +36,7 @@ pub struct Finding {
     /// The claims that could not be decided within the limits.
     pub undecided: Vec<ClaimId>,
     /// How many distinct values registers and messages took, if the search did not finish.
-    pub growth: Option<Growth>,
+    pub growth: Option<DistinctValueCounts>,
     /// The cause of an infinite state space, if the search stopped because of one.
     pub unbounded: Option<Unbounded>,
 }

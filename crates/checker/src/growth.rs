@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of distinct values that a search has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Growth {
+pub struct DistinctValueCounts {
     /// For each register, by role and index.
     pub registers: BTreeMap<(usize, usize), usize>,
     /// For each message: the number of different contents.
@@ -36,7 +36,7 @@ pub enum Grows {
 }
 
 /// Counts the distinct values among the interned local states and messages.
-pub fn count_distinct_values(table: &TransitionTable<'_>) -> Growth {
+pub fn count_distinct_values(table: &TransitionTable<'_>) -> DistinctValueCounts {
     let mut registers = BTreeMap::new();
     for (role, definition) in table.program().roles.iter().enumerate() {
         for register in 0..definition.registers.len() {
@@ -59,7 +59,7 @@ pub fn count_distinct_values(table: &TransitionTable<'_>) -> Growth {
     let counts = messages
         .into_iter()
         .map(|(name, distinct)| (name, distinct.len()));
-    Growth {
+    DistinctValueCounts {
         registers,
         messages: counts.collect(),
     }

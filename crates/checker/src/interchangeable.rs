@@ -53,7 +53,7 @@ impl SymmetryClasses {
             for actor in cluster.actors_of_role(RoleId(role as u8)) {
                 let actor = usize::from(actor.0);
                 let is_alike = |others: &&mut Vec<usize>| {
-                    is_invariant_under_swap(start, program.has_fifo_channels(), others[0], actor)
+                    is_unchanged_by_actor_swap(start, program.has_fifo_channels(), others[0], actor)
                 };
 
                 match alike.iter_mut().find(is_alike) {
@@ -88,25 +88,25 @@ impl SymmetryClasses {
     }
 
     /// Hashes a local state so that permuting actors does not change the hash.
-    pub fn hash_local_state(&self, local: &LocalState) -> u64 {
+    pub fn symmetric_local_hash(&self, local: &LocalState) -> u64 {
         let mut hasher = PortableHasher::default();
         for value in &local.registers {
-            self.hash_value(value, &mut hasher);
+            self.hash_value_symmetrically(value, &mut hasher);
         }
 
         hasher.write_u8(u8::from(local.alive));
         for (from, message) in &local.inbox {
-            self.hash_value(&Value::Actor(*from), &mut hasher);
+            self.hash_value_symmetrically(&Value::Actor(*from), &mut hasher);
             self.hash_message_content(message, &mut hasher);
         }
         hasher.finish()
     }
 
     /// Hashes a message so that permuting actors does not change the hash.
-    pub fn hash_message(&self, message: &InFlight) -> u64 {
+    pub fn symmetric_message_hash(&self, message: &InFlight) -> u64 {
         let mut hasher = PortableHasher::default();
-        self.hash_value(&Value::Actor(message.from), &mut hasher);
-        self.hash_value(&Value::Actor(message.to), &mut hasher);
+        self.hash_value_symmetrically(&Value::Actor(message.from), &mut hasher);
+        self.hash_value_symmetrically(&Value::Actor(message.to), &mut hasher);
         hasher.write_u32(message.copy);
         self.hash_message_content(&message.message, &mut hasher);
         hasher.finish()
@@ -115,13 +115,13 @@ impl SymmetryClasses {
     fn hash_message_content(&self, message: &Message, hasher: &mut PortableHasher) {
         hasher.write_u8(message.name.0);
         for value in &message.carries {
-            self.hash_value(value, hasher);
+            self.hash_value_symmetrically(value, hasher);
         }
     }
 
     /// Hashes a value, with each interchangeable actor replaced by its class. The constants from 0
     /// to 10 are tags that tell the kinds of values apart.
-    fn hash_value(&self, value: &Value, hasher: &mut PortableHasher) {
+    fn hash_value_symmetrically(&self, value: &Value, hasher: &mut PortableHasher) {
         let class = |actor: ActorId| self.class_by_actor[usize::from(actor.0)];
         match value {
             Value::None => hasher.write_u8(0),
@@ -152,13 +152,13 @@ impl SymmetryClasses {
             Value::List(list) => {
                 hasher.write_u64((list.len() as u64) << 8 | 6);
                 for entry in list {
-                    self.hash_value(entry, hasher);
+                    self.hash_value_symmetrically(entry, hasher);
                 }
             }
             Value::Record(entries) => {
                 hasher.write_u64((entries.len() as u64) << 8 | 9);
                 for entry in entries {
-                    self.hash_value(entry, hasher);
+                    self.hash_value_symmetrically(entry, hasher);
                 }
             }
 
@@ -167,8 +167,8 @@ impl SymmetryClasses {
                 let mut sum = 10u64;
                 for (actor, entry) in (first.0..).map(ActorId).zip(entries) {
                     let mut hasher = PortableHasher::default();
-                    self.hash_value(&Value::Actor(actor), &mut hasher);
-                    self.hash_value(entry, &mut hasher);
+                    self.hash_value_symmetrically(&Value::Actor(actor), &mut hasher);
+                    self.hash_value_symmetrically(entry, &mut hasher);
                     sum = sum.wrapping_add(hasher.finish());
                 }
                 hasher.write_u64(sum);
@@ -222,16 +222,16 @@ pub fn permute_message(message: &Message, permutation: &[u8]) -> Message {
 }
 
 /// Whether a world stays the same when two actors are swapped.
-fn is_invariant_under_swap(
+fn is_unchanged_by_actor_swap(
     world: &World,
-    keeps_order: bool,
+    has_fifo_channels: bool,
     actor: usize,
     other_actor: usize,
 ) -> bool {
     let mut permutation: Vec<u8> = (0..).take(world.actors.len()).collect();
-    let original = permute_world(world, keeps_order, &permutation);
+    let original = permute_actors_in_world(world, has_fifo_channels, &permutation);
     permutation.swap(actor, other_actor);
-    permute_world(world, keeps_order, &permutation) == original
+    permute_actors_in_world(world, has_fifo_channels, &permutation) == original
 }
 
 /// A world after a permutation of the actors, in a form that can be compared.
@@ -250,7 +250,11 @@ struct PermutedMessage {
     message: Message,
 }
 
-fn permute_world(world: &World, keeps_order: bool, permutation: &[u8]) -> PermutedWorld {
+fn permute_actors_in_world(
+    world: &World,
+    has_fifo_channels: bool,
+    permutation: &[u8],
+) -> PermutedWorld {
     let mut actors = vec![(false, Vec::new(), Registers::new()); permutation.len()];
     for (actor, position) in world.actors.iter().zip(permutation) {
         let mut registers: Registers = actor
@@ -277,7 +281,7 @@ fn permute_world(world: &World, keeps_order: bool, permutation: &[u8]) -> Permut
     // channels keep order.
     let mut messages: Vec<PermutedMessage> =
         world.flying.iter().map(|item| sent(false, item)).collect();
-    if keeps_order {
+    if has_fifo_channels {
         messages.sort_by_key(|item| (item.from, item.to));
     } else {
         messages.sort();
@@ -314,7 +318,7 @@ fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
             Expr::BinaryFunction(..) if expr.reads_actor_numbers() => are_roles_known = false,
             Expr::Actor(role, _) => roles |= 1 << role.0,
             Expr::Each(Quantifier::First | Quantifier::Last, _, _, operands, _) => {
-                are_roles_known &= mark_ranked_role(operands, &mut roles);
+                are_roles_known &= mark_domain_role_asymmetric(operands, &mut roles);
             }
             _ => {}
         };
@@ -333,7 +337,7 @@ fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
         for rule in &role.rules {
             visit::walk_statements(&rule.body, &mut |statement| {
                 let operands = visit::statement_operands(statement).into_iter();
-                for expr in operands.chain(calculations_in_sentence(statement)) {
+                for expr in operands.chain(computed_exprs_in_say_statement(statement)) {
                     visit::walk_expressions(expr, &mut inspect);
                 }
                 is_ordered |= order::depends_on_loop_order(program, statement);
@@ -341,7 +345,10 @@ fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
         }
     }
 
-    for condition in program.searched_claims().flat_map(Claim::conditions) {
+    for condition in program
+        .claims_evaluated_in_search()
+        .flat_map(Claim::conditions)
+    {
         are_roles_known &=
             mark_asymmetric_roles_in_claim(&condition.body, &mut Vec::new(), &mut roles);
     }
@@ -350,16 +357,16 @@ fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
 
 /// Marks the role of a set whose first or last member is taken, because numbers break ties. Returns
 /// `false` if the source does not show the role.
-fn mark_ranked_role(domain: &Expr, roles: &mut u64) -> bool {
+fn mark_domain_role_asymmetric(domain: &Expr, roles_mask: &mut u64) -> bool {
     let role = domain.role_of_members();
-    role.iter().for_each(|role| *roles |= 1 << role.0);
+    role.iter().for_each(|role| *roles_mask |= 1 << role.0);
     role.is_some() || domain.is_range()
 }
 
 /// Returns the expressions in a sentence that may calculate with the numbers of actors. Only
 /// mentioning a number changes nothing, but a calculation may cause a runtime error for one actor
 /// alone, such as a division by zero.
-fn calculations_in_sentence(statement: &Statement) -> Vec<&Expr> {
+fn computed_exprs_in_say_statement(statement: &Statement) -> Vec<&Expr> {
     let Instruction::Say(parts) = &statement.does else {
         return Vec::new();
     };
@@ -388,7 +395,7 @@ fn mark_asymmetric_roles_in_claim(
     match expr {
         Expr::Each(each, first, names, domain, body) => {
             let is_ordered = matches!(each, Quantifier::First | Quantifier::Last);
-            if (is_ordered && !mark_ranked_role(domain, roles))
+            if (is_ordered && !mark_domain_role_asymmetric(domain, roles))
                 || !mark_asymmetric_roles_in_claim(domain, locals, roles)
             {
                 return false;

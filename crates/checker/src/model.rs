@@ -59,7 +59,7 @@ pub struct Model<'a> {
     /// no effect.
     must_arrive: Vec<bool>,
     /// Whether the arrivals of some messages are steps even if they have no effect.
-    pub has_counted_messages: bool,
+    pub has_tracked_messages: bool,
     symmetry: Symmetry,
     dead_messages: DeadMessageCache,
 }
@@ -103,7 +103,7 @@ impl InternedState {
                 Some(before) => {
                     table.resolve_miss(CacheMiss::NextCopy(*before))?;
                     table
-                        .lookup_next_copy(*before)
+                        .lookup_next_message_copy(*before)
                         .expect("it was just filled in")
                 }
                 None => first,
@@ -133,7 +133,7 @@ impl InternedState {
         self.locals
             .iter()
             .enumerate()
-            .for_each(|(actor, local)| layout.set_local_state(&mut row, actor, *local));
+            .for_each(|(actor, local)| layout.set_local_state_id(&mut row, actor, *local));
         self.messages
             .iter()
             .for_each(|message| layout.add_message(&mut row, *message));
@@ -181,7 +181,7 @@ impl<'a> Model<'a> {
         } = spec.faults;
         // Only outcomes depend on whether a message without effect has arrived.
         let must_arrive = |actor: usize| {
-            let is_sure = !losses && !spec.drive.is_network();
+            let is_sure = !losses && !spec.drive.has_manual_delivery();
             let may_crash = crashes && table.may_crash(actor);
             table.program().outcome.is_some() && is_sure && !may_crash
         };
@@ -196,7 +196,7 @@ impl<'a> Model<'a> {
             merges_identical_sends: sends_once,
             explores_crashes: spec.explores_crashes(),
             must_arrive,
-            has_counted_messages: spec.counted_message_mask() != 0,
+            has_tracked_messages: spec.tracked_message_mask() != 0,
             dead_messages: DeadMessageCache::default(),
         })
     }
@@ -293,8 +293,12 @@ impl<'a> Model<'a> {
             }
         }
 
-        self.symmetry
-            .sort_actors(&self.table, self.layout, row, &mut SortBuffers::default())
+        self.symmetry.sort_interchangeable_actors(
+            &self.table,
+            self.layout,
+            row,
+            &mut SortBuffers::default(),
+        )
     }
 
     /// Computes the canonical successors of a canonical state.
@@ -327,7 +331,7 @@ impl<'a> Model<'a> {
         if !self.spec.reduced {
             return Ok(0);
         }
-        if self.spec.drive.is_network() {
+        if self.spec.drive.has_manual_delivery() {
             // Instant deliveries may change any actor, so all messages have to be checked.
             return self.canonicalize(row);
         }
@@ -336,20 +340,20 @@ impl<'a> Model<'a> {
                 .remove_dead_messages(&self.table, self.layout, row, actor)?;
         }
         self.symmetry
-            .sort_actors(&self.table, self.layout, row, scratch)
+            .sort_interchangeable_actors(&self.table, self.layout, row, scratch)
     }
 
     /// Replaces the contents of `edges` by the outgoing edges of a state.
     #[inline]
     pub fn collect_edges(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), CacheMiss> {
         edges.clear();
-        if self.spec.keeps_order() {
-            self.add_ordered_arrivals(state, edges)?;
+        if self.spec.has_fifo_channels() {
+            self.add_fifo_arrival_edges(state, edges)?;
         } else {
-            self.add_unordered_arrivals(state, edges)?;
+            self.add_unordered_arrival_edges(state, edges)?;
         }
 
-        self.add_actor_edges(state, edges)?;
+        self.add_action_and_fault_edges(state, edges)?;
 
         match self.spec.within.per_channel {
             Some(capacity) => {
@@ -380,9 +384,9 @@ impl<'a> Model<'a> {
 
             let count_on_channel = |row: &[u64], channel: usize| {
                 let mut count = 0;
-                layout.for_each_message_in(
+                layout.for_each_message_in_mask(
                     row,
-                    |word| self.table.channel_message_mask(channel, word),
+                    |word| self.table.channel_message_mask_word(channel, word),
                     |_| count += 1,
                 );
                 count
@@ -402,7 +406,7 @@ impl<'a> Model<'a> {
 
     /// Adds the edges for arrivals and losses where messages may overtake each other.
     #[inline]
-    fn add_unordered_arrivals(
+    fn add_unordered_arrival_edges(
         &self,
         state: &[u64],
         edges: &mut Vec<Edge>,
@@ -425,12 +429,12 @@ impl<'a> Model<'a> {
                 let receiver = self.table.receiver(message);
                 let id = self
                     .table
-                    .lookup_receive(layout.local_state(state, receiver), message)?;
+                    .lookup_receive_transition(layout.local_state_id(state, receiver), message)?;
                 let Faults {
                     duplicates, losses, ..
                 } = self.spec.faults;
 
-                let is_counted = self.is_counted_message(message);
+                let is_counted = self.is_arrival_always_a_step(message);
                 let must_arrive = self.must_arrive[receiver] || is_counted;
 
                 if id != DEFERRED && (must_arrive || (id != NO_EFFECT && !duplicates)) {
@@ -451,19 +455,23 @@ impl<'a> Model<'a> {
     /// Adds the edges for arrivals where channels keep order: the first message on each channel. If
     /// messages may get lost, every message that has an effect can arrive, and those before it are
     /// lost; but if every arrival is a transition, so is every loss.
-    fn add_ordered_arrivals(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), CacheMiss> {
+    fn add_fifo_arrival_edges(
+        &self,
+        state: &[u64],
+        edges: &mut Vec<Edge>,
+    ) -> Result<(), CacheMiss> {
         let layout = self.layout;
         let losses = self.spec.faults.losses;
-        let may_skip = losses && !self.has_counted_messages;
+        let may_skip = losses && !self.has_tracked_messages;
 
         for message in layout.messages_in_flight(state) {
-            edges.extend((losses && self.has_counted_messages).then_some(Edge::Lose(message)));
+            edges.extend((losses && self.has_tracked_messages).then_some(Edge::Lose(message)));
             if !may_skip && self.table.message(message).copy > 0 {
                 continue;
             }
 
-            let local = layout.local_state(state, self.table.receiver(message));
-            let id = self.table.lookup_receive(local, message)?;
+            let local = layout.local_state_id(state, self.table.receiver(message));
+            let id = self.table.lookup_receive_transition(local, message)?;
             if !may_skip || id != NO_EFFECT {
                 edges.push(Edge::Receive(message, id));
             }
@@ -474,33 +482,37 @@ impl<'a> Model<'a> {
 
     /// Whether the bound on clicks allows another manual action.
     #[inline]
-    pub fn may_click(&self, row: &[u64]) -> bool {
-        let is_over = |most| self.layout.local_state(row, self.table.n_actors()) >= most;
+    pub fn is_below_click_bound(&self, row: &[u64]) -> bool {
+        let is_over = |most| self.layout.local_state_id(row, self.table.n_actors()) >= most;
         !self.spec.within.clicks.is_some_and(is_over)
     }
 
     /// Whether dead messages are removed. They are not if they block or fill a channel.
     fn removes_dead_messages(&self) -> bool {
-        !self.spec.keeps_order() && self.spec.within.per_channel.is_none()
+        !self.spec.has_fifo_channels() && self.spec.within.per_channel.is_none()
     }
 
     /// Whether the arrival of a message is a step even if it has no effect.
     #[inline]
-    pub fn is_counted_message(&self, message: u32) -> bool {
-        self.has_counted_messages
+    pub fn is_arrival_always_a_step(&self, message: u32) -> bool {
+        self.has_tracked_messages
             && self
                 .table
-                .is_counted_message(self.table.message(message).message.name)
+                .is_arrival_always_a_step(self.table.message(message).message.name)
     }
 
     /// Adds the edges for actions, crashes and restarts.
     #[inline]
-    fn add_actor_edges(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), CacheMiss> {
+    fn add_action_and_fault_edges(
+        &self,
+        state: &[u64],
+        edges: &mut Vec<Edge>,
+    ) -> Result<(), CacheMiss> {
         let layout = self.layout;
-        let may_click = self.may_click(state);
+        let may_click = self.is_below_click_bound(state);
 
         for actor in 0..self.table.n_actors() {
-            let local = layout.local_state(state, actor);
+            let local = layout.local_state_id(state, actor);
             let is_possible =
                 |id: &&TransitionId| may_click || !self.table.transition(**id).is_click;
             let actions = self
@@ -510,22 +522,24 @@ impl<'a> Model<'a> {
                 .filter(is_possible);
             edges.extend(actions.map(|id| Edge::Act(actor, *id)));
 
-            if self.table.observes_others(actor) {
+            if self.table.reads_other_actors(actor) {
                 let observing = self
                     .table
-                    .lookup_observing_actions(actor, |other| layout.local_state(state, other))?
+                    .lookup_actions_reading_others(actor, |other| {
+                        layout.local_state_id(state, other)
+                    })?
                     .iter()
                     .filter(is_possible);
                 edges.extend(observing.map(|id| Edge::Act(actor, *id)));
             }
 
             if self.explores_crashes {
-                let id = self.table.lookup_crash(actor, local)?;
+                let id = self.table.lookup_crash_transition(actor, local)?;
                 edges.extend((id != NO_EFFECT).then_some(Edge::Crash(actor, id)));
             }
 
             if self.spec.faults.restarts {
-                let id = self.table.lookup_restart(actor, local)?;
+                let id = self.table.lookup_restart_transition(actor, local)?;
                 edges.extend((id != NO_EFFECT).then_some(Edge::Restart(actor, id)));
             }
         }
@@ -540,17 +554,17 @@ impl<'a> Model<'a> {
 
         if id != NO_EFFECT {
             let transition = self.table.transition(id);
-            self.layout.set_local_state(row, actor, transition.local);
+            self.layout.set_local_state_id(row, actor, transition.local);
             if transition.is_click && self.spec.within.clicks.is_some() {
                 let clicks_slot = self.table.n_actors();
-                self.layout.set_local_state(
+                self.layout.set_local_state_id(
                     row,
                     clicks_slot,
-                    self.layout.local_state(row, clicks_slot) + 1,
+                    self.layout.local_state_id(row, clicks_slot) + 1,
                 );
             }
 
-            if self.spec.drive.is_network() {
+            if self.spec.drive.has_manual_delivery() {
                 self.send_and_deliver_instantly(row, &transition.sends, &mut |_, _| ())?;
             } else {
                 self.send_messages(row, &transition.sends)?;
@@ -572,7 +586,7 @@ impl<'a> Model<'a> {
         let mut sent: VecDeque<u32> = sends.iter().copied().collect();
         let mut arrived = 0;
         // Called only for its cache misses, so that replaying this step later cannot have any.
-        self.row_with_messages(row, sends)?;
+        self.row_with_observable_sends(row, sends)?;
 
         while let Some(message) = sent.pop_front() {
             let name = self.table.message(message).message.name;
@@ -588,24 +602,27 @@ impl<'a> Model<'a> {
             let to = self.table.receiver(message);
             let id = self
                 .table
-                .lookup_receive(self.layout.local_state(row, to), message)?;
+                .lookup_receive_transition(self.layout.local_state_id(row, to), message)?;
             if id != NO_EFFECT {
                 let transition = self.table.transition(id);
                 for (local, sends) in &transition.intermediates {
-                    self.layout.set_local_state(row, to, *local);
+                    self.layout.set_local_state_id(row, to, *local);
                     let so_far: Vec<u32> = sent
                         .iter()
                         .chain(&transition.sends[..*sends])
                         .copied()
                         .collect();
-                    visit(id, &self.row_with_messages(row, &so_far)?);
+                    visit(id, &self.row_with_observable_sends(row, &so_far)?);
                 }
-                self.layout.set_local_state(row, to, transition.local);
+                self.layout.set_local_state_id(row, to, transition.local);
                 sent.extend(&transition.sends);
             }
 
-            if id != NO_EFFECT || self.has_counted_messages {
-                visit(id, &self.row_with_messages(row, sent.make_contiguous())?);
+            if id != NO_EFFECT || self.has_tracked_messages {
+                visit(
+                    id,
+                    &self.row_with_observable_sends(row, sent.make_contiguous())?,
+                );
             }
         }
         Ok(())
@@ -613,13 +630,13 @@ impl<'a> Model<'a> {
 
     /// Returns the row that claims see while these messages are in flight. Unless some messages are
     /// tracked, claims cannot see them, and the row is unchanged.
-    pub fn row_with_messages<'r>(
+    pub fn row_with_observable_sends<'r>(
         &self,
         row: &'r [u64],
         sends: &[u32],
     ) -> Result<Cow<'r, [u64]>, CacheMiss> {
         let mut row = Cow::Borrowed(row);
-        if self.has_counted_messages {
+        if self.has_tracked_messages {
             self.send_messages(row.to_mut(), sends)?;
         }
         Ok(row)
@@ -629,7 +646,7 @@ impl<'a> Model<'a> {
     #[inline]
     pub fn consume_message(&self, row: &mut [u64], edge: Edge) {
         match edge {
-            Edge::Receive(message, _) | Edge::Lose(message) if self.spec.keeps_order() => {
+            Edge::Receive(message, _) | Edge::Lose(message) if self.spec.has_fifo_channels() => {
                 self.remove_from_channel(row, message, matches!(edge, Edge::Lose(_)));
             }
             Edge::Receive(message, _) | Edge::Lose(message) => {
@@ -651,7 +668,7 @@ impl<'a> Model<'a> {
         for sent in sends {
             let mut number = *sent;
             for _ in 0..self.count_messages_ahead(row, *sent) {
-                number = self.table.lookup_next_copy(number)?;
+                number = self.table.lookup_next_message_copy(number)?;
             }
 
             // An identical message that is already in flight has this number.
@@ -662,7 +679,7 @@ impl<'a> Model<'a> {
                 if is_sent_once(number) || !layout.has_message(row, number) {
                     break;
                 }
-                number = self.table.lookup_next_copy(number)?;
+                number = self.table.lookup_next_message_copy(number)?;
             }
 
             layout.add_message(row, number);
@@ -675,11 +692,11 @@ impl<'a> Model<'a> {
     #[inline]
     fn count_messages_ahead(&self, row: &[u64], message: u32) -> usize {
         let mut count = 0;
-        if self.spec.keeps_order() {
+        if self.spec.has_fifo_channels() {
             let channel = self.table.message_channel(message);
-            self.layout.for_each_message_in(
+            self.layout.for_each_message_in_mask(
                 row,
-                |word| self.table.channel_message_mask(channel, word),
+                |word| self.table.channel_message_mask_word(channel, word),
                 |_| count += 1,
             );
         }
@@ -696,9 +713,9 @@ impl<'a> Model<'a> {
         let first = if is_loss { last } else { 0 };
 
         let mut affected = Vec::new();
-        layout.for_each_message_in(
+        layout.for_each_message_in_mask(
             row,
-            |word| table.channel_message_mask(channel, word),
+            |word| table.channel_message_mask_word(channel, word),
             |other| affected.push(other),
         );
 
@@ -713,7 +730,7 @@ impl<'a> Model<'a> {
         {
             layout.add_message(
                 row,
-                (first..=last).fold(other, |other, _| table.previous_copy(other)),
+                (first..=last).fold(other, |other, _| table.previous_message_copy(other)),
             );
         }
     }
@@ -733,14 +750,16 @@ impl<'a> Model<'a> {
     /// Whether a run may end in a state with these edges: no actor has to act any more, and the
     /// messages in flight may get lost.
     #[inline]
-    pub fn may_run_end(&self, state: &[u64], edges: &[Edge]) -> bool {
+    pub fn can_run_end_in_state(&self, state: &[u64], edges: &[Edge]) -> bool {
         // With bounded channels, any message in flight may be what blocks its sender.
         if self.spec.within.per_channel.is_some() {
             let can_arrive = |message: u32| {
-                let local = self.layout.local_state(state, self.table.receiver(message));
+                let local = self
+                    .layout
+                    .local_state_id(state, self.table.receiver(message));
                 // Of identical messages, only the last one has been looked up.
                 self.table
-                    .lookup_receive(local, message)
+                    .lookup_receive_transition(local, message)
                     .is_ok_and(|id| id != DEFERRED)
             };
             if self.layout.messages_in_flight(state).any(can_arrive) {
@@ -753,7 +772,7 @@ impl<'a> Model<'a> {
         } = self.spec.faults;
         // Where channels keep order, a message that has no effect may let through one that has.
 
-        let is_idle = |id: TransitionId| id == NO_EFFECT && !self.spec.keeps_order();
+        let is_idle = |id: TransitionId| id == NO_EFFECT && !self.spec.has_fifo_channels();
         edges.iter().all(|edge| match *edge {
             Edge::Crash(..) | Edge::Restart(..) | Edge::Lose(_) => true,
             Edge::Receive(_, id) if is_idle(id) => true,
@@ -774,7 +793,7 @@ impl<'a> Model<'a> {
                     message,
                     copy,
                 } = self.table.message(message).clone();
-                let n_ahead = if self.spec.keeps_order() {
+                let n_ahead = if self.spec.has_fifo_channels() {
                     copy as usize
                 } else {
                     0

@@ -2,7 +2,7 @@
 
 use crate::interchangeable::permute_value;
 use crate::model::Model;
-use crate::properties::value_mentions_actors;
+use crate::properties::may_contain_actors;
 use crate::row::RowLayout;
 use crate::transitions::TransitionTable;
 use protocol::value::Value;
@@ -39,7 +39,7 @@ impl OutcomeCounter {
         self.key.extend(
             self.actors
                 .iter()
-                .map(|actor| layout.local_state(row, *actor)),
+                .map(|actor| layout.local_state_id(row, *actor)),
         );
         match self.counts.get_mut(&self.key) {
             Some(count) => *count += 1,
@@ -58,7 +58,7 @@ impl OutcomeCounter {
         for (key, count) in &self.counts {
             let value = |local: &u16| &model.table.registers(role, *local)[register];
             let values: Vec<&Value> = key.iter().map(value).collect();
-            let has_names = values.iter().any(|value| value_mentions_actors(value));
+            let has_names = values.iter().any(|value| may_contain_actors(value));
             // The first permutation is the identity.
             let n_permutations = if has_names { usize::MAX } else { 1 };
 

@@ -79,7 +79,7 @@ pub fn check_possible_claims(
             states_max: if is_complete { usize::MAX } else { 0 },
             ..limits
         };
-        return eventually::check_possible_on_graph(original, limits, progress);
+        return eventually::check_possible_claims_on_graph(original, limits, progress);
     }
 
     let spec = SearchSpec {
@@ -89,7 +89,7 @@ pub fn check_possible_claims(
             duplicates: false,
             // The messages lost at the start are no longer in flight, and later losses cannot help
             // to reach the goal.
-            losses: !original.keeps_order(),
+            losses: !original.has_fifo_channels(),
             isolates: false,
         },
         possibles: false,
@@ -104,7 +104,7 @@ pub fn check_possible_claims(
             .map(|_| GoalFinder::new(&spec, claim, states_max))
             .collect();
 
-        match find_first_stuck_state(space, &mut finders?, progress) {
+        match find_first_state_missing_goal(space, &mut finders?, progress) {
             Some((_, Reachability::Undecided)) => undecided.push(id),
             Some((state, reachability)) => {
                 let violation = match reachability {
@@ -121,7 +121,7 @@ pub fn check_possible_claims(
 }
 
 /// Returns the first state from which the goal is not known to be reachable, and why.
-fn find_first_stuck_state(
+fn find_first_state_missing_goal(
     space: &StateSpace<'_>,
     finders: &mut [GoalFinder<'_>],
     progress: &mut OnProgress<'_>,
@@ -130,7 +130,7 @@ fn find_first_stuck_state(
     let program = space.model.table.program();
     // Messages are dropped at the start, so states that differ only in them need one check. That
     // does not hold if crash notifications survive, or a condition observes messages.
-    let messages_matter = program.crash.is_some() || program.observed_message_mask() != 0;
+    let messages_matter = program.crash.is_some() || program.queried_in_flight_message_mask() != 0;
     let width = if messages_matter {
         layout.width
     } else {
@@ -147,7 +147,7 @@ fn find_first_stuck_state(
             .collect();
 
         for chunk in starts.chunks(PROGRESS_INTERVAL) {
-            let stuck = find_stuck_state_in_chunk(space, finders, chunk);
+            let stuck = find_state_missing_goal_in_chunk(space, finders, chunk);
             if stuck.is_some() {
                 return stuck;
             }
@@ -162,7 +162,7 @@ fn find_first_stuck_state(
 }
 
 /// Like [`find_first_state_missing_goal`], but for one chunk of states, which the threads share.
-fn find_stuck_state_in_chunk(
+fn find_state_missing_goal_in_chunk(
     space: &StateSpace<'_>,
     finders: &mut [GoalFinder<'_>],
     states: &[StateId],
@@ -172,7 +172,7 @@ fn find_stuck_state_in_chunk(
         let mut handles = Vec::new();
         for (thread, finder) in finders.iter_mut().enumerate() {
             let share = states.iter().enumerate().skip(thread).step_by(threads);
-            handles.push(scope.spawn(move || finder.find_stuck_state(space, share)));
+            handles.push(scope.spawn(move || finder.find_state_missing_goal(space, share)));
         }
 
         let found = handles
@@ -230,14 +230,14 @@ impl<'a> GoalFinder<'a> {
     }
 
     /// Returns the first of these states from which the goal is not known to be reachable.
-    fn find_stuck_state<'s>(
+    fn find_state_missing_goal<'s>(
         &mut self,
         space: &StateSpace<'_>,
         states: impl Iterator<Item = (usize, &'s StateId)>,
     ) -> Option<(usize, Reachability)> {
         for (index, state) in states {
             let reachability = self
-                .check_reachability(space, *state)
+                .goal_reachability_from(space, *state)
                 .unwrap_or_else(Reachability::Error);
             if reachability != Reachability::Reachable {
                 return Some((index, reachability));
@@ -248,7 +248,7 @@ impl<'a> GoalFinder<'a> {
 
     /// Decides whether the goal can be reached from a state. If the claim's condition does not hold
     /// there, that counts as reachable.
-    fn check_reachability(
+    fn goal_reachability_from(
         &mut self,
         space: &StateSpace<'_>,
         state: StateId,
@@ -275,7 +275,7 @@ impl<'a> GoalFinder<'a> {
         }
 
         // Most goals can be reached without a second copy of any message.
-        let first = self.import_start_state(table, *layout, row)?;
+        let first = self.import_state_dropping_messages(table, *layout, row)?;
         self.model.merges_identical_sends = true;
         let reachability = self.search_for_goal(first)?;
         if reachability == Reachability::Reachable {
@@ -289,7 +289,7 @@ impl<'a> GoalFinder<'a> {
     /// Copies a state of the main search into this finder, without its messages except for crash
     /// notifications, and returns its index. The two have separate tables, so everything is
     /// interned again.
-    fn import_start_state(
+    fn import_state_dropping_messages(
         &mut self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
@@ -299,17 +299,20 @@ impl<'a> GoalFinder<'a> {
             let mut start = vec![0; self.model.layout.width];
             for actor in 0..table.n_actors() {
                 let role = table.role(actor);
-                let mut local =
-                    table.local_states(role)[usize::from(layout.local_state(row, actor))].clone();
+                let mut local = table.local_states(role)
+                    [usize::from(layout.local_state_id(row, actor))]
+                .clone();
 
                 // Where channels keep order, queued messages count as in flight, and are lost too.
                 // Elsewhere, an inbox holds only messages that were queued at the start.
-                if self.model.spec.keeps_order() {
+                if self.model.spec.has_fifo_channels() {
                     local.inbox.clear();
                 }
 
                 let local = self.model.table.intern_local_state(role, &local)?;
-                self.model.layout.set_local_state(&mut start, actor, local);
+                self.model
+                    .layout
+                    .set_local_state_id(&mut start, actor, local);
             }
 
             let notifications: Vec<u32> = layout
@@ -332,7 +335,7 @@ impl<'a> GoalFinder<'a> {
             }
 
             match self.model.canonicalize(&mut start) {
-                Ok(_) => return Ok(self.insert_row(&start)),
+                Ok(_) => return Ok(self.intern_row(&start)),
                 Err(miss) => self.resolve_miss(miss)?,
             }
         }
@@ -348,7 +351,7 @@ impl<'a> GoalFinder<'a> {
         let mut next = Some(start);
         loop {
             if let Some(row) = next.take() {
-                let untried = self.prioritized_edges(row)?;
+                let untried = self.edges_by_ascending_priority(row)?;
                 stack.push(StackFrame { row, untried });
                 if self.reaches_goal[row] || self.is_goal_state(row)? {
                     stack
@@ -373,7 +376,7 @@ impl<'a> GoalFinder<'a> {
             };
 
             let from = frame.row;
-            let row = self.successor_index(from, edge)?;
+            let row = self.intern_successor(from, edge)?;
             next = (self.last_visit[row] != self.generation).then_some(row);
         }
     }
@@ -383,16 +386,23 @@ impl<'a> GoalFinder<'a> {
         self.model.memory_bytes() + self.rows.memory_bytes()
     }
 
-    fn is_goal_state(&self, row: usize) -> EvalResult<bool> {
+    fn is_goal_state(&self, row_index: usize) -> EvalResult<bool> {
         let Model { table, layout, .. } = &self.model;
-        self.goal
-            .holds_in_row(&self.claim.condition, table, *layout, self.rows.row(row))
+        self.goal.holds_in_row(
+            &self.claim.condition,
+            table,
+            *layout,
+            self.rows.row(row_index),
+        )
     }
 
     /// Returns the edges from a row. The most promising come last, because they are popped first.
-    fn prioritized_edges(&mut self, row: usize) -> EvalResult<Vec<Edge>> {
+    fn edges_by_ascending_priority(&mut self, row_index: usize) -> EvalResult<Vec<Edge>> {
         let mut edges = Vec::new();
-        while let Err(miss) = self.model.collect_edges(self.rows.row(row), &mut edges) {
+        while let Err(miss) = self
+            .model
+            .collect_edges(self.rows.row(row_index), &mut edges)
+        {
             self.resolve_miss(miss)?;
         }
 
@@ -405,20 +415,20 @@ impl<'a> GoalFinder<'a> {
         Ok(edges)
     }
 
-    fn successor_index(&mut self, from: usize, edge: Edge) -> EvalResult<usize> {
+    fn intern_successor(&mut self, from: usize, edge: Edge) -> EvalResult<usize> {
         loop {
             let mut row = self.rows.row(from).to_vec();
             match self
                 .model
                 .apply_edge_and_canonicalize(&mut row, edge, &mut self.scratch)
             {
-                Ok(_) => return Ok(self.insert_row(&row)),
+                Ok(_) => return Ok(self.intern_row(&row)),
                 Err(miss) => self.resolve_miss(miss)?,
             }
         }
     }
 
-    fn insert_row(&mut self, row: &[u64]) -> usize {
+    fn intern_row(&mut self, row: &[u64]) -> usize {
         let (index, is_new) = self.rows.insert(row);
         if is_new {
             self.reaches_goal.push(false);

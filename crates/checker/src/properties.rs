@@ -106,7 +106,7 @@ impl StateChecker {
             };
             let last = end.min(self.groups.len());
             for group in &mut self.groups[bit.min(last)..last] {
-                let results = group.check_state(table, layout, row);
+                let results = group.cached_claim_results(table, layout, row);
                 if *results != ClaimResults::default() {
                     on_results(results);
                 }
@@ -135,26 +135,26 @@ impl GroupChecker {
             distinct_results: vec![ClaimResults::default()],
             buffer: ClaimResults::default(),
             group: group.clone(),
-            symmetric_ranges: interchangeable_ranges(table, &actors),
+            symmetric_ranges: interchangeable_actor_ranges(table, &actors),
             actors,
         }
     }
 
     #[inline]
-    fn check_state(
+    fn cached_claim_results(
         &mut self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
         row: &[u64],
     ) -> &ClaimResults {
         if self.slots.is_empty() {
-            let number = self.evaluate_and_intern(table, layout, row);
+            let number = self.evaluate_claims_and_intern(table, layout, row);
             return &self.distinct_results[number as usize];
         }
 
         let mut ids = [0u16; KEY_ACTORS_MAX];
         for (index, (actor, role)) in self.actors.iter().enumerate() {
-            let local = layout.local_state(row, *actor);
+            let local = layout.local_state_id(row, *actor);
             let projections = &mut self.projections[*role];
             let id = match projections.id_by_local.get(usize::from(local)) {
                 Some(id) if *id != 0 => *id,
@@ -178,15 +178,15 @@ impl GroupChecker {
         }
 
         let key = ids.iter().fold(0, |key, id| key << 16 | u128::from(*id));
-        let slot = cache_slot(key);
+        let slot = cache_slot_for_key(key);
         if self.slots[slot].0 != key {
-            self.slots[slot] = (key, self.evaluate_and_intern(table, layout, row));
+            self.slots[slot] = (key, self.evaluate_claims_and_intern(table, layout, row));
         }
         &self.distinct_results[self.slots[slot].1 as usize]
     }
 
     /// Evaluates the claims in a state, interns the results, and returns their index.
-    fn evaluate_and_intern(
+    fn evaluate_claims_and_intern(
         &mut self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
@@ -243,7 +243,7 @@ impl CompiledCondition {
     pub fn new(condition: &Condition, table: &TransitionTable<'_>) -> CompiledCondition {
         CompiledCondition {
             compiled: CompiledExpr::compile(&condition.body, table.rules.cluster),
-            observed_messages: visit::observed_message_mask(&condition.body),
+            observed_messages: visit::queried_in_flight_message_mask(&condition.body),
         }
     }
 
@@ -277,14 +277,14 @@ impl CompiledCondition {
             return Ok(word == 1);
         }
 
-        let seen = observe_row(self.observed_messages, table, layout, row);
+        let seen = observation_from_row(self.observed_messages, table, layout, row);
         claims::condition_holds(table.rules, condition, &seen)
     }
 }
 
 /// Returns what claims can observe in a row. Only the messages in the mask `observed_messages` are
 /// included.
-pub fn observe_row<'t>(
+pub fn observation_from_row<'t>(
     observed_messages: u64,
     table: &'t TransitionTable<'_>,
     layout: RowLayout,
@@ -294,7 +294,7 @@ pub fn observe_row<'t>(
     let mut alive = 0;
     for actor in 0..table.n_actors() {
         let role = table.role(actor);
-        let local = layout.local_state(row, actor);
+        let local = layout.local_state_id(row, actor);
         registers.push(table.registers(role, local));
         alive |= u64::from(table.is_alive(role, local)) << actor;
     }
@@ -331,7 +331,7 @@ fn observed_messages_in_flight(
     }
 
     for actor in 0..table.n_actors() {
-        let local = usize::from(layout.local_state(row, actor));
+        let local = usize::from(layout.local_state_id(row, actor));
         for (from, message) in &table.local_states(table.role(actor))[local].inbox {
             add(*from, to_actor_id(actor), message);
         }
@@ -349,7 +349,7 @@ fn build_word_state<'w, 't: 'w>(
     let mut alive = 0;
     for (actor, words) in words.iter_mut().enumerate().take(table.n_actors()) {
         let role = table.role(actor);
-        let local = layout.local_state(row, actor);
+        let local = layout.local_state_id(row, actor);
         *words = table.register_words(role, local);
         alive |= u64::from(table.is_alive(role, local)) << actor;
     }
@@ -363,7 +363,7 @@ fn build_word_state<'w, 't: 'w>(
 
 /// Returns the cache slot for a combination of projections.
 #[inline]
-pub fn cache_slot(key: u128) -> usize {
+pub fn cache_slot_for_key(key: u128) -> usize {
     // Fibonacci hashing: multiply by 2⁶⁴ divided by the golden ratio, and keep the top bits.
     let mixed = (key as u64 ^ (key >> 64) as u64).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     (mixed >> (64 - CACHE_SLOTS.trailing_zeros())) as usize
@@ -406,13 +406,13 @@ impl Projections {
             hasher.finish()
         };
         let is_same = |(other, _): &(u16, u32)| {
-            !reads.distinguishes(
+            !reads.sees_difference_between(
                 role,
                 &locals[usize::from(*other)],
                 &locals[usize::from(local)],
             )
         };
-        let names_actors = project(local).any(value_mentions_actors);
+        let names_actors = project(local).any(may_contain_actors);
 
         let next =
             u32::try_from(self.representatives.len() + 1).expect("there are fewer local states");
@@ -432,12 +432,12 @@ impl Projections {
 }
 
 /// Returns the ranges of a group's actors that are interchangeable, as positions in the group.
-fn interchangeable_ranges(
+fn interchangeable_actor_ranges(
     table: &TransitionTable<'_>,
-    actors: &[(usize, usize)],
+    actors_with_roles: &[(usize, usize)],
 ) -> Vec<(usize, usize)> {
     let class = |(actor, _): &(usize, usize)| table.symmetry_classes.class_of(*actor);
-    let chunks = actors.chunk_by(|a, b| class(a) == class(b));
+    let chunks = actors_with_roles.chunk_by(|a, b| class(a) == class(b));
     let ends = chunks.scan(0, |end, chunk| {
         let first = *end;
         *end += chunk.len();
@@ -449,10 +449,10 @@ fn interchangeable_ranges(
 }
 
 /// Whether a value is an actor or may contain one.
-pub fn value_mentions_actors(value: &Value) -> bool {
+pub fn may_contain_actors(value: &Value) -> bool {
     match value {
         Value::Actor(_) | Value::Set(_) => true,
-        Value::List(entries) | Value::Record(entries) => entries.iter().any(value_mentions_actors),
+        Value::List(entries) | Value::Record(entries) => entries.iter().any(may_contain_actors),
         // A table is indexed by actors.
         Value::Table(..) => true,
         _ => false,

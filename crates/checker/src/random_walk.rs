@@ -55,7 +55,7 @@ pub fn search(
     }
 
     let chunk_size = spec
-        .progress_interval(PROGRESS_INTERVAL * STEPS_MAX)
+        .states_per_progress_report(PROGRESS_INTERVAL * STEPS_MAX)
         .div_ceil(STEPS_MAX);
     let chunk_size = u32::try_from(chunk_size).unwrap_or(u32::MAX);
     let mut first = 0;
@@ -89,7 +89,7 @@ pub fn search(
 
     let mut goals = BTreeMap::<ClaimId, (u32, Vec<Move>)>::new();
     for walker in &mut walkers {
-        walker.flush_outcomes();
+        walker.move_outcomes_to_finding();
         finding.merge(std::mem::take(&mut walker.finding));
         for (goal, found) in std::mem::take(&mut walker.goals) {
             if goals.get(&goal).is_none_or(|earliest| found.0 < earliest.0) {
@@ -144,7 +144,7 @@ struct WeightedMessage {
 /// The details of an arrival that an [`Edge`] does not record in a walk: whether a copy stays in
 /// flight, and how many messages ahead of it are lost.
 #[derive(Clone, Copy, Default)]
-struct Arrival {
+struct ArrivalDetails {
     keeps_copy: bool,
     n_ahead: usize,
 }
@@ -162,7 +162,7 @@ struct RandomWalk {
     timed_action_weight: u32,
     /// The moves that chose the initial values.
     initial_moves: Vec<Move>,
-    history: Vec<(Edge, Arrival)>,
+    history: Vec<(Edge, ArrivalDetails)>,
 }
 
 impl<'a> Walker<'a> {
@@ -185,7 +185,7 @@ impl<'a> Walker<'a> {
     /// Discards all interned states and caches, before their numbers run out or they take too much
     /// memory.
     fn reset_caches(&mut self) -> EvalResult<()> {
-        self.flush_outcomes();
+        self.move_outcomes_to_finding();
         let fresh = Walker::new(self.model.spec, self.seed, self.bytes_max)?;
         (self.model, self.state_checker, self.outcomes) =
             (fresh.model, fresh.state_checker, fresh.outcomes);
@@ -193,7 +193,7 @@ impl<'a> Walker<'a> {
         Ok(())
     }
 
-    fn flush_outcomes(&mut self) {
+    fn move_outcomes_to_finding(&mut self) {
         self.outcomes
             .add_counts_to(&self.model, &mut self.finding.outcomes);
         self.outcomes = OutcomeCounter::new(&self.model.table);
@@ -224,7 +224,8 @@ impl<'a> Walker<'a> {
     /// Whether to reset the caches before the next walk. A quarter of the memory is left for that
     /// walk.
     fn are_caches_full(&self) -> bool {
-        self.model.table.is_nearly_full() || self.model.memory_bytes() > self.bytes_max / 4 * 3
+        self.model.table.is_near_local_state_limit()
+            || self.model.memory_bytes() > self.bytes_max / 4 * 3
     }
 
     /// Starts a walk in a random initial state. On an error, also returns the moves that lead to
@@ -256,7 +257,7 @@ impl<'a> Walker<'a> {
                 weight: DEFAULT_WEIGHT,
             })
             .collect();
-        if self.model.spec.keeps_order() {
+        if self.model.spec.has_fifo_channels() {
             flying.sort_by_key(|flying| table.message(flying.message).copy);
         }
 
@@ -273,7 +274,7 @@ impl<'a> Walker<'a> {
     }
 
     fn run_walk(&mut self, walk_index: u32, walk: &mut RandomWalk) -> Result<(), Violation> {
-        self.check_and_record_goals(walk_index, !0, walk)?;
+        self.check_claims_and_record_goals(walk_index, !0, walk)?;
         let Model { table, layout, .. } = &self.model;
         if let Some(violation) = self
             .step_checker
@@ -299,7 +300,7 @@ impl<'a> Walker<'a> {
 
             let (actor, id) = self.model.actor_and_transition(edge);
             let records_every_arrival =
-                self.model.has_counted_messages || self.model.spec.keeps_order();
+                self.model.has_tracked_messages || self.model.spec.has_fifo_channels();
             let is_arrival = matches!(edge, Edge::Receive(..) | Edge::Lose(_));
             let has_room = is_arrival || self.respects_channel_capacity(id, None, walk);
             if id == DEFERRED || (id == NO_EFFECT && !records_every_arrival) || !has_room {
@@ -309,7 +310,11 @@ impl<'a> Walker<'a> {
             walk.history.push((edge, arrival));
             self.finding.transitions += 1;
             if id == NO_EFFECT {
-                self.check_and_record_goals(walk_index, self.model.table.message_groups, walk)?;
+                self.check_claims_and_record_goals(
+                    walk_index,
+                    self.model.table.message_groups,
+                    walk,
+                )?;
             } else {
                 self.apply_transition(walk_index, actor, id, walk)?;
             }
@@ -356,12 +361,12 @@ impl<'a> Walker<'a> {
             let mut after = walk.row.clone();
             let intermediate = transition.intermediates.iter().map(|(local, _)| *local);
             for local in intermediate.chain([transition.local]) {
-                layout.set_local_state(&mut after, actor, local);
+                layout.set_local_state_id(&mut after, actor, local);
                 if let Some(violated) = self.step_checker.check_step(table, layout, &before, &after)
                 {
                     return Err(violated);
                 }
-                layout.set_local_state(&mut before, actor, local);
+                layout.set_local_state_id(&mut before, actor, local);
             }
         }
 
@@ -374,24 +379,24 @@ impl<'a> Walker<'a> {
             for (intermediate, sent) in transition.intermediates.clone() {
                 self.model
                     .layout
-                    .set_local_state(&mut walk.row, actor, intermediate);
-                self.check_state(!0, walk, sends - sent)?;
+                    .set_local_state_id(&mut walk.row, actor, intermediate);
+                self.check_claims_and_find_new_goals(!0, walk, sends - sent)?;
             }
         }
 
         self.model
             .layout
-            .set_local_state(&mut walk.row, actor, local);
+            .set_local_state_id(&mut walk.row, actor, local);
         self.update_action_weight(actor, walk)?;
-        self.update_observer_weights(walk)?;
+        self.reweigh_actors_reading_others(walk)?;
 
         // The bound on clicks may now block the manual actions of all actors.
         if is_click && self.model.spec.within.clicks.is_some() {
             let clicks_slot = walk.action_weights.len();
-            let clicks = self.model.layout.local_state(&walk.row, clicks_slot) + 1;
+            let clicks = self.model.layout.local_state_id(&walk.row, clicks_slot) + 1;
             self.model
                 .layout
-                .set_local_state(&mut walk.row, clicks_slot, clicks);
+                .set_local_state_id(&mut walk.row, clicks_slot, clicks);
             for actor in 0..clicks_slot {
                 self.update_action_weight(actor, walk)?;
             }
@@ -400,17 +405,17 @@ impl<'a> Walker<'a> {
         if affected_groups == 0 {
             return Ok(());
         }
-        self.check_and_record_goals(walk_index, affected_groups, walk)
+        self.check_claims_and_record_goals(walk_index, affected_groups, walk)
     }
 
     /// Checks a state, and records the goals that hold there.
-    fn check_and_record_goals(
+    fn check_claims_and_record_goals(
         &mut self,
         walk_index: u32,
         affected_groups: u64,
         walk: &RandomWalk,
     ) -> Result<(), Violation> {
-        for goal in self.check_state(affected_groups, walk, 0)? {
+        for goal in self.check_claims_and_find_new_goals(affected_groups, walk, 0)? {
             let moves = self.walk_to_moves(walk);
             self.goals.insert(goal, (walk_index, moves));
         }
@@ -419,7 +424,7 @@ impl<'a> Walker<'a> {
 
     /// Checks a state, and returns the goals that hold there for the first time. The last
     /// `n_unsent` messages in flight count as not sent yet, for an intermediate state.
-    fn check_state(
+    fn check_claims_and_find_new_goals(
         &mut self,
         affected_groups: u64,
         walk: &RandomWalk,
@@ -427,7 +432,7 @@ impl<'a> Walker<'a> {
     ) -> Result<Vec<ClaimId>, Violation> {
         let row = match affected_groups & self.model.table.message_groups {
             0 => Cow::Borrowed(&walk.row),
-            _ => Cow::Owned(self.row_with_messages(walk, n_unsent)?),
+            _ => Cow::Owned(self.row_with_messages_in_flight(walk, n_unsent)?),
         };
 
         let mut violation = None;
@@ -445,7 +450,7 @@ impl<'a> Walker<'a> {
     }
 
     /// Returns the full row of the current state, without the last `n_unsent` messages in flight.
-    fn row_with_messages(
+    fn row_with_messages_in_flight(
         &mut self,
         walk: &RandomWalk,
         n_unsent: usize,
@@ -454,7 +459,7 @@ impl<'a> Walker<'a> {
         let first_copy = |flying: &WeightedMessage| {
             let before = self.model.table.message(flying.message).copy;
             (0..before).fold(flying.message, |message, _| {
-                self.model.table.previous_copy(message)
+                self.model.table.previous_message_copy(message)
             })
         };
         let flying: Vec<u32> = flying.iter().map(first_copy).collect();
@@ -475,29 +480,31 @@ impl<'a> Walker<'a> {
         actor: usize,
         walk: &mut RandomWalk,
     ) -> Result<(), Violation> {
-        let local = self.model.layout.local_state(&walk.row, actor);
+        let local = self.model.layout.local_state_id(&walk.row, actor);
         let [clicks, immediate, timed] =
-            self.lookup_or_compute(|table| table.lookup_action_counts(actor, local))?;
-        let may_click = self.model.may_click(&walk.row);
+            self.lookup_or_compute(|table| table.lookup_action_counts_by_kind(actor, local))?;
+        let may_click = self.model.is_below_click_bound(&walk.row);
         let clicks = if may_click { clicks } else { 0 };
         walk.action_weights[actor] =
             (clicks + immediate) * DEFAULT_WEIGHT + timed * walk.timed_action_weight;
 
-        if self.model.table.observes_others(actor) {
+        if self.model.table.reads_other_actors(actor) {
             let layout = self.model.layout;
-            let local = |other| layout.local_state(&walk.row, other);
+            let local = |other| layout.local_state_id(&walk.row, other);
             self.lookup_or_compute(|table| {
-                table.lookup_observing_actions(actor, local).map(|_| ())
+                table
+                    .lookup_actions_reading_others(actor, local)
+                    .map(|_| ())
             })?;
             let table = &self.model.table;
             let timed_weight = walk.timed_action_weight;
 
             let observing = self
-                .observing_actions(actor, walk)
+                .actions_reading_other_actors(actor, walk)
                 .iter()
                 .filter(|id| may_click || !table.transition(**id).is_click);
             let weights: u32 = observing
-                .map(|id| action_weight(table, *id, timed_weight))
+                .map(|id| action_sampling_weight(table, *id, timed_weight))
                 .sum();
             walk.action_weights[actor] += weights;
         }
@@ -505,17 +512,17 @@ impl<'a> Walker<'a> {
     }
 
     /// Returns an actor's actions that read other actors. They must be cached already.
-    fn observing_actions(&self, actor: usize, walk: &RandomWalk) -> &[TransitionId] {
+    fn actions_reading_other_actors(&self, actor: usize, walk: &RandomWalk) -> &[TransitionId] {
         let Model { table, layout, .. } = &self.model;
-        let actions =
-            table.lookup_observing_actions(actor, |other| layout.local_state(&walk.row, other));
+        let actions = table
+            .lookup_actions_reading_others(actor, |other| layout.local_state_id(&walk.row, other));
         actions.expect("they were weighed")
     }
 
     /// Recomputes the weights of all actors that read other actors, after one actor has changed.
-    fn update_observer_weights(&mut self, walk: &mut RandomWalk) -> Result<(), Violation> {
+    fn reweigh_actors_reading_others(&mut self, walk: &mut RandomWalk) -> Result<(), Violation> {
         for actor in 0..self.model.table.n_actors() {
-            if self.model.table.observes_others(actor) {
+            if self.model.table.reads_other_actors(actor) {
                 self.update_action_weight(actor, walk)?;
             }
         }
@@ -526,26 +533,26 @@ impl<'a> Walker<'a> {
     fn pick_next_step(
         &mut self,
         walk: &mut RandomWalk,
-    ) -> Result<Option<(Edge, Arrival)>, Violation> {
+    ) -> Result<Option<(Edge, ArrivalDetails)>, Violation> {
         let Faults {
             crashes,
             duplicates,
             losses,
             ..
         } = self.model.spec.faults;
-        let keeps_order = self.model.spec.keeps_order();
+        let keeps_order = self.model.spec.has_fifo_channels();
         let fault_roll = walk.rng.next_below(FAULT_ODDS);
 
         if fault_roll == 0 && crashes {
             let actor = walk.rng.next_below(len_to_u32(walk.action_weights.len())) as usize;
             if let Some(edge) = self.crash_or_restart_edge(actor, walk)? {
-                return Ok(Some((edge, Arrival::default())));
+                return Ok(Some((edge, ArrivalDetails::default())));
             }
         }
 
         if fault_roll == 1 && losses && !walk.flying.is_empty() {
             let lost = walk.rng.next_below(len_to_u32(walk.flying.len())) as usize;
-            if self.model.has_counted_messages {
+            if self.model.has_tracked_messages {
                 return Ok(Some(self.lose_message(lost, walk)));
             }
             // Unless messages are tracked, a loss is not a step, so go on to pick one.
@@ -559,8 +566,8 @@ impl<'a> Walker<'a> {
         let total = walk.message_weight + walk.action_weights.iter().sum::<u32>();
         if total == 0 {
             return Ok(self
-                .pick_final_restart(walk)?
-                .map(|edge| (edge, Arrival::default())));
+                .maybe_restart_when_idle(walk)?
+                .map(|edge| (edge, ArrivalDetails::default())));
         }
 
         let mut drawn = walk.rng.next_below(total);
@@ -577,9 +584,10 @@ impl<'a> Walker<'a> {
             let WeightedMessage { message, weight } = walk.flying[index];
             let keeps_copy = duplicates && fault_roll == 2;
             let receiver = self.model.table.receiver(message);
-            let local = self.model.layout.local_state(&walk.row, receiver);
+            let local = self.model.layout.local_state_id(&walk.row, receiver);
 
-            let mut id = self.lookup_or_compute(|table| table.lookup_receive(local, message))?;
+            let mut id =
+                self.lookup_or_compute(|table| table.lookup_receive_transition(local, message))?;
             if !self.respects_channel_capacity(id, (!keeps_copy).then_some(index), walk) {
                 id = DEFERRED;
             }
@@ -587,7 +595,7 @@ impl<'a> Walker<'a> {
                 walk.flying.swap_remove(index);
                 walk.message_weight -= weight;
             }
-            let arrival = Arrival {
+            let arrival = ArrivalDetails {
                 keeps_copy,
                 n_ahead: 0,
             };
@@ -595,16 +603,19 @@ impl<'a> Walker<'a> {
         }
 
         drawn -= walk.message_weight;
-        Ok(Some((self.select_action(drawn, walk), Arrival::default())))
+        Ok(Some((
+            self.action_at_cumulative_weight(drawn, walk),
+            ArrivalDetails::default(),
+        )))
     }
 
     /// Loses the message at `index`, as a step of its own.
-    fn lose_message(&self, index: usize, walk: &mut RandomWalk) -> (Edge, Arrival) {
+    fn lose_message(&self, index: usize, walk: &mut RandomWalk) -> (Edge, ArrivalDetails) {
         let table = &self.model.table;
         let WeightedMessage { message, weight } = walk.flying.remove(index);
         walk.message_weight -= weight;
 
-        let n_ahead = if self.model.spec.keeps_order() {
+        let n_ahead = if self.model.spec.has_fifo_channels() {
             let channel = table.message_channel(message);
             walk.flying[..index]
                 .iter()
@@ -615,7 +626,7 @@ impl<'a> Walker<'a> {
         };
         (
             Edge::Lose(message),
-            Arrival {
+            ArrivalDetails {
                 keeps_copy: false,
                 n_ahead,
             },
@@ -627,7 +638,7 @@ impl<'a> Walker<'a> {
         &mut self,
         drawn_index: usize,
         walk: &mut RandomWalk,
-    ) -> Result<(Edge, Arrival), Violation> {
+    ) -> Result<(Edge, ArrivalDetails), Violation> {
         let table = &self.model.table;
         let channel = table.message_channel(walk.flying[drawn_index].message);
         let is_on_channel =
@@ -645,14 +656,14 @@ impl<'a> Walker<'a> {
         let local = self
             .model
             .layout
-            .local_state(&walk.row, table.receiver(message));
-        let id = self.lookup_or_compute(|table| table.lookup_receive(local, message))?;
+            .local_state_id(&walk.row, table.receiver(message));
+        let id = self.lookup_or_compute(|table| table.lookup_receive_transition(local, message))?;
 
         let table = &self.model.table;
         let is_on_channel =
             |flying: &WeightedMessage| table.message_channel(flying.message) == channel;
         if !self.respects_channel_capacity(id, walk.flying.iter().position(is_on_channel), walk) {
-            return Ok((Edge::Receive(message, DEFERRED), Arrival::default()));
+            return Ok((Edge::Receive(message, DEFERRED), ArrivalDetails::default()));
         }
 
         let mut n_to_remove = n_ahead + 1;
@@ -664,7 +675,7 @@ impl<'a> Walker<'a> {
         walk.message_weight -= weight;
         Ok((
             Edge::Receive(message, id),
-            Arrival {
+            ArrivalDetails {
                 keeps_copy: false,
                 n_ahead,
             },
@@ -702,7 +713,7 @@ impl<'a> Walker<'a> {
     }
 
     /// Returns the action that a random number below the total weight of all actions selects.
-    fn select_action(&self, mut drawn: u32, walk: &RandomWalk) -> Edge {
+    fn action_at_cumulative_weight(&self, mut drawn: u32, walk: &RandomWalk) -> Edge {
         let table = &self.model.table;
         for (actor, candidates) in walk.action_weights.iter().enumerate() {
             if drawn >= *candidates {
@@ -710,20 +721,20 @@ impl<'a> Walker<'a> {
                 continue;
             }
 
-            let local = self.model.layout.local_state(&walk.row, actor);
-            let may_click = self.model.may_click(&walk.row);
+            let local = self.model.layout.local_state_id(&walk.row, actor);
+            let may_click = self.model.is_below_click_bound(&walk.row);
             let actions = table
                 .lookup_actions(actor, local)
                 .expect("they were weighed");
-            let observing = if table.observes_others(actor) {
-                self.observing_actions(actor, walk)
+            let observing = if table.reads_other_actors(actor) {
+                self.actions_reading_other_actors(actor, walk)
             } else {
                 &[]
             };
 
             let candidates = actions.iter().chain(observing);
             for id in candidates.filter(|id| may_click || !table.transition(**id).is_click) {
-                let weight = action_weight(table, *id, walk.timed_action_weight);
+                let weight = action_sampling_weight(table, *id, walk.timed_action_weight);
                 if drawn < weight {
                     return Edge::Act(actor, *id);
                 }
@@ -739,10 +750,10 @@ impl<'a> Walker<'a> {
         actor: usize,
         walk: &RandomWalk,
     ) -> Result<Option<Edge>, Violation> {
-        let local = self.model.layout.local_state(&walk.row, actor);
+        let local = self.model.layout.local_state_id(&walk.row, actor);
         let table = &self.model.table;
         if table.is_alive(table.role(actor), local) {
-            let id = self.lookup_or_compute(|table| table.lookup_crash(actor, local))?;
+            let id = self.lookup_or_compute(|table| table.lookup_crash_transition(actor, local))?;
             return Ok((id != NO_EFFECT).then_some(Edge::Crash(actor, id)));
         }
 
@@ -750,20 +761,23 @@ impl<'a> Walker<'a> {
             return Ok(None);
         }
 
-        let id = self.lookup_or_compute(|table| table.lookup_restart(actor, local))?;
+        let id = self.lookup_or_compute(|table| table.lookup_restart_transition(actor, local))?;
         Ok((id != NO_EFFECT).then_some(Edge::Restart(actor, id)))
     }
 
     /// Called when nothing else can happen. If restarts are allowed, restarts a crashed actor half
     /// of the time; otherwise the walk ends, and the actor stays down.
-    fn pick_final_restart(&mut self, walk: &mut RandomWalk) -> Result<Option<Edge>, Violation> {
+    fn maybe_restart_when_idle(
+        &mut self,
+        walk: &mut RandomWalk,
+    ) -> Result<Option<Edge>, Violation> {
         if !self.model.spec.faults.restarts {
             return Ok(None);
         }
         let table = &self.model.table;
         let down: Vec<usize> = (0..walk.action_weights.len())
             .filter(|actor| {
-                let local = self.model.layout.local_state(&walk.row, *actor);
+                let local = self.model.layout.local_state_id(&walk.row, *actor);
                 !table.is_alive(table.role(*actor), local)
             })
             .collect();
@@ -805,7 +819,7 @@ impl<'a> Walker<'a> {
     }
 }
 
-fn action_weight(table: &TransitionTable<'_>, id: TransitionId, timed_weight: u32) -> u32 {
+fn action_sampling_weight(table: &TransitionTable<'_>, id: TransitionId, timed_weight: u32) -> u32 {
     if table.transition(id).is_timed {
         timed_weight
     } else {

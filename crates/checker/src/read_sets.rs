@@ -45,7 +45,12 @@ impl ReadSet {
     }
 
     /// Whether two local states of a role differ in anything that is read.
-    pub fn distinguishes(&self, role: usize, before: &LocalState, after: &LocalState) -> bool {
+    pub fn sees_difference_between(
+        &self,
+        role: usize,
+        before: &LocalState,
+        after: &LocalState,
+    ) -> bool {
         let Some(registers) = self.registers.get(&role) else {
             return false;
         };
@@ -57,10 +62,10 @@ impl ReadSet {
 }
 
 /// Groups the claims that are checked in each state by their read sets.
-pub fn group_claims(program: &Program) -> Vec<ReadGroup> {
+pub fn group_claims_by_read_set(program: &Program) -> Vec<ReadGroup> {
     let mut groups: Vec<ReadGroup> = Vec::new();
     for (id, claim) in program.claims_with_ids() {
-        if claim.kind.scope() != ClaimScope::States {
+        if claim.kind.evaluation_scope() != ClaimScope::States {
             continue;
         }
 
@@ -104,7 +109,7 @@ fn collect_reads(expr: &Expr, reads: &mut ReadSet) {
                 registers.insert(index, *register);
             }
         }
-        _ if expr.reads_crashes() => reads.alive = true,
+        _ if expr.queries_alive_status() => reads.alive = true,
         Expr::UnderWay(_) => reads.messages = true,
         _ => {}
     });
@@ -119,7 +124,7 @@ pub fn affected_groups_mask(
 ) -> u64 {
     let mut mask = 0;
     for (index, group) in groups.iter().enumerate() {
-        if group.reads.distinguishes(role, before, after) {
+        if group.reads.sees_difference_between(role, before, after) {
             mask |= 1 << index.min(GROUP_BITS - 1);
         }
     }
@@ -127,7 +132,7 @@ pub fn affected_groups_mask(
 }
 
 /// Returns a bit mask of the groups that ask what is in flight.
-pub fn message_groups_mask(groups: &[ReadGroup]) -> u64 {
+pub fn groups_reading_messages_mask(groups: &[ReadGroup]) -> u64 {
     let mut mask = 0;
     for (index, group) in groups.iter().enumerate() {
         if group.reads.messages {
@@ -139,10 +144,10 @@ pub fn message_groups_mask(groups: &[ReadGroup]) -> u64 {
 
 /// Returns the step invariants about computed values, with their read sets. Those about a single
 /// register are left out.
-pub fn computed_step_invariants(program: &Program) -> Vec<(ClaimId, ReadSet)> {
+pub fn computed_value_step_invariants(program: &Program) -> Vec<(ClaimId, ReadSet)> {
     let claims = program.claims_with_ids();
     claims
-        .filter(|(_, claim)| claim.watches_computed_value())
+        .filter(|(_, claim)| claim.is_never_claim_on_expression())
         .map(|(id, claim)| (id, ReadSet::from_claim(claim, program)))
         .collect()
 }

@@ -2,7 +2,7 @@
 //! later version.
 
 use crate::finding::{Finding, Unit, Violation};
-use crate::growth::{Growth, Unbounded};
+use crate::growth::{DistinctValueCounts, Unbounded};
 use diagnostic::with_article;
 use protocol::claim::ClaimKind;
 use protocol::program::{ClaimId, Program};
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// How many of the registers and messages with the most values are reported.
-const LARGEST_MAX: usize = 4;
+const TOP_VALUE_COUNTS_MAX: usize = 4;
 
 /// The part of a [`Finding`] that is cached in `.checks`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,10 +64,9 @@ impl SearchResult {
             counted: finding.unit,
             unbounded: finding.unbounded.clone(),
             undecided: finding.undecided.iter().map(name).collect(),
-            largest: finding
-                .growth
-                .as_ref()
-                .map_or_else(Vec::new, |growth| describe_largest_growth(program, growth)),
+            largest: finding.growth.as_ref().map_or_else(Vec::new, |growth| {
+                describe_top_value_counts(program, growth)
+            }),
             goals: finding.goals.keys().map(name).collect(),
             outcomes: finding.outcomes.clone(),
             broken: match finding
@@ -91,7 +90,10 @@ impl SearchResult {
 }
 
 /// Returns the registers and messages with the most distinct values, each as count and label.
-fn describe_largest_growth(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
+fn describe_top_value_counts(
+    program: &Program,
+    growth: &DistinctValueCounts,
+) -> Vec<(usize, String)> {
     let register = |((role, register), values): (&(usize, usize), &usize)| {
         let role = &program.roles[*role];
         let name = &role.registers[*register].name;
@@ -103,7 +105,7 @@ fn describe_largest_growth(program: &Program, growth: &Growth) -> Vec<(usize, St
         (*values, format!("the contents of `{name}`"))
     }));
     entries.sort_by(|a, b| (b.0, &a.1).cmp(&(a.0, &b.1)));
-    entries.truncate(LARGEST_MAX);
+    entries.truncate(TOP_VALUE_COUNTS_MAX);
     entries
 }
 

@@ -30,13 +30,13 @@ impl RowLayout {
 
     /// Returns the number of an actor's local state.
     #[inline]
-    pub fn local_state(self, row: &[u64], actor: usize) -> u16 {
+    pub fn local_state_id(self, row: &[u64], actor: usize) -> u16 {
         (row[actor / 4] >> (actor % 4 * 16) & 0xFFFF) as u16
     }
 
     /// Sets the number of an actor's local state.
     #[inline]
-    pub fn set_local_state(self, row: &mut [u64], actor: usize, local: u16) {
+    pub fn set_local_state_id(self, row: &mut [u64], actor: usize, local: u16) {
         let shift = actor % 4 * 16;
         row[actor / 4] = row[actor / 4] & !(0xFFFF << shift) | u64::from(local) << shift;
     }
@@ -73,7 +73,7 @@ impl RowLayout {
     /// Calls `visit` with each message in flight that is also in a bit set, in the order of their
     /// numbers. `mask_word` returns one word of that set.
     #[inline]
-    pub fn for_each_message_in(
+    pub fn for_each_message_in_mask(
         self,
         row: &[u64],
         mask_word: impl Fn(usize) -> u64,

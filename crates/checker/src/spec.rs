@@ -81,38 +81,38 @@ impl SearchSpec<'_> {
 
         // Messages that arrive during the downtime are lost. Skipping the downtime is sound only if
         // they may as well get lost otherwise, or stay in flight.
-        let may_skip = (losses || self.rules.program.reason_against_duplicates().is_none())
+        let may_skip = (losses || self.rules.program.why_duplicates_are_impossible().is_none())
             && self.within.per_channel.is_none();
 
-        let is_one_move = !self.drive.is_network();
-        crashes && restarts && may_skip && is_one_move && !observes_crashes(self.rules.program)
+        let is_one_move = !self.drive.has_manual_delivery();
+        crashes && restarts && may_skip && is_one_move && !can_observe_crashes(self.rules.program)
     }
 
     /// Whether messages on one channel arrive in the order in which they were sent.
-    pub fn keeps_order(&self) -> bool {
+    pub fn has_fifo_channels(&self) -> bool {
         self.rules.program.has_fifo_channels()
     }
 
     /// Returns a bit mask of the messages whose every arrival is a transition. With bounded
     /// channels that is all of them, because each arrival makes room.
-    pub fn counted_message_mask(&self) -> u64 {
+    pub fn tracked_message_mask(&self) -> u64 {
         let all = self.within.per_channel.map(|_| !0);
-        all.unwrap_or_else(|| self.rules.program.tracked_message_mask())
+        all.unwrap_or_else(|| self.rules.program.arrival_is_step_message_mask())
     }
 
     /// Whether a crash is a transition. A crash without a restart makes no difference unless a
     /// claim or a rule observes it.
     pub fn explores_crashes(&self) -> bool {
-        self.faults.crashes && (self.faults.restarts || observes_crashes(self.rules.program))
+        self.faults.crashes && (self.faults.restarts || can_observe_crashes(self.rules.program))
     }
 
     /// Returns how many states to check between two progress reports: `states_max`, or fewer if
     /// claims are expensive.
-    pub fn progress_interval(&self, states_max: usize) -> usize {
+    pub fn states_per_progress_report(&self, states_max: usize) -> usize {
         let Rules { program, cluster } = self.rules;
         let costs = program
-            .searched_claims()
-            .map(|claim| claims::claim_cost(claim, cluster));
+            .claims_evaluated_in_search()
+            .map(|claim| claims::max_claim_eval_cost(claim, cluster));
         let cost = costs.fold(0, u64::saturating_add);
 
         let cost_factor = usize::try_from(cost / CHEAP_CLAIM_COST).unwrap_or(usize::MAX);
@@ -123,14 +123,17 @@ impl SearchSpec<'_> {
 /// Whether a protocol can observe that an actor is down: a checked claim uses `alive(a)` or asks
 /// what is in flight (a crashed actor loses its messages), actors are notified of crashes, or there
 /// is an `eventually` claim.
-pub fn observes_crashes(program: &Program) -> bool {
+pub fn can_observe_crashes(program: &Program) -> bool {
     let mut observes = program.crash.is_some()
-        || program.observed_message_mask() != 0
+        || program.queried_in_flight_message_mask() != 0
         || program.has_claim_of_kind(&ClaimKind::Eventually);
 
-    for condition in program.searched_claims().flat_map(Claim::conditions) {
+    for condition in program
+        .claims_evaluated_in_search()
+        .flat_map(Claim::conditions)
+    {
         visit::walk_expressions(&condition.body, &mut |expr| {
-            observes |= expr.reads_crashes();
+            observes |= expr.queries_alive_status();
         });
     }
     observes

@@ -10,8 +10,10 @@
 //! them.
 
 use crate::finding::Violation;
-use crate::properties::{CACHE_SLOTS, KEY_ACTORS_MAX, Projections, cache_slot, observe_row};
-use crate::read_sets::{ReadSet, computed_step_invariants};
+use crate::properties::{
+    CACHE_SLOTS, KEY_ACTORS_MAX, Projections, cache_slot_for_key, observation_from_row,
+};
+use crate::read_sets::{ReadSet, computed_value_step_invariants};
 use crate::row::RowLayout;
 use crate::transitions::TransitionTable;
 use protocol::evaluate::EvalResult;
@@ -54,7 +56,7 @@ impl StepInvariantChecker {
     pub fn new(table: &TransitionTable<'_>) -> StepInvariantChecker {
         let program = table.program();
         let mut invariants = Vec::new();
-        for (claim, reads) in computed_step_invariants(program) {
+        for (claim, reads) in computed_value_step_invariants(program) {
             let actors = table.actors_in_read_set(&reads);
             invariants.push(CachedStepInvariant {
                 claim,
@@ -105,9 +107,9 @@ impl StepInvariantChecker {
                 invariant.clear_cache();
             }
 
-            let before = invariant.cached_values_index(table, layout, before);
-            let after = invariant.cached_values_index(table, layout, after);
-            invariant.check_change(table, before, after)
+            let before = invariant.lookup_or_evaluate_values(table, layout, before);
+            let after = invariant.lookup_or_evaluate_values(table, layout, after);
+            invariant.check_value_change(table, before, after)
         })
     }
 }
@@ -121,39 +123,39 @@ impl CachedStepInvariant {
     }
 
     /// Returns the index of the invariant's values in a state, from the cache if possible.
-    fn cached_values_index(
+    fn lookup_or_evaluate_values(
         &mut self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
         row: &[u64],
     ) -> u32 {
         if self.slots.is_empty() {
-            return self.evaluate_and_intern(table, layout, row);
+            return self.evaluate_and_intern_values(table, layout, row);
         }
 
         let mut key = 0;
         for (actor, role) in &self.actors {
-            let local = layout.local_state(row, *actor);
+            let local = layout.local_state_id(row, *actor);
             let projection =
                 self.projections[*role].projection_id(&self.reads, *role, local, table);
             key = key << 16 | u128::from((projection - 1) as u16);
         }
 
-        let slot = cache_slot(key);
+        let slot = cache_slot_for_key(key);
         if self.slots[slot].0 != key {
-            self.slots[slot] = (key, self.evaluate_and_intern(table, layout, row));
+            self.slots[slot] = (key, self.evaluate_and_intern_values(table, layout, row));
         }
         self.slots[slot].1
     }
 
     /// Evaluates the invariant in a state, interns its values, and returns their index.
-    fn evaluate_and_intern(
+    fn evaluate_and_intern_values(
         &mut self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
         row: &[u64],
     ) -> u32 {
-        let seen = observe_row(0, table, layout, row);
+        let seen = observation_from_row(0, table, layout, row);
         let claim = &table.program().claims[self.claim];
         let bindings = evaluate_per_binding(table.rules, &claim.condition, &seen);
         let computed: BindingValues = bindings.into_iter().map(|(_, value)| value).collect();
@@ -169,13 +171,14 @@ impl CachedStepInvariant {
         number
     }
 
-    fn check_change(
+    fn check_value_change(
         &self,
         table: &TransitionTable<'_>,
         before: u32,
         after: u32,
     ) -> Option<Violation> {
-        let [before, after] = [before, after].map(|number| &self.values[number as usize]);
+        let [before, after] =
+            [before, after].map(|values_index| &self.values[values_index as usize]);
         match (before, after) {
             (Ok(before), Ok(after)) => {
                 let never = table.program().claims[self.claim].forbidden_change()?;

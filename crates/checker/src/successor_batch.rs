@@ -47,7 +47,7 @@ impl SuccessorBatch {
         let mut n_kept = 0;
         for index in 0..self.steps.len() {
             if index % PREFETCH_COUNT == 0 {
-                self.prefetch(index, visited);
+                self.prefetch_visited_lookups(index, visited);
             }
 
             let step = self.steps[index];
@@ -65,7 +65,7 @@ impl SuccessorBatch {
 
     /// Prefetches the lookups for the successors from `start` on.
     #[inline]
-    fn prefetch(&self, start: usize, visited: &StateSet) {
+    fn prefetch_visited_lookups(&self, start: usize, visited: &StateSet) {
         visited.prefetch(
             self.steps[start..]
                 .iter()
@@ -84,33 +84,33 @@ impl SuccessorBatch {
 /// Merges the threads' successors into `visited` in the order of their steps, so that indices do
 /// not depend on the threads. Calls `on_new` with each new state's data, index and row.
 pub fn merge_into_visited(
-    found: &[&SuccessorBatch],
+    batches: &[&SuccessorBatch],
     visited: &mut StateSet,
     on_new: &mut impl FnMut(&SuccessorInfo, usize, &[u64]),
 ) {
     let width = visited.width();
-    let mut stored = vec![0; found.len()];
+    let mut stored = vec![0; batches.len()];
     let next = |thread: usize, stored: &[usize]| {
-        let step = found[thread].steps.get(stored[thread])?;
+        let step = batches[thread].steps.get(stored[thread])?;
         Some((step.order, thread))
     };
 
-    while let Some((_, thread)) = (0..found.len())
+    while let Some((_, thread)) = (0..batches.len())
         .filter_map(|source| next(source, &stored))
         .min()
     {
         // This thread goes on until another one has an earlier step.
-        let others = (0..found.len()).filter(|other| *other != thread);
+        let others = (0..batches.len()).filter(|other| *other != thread);
         let other = others.filter_map(|source| next(source, &stored)).min();
         let end = other.map_or(LAST_ORDER, |(order, _)| order);
 
-        let found = found[thread];
+        let batches = batches[thread];
         let first = stored[thread];
-        let rows = found.rows[first * width..].chunks_exact(width);
-        let steps = (first..).zip(&found.steps[first..]).zip(rows);
+        let rows = batches.rows[first * width..].chunks_exact(width);
+        let steps = (first..).zip(&batches.steps[first..]).zip(rows);
         for ((index, step), row) in steps.take_while(|((_, step), _)| step.order < end) {
             if index % PREFETCH_COUNT == 0 {
-                found.prefetch(index, visited);
+                batches.prefetch_visited_lookups(index, visited);
             }
 
             if let (number, true) = visited.insert_hashed(step.hash, row) {

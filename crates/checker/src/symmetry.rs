@@ -78,7 +78,7 @@ impl Symmetry {
         let classes = table.symmetry_classes.classes.iter();
         Symmetry {
             tie_orders: classes
-                .map(|class| orders_by_tie_mask(class.len()))
+                .map(|class| tie_permutations_by_mask(class.len()))
                 .collect(),
             classes: table.symmetry_classes.clone(),
             permutations: mappings.into_iter().map(permutation).collect(),
@@ -106,7 +106,7 @@ impl Symmetry {
     /// Sorts interchangeable actors, so that a row represents all states that differ from it only
     /// in names. Returns the index of the permutation that does it.
     #[inline]
-    pub fn sort_actors(
+    pub fn sort_interchangeable_actors(
         &self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
@@ -117,7 +117,7 @@ impl Symmetry {
             return Ok(0);
         }
 
-        self.find_candidates(table, layout, row, scratch);
+        self.find_sorting_permutations(table, layout, row, scratch);
         let SortBuffers {
             candidates,
             best,
@@ -149,7 +149,7 @@ impl Symmetry {
 
     /// Writes the indices of the permutations that sort the actors of each class by their keys into
     /// `scratch.candidates`.
-    fn find_candidates(
+    fn find_sorting_permutations(
         &self,
         table: &TransitionTable<'_>,
         layout: RowLayout,
@@ -164,17 +164,17 @@ impl Symmetry {
         for (class, tie_orders) in self.classes.classes.iter().zip(&self.tie_orders) {
             keys.clear();
             for actor in class {
-                let local = layout.local_state(row, *actor);
+                let local = layout.local_state_id(row, *actor);
                 keys.push((table.symmetric_local_hash(table.role(*actor), local), 0));
             }
 
             // Messages take longer to compare, so they only decide between equal local states.
-            let (mut positions, mut ties) = sort_keys(keys);
+            let (mut positions, mut ties) = sorted_order_and_tie_mask(keys);
             if ties != 0 {
                 for (actor, key) in class.iter().zip(&mut *keys) {
                     key.1 = hash_actor_messages(table, layout, row, *actor);
                 }
-                (positions, ties) = sort_keys(keys);
+                (positions, ties) = sorted_order_and_tie_mask(keys);
             }
 
             // Every order of the earlier classes combines with every order of this one.
@@ -217,7 +217,7 @@ impl Symmetry {
 
                 let image = table.intern_local_state(role, &state);
                 let images = &mut permutation.local_images[role];
-                self.bytes += reserve_image(images, usize::from(local));
+                self.bytes += grow_and_count_added_bytes(images, usize::from(local));
                 images[usize::from(local)] = image.map_or(NO_ROOM, u32::from);
             }
 
@@ -232,7 +232,7 @@ impl Symmetry {
 
                 let image = table.intern_message(image);
                 let images = &mut permutation.message_images;
-                self.bytes += reserve_image(images, message as usize);
+                self.bytes += grow_and_count_added_bytes(images, message as usize);
                 images[message as usize] = image;
             }
 
@@ -242,7 +242,7 @@ impl Symmetry {
 }
 
 /// Extends `images` to include `index`, and returns how many more bytes that takes.
-fn reserve_image(images: &mut Vec<u32>, index: usize) -> usize {
+fn grow_and_count_added_bytes(images: &mut Vec<u32>, index: usize) -> usize {
     let before = images.len();
     images.resize(before.max(index + 1), UNKNOWN);
     (images.len() - before) * size_of::<u32>()
@@ -264,21 +264,21 @@ impl Permutation {
 
         for actor in 0..self.mapping.len() {
             let role = table.role(actor);
-            let local = layout.local_state(row, actor);
+            let local = layout.local_state_id(row, actor);
             let cached = self.local_images[role].get(usize::from(local));
             match cached.copied().unwrap_or(UNKNOWN) {
                 UNKNOWN => return Err(CacheMiss::LocalImage(permutation_index, role, local)),
                 NO_ROOM => return Ok(false),
                 image => {
-                    layout.set_local_state(out, usize::from(self.mapping[actor]), image as u16);
+                    layout.set_local_state_id(out, usize::from(self.mapping[actor]), image as u16);
                 }
             }
         }
         if table.counts_clicks {
-            layout.set_local_state(
+            layout.set_local_state_id(
                 out,
                 self.mapping.len(),
-                layout.local_state(row, self.mapping.len()),
+                layout.local_state_id(row, self.mapping.len()),
             );
         }
 
@@ -314,9 +314,9 @@ fn hash_actor_messages(
     actor: usize,
 ) -> u64 {
     let mut sum = 0u64;
-    layout.for_each_message_in(
+    layout.for_each_message_in_mask(
         row,
-        |word| table.actor_message_mask(actor, word),
+        |word| table.actor_message_mask_word(actor, word),
         |message| {
             let is_to = u64::from(table.receiver(message) == actor);
             let hash = table.symmetric_message_hash(message) ^ is_to;
@@ -331,7 +331,7 @@ fn hash_actor_messages(
 /// Returns the indices of a few keys in sorted order, by insertion sort. Also returns a mask of
 /// ties: bit `i` is set if the sorted keys `i` and `i + 1` are equal.
 #[inline]
-fn sort_keys(keys: &[(u64, u64)]) -> ([u8; CLASS_SIZE_MAX], usize) {
+fn sorted_order_and_tie_mask(keys: &[(u64, u64)]) -> ([u8; CLASS_SIZE_MAX], usize) {
     let mut order = [0u8; CLASS_SIZE_MAX];
 
     for index in 0..keys.len() {
@@ -369,10 +369,10 @@ fn permutation_rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
 
 /// Returns, for each mask of ties among `n_keys` sorted keys (see [`sorted_order_and_tie_mask`]),
 /// the orders that leave the keys sorted. Only the identity if there would be too many.
-fn orders_by_tie_mask(n: usize) -> Vec<Vec<Vec<u8>>> {
-    let all_orders = all_permutations(&(0..n as u8).collect::<Vec<u8>>());
+fn tie_permutations_by_mask(n_keys: usize) -> Vec<Vec<Vec<u8>>> {
+    let all_orders = all_permutations(&(0..n_keys as u8).collect::<Vec<u8>>());
     let mut by_mask = Vec::new();
-    for ties in 0..1 << n.saturating_sub(1) {
+    for ties in 0..1 << n_keys.saturating_sub(1) {
         // Positions with equal keys belong to one group.
         let group = |position: u8| {
             let before = 0..usize::from(position);
@@ -413,7 +413,9 @@ fn all_permutations<T: Copy>(items: &[T]) -> Vec<Vec<T>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{all_permutations, orders_by_tie_mask, permutation_rank, sort_keys};
+    use super::{
+        all_permutations, permutation_rank, sorted_order_and_tie_mask, tie_permutations_by_mask,
+    };
 
     #[test]
     fn permutations_are_numbered_as_they_are_listed() {
@@ -438,13 +440,13 @@ mod tests {
 
     #[test]
     fn ties_are_tried_in_every_order_that_leaves_keys_sorted() {
-        let all = orders_by_tie_mask(3);
+        let all = tie_permutations_by_mask(3);
         assert_eq!(all[0b00], [[0, 1, 2]]);
         assert_eq!(all[0b01], [[0, 1, 2], [1, 0, 2]]);
         assert_eq!(all[0b10], [[0, 1, 2], [0, 2, 1]]);
         assert_eq!(all[0b11].len(), 6);
         assert_eq!(
-            sort_keys(&[(5, 0), (3, 1), (3, 1)]),
+            sorted_order_and_tie_mask(&[(5, 0), (3, 1), (3, 1)]),
             ([1, 2, 0, 0, 0, 0], 0b01)
         );
     }

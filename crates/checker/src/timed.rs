@@ -11,7 +11,7 @@
 //! A counterexample consists of a seed and some clicks. It is minimized by removing clicks and
 //! moving them earlier, as long as the claim is still violated.
 
-use crate::compiled::{CompiledExpr, Word, WordState, encode_word};
+use crate::compiled::{CompiledExpr, Word, WordState, encode_value_as_word};
 use crate::finding::{Counterexample, Finding, Unit, Violation};
 use crate::spec::{OnProgress, ResourceLimits, SearchSpec};
 use crate::threads;
@@ -56,7 +56,7 @@ pub fn search(
     progress: &mut OnProgress<'_>,
 ) -> Finding {
     let threads = u32::try_from(limits.threads.max(1)).expect("a machine has fewer");
-    let chunk_size = spec.progress_interval(PROGRESS_INTERVAL as usize);
+    let chunk_size = spec.states_per_progress_report(PROGRESS_INTERVAL as usize);
     let chunk_size = u32::try_from(chunk_size).unwrap_or(PROGRESS_INTERVAL);
 
     let mut finding = Finding {
@@ -132,7 +132,7 @@ fn play_timed_runs(
         }
 
         if run.is_over
-            && let Some(outcome) = claims::world_outcome(spec.rules, &run.world)
+            && let Some(outcome) = claims::format_world_outcome(spec.rules, &run.world)
         {
             *finding.outcomes.entry(outcome).or_default() += 1;
         }
@@ -178,19 +178,20 @@ impl<'a> TimedRun<'a> {
     /// Plays to the end, or to the first violation.
     fn play_to_end(&mut self) -> Result<(), Violation> {
         let timing = self.timing.clone();
-        let stage = timed_run_config(self.spec, &timing);
-        self.checker.check_state(&self.world, &mut self.goals)?;
+        let config = timed_run_config(self.spec, &timing);
+        self.checker
+            .check_claims_and_record_goals(&self.world, &mut self.goals)?;
 
-        let mut timeline = Timeline::start(stage)?;
+        let mut timeline = Timeline::start(config)?;
         let mut time_ms = 0;
         loop {
             time_ms += 1 + self.rng.next_below(PAUSE_MS_MAX);
-            let played = timeline.advance(stage, Until::Time(time_ms));
+            let played = timeline.advance(config, Until::Time(time_ms));
             // A violation among the events before a runtime error comes first.
             self.check_new_events(&timeline.events)?;
             played?;
 
-            let action = self.pick_click(stage, &timeline)?;
+            let action = self.pick_random_action_or_fault(config, &timeline)?;
             self.is_over = action.is_none() && timeline.is_at_rest();
             if self.is_over || time_ms > RUN_MS || timeline.events.len() > RUN_EVENTS_MAX {
                 return Ok(());
@@ -198,13 +199,13 @@ impl<'a> TimedRun<'a> {
 
             let Some(action) = action else { continue };
             self.clicks.push(Click { time_ms, action });
-            timeline.apply_click(stage, action)?;
+            timeline.apply_click(config, action)?;
             self.check_new_events(&timeline.events)?;
         }
     }
 
     /// Picks the next action or fault at random.
-    fn pick_click(
+    fn pick_random_action_or_fault(
         &mut self,
         config: RunConfig<'_>,
         timeline: &Timeline,
@@ -219,14 +220,19 @@ impl<'a> TimedRun<'a> {
         let wants_restart =
             roll == 1 || (actions.is_empty() && timeline.is_at_rest() && roll.is_multiple_of(2));
 
-        let faults = self.candidate_faults(roll, wants_restart, &timeline.world);
+        let faults = self.faults_for_random_roll(roll, wants_restart, &timeline.world);
         let candidates = if faults.is_empty() { actions } else { faults };
         let count = u32::try_from(candidates.len()).expect("a run has few of them");
         Ok((count > 0).then(|| candidates[self.rng.next_below(count) as usize]))
     }
 
     /// Returns the faults that can happen now, of the kind that `roll` selects: see [`FAULT_ODDS`].
-    fn candidate_faults(&self, roll: u32, wants_restart: bool, world: &World) -> Vec<ClickAction> {
+    fn faults_for_random_roll(
+        &self,
+        roll: u32,
+        wants_restart: bool,
+        world: &World,
+    ) -> Vec<ClickAction> {
         let SearchSpec { rules, faults, .. } = self.spec;
         let actors: Vec<ActorId> = rules.cluster.actors().collect();
         let service = actors
@@ -258,7 +264,9 @@ impl<'a> TimedRun<'a> {
         };
 
         // Healing needs an actor that is cut off; isolating or splitting needs one that is not.
-        for actor in service.filter(|target| world.actors[**target].is_cut_off() == (roll == 4)) {
+        for actor in
+            service.filter(|target| world.actors[**target].is_disconnected() == (roll == 4))
+        {
             actions.extend(
                 network
                     .iter()
@@ -273,7 +281,7 @@ impl<'a> TimedRun<'a> {
         let new = &events[self.n_checked..];
         let violation = self
             .checker
-            .check_events(new, &mut self.world, &mut self.goals);
+            .apply_and_check_events(new, &mut self.world, &mut self.goals);
         let count = violation.as_ref().map_or(new.len(), |(index, _)| index + 1);
         self.events.extend_from_slice(&new[..count]);
         self.n_checked += count;
@@ -307,7 +315,7 @@ impl<'a> TimedRun<'a> {
                 None => index += 1,
             }
         }
-        replay.shorten_pauses(clicks, best)
+        replay.shorten_pauses_between_clicks(clicks, best)
     }
 }
 
@@ -328,26 +336,31 @@ impl<'a> EventChecker<'a> {
         EventChecker {
             spec,
             compiled: program.claims.iter().map(compile).collect(),
-            observes_messages: program.observed_message_mask() != 0,
-            has_computed_step_invariants: program.claims.iter().any(Claim::watches_computed_value),
+            observes_messages: program.queried_in_flight_message_mask() != 0,
+            has_computed_step_invariants: program
+                .claims
+                .iter()
+                .any(Claim::is_never_claim_on_expression),
         }
     }
 
     /// Applies events one by one, and returns the first violation with the index of its event.
-    fn check_events(
+    fn apply_and_check_events(
         &self,
         events: &[Event],
         world: &mut World,
         goals: &mut BTreeSet<ClaimId>,
     ) -> Option<(usize, Violation)> {
-        events
-            .iter()
-            .enumerate()
-            .find_map(|(index, event)| Some((index, self.check_event(event, world, goals).err()?)))
+        events.iter().enumerate().find_map(|(index, event)| {
+            Some((
+                index,
+                self.apply_and_check_event(event, world, goals).err()?,
+            ))
+        })
     }
 
     /// Applies an event, and checks both the step and the state after it.
-    fn check_event(
+    fn apply_and_check_event(
         &self,
         event: &Event,
         world: &mut World,
@@ -385,7 +398,7 @@ impl<'a> EventChecker<'a> {
                 self.check_computed_step_invariants(&before, world)?;
             }
         }
-        self.check_state(world, goals)
+        self.check_claims_and_record_goals(world, goals)
     }
 
     /// Checks a step against the step invariants about computed values.
@@ -396,7 +409,8 @@ impl<'a> EventChecker<'a> {
     ) -> Result<(), Violation> {
         let rules = self.spec.rules;
         let claims = rules.program.claims_with_ids();
-        for (id, claim) in claims.filter(|(_, candidate)| candidate.watches_computed_value()) {
+        for (id, claim) in claims.filter(|(_, candidate)| candidate.is_never_claim_on_expression())
+        {
             if !claims::step_invariant_holds(rules, claim, before, after)? {
                 return Err(Violation::Claim(id));
             }
@@ -405,12 +419,16 @@ impl<'a> EventChecker<'a> {
     }
 
     /// Checks a state, and records the goals that hold there.
-    fn check_state(&self, world: &World, goals: &mut BTreeSet<ClaimId>) -> Result<(), Violation> {
+    fn check_claims_and_record_goals(
+        &self,
+        world: &World,
+        goals: &mut BTreeSet<ClaimId>,
+    ) -> Result<(), Violation> {
         let Rules { program, cluster } = self.spec.rules;
         let mut words: Vec<Vec<Word>> = Vec::new();
         let mut alive = 0;
         for (index, actor) in world.actors.iter().enumerate() {
-            words.push(actor.registers.iter().map(encode_word).collect());
+            words.push(actor.registers.iter().map(encode_value_as_word).collect());
             alive |= u64::from(actor.alive) << index;
         }
 
@@ -468,16 +486,20 @@ impl Replayer<'_> {
 
         let mut world = spec.start.clone();
         let mut goals = BTreeSet::new();
-        let (index, found) = self
-            .checker
-            .check_events(&timeline.events, &mut world, &mut goals)?;
+        let (index, found) =
+            self.checker
+                .apply_and_check_events(&timeline.events, &mut world, &mut goals)?;
         let events = timeline.events[..=index].to_vec();
         (found == *violation).then(|| timed_counterexample(found, events))
     }
 
     /// Shortens the pause before each click in turn, if fewer events then lead to the same
     /// violation. Whatever repeats by itself until somebody clicks is of no interest.
-    fn shorten_pauses(&self, mut clicks: Vec<Click>, mut best: Counterexample) -> Counterexample {
+    fn shorten_pauses_between_clicks(
+        &self,
+        mut clicks: Vec<Click>,
+        mut best: Counterexample,
+    ) -> Counterexample {
         for index in 0..clicks.len() {
             let before = index
                 .checked_sub(1)

@@ -4,12 +4,12 @@
 //! cached; from then on, a search only handles numbers. Many threads may look up transitions at the
 //! same time. An absent entry is a [`CacheMiss`], which one thread resolves while the others wait.
 
-use crate::compiled::{Word, encode_word};
+use crate::compiled::{Word, encode_value_as_word};
 use crate::interchangeable::SymmetryClasses;
 use crate::local_state::{InFlight, LocalState};
 use crate::read_sets::{
-    ReadGroup, ReadSet, affected_groups_mask, computed_step_invariants, group_claims,
-    message_groups_mask,
+    ReadGroup, ReadSet, affected_groups_mask, computed_value_step_invariants,
+    group_claims_by_read_set, groups_reading_messages_mask,
 };
 use crate::spec::SearchSpec;
 use hashbrown::HashTable;
@@ -21,8 +21,8 @@ use protocol::program::{ClaimId, MessageId, Program, RoleId, Rule, Trigger};
 use protocol::value::{ActorId, Value};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use simulation::claims;
-use simulation::settle::{Drive, is_immediate, run_until_idle};
-use simulation::world::{Rules, World, crash_notifications, is_queued};
+use simulation::settle::{Drive, is_immediate_trigger, run_until_idle};
+use simulation::world::{Rules, World, crash_notifications, is_queued_on_arrival};
 use std::hash::BuildHasher;
 
 /// The maximum number of local states of one role: more do not fit into sixteen bits.
@@ -126,7 +126,7 @@ pub struct TransitionTable<'a> {
     /// The messages that they ask about, as bits.
     observed_messages: u64,
     /// The messages whose every arrival is a step, as bits.
-    counted_messages: u64,
+    tracked_messages: u64,
     /// The read sets of the step invariants about computed values.
     step_invariant_reads: Vec<ReadSet>,
     /// Whether the number of clicks so far is part of a state.
@@ -186,21 +186,21 @@ impl<'a> TransitionTable<'a> {
             .collect();
         let actors = roles.len();
         let n_roles = rules.program.roles.len();
-        let groups = group_claims(rules.program);
+        let groups = group_claims_by_read_set(rules.program);
 
         TransitionTable {
             rules,
             // Instant deliveries happen in the order of the actors, which breaks symmetry.
-            symmetry_classes: if spec.reduced && !spec.drive.is_network() {
+            symmetry_classes: if spec.reduced && !spec.drive.has_manual_delivery() {
                 SymmetryClasses::from_program(rules.program, rules.cluster, &spec.start)
             } else {
                 SymmetryClasses::empty(rules.cluster)
             },
-            message_groups: message_groups_mask(&groups),
-            observed_messages: rules.program.observed_message_mask(),
-            counted_messages: spec.counted_message_mask(),
+            message_groups: groups_reading_messages_mask(&groups),
+            observed_messages: rules.program.queried_in_flight_message_mask(),
+            tracked_messages: spec.tracked_message_mask(),
             groups,
-            step_invariant_reads: computed_step_invariants(rules.program)
+            step_invariant_reads: computed_value_step_invariants(rules.program)
                 .into_iter()
                 .map(|(_, reads)| reads)
                 .collect(),
@@ -254,7 +254,7 @@ impl<'a> TransitionTable<'a> {
     }
 
     /// Whether some role is about to run out of numbers for local states.
-    pub fn is_nearly_full(&self) -> bool {
+    pub fn is_near_local_state_limit(&self) -> bool {
         self.locals
             .iter()
             .any(|locals| locals.len() > LOCALS_MAX - LOCALS_MARGIN)
@@ -276,14 +276,14 @@ impl<'a> TransitionTable<'a> {
     }
 
     /// Whether a claim asks if messages with this name are in flight.
-    pub fn is_observed_message(&self, name: MessageId) -> bool {
+    pub fn is_message_read_by_claims(&self, name: MessageId) -> bool {
         self.observed_messages >> name.0 & 1 == 1
     }
 
     /// Whether every arrival of a message of this name is a step, even if it has no effect.
     #[inline]
-    pub fn is_counted_message(&self, name: MessageId) -> bool {
-        self.counted_messages >> name.0 & 1 == 1
+    pub fn is_arrival_always_a_step(&self, name: MessageId) -> bool {
+        self.tracked_messages >> name.0 & 1 == 1
     }
 
     /// The receiver of a message.
@@ -294,7 +294,7 @@ impl<'a> TransitionTable<'a> {
 
     /// Returns one word of the bit set of the messages to or from an actor.
     #[inline]
-    pub fn actor_message_mask(&self, actor: usize, word_index: usize) -> u64 {
+    pub fn actor_message_mask_word(&self, actor: usize, word_index: usize) -> u64 {
         self.actor_messages[actor]
             .get(word_index)
             .copied()
@@ -318,7 +318,7 @@ impl<'a> TransitionTable<'a> {
     }
 
     /// Returns one word of the bit set of the messages on a channel.
-    pub fn channel_message_mask(&self, channel: usize, word_index: usize) -> u64 {
+    pub fn channel_message_mask_word(&self, channel: usize, word_index: usize) -> u64 {
         self.channel_messages[channel]
             .get(word_index)
             .copied()
@@ -327,7 +327,7 @@ impl<'a> TransitionTable<'a> {
 
     /// Returns the number that a message gets when the one ahead of it is gone; for the first, its
     /// own.
-    pub fn previous_copy(&self, message: u32) -> u32 {
+    pub fn previous_message_copy(&self, message: u32) -> u32 {
         self.previous_copies[message as usize]
     }
 
@@ -402,8 +402,8 @@ impl<'a> TransitionTable<'a> {
         }
 
         let number = u16::try_from(number).expect("the limit is below");
-        self.words[role].push(local.registers.iter().map(encode_word).collect());
-        self.local_hashes[role].push(self.symmetry_classes.hash_local_state(local));
+        self.words[role].push(local.registers.iter().map(encode_value_as_word).collect());
+        self.local_hashes[role].push(self.symmetry_classes.symmetric_local_hash(local));
         self.locals[role].push(local.clone());
 
         let locals = &self.locals[role];
@@ -454,7 +454,7 @@ impl<'a> TransitionTable<'a> {
 
         self.bytes += 2 * (size_of::<InFlight>() + message.message.size_in_bytes()) + 16;
         self.message_hashes
-            .push(self.symmetry_classes.hash_message(&message));
+            .push(self.symmetry_classes.symmetric_message_hash(&message));
         self.message_numbers.insert(message.clone(), number);
         self.messages.push(message);
         number
@@ -462,7 +462,11 @@ impl<'a> TransitionTable<'a> {
 
     /// Looks up the effect of a message on its receiver in a local state.
     #[inline]
-    pub fn lookup_receive(&self, local: u16, message: u32) -> Result<TransitionId, CacheMiss> {
+    pub fn lookup_receive_transition(
+        &self,
+        local: u16,
+        message: u32,
+    ) -> Result<TransitionId, CacheMiss> {
         self.cache[self.receiver(message)]
             .get(usize::from(local))
             .and_then(|cached| {
@@ -487,13 +491,13 @@ impl<'a> TransitionTable<'a> {
 
     /// Whether an actor has actions that read the registers of others.
     #[inline]
-    pub fn observes_others(&self, actor: usize) -> bool {
+    pub fn reads_other_actors(&self, actor: usize) -> bool {
         self.observes_others[actor]
     }
 
     /// Looks up an actor's actions that read other actors. `local_of` returns each actor's local
     /// state.
-    pub fn lookup_observing_actions(
+    pub fn lookup_actions_reading_others(
         &self,
         actor: usize,
         local_of: impl Fn(usize) -> u16,
@@ -510,7 +514,11 @@ impl<'a> TransitionTable<'a> {
 
     /// Looks up how many actions of an actor in a local state are manual, immediate and timed.
     #[inline]
-    pub fn lookup_action_counts(&self, actor: usize, local: u16) -> Result<[u32; 3], CacheMiss> {
+    pub fn lookup_action_counts_by_kind(
+        &self,
+        actor: usize,
+        local: u16,
+    ) -> Result<[u32; 3], CacheMiss> {
         let cached = self.cache[actor]
             .get(usize::from(local))
             .filter(|entry| entry.actions.is_some());
@@ -521,7 +529,11 @@ impl<'a> TransitionTable<'a> {
 
     /// Looks up the effect of a crash, including the restart if both are one transition.
     #[inline]
-    pub fn lookup_crash(&self, actor: usize, local: u16) -> Result<TransitionId, CacheMiss> {
+    pub fn lookup_crash_transition(
+        &self,
+        actor: usize,
+        local: u16,
+    ) -> Result<TransitionId, CacheMiss> {
         let cached = self.cache[actor]
             .get(usize::from(local))
             .map(|entry| entry.crash);
@@ -532,7 +544,11 @@ impl<'a> TransitionTable<'a> {
 
     /// Looks up the effect of restarting a crashed actor.
     #[inline]
-    pub fn lookup_restart(&self, actor: usize, local: u16) -> Result<TransitionId, CacheMiss> {
+    pub fn lookup_restart_transition(
+        &self,
+        actor: usize,
+        local: u16,
+    ) -> Result<TransitionId, CacheMiss> {
         let cached = self.cache[actor]
             .get(usize::from(local))
             .map(|entry| entry.restart);
@@ -543,7 +559,7 @@ impl<'a> TransitionTable<'a> {
 
     /// Looks up the number of the next copy of a message.
     #[inline]
-    pub fn lookup_next_copy(&self, message: u32) -> Result<u32, CacheMiss> {
+    pub fn lookup_next_message_copy(&self, message: u32) -> Result<u32, CacheMiss> {
         let copy = self.next_copies[message as usize];
         if copy == UNKNOWN {
             Err(CacheMiss::NextCopy(message))
@@ -565,9 +581,9 @@ impl<'a> TransitionTable<'a> {
     /// Fails if a rule causes a runtime error, or a role has too many local states.
     pub fn resolve_miss(&mut self, miss: CacheMiss) -> EvalResult<()> {
         match miss {
-            CacheMiss::Receive(local, message) => self.cache_receive(local, message)?,
+            CacheMiss::Receive(local, message) => self.cache_receive_transition(local, message)?,
             CacheMiss::Actions(actor, local) => {
-                let actions = self.compute_actions(actor, local)?;
+                let actions = self.compute_action_transitions(actor, local)?;
 
                 let mut counts = [0; 3];
                 for id in &actions {
@@ -588,14 +604,14 @@ impl<'a> TransitionTable<'a> {
             }
 
             CacheMiss::ObservingActions(actor, locals) => {
-                self.cache_observing_actions(actor, locals)?;
+                self.cache_actions_reading_others(actor, locals)?;
             }
             CacheMiss::Crash(actor, local) => {
-                let id = self.compute_crash(actor, local)?;
+                let id = self.compute_crash_transition(actor, local)?;
                 self.cache_entry_mut(actor, local).crash = id;
             }
             CacheMiss::Restart(actor, local) => {
-                let id = self.compute_restart(actor, local)?;
+                let id = self.compute_restart_transition(actor, local)?;
                 self.cache_entry_mut(actor, local).restart = id;
             }
             CacheMiss::NextCopy(message) => {
@@ -616,7 +632,7 @@ impl<'a> TransitionTable<'a> {
     }
 
     /// Computes and caches the effect of a message on its receiver in a local state.
-    fn cache_receive(&mut self, local: u16, message: u32) -> EvalResult<()> {
+    fn cache_receive_transition(&mut self, local: u16, message: u32) -> EvalResult<()> {
         let InFlight {
             from,
             to,
@@ -630,23 +646,23 @@ impl<'a> TransitionTable<'a> {
         let index = self.receiver_indices[message as usize] as usize;
         let state = &self.locals[self.roles[actor]][usize::from(local)];
         let is_in_order = self.rules.program.has_fifo_channels();
-        let is_queued = is_queued(self.rules, to, content);
+        let is_queued = is_queued_on_arrival(self.rules, to, content);
 
         let id = if !state.alive {
             NO_EFFECT
         } else if is_in_order && is_queued {
-            self.compute_enqueue(to, local, message)?
+            self.compute_enqueue_transition(to, local, message)?
         } else {
             // A queued message waits for its guards, and for those before it.
-            let context = self.actor_context(to, &state.registers);
+            let context = self.rule_evaluator(to, &state.registers);
             let must_wait = is_queued
                 && (!context.accepts_message(content, from)?
-                    || oldest_ready_message(&context, state)?.is_some());
+                    || oldest_ready_inbox_index(&context, state)?.is_some());
             if must_wait {
                 DEFERRED
             } else {
                 let effect = context.receive_message(content, from)?;
-                self.transition_for_effect(to, local, effect)?
+                self.add_transition_unless_no_effect(to, local, effect)?
             }
         };
 
@@ -659,7 +675,7 @@ impl<'a> TransitionTable<'a> {
     }
 
     /// Computes the transition that adds a queued message to its receiver's inbox.
-    fn compute_enqueue(
+    fn compute_enqueue_transition(
         &mut self,
         to: ActorId,
         local: u16,
@@ -671,10 +687,14 @@ impl<'a> TransitionTable<'a> {
         state.inbox.push((from, message));
         let enqueued = self.intern_local_state(role, &state)?;
         let transition = self.build_transition(to, enqueued, None)?;
-        Ok(self.add_transition(role, local, transition))
+        Ok(self.annotate_and_store_transition(role, local, transition))
     }
 
-    fn compute_actions(&mut self, actor: usize, local: u16) -> EvalResult<Vec<TransitionId>> {
+    fn compute_action_transitions(
+        &mut self,
+        actor: usize,
+        local: u16,
+    ) -> EvalResult<Vec<TransitionId>> {
         let id = to_actor_id(actor);
         let state = self.locals[self.roles[actor]][usize::from(local)].clone();
         let mut actions = Vec::new();
@@ -683,7 +703,7 @@ impl<'a> TransitionTable<'a> {
         }
 
         if let Some(index) =
-            oldest_ready_message(&self.actor_context(id, &state.registers), &state)?
+            oldest_ready_inbox_index(&self.rule_evaluator(id, &state.registers), &state)?
         {
             let mut inbox = state.inbox.clone();
             let (from, message) = inbox.remove(index);
@@ -694,32 +714,39 @@ impl<'a> TransitionTable<'a> {
             };
             let dequeued = self.intern_local_state(role, &rest)?;
             let effect = self
-                .actor_context(id, &state.registers)
+                .rule_evaluator(id, &state.registers)
                 .receive_message(&message, from)?;
             let handled = Transition {
                 handles_inbox: true,
                 ..self.build_transition(id, dequeued, effect)?
             };
-            actions.push(self.add_transition(role, local, handled));
+            actions.push(self.annotate_and_store_transition(role, local, handled));
         }
 
-        for choice in self.actor_context(id, &state.registers).enabled_actions()? {
+        for choice in self
+            .rule_evaluator(id, &state.registers)
+            .enabled_actions()?
+        {
             // With an automatic drive, immediate actions are part of the preceding transition.
             if self.drive.is_automatic() && self.is_immediate_action(actor, choice.rule) {
                 continue;
             }
 
             let effect = self
-                .actor_context(id, &state.registers)
+                .rule_evaluator(id, &state.registers)
                 .run_action(choice)?;
-            let transition = self.transition_for_effect(id, local, Some(effect))?;
+            let transition = self.add_transition_unless_no_effect(id, local, Some(effect))?;
             actions.extend(Some(transition).filter(|id| *id != NO_EFFECT));
         }
         Ok(actions)
     }
 
     /// Computes and caches an actor's actions that read other actors.
-    fn cache_observing_actions(&mut self, actor: usize, locals: AllLocalStates) -> EvalResult<()> {
+    fn cache_actions_reading_others(
+        &mut self,
+        actor: usize,
+        locals: AllLocalStates,
+    ) -> EvalResult<()> {
         if self.roles.len() > OBSERVED_ACTORS_MAX {
             return Err(RuntimeError {
                 message: format!("more than {OBSERVED_ACTORS_MAX} actors who look at each other"),
@@ -739,7 +766,7 @@ impl<'a> TransitionTable<'a> {
         let others = AllRegisters(others.collect());
         let context = RuleEvaluator {
             others: Some(&others),
-            ..self.actor_context(to_actor_id(actor), &state.registers)
+            ..self.rule_evaluator(to_actor_id(actor), &state.registers)
         };
 
         let rules = &self.rules.program.roles[role].rules;
@@ -754,7 +781,8 @@ impl<'a> TransitionTable<'a> {
 
         let mut actions = Vec::new();
         for effect in effects {
-            let transition = self.transition_for_effect(to_actor_id(actor), local, Some(effect))?;
+            let transition =
+                self.add_transition_unless_no_effect(to_actor_id(actor), local, Some(effect))?;
             actions.extend(Some(transition).filter(|id| *id != NO_EFFECT));
         }
 
@@ -763,7 +791,7 @@ impl<'a> TransitionTable<'a> {
         Ok(())
     }
 
-    fn compute_crash(&mut self, actor: usize, local: u16) -> EvalResult<TransitionId> {
+    fn compute_crash_transition(&mut self, actor: usize, local: u16) -> EvalResult<TransitionId> {
         let role = self.roles[actor];
         let mut state = self.locals[role][usize::from(local)].clone();
         if !state.alive || !self.may_crash(actor) {
@@ -775,12 +803,12 @@ impl<'a> TransitionTable<'a> {
         let down = self.intern_local_state(role, &state)?;
         // No claim sees the actor down, so only the change from before to after counts.
         if self.merges_crash_and_restart {
-            let id = self.compute_restart(actor, down)?;
+            let id = self.compute_restart_transition(actor, down)?;
             let both = self.transition(id).clone();
             if both.local == local && both.sends.is_empty() && both.intermediates.is_empty() {
                 return Ok(NO_EFFECT);
             }
-            return Ok(self.add_transition(role, local, both));
+            return Ok(self.annotate_and_store_transition(role, local, both));
         }
 
         let mut sends = Vec::new();
@@ -800,10 +828,10 @@ impl<'a> TransitionTable<'a> {
             sends,
             ..Transition::default()
         };
-        Ok(self.add_transition(role, local, crash))
+        Ok(self.annotate_and_store_transition(role, local, crash))
     }
 
-    fn compute_restart(&mut self, actor: usize, local: u16) -> EvalResult<TransitionId> {
+    fn compute_restart_transition(&mut self, actor: usize, local: u16) -> EvalResult<TransitionId> {
         let id = to_actor_id(actor);
         let role = self.roles[actor];
         let state = self.locals[role][usize::from(local)].clone();
@@ -813,7 +841,7 @@ impl<'a> TransitionTable<'a> {
 
         let Rules { program, cluster } = self.rules;
         let registers = initial_registers(program, cluster, id, Some(&state.registers))?;
-        let effect = self.actor_context(id, &registers).run_restart_rule()?;
+        let effect = self.rule_evaluator(id, &registers).run_restart_rule()?;
 
         let restarted = LocalState {
             registers,
@@ -831,11 +859,11 @@ impl<'a> TransitionTable<'a> {
             transition.intermediates.insert(0, (up, 0));
         }
 
-        Ok(self.add_transition(role, local, transition))
+        Ok(self.annotate_and_store_transition(role, local, transition))
     }
 
     /// Interns the transition that an effect causes, or returns `NO_EFFECT`.
-    fn transition_for_effect(
+    fn add_transition_unless_no_effect(
         &mut self,
         actor: ActorId,
         before: u16,
@@ -849,7 +877,7 @@ impl<'a> TransitionTable<'a> {
         {
             Ok(NO_EFFECT)
         } else {
-            Ok(self.add_transition(role, before, transition))
+            Ok(self.annotate_and_store_transition(role, before, transition))
         }
     }
 
@@ -946,10 +974,10 @@ impl<'a> TransitionTable<'a> {
     ) -> EvalResult<Option<(Option<usize>, Effect)>> {
         let actor_index = usize::from(actor.0);
         let state = &self.locals[self.roles[actor_index]][usize::from(local)];
-        let context = self.actor_context(actor, &state.registers);
+        let context = self.rule_evaluator(actor, &state.registers);
 
         if self.rules.program.has_fifo_channels()
-            && let Some(index) = oldest_ready_message(&context, state)?
+            && let Some(index) = oldest_ready_inbox_index(&context, state)?
         {
             let (from, message) = &state.inbox[index];
             let effect = context.receive_message(message, *from)?;
@@ -967,7 +995,7 @@ impl<'a> TransitionTable<'a> {
     }
 
     fn is_immediate_action(&self, actor: usize, rule: usize) -> bool {
-        is_immediate(&self.rules.program.roles[self.roles[actor]].rules[rule].trigger)
+        is_immediate_trigger(&self.rules.program.roles[self.roles[actor]].rules[rule].trigger)
     }
 
     /// Returns the first step invariant about a single register that is violated along a path of
@@ -1002,7 +1030,7 @@ impl<'a> TransitionTable<'a> {
 
     /// Computes how a transition from a local state affects the claims, stores it, and returns its
     /// id.
-    fn add_transition(
+    fn annotate_and_store_transition(
         &mut self,
         role: usize,
         before: u16,
@@ -1031,7 +1059,7 @@ impl<'a> TransitionTable<'a> {
         transition.affects_step_invariants = path.iter().any(|after| {
             self.step_invariant_reads
                 .iter()
-                .any(|reads| reads.distinguishes(role, local(before), local(*after)))
+                .any(|reads| reads.sees_difference_between(role, local(before), local(*after)))
         });
 
         let Transition {
@@ -1055,7 +1083,7 @@ impl<'a> TransitionTable<'a> {
         &mut entries[index]
     }
 
-    fn actor_context<'b>(&'b self, actor: ActorId, registers: &'b [Value]) -> RuleEvaluator<'b> {
+    fn rule_evaluator<'b>(&'b self, actor: ActorId, registers: &'b [Value]) -> RuleEvaluator<'b> {
         let Rules { program, cluster } = self.rules;
         RuleEvaluator {
             program,
@@ -1070,7 +1098,7 @@ impl<'a> TransitionTable<'a> {
 }
 
 /// Returns the inbox index of the oldest message that an actor can handle.
-fn oldest_ready_message(
+fn oldest_ready_inbox_index(
     context: &RuleEvaluator<'_>,
     state: &LocalState,
 ) -> EvalResult<Option<usize>> {

@@ -20,7 +20,7 @@ use protocol::evaluate::{Message, Registers};
 use protocol::program::{Expr, Instruction, MessageId, Program, RegisterId};
 use protocol::value::{ActorId, LIST_MAX, Value};
 use protocol::visit;
-use simulation::moves::{Move, apply_move, messages_ahead};
+use simulation::moves::{Move, apply_move, messages_ahead_on_channel};
 use simulation::world::{Envelope, Rules, StepOutcome, World};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -56,30 +56,34 @@ pub fn find_unbounded_growth(space: &StateSpace<'_>) -> Option<Unbounded> {
     let mut model = Model::new(spec).ok()?;
     let mut budget = STEPS_MAX;
     samples.find_map(|state| {
-        Run::new(spec, moves_to_state(space, *state), &mut budget)?
-            .find_growth(&mut model, &mut budget)
+        ReplayedRun::new(spec, moves_to_state(space, *state), &mut budget)?
+            .find_unbounded_segment(&mut model, &mut budget)
     })
 }
 
 /// A run, with the world before each move and the one at its end.
-struct Run<'a> {
+struct ReplayedRun<'a> {
     spec: &'a SearchSpec<'a>,
     moves: Vec<Move>,
     worlds: Vec<World>,
 }
 
-impl<'a> Run<'a> {
+impl<'a> ReplayedRun<'a> {
     /// Replays a run, and deducts its steps from `budget`.
-    fn new(spec: &'a SearchSpec<'a>, moves: Vec<Move>, budget: &mut usize) -> Option<Run<'a>> {
+    fn new(
+        spec: &'a SearchSpec<'a>,
+        moves: Vec<Move>,
+        budget: &mut usize,
+    ) -> Option<ReplayedRun<'a>> {
         let mut world = spec.start.clone();
         let mut worlds = vec![world.clone()];
         for mv in &moves {
-            *budget = budget.checked_sub(step_cost(&world))?;
+            *budget = budget.checked_sub(step_cost_by_world_size(&world))?;
             apply_move(spec.rules, &mut world, mv, spec.drive).ok()?;
             worlds.push(world.clone());
         }
 
-        Some(Run {
+        Some(ReplayedRun {
             spec,
             moves,
             worlds,
@@ -88,8 +92,16 @@ impl<'a> Run<'a> {
 
     /// Tries to pump segments of the run, shortest first, and returns what grows. The steps are
     /// deducted from `budget`.
-    fn find_growth(&self, model: &mut Model<'_>, budget: &mut usize) -> Option<Unbounded> {
-        let shapes: Vec<Vec<ActorShape>> = self.worlds.iter().map(actor_shapes).collect();
+    fn find_unbounded_segment(
+        &self,
+        model: &mut Model<'_>,
+        budget: &mut usize,
+    ) -> Option<Unbounded> {
+        let shapes: Vec<Vec<ActorShape>> = self
+            .worlds
+            .iter()
+            .map(actors_without_numbers_and_lists)
+            .collect();
         let segments = (1..shapes.len()).flat_map(|length| {
             let last = shapes.len() - length;
             (0..last).rev().map(move |from| from..from + length)
@@ -97,12 +109,12 @@ impl<'a> Run<'a> {
         let alike = segments.filter(|segment| shapes[segment.start] == shapes[segment.end]);
         alike
             .take(SEGMENTS_MAX)
-            .find_map(|segment| self.pump_segment(segment, model, budget))
+            .find_map(|segment| self.repeat_segment_to_find_growth(segment, model, budget))
     }
 
     /// Repeats a segment of the run, and returns what grows. `None` if it cannot be repeated
     /// forever, or nothing grows.
-    fn pump_segment(
+    fn repeat_segment_to_find_growth(
         &self,
         segment: Range<usize>,
         model: &mut Model<'_>,
@@ -127,17 +139,18 @@ impl<'a> Run<'a> {
         }
 
         let mut seen = BTreeSet::new();
-        for round in 0..rounds_needed(self.spec, first, &world) {
+        for round in 0..rounds_to_pass_all_constants(self.spec, first, &world) {
             let before = world.clone();
-            let cost = step_cost(&before);
+            let cost = step_cost_by_world_size(&before);
             for mv in &moves {
                 *budget = budget.checked_sub(cost)?;
                 let next = mv.adapt_to_world(rules, &world);
-                if !next.is_some_and(|candidate| self.try_move(&mut world, &candidate)) {
+                if !next.is_some_and(|candidate| self.try_apply_move(&mut world, &candidate)) {
                     return self.find_overflowing_list(&moves, first, &before);
                 }
             }
-            if actor_shapes(&world) != actor_shapes(&before) {
+            if actors_without_numbers_and_lists(&world) != actors_without_numbers_and_lists(&before)
+            {
                 return None;
             }
 
@@ -151,11 +164,11 @@ impl<'a> Run<'a> {
                 seen.insert(row).then_some(())?;
             }
         }
-        self.explain_growth(&moves, world)
+        self.identify_growth_cause(&moves, world)
     }
 
     /// Applies a move. Returns `false` if it is impossible or overfills a channel.
-    fn try_move(&self, world: &mut World, mv: &Move) -> bool {
+    fn try_apply_move(&self, world: &mut World, mv: &Move) -> bool {
         let before = self.spec.within.per_channel.map(|_| world.clone());
         apply_move(self.spec.rules, world, mv, self.spec.drive).is_ok()
             && before.is_none_or(|before| respects_channel_capacity(self.spec, &before, world))
@@ -169,17 +182,21 @@ impl<'a> Run<'a> {
         first: &World,
         full: &World,
     ) -> Option<Unbounded> {
-        let mut lengths = list_lengths(first).zip(list_lengths(full));
+        let mut lengths = register_list_lengths(first).zip(register_list_lengths(full));
         if !lengths.any(|(before, after)| before < after && after * 4 >= LIST_MAX * 3) {
             return None;
         }
 
-        self.explain_growth(moves, full.clone())
+        self.identify_growth_cause(moves, full.clone())
             .filter(|growth| matches!(growth.what, Grows::Register(..)))
     }
 
     /// Plays one more round to find out which register or message grows, and which rule causes it.
-    fn explain_growth(&self, moves: &[RepeatedMove<'_>], mut world: World) -> Option<Unbounded> {
+    fn identify_growth_cause(
+        &self,
+        moves: &[RepeatedMove<'_>],
+        mut world: World,
+    ) -> Option<Unbounded> {
         let SearchSpec { rules, drive, .. } = *self.spec;
         let first = world.clone();
         let mut changes = Vec::new();
@@ -211,7 +228,7 @@ impl<'a> Run<'a> {
                 let before = &before.actors[actor].registers;
                 for (register, value) in now.actors[actor].registers.iter().enumerate() {
                     if before[register] != *value {
-                        changes.push(Change {
+                        changes.push(RegisterChange {
                             actor,
                             cause,
                             register,
@@ -225,8 +242,9 @@ impl<'a> Run<'a> {
 
         // A counter is a better explanation than a register that only copies it.
         changes.retain(|item| item.value_in(&first) != item.value_in(&world));
-        let is_counter =
-            |item: &&Change| updates_from_own_value(rules.program, item.cause, item.register);
+        let is_counter = |item: &&RegisterChange| {
+            rule_updates_register_from_itself(rules.program, item.cause, item.register)
+        };
         if let Some(change) = changes.iter().find(is_counter).or(changes.first()) {
             return Some(Unbounded {
                 what: Grows::Register(change.cause.0, change.register),
@@ -254,14 +272,14 @@ impl<'a> Run<'a> {
 }
 
 /// A register that a rule has changed.
-struct Change {
+struct RegisterChange {
     actor: ActorId,
     /// The role and the rule.
     cause: (usize, usize),
     register: usize,
 }
 
-impl Change {
+impl RegisterChange {
     fn value_in<'w>(&self, world: &'w World) -> &'w Value {
         &world.actors[self.actor].registers[self.register]
     }
@@ -269,14 +287,14 @@ impl Change {
 
 /// Returns the cost of a step in this world. It grows with the world's size, because each step
 /// copies the world.
-fn step_cost(world: &World) -> usize {
+fn step_cost_by_world_size(world: &World) -> usize {
     let registers = world.actors.iter().flat_map(|actor| &actor.registers);
     let bytes: usize = registers.map(Value::size_in_bytes).sum();
     1 + world.flying.len() / MESSAGES_PER_COST + bytes / BYTES_PER_COST
 }
 
 /// Iterates over the length of each register that is a list, and 0 for each other register.
-fn list_lengths(world: &World) -> impl Iterator<Item = usize> {
+fn register_list_lengths(world: &World) -> impl Iterator<Item = usize> {
     let registers = world.actors.iter().flat_map(|actor| &actor.registers);
     registers.map(|value| match value {
         Value::List(entries) => entries.len(),
@@ -285,7 +303,7 @@ fn list_lengths(world: &World) -> impl Iterator<Item = usize> {
 }
 
 /// Whether a rule computes the new value of a register from its old one.
-fn updates_from_own_value(
+fn rule_updates_register_from_itself(
     program: &Program,
     (role, rule): (usize, usize),
     register: usize,
@@ -305,11 +323,11 @@ fn updates_from_own_value(
 
 /// Returns how often to repeat a segment: until each counter has passed every number in the
 /// protocol that it can reach before a search runs out of local states.
-fn rounds_needed(spec: &SearchSpec<'_>, before: &World, after: &World) -> usize {
+fn rounds_to_pass_all_constants(spec: &SearchSpec<'_>, before: &World, after: &World) -> usize {
     let mut increments = BTreeSet::new();
     for (before, after) in before.actors.iter().zip(&after.actors) {
         for (before, after) in before.registers.iter().zip(&after.registers) {
-            collect_differences(before, after, &mut increments);
+            collect_numeric_differences(before, after, &mut increments);
         }
     }
 
@@ -344,7 +362,7 @@ fn rounds_needed(spec: &SearchSpec<'_>, before: &World, after: &World) -> usize 
 }
 
 /// Collects the differences between corresponding numbers in two values of the same shape.
-fn collect_differences(before: &Value, after: &Value, increments: &mut BTreeSet<u32>) {
+fn collect_numeric_differences(before: &Value, after: &Value, increments: &mut BTreeSet<u32>) {
     match (before, after) {
         (Value::Number(before), Value::Number(after)) if before != after => {
             increments.insert(before.abs_diff(*after));
@@ -353,14 +371,15 @@ fn collect_differences(before: &Value, after: &Value, increments: &mut BTreeSet<
         | (Value::Record(before), Value::Record(after))
         | (Value::Table(_, before), Value::Table(_, after)) => {
             let pairs = before.iter().zip(after);
-            pairs.for_each(|(before, after)| collect_differences(before, after, increments));
+            pairs
+                .for_each(|(before, after)| collect_numeric_differences(before, after, increments));
         }
         _ => {}
     }
 }
 
 /// Returns the state of each actor without its numbers and the contents of its lists.
-fn actor_shapes(world: &World) -> Vec<ActorShape> {
+fn actors_without_numbers_and_lists(world: &World) -> Vec<ActorShape> {
     let mut shapes = Vec::new();
     for actor in &world.actors {
         let inbox = actor.inbox.iter();
@@ -407,7 +426,7 @@ impl<'a> RepeatedMove<'a> {
         let rule = match original {
             Move::Receive {
                 from, to, message, ..
-            } => handling_rule(rules, world, *from, *to, message),
+            } => rule_index_for_message(rules, world, *from, *to, message),
             _ => None,
         };
         RepeatedMove { original, rule }
@@ -448,10 +467,11 @@ impl<'a> RepeatedMove<'a> {
             let is_alike =
                 (envelope.from, envelope.to, envelope.message.name) == (*from, *to, message.name);
             let is_next = !rules.program.has_fifo_channels()
-                || messages_ahead(rules, world, envelope).count() == *n_ahead;
+                || messages_ahead_on_channel(rules, world, envelope).count() == *n_ahead;
             let runs_same_rule = || {
                 self.rule.is_none()
-                    || handling_rule(rules, world, *from, *to, &envelope.message) == self.rule
+                    || rule_index_for_message(rules, world, *from, *to, &envelope.message)
+                        == self.rule
             };
             is_alike && is_next && runs_same_rule()
         };
@@ -461,7 +481,7 @@ impl<'a> RepeatedMove<'a> {
 }
 
 /// Returns the index of the rule that a message would run at its receiver.
-fn handling_rule(
+fn rule_index_for_message(
     rules: Rules<'_>,
     world: &World,
     from: ActorId,
@@ -469,7 +489,7 @@ fn handling_rule(
     message: &Message,
 ) -> Option<usize> {
     let effect = world
-        .actor_context(rules, to)
+        .rule_evaluator(rules, to)
         .receive_message(message, from)
         .ok()??;
     Some(effect.rule)
@@ -489,7 +509,7 @@ fn merge_identical_messages(spec: &SearchSpec<'_>, world: &World) -> World {
 
 #[cfg(test)]
 mod tests {
-    use super::{Run, STEPS_MAX};
+    use super::{ReplayedRun, STEPS_MAX};
     use crate::model::Model;
     use crate::spec::{Faults, SearchBounds, SearchSpec};
     use diagnostic::{Diagnostics, Source};
@@ -538,11 +558,12 @@ role sink
 
         let act = |rule| Move::Act(ActorId(0), vec![rule], None);
         let mut budget = STEPS_MAX;
-        let run = Run::new(&spec, vec![act(0), act(1), act(1)], &mut budget).expect("it can run");
+        let run =
+            ReplayedRun::new(&spec, vec![act(0), act(1), act(1)], &mut budget).expect("it can run");
         let mut model = Model::new(&spec).expect("it has a start");
 
         // The list is full, but it does not grow.
-        assert_eq!(run.find_growth(&mut model, &mut budget), None);
+        assert_eq!(run.find_unbounded_segment(&mut model, &mut budget), None);
         assert!(
             budget < 1_000,
             "it has counted to 60,000 with {budget} to spare"

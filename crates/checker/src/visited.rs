@@ -69,12 +69,12 @@ impl StateSet {
             self.grow_table();
         }
 
-        let slot = match self.probe(hash, row) {
+        let slot = match self.find_row_or_free_slot(hash, row) {
             Ok(index) => return (index, false),
             Err(slot) => slot,
         };
 
-        let mask = self.index_mask();
+        let mask = self.row_index_mask();
         let index = self.len;
         self.table[slot as usize] = hash as u32 & !mask | index as u32;
         self.words.extend_from_slice(row);
@@ -85,13 +85,13 @@ impl StateSet {
     /// Whether the set contains a row, given its [`hash_row`].
     #[inline]
     pub fn contains(&self, hash: u64, row: &[u64]) -> bool {
-        self.probe(hash, row).is_ok()
+        self.find_row_or_free_slot(hash, row).is_ok()
     }
 
     /// Returns the index of a row or, if it is absent, the empty slot where it belongs.
     #[inline]
-    fn probe(&self, hash: u64, row: &[u64]) -> Result<usize, u32> {
-        let mask = self.index_mask();
+    fn find_row_or_free_slot(&self, hash: u64, row: &[u64]) -> Result<usize, u32> {
+        let mask = self.row_index_mask();
         let mut slot = hash as u32 & mask;
         loop {
             let entry = self.table[slot as usize];
@@ -112,7 +112,7 @@ impl StateSet {
     /// to match.
     #[inline]
     pub fn prefetch(&self, hashes: impl Iterator<Item = u64>) {
-        let mask = self.index_mask();
+        let mask = self.row_index_mask();
         let last = self.words.len().saturating_sub(1);
         let mut read = 0;
         for hash in hashes {
@@ -129,7 +129,7 @@ impl StateSet {
 
     /// Returns the mask for the bits of an entry that hold the index of a row.
     #[inline]
-    fn index_mask(&self) -> u32 {
+    fn row_index_mask(&self) -> u32 {
         (self.table.len() - 1) as u32
     }
 
@@ -142,7 +142,7 @@ impl StateSet {
         self.table.clear();
         self.table.resize(size, EMPTY);
 
-        let mask = self.index_mask();
+        let mask = self.row_index_mask();
         for index in 0..self.len {
             let hash = hash_row(self.row(index)) as u32;
             let mut slot = hash & mask;

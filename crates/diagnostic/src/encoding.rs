@@ -65,25 +65,28 @@ pub fn assemble_file(bytes: &[u8], segments: &[Segment<'_>]) -> Option<Vec<u8>> 
     let mut text = String::with_capacity(original.len());
     for segment in segments {
         match segment {
-            Segment::Original(range) => append_segment(
+            Segment::Original(range) => append_without_merging_line_endings(
                 &mut text,
                 original.get(original_offset(range.start)..original_offset(range.end))?,
             ),
             Segment::OriginalFrom(start) => {
-                append_segment(&mut text, original.get(original_offset(*start)..)?);
+                append_without_merging_line_endings(
+                    &mut text,
+                    original.get(original_offset(*start)..)?,
+                );
             }
             Segment::New(new) => {
                 let new = normalize_line_endings((*new).to_string());
-                append_segment(&mut text, &new.replace('\n', line_ending));
+                append_without_merging_line_endings(&mut text, &new.replace('\n', line_ending));
             }
         }
     }
-    Some(encode_like(&text, bytes))
+    Some(encode_like_original(&text, bytes))
 }
 
 /// Appends a segment. In a file with mixed line endings, a `\r` and a `\n` may end up next to each
 /// other; an extra `\n` keeps them two line endings instead of one.
-fn append_segment(text: &mut String, segment: &str) {
+fn append_without_merging_line_endings(text: &mut String, segment: &str) {
     if text.ends_with('\r') && segment.starts_with('\n') {
         text.push('\n');
     }
@@ -91,7 +94,7 @@ fn append_segment(text: &mut String, segment: &str) {
 }
 
 /// Encodes `text` with the encoding and byte order mark of `original`.
-fn encode_like(text: &str, original: &[u8]) -> Vec<u8> {
+fn encode_like_original(text: &str, original: &[u8]) -> Vec<u8> {
     let units_with_bom = || "\u{feff}".encode_utf16().chain(text.encode_utf16());
     match original {
         [0xFF, 0xFE, ..] => units_with_bom().flat_map(u16::to_le_bytes).collect(),
@@ -126,7 +129,8 @@ pub fn find_mojibake(text: &str) -> Option<(Range<usize>, String)> {
         // The whole cell or line must be valid UTF-8 under the code page. Text that people write
         // rarely is.
         let repaired = LEGACY_CODE_PAGES.iter().find(|code_page| {
-            reinterpret_as_utf8(part, code_page).is_some_and(|whole| !is_likely_coincidence(&whole))
+            reinterpret_as_utf8(part, code_page)
+                .is_some_and(|whole| !is_mojibake_false_positive(&whole))
         });
         if let Some(repaired) =
             repaired.and_then(|code_page| reinterpret_as_utf8(&rest[..end], code_page))
@@ -141,7 +145,7 @@ pub fn find_mojibake(text: &str) -> Option<(Range<usize>, String)> {
 /// Returns whether a repair is probably a coincidence, as when `É…` decodes to `Ʌ`. That is assumed
 /// if it has just one or two characters outside Latin-1 and the blocks of punctuation and symbols
 /// (U+2000 to U+2BFF): real text in another script has more.
-fn is_likely_coincidence(repaired: &str) -> bool {
+fn is_mojibake_false_positive(repaired: &str) -> bool {
     let is_unusual = |ch: &char| !matches!(ch, '\0'..='ÿ' | '\u{2000}'..='\u{2BFF}');
     (1..3).contains(&repaired.chars().filter(is_unusual).count())
 }
@@ -161,7 +165,7 @@ fn reinterpret_as_utf8(text: &str, code_page: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{encode_like, find_mojibake};
+    use super::{encode_like_original, find_mojibake};
     use crate::Source;
 
     #[test]
@@ -222,7 +226,8 @@ mod tests {
         for round in 0..20_000 {
             let ends = ends[round % 4];
             let first = format!("first{}", ends[0]);
-            let file = encode_like(&(first + &random_text(seed, ends)), boms[round / 4 % 4]);
+            let file =
+                encode_like_original(&(first + &random_text(seed, ends)), boms[round / 4 % 4]);
             let text = |file: &[u8]| Source::from_bytes("a", file, &mut Vec::new()).text.clone();
             let before = text(&file);
 

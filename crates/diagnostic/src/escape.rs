@@ -8,7 +8,7 @@ use std::borrow::Cow;
 /// Escapes every character that a terminal would interpret: ESC becomes `␛`, and a bidirectional
 /// control becomes `\u{202e}` or the like. Line feeds and tabs stay, and CRLF becomes a line feed.
 pub fn escape_for_terminal(text: &str) -> Cow<'_, str> {
-    if !text.contains(needs_escaping) {
+    if !text.contains(is_unsafe_for_terminal) {
         return Cow::Borrowed(text);
     }
 
@@ -18,9 +18,11 @@ pub fn escape_for_terminal(text: &str) -> Cow<'_, str> {
     while let Some(ch) = chars.next() {
         match ch {
             '\r' if chars.peek() == Some(&'\n') => {}
-            '\0'..='\u{1f}' if needs_escaping(ch) => out.extend(control_picture(ch)),
+            '\0'..='\u{1f}' if is_unsafe_for_terminal(ch) => {
+                out.extend(visible_symbol_for_control(ch));
+            }
             '\u{7f}' => out.push('␡'),
-            _ if needs_escaping(ch) => out.extend(ch.escape_unicode()),
+            _ if is_unsafe_for_terminal(ch) => out.extend(ch.escape_unicode()),
             _ => out.push(ch),
         }
     }
@@ -41,12 +43,12 @@ pub fn escape_single_line(text: &str) -> Cow<'_, str> {
 
 /// Returns the symbol for an ASCII control character. Unicode's Control Pictures block starts at
 /// U+2400 and has them in ASCII order.
-fn control_picture(ch: char) -> Option<char> {
+fn visible_symbol_for_control(ch: char) -> Option<char> {
     char::from_u32(0x2400 + u32::from(ch))
 }
 
 /// Returns whether a terminal interprets this character instead of printing it.
-fn needs_escaping(ch: char) -> bool {
+fn is_unsafe_for_terminal(ch: char) -> bool {
     // Unicode's directional marks, embeddings, overrides and isolates reorder the text around them.
     let is_bidi_control = matches!(
         ch,

@@ -145,7 +145,7 @@ const DIAGNOSTICS_MAX: usize = 10_000;
 const QUOTED_MAX: usize = 100;
 
 /// Returns whether there are so many diagnostics that parsing should stop.
-pub fn is_limit_reached(diagnostics: &[Diagnostic]) -> bool {
+pub fn is_diagnostic_limit_reached(diagnostics: &[Diagnostic]) -> bool {
     diagnostics.len() >= DIAGNOSTICS_MAX
 }
 
@@ -228,7 +228,11 @@ impl Source {
             diagnostics.push(Diagnostic::warning(self.span(range), message).help(help));
         }
 
-        self.report_first_invalid_char(is_forbidden_control, control_character_error, diagnostics);
+        self.report_first_invalid_char(
+            is_forbidden_control_char,
+            control_character_error,
+            diagnostics,
+        );
     }
 
     /// Reports the first character that matches `is_invalid`, with a count of the others.
@@ -319,7 +323,7 @@ impl Diagnostic {
 }
 
 /// Returns whether `ch` is a control character other than a tab or a line ending.
-pub fn is_forbidden_control(ch: char) -> bool {
+pub fn is_forbidden_control_char(ch: char) -> bool {
     ch.is_control() && !matches!(ch, '\t' | '\n' | '\r')
 }
 
@@ -353,7 +357,7 @@ pub fn with_article(word: &str) -> String {
 }
 
 /// Formats a number with its noun in the singular or the plural: `1 slide`, `1,000 slides`.
-pub fn format_count(number: impl TryInto<u64>, noun: &str) -> String {
+pub fn format_count_with_noun(number: impl TryInto<u64>, noun: &str) -> String {
     let number = number.try_into().unwrap_or(u64::MAX);
     let suffix = if number == 1 { "" } else { "s" };
     format!("{} {noun}{suffix}", format_thousands(number))
@@ -375,7 +379,7 @@ pub fn format_thousands(number: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{SheetCell, format_count, format_thousands};
+    use super::{SheetCell, format_count_with_noun, format_thousands};
 
     #[test]
     fn cells_have_the_names_of_a_spreadsheet() {
@@ -402,7 +406,7 @@ mod tests {
     #[test]
     fn a_count_of_one_is_singular() {
         for (number, expected) in [(0, "0 slides"), (1, "1 slide"), (1_000, "1,000 slides")] {
-            assert_eq!(format_count(number, "slide"), expected);
+            assert_eq!(format_count_with_noun(number, "slide"), expected);
         }
     }
 

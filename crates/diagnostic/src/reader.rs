@@ -1,7 +1,7 @@
 //! Pairs a source with the diagnostics found in it, so that a parser can report one in a line.
 
 use crate::help::Help;
-use crate::{Diagnostic, Diagnostics, Source, Span, is_limit_reached};
+use crate::{Diagnostic, Diagnostics, Source, Span, is_diagnostic_limit_reached};
 use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
@@ -78,7 +78,7 @@ impl Reader {
 
     /// Returns whether there are so many diagnostics that parsing should stop.
     pub fn has_too_many_diagnostics(&self) -> bool {
-        is_limit_reached(&self.diagnostics.borrow())
+        is_diagnostic_limit_reached(&self.diagnostics.borrow())
     }
 
     /// Returns the span of a byte range in the source.

@@ -15,9 +15,10 @@ pub const RENDERED_MAX: usize = 100;
 /// sequences in the text, so it is safe to strip them for a pipe.
 pub fn render(diagnostics: &[Diagnostic]) -> String {
     let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
-    sorted.sort_by_key(|one| (start_position(one), one.severity));
+    sorted.sort_by_key(|one| (path_and_start_offset(one), one.severity));
     // Duplicates have the same position, so the quadratic search only runs within small groups.
-    let by_position = sorted.chunk_by(|one, other| start_position(one) == start_position(other));
+    let by_position =
+        sorted.chunk_by(|one, other| path_and_start_offset(one) == path_and_start_offset(other));
     let sorted: Vec<&Diagnostic> = by_position.flat_map(deduplicate).collect();
 
     let mut text = String::new();
@@ -31,14 +32,14 @@ pub fn render(diagnostics: &[Diagnostic]) -> String {
     }
 
     if !sorted.is_empty() {
-        text.push_str(&format_summary(&sorted));
+        text.push_str(&format_severity_counts(&sorted));
         text.push('\n');
     }
     text
 }
 
 /// Returns the path and offset that a diagnostic points at.
-fn start_position(diagnostic: &Diagnostic) -> (&str, usize) {
+fn path_and_start_offset(diagnostic: &Diagnostic) -> (&str, usize) {
     (&diagnostic.place.source.path, diagnostic.place.range.start)
 }
 
@@ -90,7 +91,7 @@ fn render_diagnostic(diagnostic: &Diagnostic) -> String {
         let (here, elsewhere): (Vec<Annotation>, Vec<Annotation>) =
             annotations.into_iter().partition(is_here);
 
-        group = add_snippet(group, &here);
+        group = add_source_snippet(group, &here);
         annotations = elsewhere;
     }
 
@@ -110,7 +111,7 @@ fn render_diagnostic(diagnostic: &Diagnostic) -> String {
 }
 
 /// Adds a snippet with the lines around `annotations`, which must be in one file or cell.
-fn add_snippet<'a>(mut group: Group<'a>, annotations: &[Annotation<'a>]) -> Group<'a> {
+fn add_source_snippet<'a>(mut group: Group<'a>, annotations: &[Annotation<'a>]) -> Group<'a> {
     let first = annotations[0].span;
     let source = &first.source;
     let cell = first.cell();
@@ -164,7 +165,7 @@ fn enclosing_lines<'a>(text: &str, spans: impl Iterator<Item = &'a Span>) -> Ran
 }
 
 /// Formats the last line of a report, such as `2 mistakes, 1 warning`.
-fn format_summary(diagnostics: &[&Diagnostic]) -> String {
+fn format_severity_counts(diagnostics: &[&Diagnostic]) -> String {
     let is_error = |diagnostic: &&&Diagnostic| diagnostic.severity == Severity::Error;
     let errors = diagnostics.iter().filter(is_error).count();
     let warnings = diagnostics.len() - errors;

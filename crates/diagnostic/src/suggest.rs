@@ -52,7 +52,7 @@ pub fn unknown_name_help<'a>(word: &str, known: impl IntoIterator<Item = &'a str
 /// Like [`unknown_name_help`], for actors. `known` pairs the name that scenes use for each actor
 /// with its display name, which authors may type by mistake.
 pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
-    let matches_word = |one: &str| one.to_lowercase() == word.to_lowercase();
+    let matches_word = |format_entry: &str| format_entry.to_lowercase() == word.to_lowercase();
     if let Some((name, display_name)) = known
         .iter()
         .find(|(_, display_name)| matches_word(display_name))
@@ -73,11 +73,11 @@ pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
     {
         return help;
     }
-    let one = |(name, display_name): &(String, String)| match name == display_name {
+    let format_entry = |(name, display_name): &(String, String)| match name == display_name {
         true => format!("`{name}`"),
         false => format!("`{name}` ({display_name})"),
     };
-    let entries: Vec<String> = known.iter().map(one).collect();
+    let entries: Vec<String> = known.iter().map(format_entry).collect();
     Help {
         text: format!("available: {}", entries.join(", ")),
         ..help

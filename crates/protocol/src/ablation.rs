@@ -55,7 +55,7 @@ pub fn without_labelled_lines(program: &Program, labels: &[LabelId]) -> Program 
 }
 
 /// Returns the program with messages that are handled as soon as they arrive.
-pub fn without_queues(program: &Program) -> Program {
+pub fn without_message_queueing(program: &Program) -> Program {
     let mut program = program.clone();
     for rule in program.roles.iter_mut().flat_map(|role| &mut role.rules) {
         if let Trigger::Message { queued, .. } = &mut rule.trigger {
@@ -104,7 +104,7 @@ pub fn retain_claims(program: &Program, keep: impl Fn(ClaimId, &Claim) -> bool) 
 
 /// Returns the program as searches see it: without sentences, labels, texts in the picture and
 /// display names, so that changing these does not invalidate cached results.
-pub fn without_texts(program: &Program) -> Program {
+pub fn without_display_texts(program: &Program) -> Program {
     let mut program = program.clone();
     program.labels.clear();
     program.order_label = None;
@@ -128,7 +128,7 @@ pub fn without_texts(program: &Program) -> Program {
             for guard in &mut rule.guards {
                 guard.label = None;
             }
-            strip_texts(&mut rule.body);
+            strip_display_texts(&mut rule.body);
         }
     }
 
@@ -137,15 +137,15 @@ pub fn without_texts(program: &Program) -> Program {
 
 /// Removes the texts from a block. Values in them that may cause a runtime error stay, because a
 /// search must find that error.
-fn strip_texts(block: &mut Vec<Statement>) {
+fn strip_display_texts(block: &mut Vec<Statement>) {
     for statement in &mut *block {
         statement.label = None;
 
         match &mut statement.does {
             Instruction::If(_, then, otherwise) => {
-                [then, otherwise].into_iter().for_each(strip_texts);
+                [then, otherwise].into_iter().for_each(strip_display_texts);
             }
-            Instruction::For(.., block) => strip_texts(block),
+            Instruction::For(.., block) => strip_display_texts(block),
             Instruction::Send(.., texts) => texts.clear(),
             Instruction::Say(parts) => {
                 parts.retain(|part| match part {
@@ -157,6 +157,6 @@ fn strip_texts(block: &mut Vec<Statement>) {
         }
     }
 
-    let is_silent = |instruction: &Instruction| matches!(instruction, Instruction::Say(parts) if parts.is_empty());
+    let is_silent = |it: &Instruction| matches!(it, Instruction::Say(parts) if parts.is_empty());
     block.retain(|statement| !is_silent(&statement.does));
 }

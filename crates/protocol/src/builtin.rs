@@ -36,12 +36,12 @@ pub const BUILTINS: &[Builtin] = {
 };
 
 /// Returns the built-in function with this name.
-pub fn find_function(name: &str) -> Option<&'static Builtin> {
+pub fn find_builtin(name: &str) -> Option<&'static Builtin> {
     BUILTINS.iter().find(|builtin| builtin.name == name)
 }
 
 /// Returns the names of all built-in functions.
-pub fn function_names() -> impl Iterator<Item = &'static str> + Clone {
+pub fn builtin_names() -> impl Iterator<Item = &'static str> + Clone {
     BUILTINS.iter().map(|builtin| builtin.name)
 }
 

@@ -41,7 +41,7 @@ pub enum ClaimScope {
 
 impl ClaimKind {
     /// Returns the part of the state graph that decides whether such a claim is true.
-    pub fn scope(&self) -> ClaimScope {
+    pub fn evaluation_scope(&self) -> ClaimScope {
         match self {
             ClaimKind::Judge { .. } => ClaimScope::Nothing,
             ClaimKind::Invariant | ClaimKind::Goal => ClaimScope::States,

@@ -56,7 +56,7 @@ impl Cluster {
 
     /// Returns the actors of a role as a bit set.
     #[inline]
-    pub fn role_mask(&self, role: RoleId) -> u64 {
+    pub fn actor_mask_of_role(&self, role: RoleId) -> u64 {
         self.actors_of_role(role)
             .fold(0, |set, actor| set | 1 << actor.0)
     }
@@ -126,7 +126,7 @@ mod tests {
             cluster.actors_of_role(RoleId(2)).collect::<Vec<_>>(),
             [ActorId(2), ActorId(3), ActorId(4)]
         );
-        assert_eq!(cluster.role_mask(RoleId(2)), 0b11100);
+        assert_eq!(cluster.actor_mask_of_role(RoleId(2)), 0b11100);
         for (actor, role, number) in [(0, 0, 1), (1, 0, 2), (2, 2, 1), (4, 2, 3)] {
             assert_eq!(cluster.role_of(ActorId(actor)), RoleId(role));
             assert_eq!(cluster.number_in_role(ActorId(actor)), number);

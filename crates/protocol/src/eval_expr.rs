@@ -84,7 +84,7 @@ impl<'a> EvalContext<'a> {
             Expr::Register(index) => self.registers[*index].clone(),
             Expr::Local(index) => self.locals[usize::from(*index)].clone(),
             Expr::Me => Value::Actor(self.me.expect("a claim has no `self`")),
-            Expr::Everyone(role) => Value::Set(self.cluster.role_mask(*role)),
+            Expr::Everyone(role) => Value::Set(self.cluster.actor_mask_of_role(*role)),
             Expr::Limit(index) => Value::Number(self.cluster.limits[usize::from(*index)]),
 
             // Functions of one value and of two.
@@ -100,7 +100,7 @@ impl<'a> EvalContext<'a> {
                 }
             }
             Expr::BinaryFunction(BinaryFunction::Ways, values, receivers) => {
-                self.eval_assignments(values, receivers)?
+                self.enumerate_receiver_assignments(values, receivers)?
             }
             Expr::BinaryFunction(function, a, b) => apply_binary(
                 *function,
@@ -119,7 +119,7 @@ impl<'a> EvalContext<'a> {
                     _ => Value::None,
                 }
             }
-            Expr::Table(role, value) => self.eval_table(*role, value)?,
+            Expr::Table(role, value) => self.eval_uniform_table(*role, value)?,
             Expr::Put(container, index, value) => {
                 let container = self.eval(container)?;
                 let index = self.eval(index)?;
@@ -157,7 +157,7 @@ impl<'a> EvalContext<'a> {
     }
 
     /// Builds a table with an entry for each actor of a role, all with this value.
-    fn eval_table(&mut self, role: RoleId, value: &Expr) -> Result<Value, String> {
+    fn eval_uniform_table(&mut self, role: RoleId, value: &Expr) -> Result<Value, String> {
         let value = self.eval(value)?;
         let actors: Vec<ActorId> = self.cluster.actors_of_role(role).collect();
         let first = actors.first().copied().unwrap_or(ActorId(0));
@@ -166,7 +166,11 @@ impl<'a> EvalContext<'a> {
 
     /// Lists all ways to assign one of the values to each receiver, as tables. The receivers have
     /// the same role, and its other actors get `none`.
-    fn eval_assignments(&mut self, values: &Expr, receivers: &Expr) -> Result<Value, String> {
+    fn enumerate_receiver_assignments(
+        &mut self,
+        values: &Expr,
+        receivers: &Expr,
+    ) -> Result<Value, String> {
         let values = collection_members(&self.eval(values)?)?;
         let Value::Set(receivers) = self.eval(receivers)? else {
             return Err("`none` is not a set".to_string());
@@ -399,14 +403,14 @@ impl<'a> EvalContext<'a> {
     /// for each of these locals.
     fn eval_quantifier(
         &mut self,
-        each: Quantifier,
+        quantifier: Quantifier,
         mut locals: Range<u8>,
         domain: &Value,
         body: &Expr,
     ) -> Result<Value, String> {
-        if matches!(each, Quantifier::First | Quantifier::Last) {
+        if matches!(quantifier, Quantifier::First | Quantifier::Last) {
             return self.eval_argmin_or_argmax(
-                each == Quantifier::Last,
+                quantifier == Quantifier::Last,
                 locals.start,
                 domain,
                 body,
@@ -415,7 +419,7 @@ impl<'a> EvalContext<'a> {
 
         // Once all locals are bound, the recursion ends with the body.
         let Some(first) = locals.next() else {
-            return match each {
+            return match quantifier {
                 Quantifier::Count => Ok(Value::Number(i32::from(self.eval_bool(body)?))),
                 Quantifier::Sum => Ok(Value::Number(self.eval_number(body)?)),
                 _ => Ok(Value::Truth(self.eval_bool(body)?)),
@@ -434,8 +438,8 @@ impl<'a> EvalContext<'a> {
             // The result must not depend on the order of the members: an error for one member
             // counts only if no other member decides the result.
             match (
-                each,
-                self.eval_quantifier(each, locals.clone(), domain, body),
+                quantifier,
+                self.eval_quantifier(quantifier, locals.clone(), domain, body),
             ) {
                 (_, Err(message)) => first_error = first_error.or(Some(message)),
                 (Quantifier::Count | Quantifier::Sum, Ok(Value::Number(addend))) => {
@@ -457,14 +461,14 @@ impl<'a> EvalContext<'a> {
             return Err(message);
         }
 
-        Ok(match each {
+        Ok(match quantifier {
             Quantifier::Count | Quantifier::Sum => {
                 Value::Number(i32::try_from(sum).map_err(|_| TOO_LARGE)?)
             }
             Quantifier::All => Value::Truth(true),
             Quantifier::Some => Value::Truth(false),
             Quantifier::Filter => Value::Set(filtered),
-            Quantifier::First | Quantifier::Last => unreachable!("`one_of` finds one member"),
+            Quantifier::First | Quantifier::Last => unreachable!("these have returned above"),
         })
     }
 }
@@ -497,10 +501,12 @@ fn apply_binary(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value,
             let item = index.and_then(|index| list.get(index).cloned());
             item.unwrap_or(Value::None)
         }
-        (F::Item, Value::Table(first, table), Value::Actor(actor)) => table_index(*first, *actor)
-            .and_then(|index| table.get(index))
-            .cloned()
-            .unwrap_or(Value::None),
+        (F::Item, Value::Table(first, table), Value::Actor(actor)) => {
+            actor_index_in_table(*first, *actor)
+                .and_then(|index| table.get(index))
+                .cloned()
+                .unwrap_or(Value::None)
+        }
 
         (F::IsIn, value, Value::List(list)) => Value::Truth(list.contains(value)),
 
@@ -543,7 +549,7 @@ fn apply_binary(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value,
         | (F::Item | F::IsIn | F::Append | F::Join | F::Cut | F::From, ..) => {
             return Err("`none` has no such value".to_string());
         }
-        (F::Ways, ..) => unreachable!("it needs the cluster, so `Frame` evaluates it"),
+        (F::Ways, ..) => unreachable!("it needs the cluster, so `EvalContext` evaluates it"),
     })
 }
 
@@ -574,7 +580,7 @@ fn set_entry(container: Value, key: &Value, value: Value) -> Result<Value, Strin
         }
 
         (Value::Table(first, mut table), Value::Actor(actor)) => {
-            let key = table_index(first, *actor).filter(|key| *key < table.len());
+            let key = actor_index_in_table(first, *actor).filter(|key| *key < table.len());
             table[key.ok_or("this table has no entry for this actor")?] = value;
             Ok(Value::Table(first, table))
         }
@@ -586,7 +592,7 @@ fn set_entry(container: Value, key: &Value, value: Value) -> Result<Value, Strin
 }
 
 /// Returns the index of an actor in a table that begins with the actor `first`.
-fn table_index(first: ActorId, actor: ActorId) -> Option<usize> {
+fn actor_index_in_table(first: ActorId, actor: ActorId) -> Option<usize> {
     actor.0.checked_sub(first.0).map(usize::from)
 }
 

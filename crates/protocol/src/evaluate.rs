@@ -51,7 +51,7 @@ impl Message {
     }
 
     /// Returns the initial locals of a rule that handles it: its values, and then its sender.
-    fn handler_locals(&self, from: ActorId) -> Vec<Value> {
+    fn values_and_sender(&self, from: ActorId) -> Vec<Value> {
         [self.carries.as_slice(), &[Value::Actor(from)]].concat()
     }
 
@@ -187,13 +187,13 @@ pub fn initial_registers(
 impl<'a> RuleEvaluator<'a> {
     /// Runs the first rule for this message whose guards hold. Returns `None` if there is none.
     pub fn receive_message(&self, message: &Message, from: ActorId) -> EvalResult<Option<Effect>> {
-        let locals = message.handler_locals(from);
+        let locals = message.values_and_sender(from);
         self.run_first_enabled_rule(&locals, |rule| rule.handles_message(message.name))
     }
 
     /// Returns whether the guards of any rule for this message hold.
     pub fn accepts_message(&self, message: &Message, from: ActorId) -> EvalResult<bool> {
-        let locals = message.handler_locals(from);
+        let locals = message.values_and_sender(from);
         for rule in self.rules() {
             if rule.handles_message(message.name) && self.guards_hold(rule, &locals)? {
                 return Ok(true);
@@ -242,7 +242,7 @@ impl<'a> RuleEvaluator<'a> {
 
     /// Returns the possible initial locals of an action: one list for each value of its parameter.
     /// Without a parameter, there is one list, which is empty.
-    pub fn action_parameters(&self, rule: usize) -> EvalResult<Vec<Vec<Value>>> {
+    pub fn possible_action_arguments(&self, rule: usize) -> EvalResult<Vec<Vec<Value>>> {
         let rule = &self.rules()[rule];
         let Some(choices) = rule.parameter_domain() else {
             return Ok(vec![Vec::new()]);
@@ -301,7 +301,7 @@ impl<'a> RuleEvaluator<'a> {
     }
 
     /// Returns the first guard of an action that does not hold.
-    pub fn blocking_guard(
+    pub fn guard_blocking_action(
         &self,
         ActionChoice {
             rule,
@@ -310,7 +310,7 @@ impl<'a> RuleEvaluator<'a> {
     ) -> EvalResult<Option<&'a Guard>> {
         first_failing_guard(
             &self.rules()[rule],
-            &mut self.eval_context(&self.action_parameters(rule)?[parameter_index]),
+            &mut self.eval_context(&self.possible_action_arguments(rule)?[parameter_index]),
         )
     }
 
@@ -390,28 +390,28 @@ impl<'a> RuleEvaluator<'a> {
         locals: &[Value],
         effect: &mut Effect,
     ) -> Result<(), String> {
-        let mut frame = self.with_registers_from(effect).eval_context(locals);
+        let mut context = self.with_registers_from(effect).eval_context(locals);
 
         match instruction {
             Instruction::Set(register, value) => {
-                let value = frame.eval(value)?;
+                let value = context.eval(value)?;
                 effect.registers[*register] = value;
             }
 
             Instruction::Send(name, carried, to, texts) => {
-                let carries = carried.iter().map(|value| frame.eval(value));
+                let carries = carried.iter().map(|value| context.eval(value));
                 let message = Message {
                     name: *name,
                     carries: carries.collect::<Result<_, _>>()?,
                 };
 
-                let receivers = match frame.eval(to)? {
+                let receivers = match context.eval(to)? {
                     Value::Actor(actor) => 1 << actor.0,
                     Value::Set(set) => set,
                     _ => return Err("there is nobody to send it to".to_string()),
                 };
 
-                let label = self.render_message_label(texts, &mut frame);
+                let label = self.render_message_label(texts, &mut context);
                 effect
                     .sends
                     .extend(actors_in_set(receivers).map(|to| OutgoingMessage {
@@ -425,7 +425,7 @@ impl<'a> RuleEvaluator<'a> {
             }
 
             Instruction::Say(parts) => {
-                let sentence = self.render_sentence(parts, &mut frame)?;
+                let sentence = self.render_sentence(parts, &mut context)?;
                 if !effect.sentence.is_empty() {
                     effect.sentence.push(' ');
                 }
@@ -444,15 +444,15 @@ impl<'a> RuleEvaluator<'a> {
     fn render_sentence(
         &self,
         parts: &[TextPart],
-        frame: &mut EvalContext<'_>,
+        context: &mut EvalContext<'_>,
     ) -> Result<String, String> {
         if self.needs_sentences {
-            return format::interpolate(self.program, self.cluster, parts, frame);
+            return format::interpolate(self.program, self.cluster, parts, context);
         }
 
         for part in parts {
             if let TextPart::Value(value) = part {
-                frame.eval(value)?;
+                context.eval(value)?;
             }
         }
         Ok(String::new())
@@ -462,12 +462,12 @@ impl<'a> RuleEvaluator<'a> {
     fn render_message_label(
         &self,
         texts: &[(Expr, Vec<TextPart>)],
-        frame: &mut EvalContext<'_>,
+        context: &mut EvalContext<'_>,
     ) -> String {
         let mut texts = texts.iter().filter(|_| self.needs_labels);
-        let text = texts.find(|(condition, _)| frame.eval_bool(condition) == Ok(true));
+        let text = texts.find(|(condition, _)| context.eval_bool(condition) == Ok(true));
         text.map_or(String::new(), |(_, parts)| {
-            format::interpolate_lossy(self.program, self.cluster, parts, frame)
+            format::interpolate_lossy(self.program, self.cluster, parts, context)
         })
     }
 
@@ -488,10 +488,10 @@ impl<'a> RuleEvaluator<'a> {
 /// Returns the first guard of a rule that does not hold.
 fn first_failing_guard<'r>(
     rule: &'r Rule,
-    frame: &mut EvalContext<'_>,
+    context: &mut EvalContext<'_>,
 ) -> EvalResult<Option<&'r Guard>> {
     for guard in &rule.guards {
-        let holds = frame.eval_bool(&guard.condition);
+        let holds = context.eval_bool(&guard.condition);
         if !holds.map_err(RuntimeError::with_range(&guard.range))? {
             return Ok(Some(guard));
         }

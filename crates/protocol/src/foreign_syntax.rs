@@ -47,7 +47,7 @@ const FOREIGN_SYMBOLS: [(&str, &str, &str); 22] = [
 /// it, for examples, and `starts_line` says whether nothing precedes it on its line.
 pub fn detect_foreign_symbol<'a>(
     rest: &'a str,
-    name: &str,
+    previous_name: &str,
     starts_line: bool,
 ) -> Option<ForeignSymbol<'a>> {
     // Most tokens are names and numbers.
@@ -87,10 +87,12 @@ pub fn detect_foreign_symbol<'a>(
 
     for (sign, operator) in [("+=", "+"), ("-=", "-"), ("*=", "*"), ("/=", "/")] {
         if rest.starts_with(sign) {
-            let help = Help::from(format!("write `{name} = {name} {operator} …`"));
+            let help = Help::from(format!(
+                "write `{previous_name} = {previous_name} {operator} …`"
+            ));
             return foreign(
                 2,
-                help.with_replacement(sign, format!("= {name} {operator}")),
+                help.with_replacement(sign, format!("= {previous_name} {operator}")),
             );
         }
     }
@@ -99,10 +101,12 @@ pub fn detect_foreign_symbol<'a>(
     for (sign, operator) in [("++", "+"), ("--", "-")] {
         // `a --1` is a valid subtraction, so `--` is foreign only at the end of a line.
         if rest.starts_with(sign) && (sign == "++" || ends_line(2)) {
-            let help = Help::from(format!("write `{name} = {name} {operator} 1`"));
+            let help = Help::from(format!(
+                "write `{previous_name} = {previous_name} {operator} 1`"
+            ));
             return foreign(
                 2,
-                help.with_replacement(sign, format!(" = {name} {operator} 1")),
+                help.with_replacement(sign, format!(" = {previous_name} {operator} 1")),
             );
         }
     }

@@ -7,7 +7,7 @@ use crate::value::{ActorId, Value, actors_in_set};
 
 /// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`.
 pub fn actor_display_name(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
-    if let Some(name) = individual_name(program, cluster, actor) {
+    if let Some(name) = custom_actor_name(program, cluster, actor) {
         return name.to_string();
     }
 
@@ -21,7 +21,7 @@ pub fn actor_display_name(program: &Program, cluster: &Cluster, actor: ActorId) 
 
 /// Returns the short name of an actor in a diagram: `A2`, `K2` or `A`.
 pub fn actor_abbreviation(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
-    if let Some(name) = individual_name(program, cluster, actor) {
+    if let Some(name) = custom_actor_name(program, cluster, actor) {
         return uppercase_initial(name);
     }
 
@@ -34,7 +34,11 @@ pub fn actor_abbreviation(program: &Program, cluster: &Cluster, actor: ActorId) 
 }
 
 /// Returns the name that a deck gives to this actor alone.
-fn individual_name<'p>(program: &'p Program, cluster: &Cluster, actor: ActorId) -> Option<&'p str> {
+fn custom_actor_name<'p>(
+    program: &'p Program,
+    cluster: &Cluster,
+    actor: ActorId,
+) -> Option<&'p str> {
     let names = program.roles[cluster.role_of(actor)].called.as_ref()?;
     names.actor_name(cluster.number_in_role(actor))
 }
@@ -65,15 +69,15 @@ pub fn format_value(program: &Program, cluster: &Cluster, value: &Value) -> Stri
     } else {
         translated
     };
-    format_with_words(words, program, cluster, value)
+    format_value_with_vocabulary(words, program, cluster, value)
 }
 
 /// Formats a value for readers, in the language of the protocol.
 pub fn format_untranslated(program: &Program, cluster: &Cluster, value: &Value) -> String {
-    format_with_words(&program.words, program, cluster, value)
+    format_value_with_vocabulary(&program.words, program, cluster, value)
 }
 
-fn format_with_words(
+fn format_value_with_vocabulary(
     words: &[String],
     program: &Program,
     cluster: &Cluster,
@@ -97,11 +101,11 @@ fn format_with_words(
 
         Value::List(list) if list.is_empty() => "empty".to_string(),
         Value::List(values) | Value::Table(_, values) => join_values(values, ", ", |value| {
-            format_with_words(words, program, cluster, value)
+            format_value_with_vocabulary(words, program, cluster, value)
         }),
 
         Value::Record(values) => join_values(values, ":", |value| {
-            format_with_words(words, program, cluster, value)
+            format_value_with_vocabulary(words, program, cluster, value)
         }),
         Value::Truth(truth) => if *truth { "yes" } else { "no" }.to_string(),
     }
@@ -254,11 +258,11 @@ pub fn replace_none_with_dash(text: &str) -> String {
 pub fn format_register(
     program: &Program,
     cluster: &Cluster,
-    me: ActorId,
+    actor: ActorId,
     registers: &[Value],
     register_id: RegisterId,
 ) -> Option<String> {
-    let template = program.roles[cluster.role_of(me)].registers[register_id]
+    let template = program.roles[cluster.role_of(actor)].registers[register_id]
         .shown
         .as_ref()?;
 
@@ -266,14 +270,14 @@ pub fn format_register(
         return Some(format_value(program, cluster, &registers[register_id]));
     }
 
-    let mut frame = EvalContext {
-        me: Some(me),
+    let mut context = EvalContext {
+        me: Some(actor),
         registers,
         ..EvalContext::new(program, cluster)
     };
 
     // If a part of it cannot be computed, the rest would say little: `–` rather than `–/3`.
-    let text = interpolate(program, cluster, &template.value, &mut frame);
+    let text = interpolate(program, cluster, &template.value, &mut context);
     Some(text.unwrap_or_else(|_| format_value(program, cluster, &Value::None)))
 }
 
@@ -282,12 +286,12 @@ pub fn format_register(
 pub fn describe_changes(
     program: &Program,
     cluster: &Cluster,
-    me: ActorId,
+    actor: ActorId,
     before: &[Value],
     after: &[Value],
 ) -> String {
-    let shown = |registers, id| format_register(program, cluster, me, registers, id);
-    let registers = &program.roles[cluster.role_of(me)].registers;
+    let shown = |registers, id| format_register(program, cluster, actor, registers, id);
+    let registers = &program.roles[cluster.role_of(actor)].registers;
 
     let mut changed = Vec::new();
     for (id, register) in (0..).map(RegisterId).zip(registers) {
@@ -309,7 +313,7 @@ pub fn describe_changes(
 
     format!(
         "{}: {}.",
-        actor_display_name(program, cluster, me),
+        actor_display_name(program, cluster, actor),
         changed.join(separator)
     )
 }

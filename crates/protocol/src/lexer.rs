@@ -179,7 +179,7 @@ fn leading_word(rest: &str) -> &str {
 }
 
 /// Lexes a name. `is_role` says that it follows the word `role`, which changes the help.
-fn lex_name(rest: &str, is_role: bool) -> (usize, Token) {
+fn lex_name(rest: &str, follows_role_keyword: bool) -> (usize, Token) {
     let word = leading_word(rest);
     let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '_');
 
@@ -193,7 +193,7 @@ fn lex_name(rest: &str, is_role: bool) -> (usize, Token) {
             "names are small letters, digits and `_`: `{suggestion}`"
         ))
         .with_replacement(word, suggestion)
-    } else if is_role {
+    } else if follows_role_keyword {
         format!(
             "use the letters a to z, and in deck.toml give the role the name that readers see: \
              `name = \"{word}\"`"

@@ -141,7 +141,7 @@ fn tokenize_lines(reader: &Reader, mut start: usize) -> Vec<IndentedLine> {
     }
 
     report_lex_errors(reader, &invalid);
-    report_tabs(reader, &tabs);
+    report_tab_indentation(reader, &tabs);
 
     let indented = parsed.iter().filter(|line| line.indent > 0).count();
     if !tabs.is_empty() && indented > tabs.len() {
@@ -151,7 +151,7 @@ fn tokenize_lines(reader: &Reader, mut start: usize) -> Vec<IndentedLine> {
     }
 }
 
-fn report_tabs(reader: &Reader, tabs: &[Range<usize>]) {
+fn report_tab_indentation(reader: &Reader, tabs: &[Range<usize>]) {
     let Some(first) = tabs.first() else {
         return;
     };

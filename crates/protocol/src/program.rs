@@ -494,16 +494,16 @@ pub struct Search {
 impl Program {
     /// Returns the index of a claim within the JSON list for its kind.
     pub fn claim_index_in_json(&self, id: ClaimId) -> usize {
-        let list = json_list_index(&self.claims[id].kind);
+        let list = claim_list_index_in_json(&self.claims[id].kind);
         self.claims[..id.0]
             .iter()
-            .filter(|claim| json_list_index(&claim.kind) == list)
+            .filter(|claim| claim_list_index_in_json(&claim.kind) == list)
             .count()
     }
 }
 
 /// Returns the index of the field of [`ClaimLists`] that holds claims of this kind.
-fn json_list_index(kind: &ClaimKind) -> u8 {
+fn claim_list_index_in_json(kind: &ClaimKind) -> u8 {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => 0,
         ClaimKind::Possible => 1,
@@ -577,7 +577,7 @@ impl Claim {
         }
     }
 
-    fn to_value_json<'a>(&'a self, condition: &'a Condition) -> ValueJson<'a> {
+    fn to_json_with_loop_depth<'a>(&'a self, condition: &'a Condition) -> ValueJson<'a> {
         ValueJson {
             claim: self.to_json(KindJson::Invariant, condition),
             depth: condition.depth,
@@ -613,15 +613,17 @@ fn serialize_claims<S: Serializer>(claims: &[Claim], serializer: S) -> Result<S:
                 lasts: false,
             }),
             ClaimKind::Eventually => lists.eventuallys.push(FutureJson {
-                condition: when.as_ref().map(|when| claim.to_value_json(when)),
-                goal: claim.to_value_json(condition),
+                condition: when
+                    .as_ref()
+                    .map(|when| claim.to_json_with_loop_depth(when)),
+                goal: claim.to_json_with_loop_depth(condition),
                 lasts: claim.lasts,
             }),
             ClaimKind::Never(never) => lists.step_invariants.push(StepsJson {
                 never: *never,
                 of: match claim.register {
                     Some((role, register)) => WatchedJson::Register(role, register),
-                    None => WatchedJson::Value(claim.to_value_json(condition)),
+                    None => WatchedJson::Value(claim.to_json_with_loop_depth(condition)),
                 },
             }),
         }
@@ -652,7 +654,7 @@ impl Claim {
 
     /// Returns whether it is a `never` claim about a computed value, and not about a single
     /// register.
-    pub fn watches_computed_value(&self) -> bool {
+    pub fn is_never_claim_on_expression(&self) -> bool {
         self.forbidden_change().is_some() && self.register.is_none()
     }
 
@@ -704,7 +706,7 @@ impl Role {
     }
 
     /// Returns whether a reader who clicks an actor may have to choose an action or a parameter.
-    pub fn has_choices(&self) -> bool {
+    pub fn has_click_choices(&self) -> bool {
         let by_hand = self
             .rules
             .iter()
@@ -770,10 +772,10 @@ impl Program {
 
     /// Returns the claims that searches evaluate: all except those that only the picture shows, and
     /// those about a single register.
-    pub fn searched_claims(&self) -> impl Iterator<Item = &Claim> {
-        self.claims
-            .iter()
-            .filter(|claim| claim.kind.scope() != ClaimScope::Nothing && claim.register.is_none())
+    pub fn claims_evaluated_in_search(&self) -> impl Iterator<Item = &Claim> {
+        self.claims.iter().filter(|claim| {
+            claim.kind.evaluation_scope() != ClaimScope::Nothing && claim.register.is_none()
+        })
     }
 
     /// Returns whether messages from one actor to another arrive in the order in which they were
@@ -784,12 +786,12 @@ impl Program {
 
     /// Returns why messages cannot be duplicated, if that is so, and what an author could remove to
     /// allow it. For the same reason, a loss makes a difference, so it must be asked for.
-    pub fn reason_against_duplicates(&self) -> Option<(&'static str, &'static str)> {
+    pub fn why_duplicates_are_impossible(&self) -> Option<(&'static str, &'static str)> {
         if self.has_fifo_channels() {
             Some(("channels keep order", "`channels keep order`"))
         } else if self.loses_nothing {
             Some(("channels lose nothing", "`channels lose nothing`"))
-        } else if self.observed_message_mask() != 0 {
+        } else if self.queried_in_flight_message_mask() != 0 {
             Some(("a claim asks what is under way", "that claim"))
         } else {
             None

@@ -53,7 +53,7 @@ pub fn walk_expressions<'p>(expr: &'p Expr, visit: &mut dyn FnMut(&'p Expr)) {
 }
 
 /// Returns the message types that a condition asks about with `under way`, as a bit set.
-pub fn observed_message_mask(condition: &Expr) -> u64 {
+pub fn queried_in_flight_message_mask(condition: &Expr) -> u64 {
     let mut mask = 0;
     walk_expressions(condition, &mut |expr| {
         if let Expr::UnderWay(message) = expr {
@@ -107,7 +107,7 @@ impl Expr {
     }
 
     /// Returns the input that the function that it calls has besides its arguments.
-    fn hidden_input(&self) -> HiddenInput {
+    fn implicit_function_input(&self) -> HiddenInput {
         match self {
             Expr::Function(function, _) => function.properties().reads,
             Expr::BinaryFunction(function, ..) => function.properties().reads,
@@ -116,13 +116,13 @@ impl Expr {
     }
 
     /// Returns whether it calls a function that asks which actors are up, as `alive` does.
-    pub fn reads_crashes(&self) -> bool {
-        self.hidden_input() == HiddenInput::Crashes
+    pub fn queries_alive_status(&self) -> bool {
+        self.implicit_function_input() == HiddenInput::Crashes
     }
 
     /// Returns whether it calls a function that depends on the numbers of actors, as `next` does.
     pub fn reads_actor_numbers(&self) -> bool {
-        self.hidden_input() == HiddenInput::ActorNumbers
+        self.implicit_function_input() == HiddenInput::ActorNumbers
     }
 
     /// Returns the role of all members of this set, if the syntax alone determines it.
@@ -147,9 +147,9 @@ impl Expr {
             | Expr::Everyone(_)
             | Expr::UnderWay(_)
             | Expr::Limit(_) => true,
-            Expr::Function(function, a) => always_succeeds(function.properties().fails, &[a]),
+            Expr::Function(function, a) => is_call_infallible(function.properties().fails, &[a]),
             Expr::BinaryFunction(function, a, b) => {
-                always_succeeds(function.properties().fails, &[a, b])
+                is_call_infallible(function.properties().fails, &[a, b])
             }
             Expr::Not(inner) => inner.is_infallible(),
             Expr::Binary(
@@ -174,7 +174,7 @@ impl Expr {
 }
 
 /// Returns whether a call with these arguments can never cause a runtime error.
-fn always_succeeds(fails: Fails, arguments: &[&Expr]) -> bool {
+fn is_call_infallible(fails: Fails, arguments: &[&Expr]) -> bool {
     arguments.iter().all(|argument| match fails {
         Fails::Never => argument.is_infallible(),
         Fails::WithoutActor => matches!(argument, Expr::Me),
@@ -184,10 +184,12 @@ fn always_succeeds(fails: Fails, arguments: &[&Expr]) -> bool {
 
 impl Program {
     /// Returns the message types that claims ask about with `under way`, as a bit set.
-    pub fn observed_message_mask(&self) -> u64 {
-        let conditions = self.searched_claims().flat_map(Claim::conditions);
+    pub fn queried_in_flight_message_mask(&self) -> u64 {
+        let conditions = self
+            .claims_evaluated_in_search()
+            .flat_map(Claim::conditions);
         conditions.fold(0, |all, condition| {
-            all | observed_message_mask(&condition.body)
+            all | queried_in_flight_message_mask(&condition.body)
         })
     }
 
@@ -195,11 +197,11 @@ impl Program {
     /// set: those that a claim asks about or, where channels lose nothing, all. Their losses are
     /// steps, too. Any other message that has no effect may as well stay in flight for ever, like a
     /// lost one.
-    pub fn tracked_message_mask(&self) -> u64 {
+    pub fn arrival_is_step_message_mask(&self) -> u64 {
         if self.loses_nothing {
             !0
         } else {
-            self.observed_message_mask()
+            self.queried_in_flight_message_mask()
         }
     }
 }
@@ -231,7 +233,7 @@ impl Rule {
 
     /// Returns the register whose initial value it chooses, if that is all it does.
     #[inline]
-    pub fn initialized_register(&self) -> Option<RegisterId> {
+    pub fn register_chosen_at_start(&self) -> Option<RegisterId> {
         if let Trigger::Action { begins, .. } = &self.trigger {
             *begins
         } else {
@@ -253,7 +255,7 @@ impl Rule {
 
 impl Role {
     /// Returns the rules for a message, in the order in which they are tried.
-    pub fn rules_for(&self, message: MessageId) -> impl Iterator<Item = &Rule> {
+    pub fn rules_for_message(&self, message: MessageId) -> impl Iterator<Item = &Rule> {
         self.rules
             .iter()
             .filter(move |rule| rule.handles_message(message))

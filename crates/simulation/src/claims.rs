@@ -29,7 +29,7 @@ impl Observation<'_> {
 
         // No rule has seen a queued message yet, so it still counts as in flight.
         let queued = world.actors.iter().flat_map(|actor| &actor.inbox);
-        let observed_mask = visit::observed_message_mask(&condition.body);
+        let observed_mask = visit::queried_in_flight_message_mask(&condition.body);
         let messages = world
             .flying
             .iter()
@@ -46,7 +46,7 @@ impl Observation<'_> {
     }
 
     /// Returns the context for evaluating the expressions of claims in this state.
-    pub fn to_frame<'a>(&'a self, rules: Rules<'a>) -> EvalContext<'a> {
+    pub fn to_eval_context<'a>(&'a self, rules: Rules<'a>) -> EvalContext<'a> {
         EvalContext {
             all_registers: &self.registers,
             alive: self.alive,
@@ -62,7 +62,9 @@ pub fn condition_holds(
     condition: &Condition,
     observation: &Observation<'_>,
 ) -> EvalResult<bool> {
-    let truth = observation.to_frame(rules).eval_bool(&condition.body);
+    let truth = observation
+        .to_eval_context(rules)
+        .eval_bool(&condition.body);
     truth.map_err(RuntimeError::with_range(&condition.range))
 }
 
@@ -99,7 +101,7 @@ pub fn format_outcome<'v>(rules: Rules<'_>, values: impl Iterator<Item = &'v Val
 }
 
 /// Returns the outcome of a run that ended in `world`. `None` if the protocol declares none.
-pub fn world_outcome(rules: Rules<'_>, world: &World) -> Option<String> {
+pub fn format_world_outcome(rules: Rules<'_>, world: &World) -> Option<String> {
     let (role, register) = rules.program.outcome?;
     let actors = rules.cluster.actors_of_role(role);
     let value = |actor: ActorId| &world.actors[actor].registers[register];
@@ -107,8 +109,8 @@ pub fn world_outcome(rules: Rules<'_>, world: &World) -> Option<String> {
 }
 
 /// Whether a step invariant allows a value to change from `before` to `after`.
-pub fn is_change_allowed(never: Never, before: &Value, after: &Value) -> bool {
-    match (never, before, after) {
+pub fn is_change_allowed(forbidden_change: Never, before: &Value, after: &Value) -> bool {
+    match (forbidden_change, before, after) {
         (Never::Ends, Value::Truth(before), Value::Truth(after)) => !before || *after,
         (Never::Decreases, Value::Number(before), Value::Number(after)) => before <= after,
         // A register may always leave `none`: `never changes` means "is written only once".
@@ -150,7 +152,7 @@ pub fn evaluate_per_binding(
     };
 
     evaluate_inside_quantifiers(
-        &mut observation.to_frame(rules),
+        &mut observation.to_eval_context(rules),
         &condition.body,
         condition.depth,
         &mut add,
@@ -161,25 +163,25 @@ pub fn evaluate_per_binding(
 
 /// Evaluates the expression inside the first `depth` quantifiers, once for each binding.
 fn evaluate_inside_quantifiers(
-    frame: &mut EvalContext<'_>,
+    context: &mut EvalContext<'_>,
     body: &Expr,
     depth: usize,
     on_result: &mut dyn FnMut(Vec<Value>, Result<Value, String>),
 ) {
     let (Expr::Each(_, first, names, domain, inner), Some(depth)) = (body, depth.checked_sub(1))
     else {
-        return on_result(frame.locals.to_vec(), frame.eval(body));
+        return on_result(context.locals.to_vec(), context.eval(body));
     };
 
-    match frame
+    match context
         .eval(domain)
         .and_then(|members| collection_members(&members))
     {
-        Err(error) => on_result(frame.locals.to_vec(), Err(error)),
+        Err(error) => on_result(context.locals.to_vec(), Err(error)),
         Ok(members) => {
             let n_locals = usize::from(*first) + names.len();
-            for_each_binding(frame, &members, n_locals, &mut |frame| {
-                evaluate_inside_quantifiers(frame, inner, depth, on_result);
+            for_each_binding(context, &members, n_locals, &mut |context| {
+                evaluate_inside_quantifiers(context, inner, depth, on_result);
             });
         }
     }
@@ -188,20 +190,20 @@ fn evaluate_inside_quantifiers(
 /// Binds further locals to `members` in every combination until there are `n_locals`, and calls
 /// `visit` for each combination.
 fn for_each_binding(
-    frame: &mut EvalContext<'_>,
+    context: &mut EvalContext<'_>,
     members: &[Value],
     n_locals: usize,
     visit: &mut dyn FnMut(&mut EvalContext<'_>),
 ) {
-    if frame.locals.len() == n_locals {
-        return visit(frame);
+    if context.locals.len() == n_locals {
+        return visit(context);
     }
 
     for member in members {
-        let slot = frame.locals.len();
-        frame.bind_local(slot, member.clone());
-        for_each_binding(frame, members, n_locals, visit);
-        frame.truncate_locals(slot);
+        let slot = context.locals.len();
+        context.bind_local(slot, member.clone());
+        for_each_binding(context, members, n_locals, visit);
+        context.truncate_locals(slot);
     }
 }
 
@@ -241,25 +243,25 @@ pub fn step_invariant_holds(
 }
 
 /// Returns an upper bound on the number of expressions that one check of a claim evaluates.
-pub fn claim_cost(claim: &Claim, cluster: &Cluster) -> u64 {
+pub fn max_claim_eval_cost(claim: &Claim, cluster: &Cluster) -> u64 {
     let conditions = claim.conditions();
-    saturating_sum(conditions.map(|condition| expression_cost(&condition.body, cluster)))
+    saturating_sum(conditions.map(|condition| max_expr_eval_cost(&condition.body, cluster)))
 }
 
 fn saturating_sum(costs: impl Iterator<Item = u64>) -> u64 {
     costs.fold(0, u64::saturating_add)
 }
 
-fn expression_cost(expr: &Expr, cluster: &Cluster) -> u64 {
+fn max_expr_eval_cost(expr: &Expr, cluster: &Cluster) -> u64 {
     let inner_cost = match expr {
         Expr::Each(_, _, names, domain, body) => max_domain_size(domain, cluster)
             .saturating_pow(names.len() as u32)
-            .saturating_mul(expression_cost(body, cluster))
-            .saturating_add(expression_cost(domain, cluster)),
+            .saturating_mul(max_expr_eval_cost(body, cluster))
+            .saturating_add(max_expr_eval_cost(domain, cluster)),
         _ => saturating_sum(
             visit::child_expressions(expr)
                 .into_iter()
-                .map(|child| expression_cost(child, cluster)),
+                .map(|child| max_expr_eval_cost(child, cluster)),
         ),
     };
 
@@ -267,20 +269,20 @@ fn expression_cost(expr: &Expr, cluster: &Cluster) -> u64 {
 }
 
 /// Like [`max_claim_eval_cost`], but for the statements of a rule.
-pub fn block_cost(block: &[Statement], cluster: &Cluster) -> u64 {
+pub fn max_block_eval_cost(block: &[Statement], cluster: &Cluster) -> u64 {
     saturating_sum(block.iter().map(|statement| {
         let values = visit::statement_operands(statement).into_iter();
         let inner_cost = match &statement.does {
             Instruction::For(_, _, domain, block) => {
-                max_domain_size(domain, cluster).saturating_mul(block_cost(block, cluster))
+                max_domain_size(domain, cluster).saturating_mul(max_block_eval_cost(block, cluster))
             }
             Instruction::If(_, then, other) => {
-                block_cost(then, cluster).max(block_cost(other, cluster))
+                max_block_eval_cost(then, cluster).max(max_block_eval_cost(other, cluster))
             }
             _ => 0,
         };
 
-        saturating_sum(values.map(|expr| expression_cost(expr, cluster)))
+        saturating_sum(values.map(|expr| max_expr_eval_cost(expr, cluster)))
             .saturating_add(inner_cost)
             .saturating_add(1)
     }))
@@ -290,7 +292,7 @@ pub fn block_cost(block: &[Statement], cluster: &Cluster) -> u64 {
 fn max_domain_size(domain: &Expr, cluster: &Cluster) -> u64 {
     let fallback = u64::from(cluster.actor_count()).max(LIST_MAX as u64);
     match domain {
-        Expr::Everyone(role) => u64::from(cluster.role_mask(*role).count_ones()),
+        Expr::Everyone(role) => u64::from(cluster.actor_mask_of_role(*role).count_ones()),
         Expr::BinaryFunction(BinaryFunction::Range, start, end) => match (&**start, &**end) {
             // A range such as `1 to entries` has as many members as the limit says.
             (Expr::Value(Value::Number(1)), Expr::Limit(limit)) => {
@@ -303,7 +305,7 @@ fn max_domain_size(domain: &Expr, cluster: &Cluster) -> u64 {
 }
 
 /// Returns a bit mask of the roles whose actors a claim reads.
-pub fn observed_roles_mask(claim: &Claim) -> u64 {
+pub fn mask_of_roles_read_by(claim: &Claim) -> u64 {
     let mut roles = 0;
     visit::walk_expressions(&claim.condition.body, &mut |expr| match expr {
         Expr::Each(_, _, _, domain, _) => {

@@ -1,6 +1,6 @@
 //! Enumerates the initial states of a run in which registers may start with one of several values.
 
-use crate::moves::{Move, apply_steps_and_settle};
+use crate::moves::{Move, apply_steps_and_run_until_idle};
 use crate::settle::Drive;
 use crate::world::{Rules, Step, World};
 use protocol::evaluate::{ActionChoice, EvalResult};
@@ -26,8 +26,10 @@ impl InitialStates {
         let mut open = Vec::new();
 
         for (actor, state) in rules.cluster.actors().zip(&start.actors) {
-            for (_, rule) in state.open_initial_choices(rules, actor) {
-                let values = start.actor_context(rules, actor).action_parameters(rule)?;
+            for (_, rule) in state.undecided_initial_values(rules, actor) {
+                let values = start
+                    .rule_evaluator(rules, actor)
+                    .possible_action_arguments(rule)?;
                 open.push((actor, rule, values.into_iter().flatten().collect()));
             }
         }
@@ -54,14 +56,14 @@ impl InitialStates {
         rules: Rules<'_>,
         drive: Drive,
         start: &World,
-        mut pick: impl FnMut(usize) -> usize,
+        mut pick_value_index: impl FnMut(usize) -> usize,
     ) -> InitialState {
         let mut moves = Vec::new();
         let mut world = start.clone();
         let mut result = Ok(());
 
         for (actor, rule, values) in &self.open {
-            let index = pick(values.len());
+            let index = pick_value_index(values.len());
             let rule_index = u8::try_from(*rule).expect("a role has fewer rules");
             moves.push(Move::Act(
                 *actor,
@@ -78,7 +80,8 @@ impl InitialStates {
                 },
             )];
             if result.is_ok() {
-                result = apply_steps_and_settle(rules, &mut world, drive, *actor, steps).map(drop);
+                result = apply_steps_and_run_until_idle(rules, &mut world, drive, *actor, steps)
+                    .map(drop);
             }
         }
         (moves, result.map(|()| world))

@@ -4,7 +4,7 @@
 //! `crates/checker/src/eventually.rs` searches for such runs, and defines which ones are fair.
 
 use crate::claims::evaluate_per_binding_in_world;
-use crate::story_timing::will_be_lost;
+use crate::story_timing::will_be_lost_on_arrival;
 use crate::timeline::hash_world;
 use crate::world::{Activity, Envelope, Rules, Step, World};
 use protocol::evaluate::{EvalResult, Message};
@@ -28,47 +28,47 @@ enum FairnessObligation {
 /// # Errors
 ///
 /// Fails if a rule or the claim causes a runtime error.
-pub fn find_lasso_start(
+pub fn find_violating_loop_start(
     claim: &Claim,
     rules: Rules<'_>,
     opening: &World,
     steps: &[Step],
 ) -> EvalResult<Option<usize>> {
-    let worlds = replay_worlds(rules, opening, steps.iter().copied())?;
+    let worlds = replay_and_collect_worlds(rules, opening, steps.iter().copied())?;
 
     // Try the shortest loop first.
     for loop_start in (0..steps.len()).rev() {
         if is_fair_loop(rules, &worlds[loop_start..], &steps[loop_start..])?
-            && starved_binding_index(claim, rules, &worlds, loop_start)?.is_some()
+            && index_of_binding_missing_goal(claim, rules, &worlds, loop_start)?.is_some()
         {
             return Ok(Some(loop_start));
         }
     }
 
     // There is no loop, but a run may also stop where it has no obligations.
-    let may_stop = enabled_obligations(rules, &worlds[steps.len()])?.is_empty()
-        && starved_binding_index(claim, rules, &worlds, steps.len())?.is_some();
+    let may_stop = enabled_fairness_obligations(rules, &worlds[steps.len()])?.is_empty()
+        && index_of_binding_missing_goal(claim, rules, &worlds, steps.len())?.is_some();
     Ok(may_stop.then_some(steps.len()))
 }
 
 /// Returns the binding of the claim's quantified variables for which the goal is never reached, in
 /// a run that loops from step `loop_start` on or stops there.
-pub fn find_starved_binding(
+pub fn find_binding_missing_goal(
     claim: &Claim,
     rules: Rules<'_>,
     opening: &World,
     steps: impl Iterator<Item = Step>,
     loop_start: usize,
 ) -> Option<Vec<Value>> {
-    let worlds = replay_worlds(rules, opening, steps).ok()?;
-    let index = starved_binding_index(claim, rules, &worlds, loop_start).ok()??;
+    let worlds = replay_and_collect_worlds(rules, opening, steps).ok()?;
+    let index = index_of_binding_missing_goal(claim, rules, &worlds, loop_start).ok()??;
 
     let mut values = evaluate_per_binding_in_world(rules, &claim.condition, opening);
     Some(values.swap_remove(index).0)
 }
 
 /// Returns the world before the first step, and the world after each step.
-fn replay_worlds(
+fn replay_and_collect_worlds(
     rules: Rules<'_>,
     opening: &World,
     steps: impl Iterator<Item = Step>,
@@ -88,7 +88,7 @@ fn replay_worlds(
 /// somewhere along the way. Faults stop eventually and initial values are chosen only once, so a
 /// loop can contain neither.
 fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> EvalResult<bool> {
-    if steps.iter().any(|step| is_unrepeatable(rules, *step))
+    if steps.iter().any(|step| cannot_repeat_forever(rules, *step))
         || !is_same_state(rules, &worlds[0], &worlds[steps.len()])
     {
         return Ok(false);
@@ -96,31 +96,31 @@ fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> EvalResul
 
     // Weak fairness: an obligation stays unmet only if it is enabled in every world of the loop.
     // Strong fairness: one that is enabled in any world has to be met.
-    let mut unmet = enabled_obligations(rules, &worlds[0])?;
+    let mut unmet = enabled_fairness_obligations(rules, &worlds[0])?;
     let mut strong = Vec::new();
     let mut all_met = Vec::new();
 
     for (step, pair) in steps.iter().zip(worlds.windows(2)) {
         let met = obligation_met_by(rules, &pair[0], *step);
-        let enabled = enabled_obligations(rules, &pair[1])?;
-        unmet.retain(|duty| Some(duty) != met.as_ref() && enabled.contains(duty));
+        let enabled = enabled_fairness_obligations(rules, &pair[1])?;
+        unmet.retain(|obligation| Some(obligation) != met.as_ref() && enabled.contains(obligation));
         strong.extend(
             enabled
                 .into_iter()
-                .filter(|duty| is_strongly_fair(rules, duty)),
+                .filter(|obligation| is_strongly_fair(rules, obligation)),
         );
         all_met.extend(met);
     }
 
-    Ok(unmet.is_empty() && strong.iter().all(|duty| all_met.contains(duty)))
+    Ok(unmet.is_empty() && strong.iter().all(|obligation| all_met.contains(obligation)))
 }
 
 /// Whether a step cannot be repeated forever.
-fn is_unrepeatable(rules: Rules<'_>, step: Step) -> bool {
+fn cannot_repeat_forever(rules: Rules<'_>, step: Step) -> bool {
     match step {
         Step::ActorFault(..) => true,
         Step::Do(actor, choice) => rules.role(actor).rules[choice.rule]
-            .initialized_register()
+            .register_chosen_at_start()
             .is_some(),
         _ => false,
     }
@@ -133,30 +133,33 @@ fn is_same_state(rules: Rules<'_>, a: &World, b: &World) -> bool {
 }
 
 /// Returns the obligations that are enabled in a world and would change its state.
-fn enabled_obligations(rules: Rules<'_>, world: &World) -> EvalResult<Vec<FairnessObligation>> {
+fn enabled_fairness_obligations(
+    rules: Rules<'_>,
+    world: &World,
+) -> EvalResult<Vec<FairnessObligation>> {
     let mut obligations = Vec::new();
-    for step in enabled_steps(rules, world)? {
-        let Some(duty) = obligation_met_by(rules, world, step) else {
+    for step in enabled_non_fault_steps(rules, world)? {
+        let Some(obligation) = obligation_met_by(rules, world, step) else {
             continue;
         };
 
         let mut after = world.clone();
         after.apply(rules, step)?;
         if !is_same_state(rules, world, &after) {
-            obligations.push(duty);
+            obligations.push(obligation);
         }
     }
     Ok(obligations)
 }
 
 /// Returns all enabled steps other than faults.
-fn enabled_steps(rules: Rules<'_>, world: &World) -> EvalResult<Vec<Step>> {
+fn enabled_non_fault_steps(rules: Rules<'_>, world: &World) -> EvalResult<Vec<Step>> {
     let mut steps = Vec::new();
 
     // Where channels keep order, only the first message of each can arrive.
     let mut channels = Vec::new();
     for envelope in &world.flying {
-        if will_be_lost(rules, world, envelope) {
+        if will_be_lost_on_arrival(rules, world, envelope) {
             continue;
         }
 
@@ -175,7 +178,7 @@ fn enabled_steps(rules: Rules<'_>, world: &World) -> EvalResult<Vec<Step>> {
             steps.push(Step::Act(actor));
         }
 
-        let choices = world.actor_context(rules, actor).enabled_actions()?;
+        let choices = world.rule_evaluator(rules, actor).enabled_actions()?;
         steps.extend(choices.into_iter().map(|choice| Step::Do(actor, choice)));
     }
     Ok(steps)
@@ -211,7 +214,7 @@ fn obligation_met_by(rules: Rules<'_>, world: &World, step: Step) -> Option<Fair
 /// Returns the index of a binding whose goal is demanded at some point, stays false from there on,
 /// and is false throughout the loop. If the goal must last (`eventually always`), it is enough that
 /// it is false in one world of the loop.
-fn starved_binding_index(
+fn index_of_binding_missing_goal(
     claim: &Claim,
     rules: Rules<'_>,
     worlds: &[World],

@@ -12,9 +12,9 @@ use protocol::value::ActorId;
 
 /// Returns the index of the limit that stops a run which has come to rest or repeats itself. `None`
 /// if the run would also end without limits.
-pub fn find_blocking_limit(config: RunConfig<'_>, run: &Timeline) -> Option<usize> {
+pub fn find_limit_that_ends_run(config: RunConfig<'_>, run: &Timeline) -> Option<usize> {
     // Where readers deliver messages, a run rests only because it waits for them.
-    if config.drive.is_network() {
+    if config.drive.has_manual_delivery() {
         return None;
     }
 
@@ -22,7 +22,7 @@ pub fn find_blocking_limit(config: RunConfig<'_>, run: &Timeline) -> Option<usiz
     let idle: Vec<ActorId> = rules
         .cluster
         .actors()
-        .filter(|actor| is_actor_idle(run, *actor))
+        .filter(|actor| takes_no_further_steps(run, *actor))
         .collect();
 
     let is_allowed = |trigger: &Trigger| {
@@ -62,7 +62,7 @@ fn is_service_down(rules: Rules<'_>, run: &Timeline) -> bool {
 
 /// Whether an actor takes no further steps. If the run repeats itself, an actor that could act
 /// would do so in every cycle.
-fn is_actor_idle(run: &Timeline, actor: ActorId) -> bool {
+fn takes_no_further_steps(run: &Timeline, actor: ActorId) -> bool {
     let Some(cycle_start_ms) = run.cycle_start_ms else {
         return true;
     };

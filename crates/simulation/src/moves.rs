@@ -14,8 +14,8 @@
 //! numbers are stored in `.checks` files, so the format must not change.
 
 use crate::fault::Fault;
-use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, run_until_idle};
-use crate::world::{Envelope, Rules, Step, World, is_queued};
+use crate::settle::{ARRIVALS_MAX, Drive, is_immediate_trigger, run_until_idle};
+use crate::world::{Envelope, Rules, Step, World, is_queued_on_arrival};
 use protocol::evaluate::{ActionChoice, EvalResult, Message, RuntimeError};
 use protocol::value::{ActorId, Value};
 
@@ -133,7 +133,7 @@ impl Move {
                     steps.push(Step::MessageFault(Fault::Duplicate, envelope.id));
                 }
                 if *n_ahead > 0 {
-                    let lost = messages_ahead(rules, world, envelope);
+                    let lost = messages_ahead_on_channel(rules, world, envelope);
                     steps.extend(lost.map(|lost| Step::MessageFault(Fault::Drop, lost.id)));
                 }
 
@@ -142,7 +142,7 @@ impl Move {
                 // Where channels keep order, a queued message arrives first and is handled in a
                 // later move.
                 let is_handled =
-                    is_queued(rules, *to, message) && !rules.program.has_fifo_channels();
+                    is_queued_on_arrival(rules, *to, message) && !rules.program.has_fifo_channels();
                 if is_handled && world.actors[*to].alive {
                     steps.push(Step::Act(*to));
                 }
@@ -175,7 +175,7 @@ impl Move {
 }
 
 /// Returns the messages in flight that were sent earlier on the same channel.
-pub fn messages_ahead<'w>(
+pub fn messages_ahead_on_channel<'w>(
     rules: Rules<'w>,
     world: &'w World,
     envelope: &Envelope,
@@ -216,7 +216,7 @@ pub fn apply_move(
     drive: Drive,
 ) -> Result<Vec<Step>, ImpossibleMove> {
     let own_steps = mv.to_steps(rules, world).ok_or(ImpossibleMove)?;
-    let mut all_steps = apply_steps_and_settle(rules, world, drive, mv.actor(), own_steps)?
+    let mut all_steps = apply_steps_and_run_until_idle(rules, world, drive, mv.actor(), own_steps)?
         .ok_or(ImpossibleMove)?;
 
     // Messages that do not wait for a reader arrive instantly, in the order of sending.
@@ -228,7 +228,7 @@ pub fn apply_move(
 
         let delivery = vec![Step::Deliver(next.id)];
         all_steps.extend(
-            apply_steps_and_settle(rules, world, drive, next.to, delivery)?
+            apply_steps_and_run_until_idle(rules, world, drive, next.to, delivery)?
                 .ok_or(ImpossibleMove)?,
         );
     }
@@ -237,7 +237,7 @@ pub fn apply_move(
 
 /// Applies steps of an actor, and then those that it takes automatically. Returns all of them, or
 /// `None` if one of the given steps is impossible.
-pub(crate) fn apply_steps_and_settle(
+pub(crate) fn apply_steps_and_run_until_idle(
     rules: Rules<'_>,
     world: &mut World,
     drive: Drive,
@@ -250,13 +250,13 @@ pub(crate) fn apply_steps_and_settle(
         };
 
         if let Some(register) = outcome.initialized_register(rules) {
-            world.actors[actor].fix_initial_value(register);
+            world.actors[actor].finalize_initial_value(register);
         }
     }
 
     // An actor does not start until all its initial values have been chosen.
     if drive.is_automatic() && world.actors[actor].open.is_empty() {
-        let next = |world: &World| world.next_activity(rules, actor, is_immediate);
+        let next = |world: &World| world.next_activity(rules, actor, is_immediate_trigger);
         run_until_idle(rules, actor, world, next, |world, next| {
             steps.push(next.to_step(actor));
             world.apply(rules, next.to_step(actor)).map(drop)
@@ -276,8 +276,8 @@ fn find_action_choice(
 ) -> Option<ActionChoice> {
     let rule = usize::from(rule);
     let arguments = world
-        .actor_context(rules, actor)
-        .action_parameters(rule)
+        .rule_evaluator(rules, actor)
+        .possible_action_arguments(rule)
         .ok()?;
     let index = arguments
         .iter()
@@ -290,7 +290,7 @@ fn find_action_choice(
 
 /// Returns the same run, but with duplicates only of those messages that do arrive again. Falls
 /// back to the original run if that cannot be replayed.
-pub fn remove_unused_duplicates(
+pub fn remove_unused_message_duplications(
     rules: Rules<'_>,
     start: &World,
     drive: Drive,
@@ -425,7 +425,7 @@ fn decode_move(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Opti
         0 => {
             let envelope = world.flying.get((operand % FATE_FACTOR) as usize)?;
             let n_ahead = if rules.program.has_fifo_channels() {
-                messages_ahead(rules, world, envelope).count()
+                messages_ahead_on_channel(rules, world, envelope).count()
             } else {
                 0
             };
@@ -458,8 +458,8 @@ fn decode_move(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Opti
             rules.role(actor).rules.get(usize::from(rule))?;
 
             let arguments = world
-                .actor_context(rules, actor)
-                .action_parameters(rule.into())
+                .rule_evaluator(rules, actor)
+                .possible_action_arguments(rule.into())
                 .ok()?;
             let argument = arguments.get((operand / 65_536) as usize)?.first().cloned();
             Move::Act(actor, vec![rule], argument)

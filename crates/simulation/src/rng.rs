@@ -59,13 +59,13 @@ pub fn random_table(seed: u32) -> [u8; TABLE_LEN] {
 /// Returns the table index for an occurrence of a pair: a channel from one actor to another, or an
 /// actor and one of its rules. The factors are coprime to the length of the table, so that
 /// neighbours land far apart. `web/player/simulation/timing.js` uses the same formula.
-pub fn table_index(first: usize, second: usize, occurrence: usize) -> usize {
+pub fn random_table_index(first: usize, second: usize, occurrence: usize) -> usize {
     (first * 37 + second * 11 + occurrence * 53) % TABLE_LEN
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{NUMBER_MAX, SeededRng, random_table, table_index};
+    use super::{NUMBER_MAX, SeededRng, random_table, random_table_index};
 
     #[test]
     fn the_same_seed_gives_the_same_numbers_for_ever() {
@@ -90,7 +90,8 @@ mod tests {
     #[test]
     fn messages_to_a_few_actors_and_the_next_ones_take_different_numbers() {
         for from in 0..12 {
-            let taken = (0..12).flat_map(|to| (0..4).map(move |nth| table_index(from, to, nth)));
+            let taken =
+                (0..12).flat_map(|to| (0..4).map(move |nth| random_table_index(from, to, nth)));
             let different: std::collections::BTreeSet<usize> = taken.collect();
             assert!(different.len() >= 42, "{}", different.len());
         }

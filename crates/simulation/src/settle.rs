@@ -32,7 +32,7 @@ impl Drive {
     }
 
     /// Whether readers decide which message arrives next.
-    pub fn is_network(self) -> bool {
+    pub fn has_manual_delivery(self) -> bool {
         matches!(self, Drive::Network(_))
     }
 
@@ -46,7 +46,7 @@ impl Drive {
 pub const ARRIVALS_MAX: usize = 1_000;
 
 /// Whether an action waits neither for a click nor for time.
-pub fn is_immediate(trigger: &Trigger) -> bool {
+pub fn is_immediate_trigger(trigger: &Trigger) -> bool {
     matches!(
         trigger,
         Trigger::Action {

@@ -84,14 +84,17 @@ pub fn schedule_story<'b>(
 }
 
 /// Whether a message will be lost when it arrives: its receiver has crashed or cannot be reached.
-pub fn will_be_lost(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
+pub fn will_be_lost_on_arrival(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
     let Envelope { from, to, .. } = envelope;
-    !world.actors[*to].alive || world.cut_off_endpoint(rules, *from, *to).is_some()
+    !world.actors[*to].alive
+        || world
+            .find_disconnected_endpoint(rules, *from, *to)
+            .is_some()
 }
 
 /// Whether a message will reach its receiver without anybody's help.
 pub fn will_arrive(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
-    !envelope.is_held && !will_be_lost(rules, world, envelope)
+    !envelope.is_held && !will_be_lost_on_arrival(rules, world, envelope)
 }
 
 /// Replays the steps of a story and assigns a time to each.
@@ -124,7 +127,7 @@ impl Scheduler<'_> {
         for step in &steps[..n_spaced] {
             let time_ms = match step {
                 Step::Deliver(id) => self.schedule_arrival(*id),
-                _ => self.schedule_action(*step),
+                _ => self.schedule_action_or_fault(*step),
             };
             self.apply_step_at(*step, time_ms)?;
             end = end.max(time_ms + TAIL_MS);
@@ -180,7 +183,7 @@ impl Scheduler<'_> {
             last_ms = time_ms;
 
             if let Step::Deliver(id) = step {
-                self.record_arrival(*id, time_ms);
+                self.record_latency_for_arrival(*id, time_ms);
             } else {
                 let act = self.click_for_step(*step);
                 self.schedule.clicks.extend(act.map(|act| Click {
@@ -194,7 +197,7 @@ impl Scheduler<'_> {
     }
 
     /// Records the latency that makes a message arrive at the given time.
-    fn record_arrival(&mut self, id: EnvelopeId, time_ms: u32) {
+    fn record_latency_for_arrival(&mut self, id: EnvelopeId, time_ms: u32) {
         let sent_ms = self.sent_ms.get(&id).copied().unwrap_or(0);
         if let Some(envelope) = self.world.find_in_flight(id) {
             let key = (envelope.from, envelope.to, envelope.nth);
@@ -214,18 +217,18 @@ impl Scheduler<'_> {
 
         // A lost message does not queue behind other arrivals. It only has to come after the fault
         // that dooms it.
-        let time_ms = if will_be_lost(self.rules, &self.world, envelope) {
+        let time_ms = if will_be_lost_on_arrival(self.rules, &self.world, envelope) {
             soonest.max(self.last_fault_ms + ARRIVAL_GAP_MS)
         } else {
             soonest.max(self.last_step_ms + ARRIVAL_GAP_MS)
         };
 
-        self.record_arrival(id, time_ms);
+        self.record_latency_for_arrival(id, time_ms);
         time_ms
     }
 
     /// Schedules an action or a fault, and returns its time.
-    fn schedule_action(&mut self, step: Step) -> u32 {
+    fn schedule_action_or_fault(&mut self, step: Step) -> u32 {
         let handles_last_arrival =
             matches!(step, Step::Act(actor) if self.last_receiver == Some(actor));
         let time_ms = if handles_last_arrival {

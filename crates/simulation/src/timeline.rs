@@ -5,7 +5,7 @@
 //! time.
 
 use crate::fault::Fault;
-use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, run_until_idle};
+use crate::settle::{ARRIVALS_MAX, Drive, is_immediate_trigger, run_until_idle};
 use crate::timers::{Timer, Timers};
 use crate::timing::Timing;
 use crate::world::{Activity, Envelope, EnvelopeId, Rules, Step, StepOutcome, World};
@@ -100,7 +100,7 @@ pub struct Event {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
     /// The time up to which it was played, in milliseconds.
-    pub now: u32,
+    pub now_ms: u32,
     /// The world at that time.
     pub world: World,
     /// The events so far, in order.
@@ -170,7 +170,7 @@ impl Timeline {
     /// Starts a run at time 0, before any click.
     pub fn start(config: RunConfig<'_>) -> EvalResult<Timeline> {
         let mut timeline = Timeline {
-            now: 0,
+            now_ms: 0,
             world: config.opening.clone(),
             events: Vec::new(),
             flights: BTreeMap::new(),
@@ -185,12 +185,12 @@ impl Timeline {
 
         // The world may open with messages in flight.
         for index in 0..config.opening.flying.len() {
-            timeline.schedule_flight(config, index);
+            timeline.schedule_message_arrival(config, index);
         }
 
         for actor in config.rules.cluster.actors() {
             timeline.randomize_initial_values(config, actor)?;
-            timeline.settle_actor(config, actor)?;
+            timeline.run_actor_and_update_timers(config, actor)?;
         }
         timeline.deliver_instant_messages(config)?;
         Ok(timeline)
@@ -207,11 +207,11 @@ impl Timeline {
         }
 
         let state = self.world.actors[actor].clone();
-        for (_, rule) in state.open_initial_choices(config.rules, actor) {
+        for (_, rule) in state.undecided_initial_values(config.rules, actor) {
             let values = self
                 .world
-                .actor_context(config.rules, actor)
-                .action_parameters(rule)?;
+                .rule_evaluator(config.rules, actor)
+                .possible_action_arguments(rule)?;
             let count = values.len();
             let index = config.timing.pick_argument_index(actor, rule, 0, count);
             self.apply_step(
@@ -279,7 +279,7 @@ impl Timeline {
 
         while let Some((&(time_ms, sequence), &event)) = self.queue.entries.first_key_value() {
             if stops_at_cycle {
-                self.cycle_start_ms = self.detect_cycle(config);
+                self.cycle_start_ms = self.detect_cycle_start_ms(config);
             }
 
             let is_later = matches!(until, Until::Time(time) if time_ms > time);
@@ -289,7 +289,7 @@ impl Timeline {
             self.check_run_limits(time_ms)?;
 
             self.queue.entries.remove(&(time_ms, sequence));
-            self.now = time_ms;
+            self.now_ms = time_ms;
             let step = match event {
                 PendingEvent::Arrival(envelope) => Step::Deliver(envelope),
                 PendingEvent::Timeout(actor, rule) => {
@@ -299,15 +299,15 @@ impl Timeline {
                         .map_or(0, |(timer_index, _)| timer_index);
                     Step::Do(
                         actor,
-                        self.choose_timed_action(config, actor, rule, timer_index)?,
+                        self.choose_timed_action_argument(config, actor, rule, timer_index)?,
                     )
                 }
             };
-            self.apply_step_and_settle(config, step)?;
+            self.apply_step_and_run_until_idle(config, step)?;
         }
 
         if let Until::Time(time) = until {
-            self.now = self.now.max(time);
+            self.now_ms = self.now_ms.max(time);
         }
         Ok(())
     }
@@ -334,7 +334,7 @@ impl Timeline {
     /// provided that all running timers started and all messages in flight were sent after it. A
     /// rule depends only on its actor's registers and on the message, so from here on the run
     /// repeats itself, except for its timing.
-    fn detect_cycle(&mut self, config: RunConfig<'_>) -> Option<u32> {
+    fn detect_cycle_start_ms(&mut self, config: RunConfig<'_>) -> Option<u32> {
         // Only runs with a running timer are checked for cycles.
         self.timers.iter().next()?;
 
@@ -376,7 +376,7 @@ impl Timeline {
         };
 
         match step {
-            Some(step) => self.apply_step_and_settle(config, step),
+            Some(step) => self.apply_step_and_run_until_idle(config, step),
             None => Ok(false),
         }
     }
@@ -391,26 +391,26 @@ impl Timeline {
         // During a story the queue holds only arrivals, so clearing it loses no timers.
         self.queue.entries.clear();
         self.last_arrival_ms.clear();
-        if config.drive.is_network() {
+        if config.drive.has_manual_delivery() {
             for (_, arrival_ms) in self.flights.values_mut() {
                 *arrival_ms = RUN_MS_MAX;
             }
         } else {
-            self.hasten_arrivals(config.rules);
+            self.reschedule_arrivals_sooner(config.rules);
         }
 
         for actor in config.rules.cluster.actors() {
-            self.settle_actor(config, actor)?;
+            self.run_actor_and_update_timers(config, actor)?;
         }
         self.deliver_instant_messages(config)?;
         Ok(true)
     }
 
     /// Reschedules the messages in flight to arrive soon, but not before a reader has seen them.
-    fn hasten_arrivals(&mut self, rules: Rules<'_>) {
+    fn reschedule_arrivals_sooner(&mut self, rules: Rules<'_>) {
         for envelope in self.world.flying.iter().filter(|flying| !flying.is_held) {
             let (sent_ms, planned) = self.flights[&envelope.id];
-            let soon = (sent_ms + TRAVEL_MS).max(self.now + TRAVEL_MS / 2);
+            let soon = (sent_ms + TRAVEL_MS).max(self.now_ms + TRAVEL_MS / 2);
             let mut arrival_ms = planned.min(soon);
 
             if rules.program.has_fifo_channels() {
@@ -451,7 +451,7 @@ impl Timeline {
         let is_quiet = !self.world.flying.iter().chain(inboxes).any(concerns);
 
         self.world.next_activity(config.rules, actor, |trigger| {
-            starts_by_click(config.drive, trigger, is_quiet)
+            is_triggered_by_click(config.drive, trigger, is_quiet)
         })
     }
 
@@ -462,7 +462,9 @@ impl Timeline {
         actor: ActorId,
     ) -> EvalResult<Vec<ClickAction>> {
         let next = self.activity_on_click(config, actor)?;
-        let options = self.world.reader_options(config.rules, actor, next)?;
+        let options = self
+            .world
+            .activities_offered_to_reader(config.rules, actor, next)?;
         let is_only = options.len() == 1;
         let role = config.rules.role(actor);
 
@@ -470,7 +472,7 @@ impl Timeline {
             .into_iter()
             .map(|next| match next {
                 Activity::Action(choice)
-                    if !is_only || role.rules[choice.rule].initialized_register().is_some() =>
+                    if !is_only || role.rules[choice.rule].register_chosen_at_start().is_some() =>
                 {
                     ClickAction::Do(actor, choice)
                 }
@@ -481,7 +483,7 @@ impl Timeline {
 
     /// Returns the action that runs when a timer fires. If the action has a parameter, its argument
     /// is picked at random.
-    fn choose_timed_action(
+    fn choose_timed_action_argument(
         &self,
         config: RunConfig<'_>,
         actor: ActorId,
@@ -495,7 +497,7 @@ impl Timeline {
 
         let mut choices = self
             .world
-            .actor_context(config.rules, actor)
+            .rule_evaluator(config.rules, actor)
             .enabled_actions()?;
         choices.retain(|choice| choice.rule == rule);
 
@@ -509,13 +511,17 @@ impl Timeline {
     }
 
     /// Applies a step and its immediate consequences. Returns `false` if the step is impossible.
-    fn apply_step_and_settle(&mut self, config: RunConfig<'_>, step: Step) -> EvalResult<bool> {
+    fn apply_step_and_run_until_idle(
+        &mut self,
+        config: RunConfig<'_>,
+        step: Step,
+    ) -> EvalResult<bool> {
         if !self.apply_step(config, step)? {
             return Ok(false);
         }
 
         if let Some(event) = self.events.last() {
-            self.settle_actor(config, event.outcome.actor)?;
+            self.run_actor_and_update_timers(config, event.outcome.actor)?;
             self.deliver_instant_messages(config)?;
         }
         Ok(true)
@@ -536,7 +542,7 @@ impl Timeline {
 
             let to = next.to;
             self.apply_step(config, Step::Deliver(next.id))?;
-            self.settle_actor(config, to)?;
+            self.run_actor_and_update_timers(config, to)?;
         }
 
         let message = "messages never stop arriving: let some of them wait for readers";
@@ -564,7 +570,7 @@ impl Timeline {
         if !config.has_timers
             && let Some(register) = outcome.initialized_register(config.rules)
         {
-            self.world.actors[outcome.actor].fix_initial_value(register);
+            self.world.actors[outcome.actor].finalize_initial_value(register);
         }
 
         for rule in &outcome.resets {
@@ -577,11 +583,11 @@ impl Timeline {
             // Messages in flight are stored in the order in which they were sent.
             let flying = &self.world.flying;
             let index = flying.binary_search_by_key(id, |envelope| envelope.id);
-            self.schedule_flight(config, index.expect("what was sent is under way"));
+            self.schedule_message_arrival(config, index.expect("what was sent is under way"));
         }
 
         self.events.push(Event {
-            time_ms: self.now,
+            time_ms: self.now_ms,
             step,
             outcome,
         });
@@ -600,7 +606,11 @@ impl Timeline {
     /// are updated too. No other actor can have become enabled, because all other rules read only
     /// their own actor's registers. Before a scene opens, an actor with open initial values does
     /// nothing.
-    fn settle_actor(&mut self, config: RunConfig<'_>, actor: ActorId) -> EvalResult<()> {
+    fn run_actor_and_update_timers(
+        &mut self,
+        config: RunConfig<'_>,
+        actor: ActorId,
+    ) -> EvalResult<()> {
         let is_open = !self.world.actors[actor].open.is_empty();
         if config.drive == Drive::Step || self.is_in_story || (is_open && !config.has_timers) {
             return Ok(());
@@ -613,7 +623,7 @@ impl Timeline {
             |timeline| {
                 timeline
                     .world
-                    .next_activity(config.rules, actor, is_immediate)
+                    .next_activity(config.rules, actor, is_immediate_trigger)
             },
             |timeline, next| timeline.apply_step(config, next.to_step(actor)).map(drop),
         )?;
@@ -632,11 +642,11 @@ impl Timeline {
     }
 
     fn update_timers(&mut self, config: RunConfig<'_>, actor: ActorId) -> EvalResult<()> {
-        if !config.has_timers || config.drive.is_network() {
+        if !config.has_timers || config.drive.has_manual_delivery() {
             return Ok(());
         }
 
-        let now = self.now;
+        let now = self.now_ms;
         let queue = &mut self.queue;
         let start_timer = |timer: Timer| {
             let (min_ms, max_ms) = timer.range_ms;
@@ -652,9 +662,12 @@ impl Timeline {
                 now,
             )
         };
-        let cancelled =
-            self.timers
-                .update_for_actor(config.rules, &self.world, actor, start_timer)?;
+        let cancelled = self.timers.start_and_cancel_for_actor(
+            config.rules,
+            &self.world,
+            actor,
+            start_timer,
+        )?;
 
         for (key, _) in cancelled {
             self.queue.entries.remove(&key);
@@ -664,11 +677,11 @@ impl Timeline {
 
     /// Records the flight of the message at `index` among those in flight, and schedules its
     /// arrival.
-    fn schedule_flight(&mut self, config: RunConfig<'_>, index: usize) {
-        let envelope = &self.world.flying[index];
+    fn schedule_message_arrival(&mut self, config: RunConfig<'_>, flying_index: usize) {
+        let envelope = &self.world.flying[flying_index];
         let arrival = self.arrival_time_ms(config, envelope);
         let arrival_ms = arrival.unwrap_or(RUN_MS_MAX);
-        self.flights.insert(envelope.id, (self.now, arrival_ms));
+        self.flights.insert(envelope.id, (self.now_ms, arrival_ms));
 
         if arrival.is_some() {
             self.queue
@@ -689,17 +702,17 @@ impl Timeline {
 
         let arrival_ms = if let Some(story) = config.story.filter(|_| self.is_in_story) {
             // A story may have been written when channels did not keep order.
-            let planned = self.now + story.latencies.get(&(from, to, nth))?;
+            let planned = self.now_ms + story.latencies.get(&(from, to, nth))?;
             planned.max(previous_ms.copied().unwrap_or(0))
-        } else if config.drive.is_network() {
+        } else if config.drive.has_manual_delivery() {
             return None;
         } else {
             let latency =
-                match previous_ms.and_then(|previous_ms| previous_ms.checked_sub(self.now)) {
+                match previous_ms.and_then(|previous_ms| previous_ms.checked_sub(self.now_ms)) {
                     Some(previous_ms) => config.timing.fifo_latency_ms(from, to, nth, previous_ms),
                     None => config.timing.latency_ms(from, to, nth),
                 };
-            self.now + latency
+            self.now_ms + latency
         };
 
         Some(arrival_ms)
@@ -713,9 +726,9 @@ fn is_timed_action(rule: &Rule) -> bool {
 
 /// Whether a click on an actor starts a rule with this trigger. An actor `has_no_pending_messages`
 /// if no message from or to it is in flight or queued.
-fn starts_by_click(drive: Drive, trigger: &Trigger, is_quiet: bool) -> bool {
+fn is_triggered_by_click(drive: Drive, trigger: &Trigger, has_no_pending_messages: bool) -> bool {
     match (drive, trigger) {
-        (Drive::Step, Trigger::Action { after: Some(_), .. }) => is_quiet,
+        (Drive::Step, Trigger::Action { after: Some(_), .. }) => has_no_pending_messages,
         (Drive::Step, _) => true,
         (Drive::Auto, Trigger::Action { by_hand, .. }) => *by_hand,
         // Time stands still, so a reader also ends what waits for it.
@@ -727,7 +740,7 @@ fn starts_by_click(drive: Drive, trigger: &Trigger, is_quiet: bool) -> bool {
 /// Hashes the state of a world: the actors, their inboxes, and the messages in flight, whose order
 /// counts only where channels keep order. Callers store only the hash, because a run may have
 /// thousands of messages in flight at as many moments.
-pub fn hash_world(world: &World, keeps_order: bool) -> u64 {
+pub fn hash_world(world: &World, has_fifo_channels: bool) -> u64 {
     let mut hasher = DefaultHasher::new();
 
     for actor in &world.actors {
@@ -739,7 +752,7 @@ pub fn hash_world(world: &World, keeps_order: bool) -> u64 {
     }
 
     let flying = world.flying.iter().map(hash_envelope);
-    if keeps_order {
+    if has_fifo_channels {
         flying.for_each(|message| message.hash(&mut hasher));
     } else {
         // A sum does not depend on the order and, unlike XOR, does not cancel duplicates.

@@ -42,7 +42,7 @@ impl<T> Timers<T> {
     /// # Errors
     ///
     /// Fails if a guard causes a runtime error.
-    pub fn update_for_actor(
+    pub fn start_and_cancel_for_actor(
         &mut self,
         rules: Rules<'_>,
         world: &World,
@@ -50,7 +50,7 @@ impl<T> Timers<T> {
         mut on_start: impl FnMut(Timer) -> T,
     ) -> EvalResult<Vec<T>> {
         let enabled = if world.actors[actor].alive {
-            world.actor_context(rules, actor).enabled_actions()?
+            world.rule_evaluator(rules, actor).enabled_actions()?
         } else {
             Vec::new()
         };

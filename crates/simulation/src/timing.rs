@@ -1,6 +1,6 @@
 //! Derives the latencies and timer durations of a run from its seed.
 
-use crate::rng::{NUMBER_MAX, TABLE_LEN, random_table, table_index};
+use crate::rng::{NUMBER_MAX, TABLE_LEN, random_table, random_table_index};
 use protocol::value::ActorId;
 
 /// The minimum and maximum latency of a message, in milliseconds.
@@ -34,7 +34,7 @@ impl Timing {
         self.sample_range(
             min_ms,
             max_ms,
-            table_index(from.0.into(), to.0.into(), sequence as usize % TABLE_LEN),
+            random_table_index(from.0.into(), to.0.into(), sequence as usize % TABLE_LEN),
         )
     }
 
@@ -63,7 +63,7 @@ impl Timing {
         self.sample_range(
             min_ms,
             max_ms,
-            table_index(actor.0.into(), rule, occurrence as usize % TABLE_LEN),
+            random_table_index(actor.0.into(), rule, occurrence as usize % TABLE_LEN),
         )
     }
 
@@ -77,13 +77,13 @@ impl Timing {
         count: usize,
     ) -> usize {
         // The pair is swapped so as not to reuse the number that set the timer's duration.
-        let place = table_index(rule, actor.0.into(), occurrence as usize % TABLE_LEN);
-        usize::from(self.numbers[place]) * count / (NUMBER_MAX as usize + 1)
+        let index = random_table_index(rule, actor.0.into(), occurrence as usize % TABLE_LEN);
+        usize::from(self.numbers[index]) * count / (NUMBER_MAX as usize + 1)
     }
 
     /// Scales the random number at `index` to the range from `min` to `max`, inclusive.
-    fn sample_range(&self, min: u32, max: u32, index: usize) -> u32 {
-        let number = self.numbers[index];
+    fn sample_range(&self, min: u32, max: u32, table_position: usize) -> u32 {
+        let number = self.numbers[table_position];
         let span = u64::from(max - min) * u64::from(number) / u64::from(NUMBER_MAX);
         min + u32::try_from(span).expect("it is at most the difference")
     }

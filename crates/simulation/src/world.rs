@@ -28,7 +28,7 @@ fn serialize_without_texts<S: Serializer>(
     program: &Program,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    ablation::without_texts(program).serialize(serializer)
+    ablation::without_display_texts(program).serialize(serializer)
 }
 
 impl<'a> Rules<'a> {
@@ -96,7 +96,7 @@ pub struct ActorState {
 impl ActorState {
     /// Returns the registers whose initial value can still be chosen, each with the index of the
     /// rule that chooses it.
-    pub fn open_initial_choices<'a>(
+    pub fn undecided_initial_values<'a>(
         &'a self,
         rules: Rules<'a>,
         actor: ActorId,
@@ -106,17 +106,17 @@ impl ActorState {
             .rules
             .iter()
             .enumerate()
-            .filter_map(|(index, rule)| Some((rule.initialized_register()?, index)))
+            .filter_map(|(index, rule)| Some((rule.register_chosen_at_start()?, index)))
             .filter(|(register, _)| self.open.contains(register))
     }
 
     /// Makes the choice of a register's initial value final.
-    pub fn fix_initial_value(&mut self, register: RegisterId) {
+    pub fn finalize_initial_value(&mut self, register: RegisterId) {
         self.open.retain(|open| *open != register);
     }
 
     /// Whether it is isolated or split off.
-    pub fn is_cut_off(&self) -> bool {
+    pub fn is_disconnected(&self) -> bool {
         self.network != Connectivity::Connected
     }
 }
@@ -203,7 +203,7 @@ impl StepOutcome {
     pub fn initialized_register(&self, rules: Rules<'_>) -> Option<RegisterId> {
         let role = rules.role(self.actor);
         self.rule
-            .and_then(|rule| role.rules[rule].initialized_register())
+            .and_then(|rule| role.rules[rule].register_chosen_at_start())
     }
 }
 
@@ -223,7 +223,7 @@ impl World {
                 inbox: Vec::new(),
                 open: rules
                     .iter()
-                    .filter_map(Rule::initialized_register)
+                    .filter_map(Rule::register_chosen_at_start)
                     .collect(),
             });
         }
@@ -274,13 +274,13 @@ impl World {
         if !self.actors[actor].alive {
             return Ok(None);
         }
-        if self.oldest_ready_message(rules, actor)?.is_some() {
+        if self.oldest_ready_inbox_index(rules, actor)?.is_some() {
             return Ok(Some(Activity::Handle));
         }
 
         let actions = &rules.role(actor).rules;
         let mut enabled = self
-            .actor_context(rules, actor)
+            .rule_evaluator(rules, actor)
             .enabled_actions()?
             .into_iter();
         Ok(enabled
@@ -289,7 +289,7 @@ impl World {
     }
 
     /// Returns the choices that would give an actor other initial values. Empty if it is down.
-    pub fn alternative_initial_values(
+    pub fn other_initial_value_choices(
         &self,
         rules: Rules<'_>,
         actor: ActorId,
@@ -300,9 +300,11 @@ impl World {
         }
 
         let mut choices = Vec::new();
-        for (register, rule) in state.open_initial_choices(rules, actor) {
+        for (register, rule) in state.undecided_initial_values(rules, actor) {
             let current = Some(&state.registers[register]);
-            let values = self.actor_context(rules, actor).action_parameters(rule)?;
+            let values = self
+                .rule_evaluator(rules, actor)
+                .possible_action_arguments(rule)?;
             let others = (0..values.len()).filter(|index| values[*index].first() != current);
             choices.extend(others.map(|index| ActionChoice {
                 rule,
@@ -315,7 +317,7 @@ impl World {
 
     /// Returns the options that a reader has for an actor that would do `next`: `next` with every
     /// possible argument, every other manual action, and other initial values.
-    pub fn reader_options(
+    pub fn activities_offered_to_reader(
         &self,
         rules: Rules<'_>,
         actor: ActorId,
@@ -326,7 +328,7 @@ impl World {
             None => Vec::new(),
         };
 
-        let initial_values = self.alternative_initial_values(rules, actor)?;
+        let initial_values = self.other_initial_value_choices(rules, actor)?;
         options.extend(initial_values.into_iter().map(Activity::Action));
         Ok(options)
     }
@@ -338,13 +340,13 @@ impl World {
         next: Activity,
     ) -> EvalResult<Vec<Activity>> {
         let role = rules.role(actor);
-        if next != Activity::Handle && !role.has_choices() {
+        if next != Activity::Handle && !role.has_click_choices() {
             return Ok(vec![next]);
         }
 
         // An action that comes next can be chosen with every parameter.
-        let is_next = |choice: &ActionChoice| matches!(next, Activity::Action(next) if next.rule == choice.rule);
-        let mut choices = self.actor_context(rules, actor).enabled_actions()?;
+        let is_next = |it: &ActionChoice| matches!(next, Activity::Action(a) if a.rule == it.rule);
+        let mut choices = self.rule_evaluator(rules, actor).enabled_actions()?;
         choices.retain(|choice| is_next(choice) || role.rules[choice.rule].is_click_action());
 
         let mut options: Vec<Activity> = choices.into_iter().map(Activity::Action).collect();
@@ -356,8 +358,12 @@ impl World {
 
     /// Returns the inbox index of the oldest message that the actor can handle. A message for which
     /// no guards hold keeps waiting, and does not block those behind it.
-    fn oldest_ready_message(&self, rules: Rules<'_>, actor: ActorId) -> EvalResult<Option<usize>> {
-        let context = self.actor_context(rules, actor);
+    fn oldest_ready_inbox_index(
+        &self,
+        rules: Rules<'_>,
+        actor: ActorId,
+    ) -> EvalResult<Option<usize>> {
+        let context = self.rule_evaluator(rules, actor);
         let inbox = &self.actors[actor].inbox;
 
         for (index, envelope) in inbox.iter().enumerate() {
@@ -375,7 +381,7 @@ impl World {
     }
 
     /// Returns the context in which the rules of an actor are evaluated.
-    pub fn actor_context<'a>(&'a self, rules: Rules<'a>, actor: ActorId) -> RuleEvaluator<'a> {
+    pub fn rule_evaluator<'a>(&'a self, rules: Rules<'a>, actor: ActorId) -> RuleEvaluator<'a> {
         RuleEvaluator {
             program: rules.program,
             cluster: rules.cluster,
@@ -397,7 +403,7 @@ impl World {
         };
 
         let to = envelope.to;
-        let cut = self.cut_off_endpoint(rules, envelope.from, to);
+        let cut = self.find_disconnected_endpoint(rules, envelope.from, to);
         let is_up = self.actors[to].alive;
         if !is_up || cut.is_some() {
             self.counts.lost += 1;
@@ -411,7 +417,7 @@ impl World {
 
         self.counts.arrived += 1;
 
-        if is_queued(rules, to, &envelope.message) {
+        if is_queued_on_arrival(rules, to, &envelope.message) {
             self.actors[to].inbox.push(envelope.clone());
             return Ok(Some(empty_outcome(to, Some(envelope))));
         }
@@ -422,12 +428,12 @@ impl World {
     fn handle_message(&mut self, rules: Rules<'_>, envelope: Envelope) -> EvalResult<StepOutcome> {
         let to = envelope.to;
         let effect = self
-            .actor_context(rules, to)
+            .rule_evaluator(rules, to)
             .receive_message(&envelope.message, envelope.from)?;
 
         let base = empty_outcome(to, Some(envelope));
         Ok(match effect {
-            Some(effect) => self.apply_effect_with_sentence(rules, to, effect, base),
+            Some(effect) => self.apply_and_describe_effect(rules, to, effect, base),
             None => base,
         })
     }
@@ -441,7 +447,7 @@ impl World {
             None => Ok(None),
             Some(Activity::Handle) => {
                 let index = self
-                    .oldest_ready_message(rules, actor)?
+                    .oldest_ready_inbox_index(rules, actor)?
                     .expect("it comes next");
                 let envelope = self.actors[actor].inbox.remove(index);
                 self.handle_message(rules, envelope).map(Some)
@@ -457,12 +463,12 @@ impl World {
         choice: ActionChoice,
     ) -> EvalResult<Option<StepOutcome>> {
         let state = &self.actors[actor];
-        let context = self.actor_context(rules, actor);
+        let context = self.rule_evaluator(rules, actor);
         let is_possible = if state
-            .open_initial_choices(rules, actor)
+            .undecided_initial_values(rules, actor)
             .any(|(_, rule)| rule == choice.rule)
         {
-            choice.parameter_index < context.action_parameters(choice.rule)?.len()
+            choice.parameter_index < context.possible_action_arguments(choice.rule)?.len()
         } else {
             state.alive && context.enabled_actions()?.contains(&choice)
         };
@@ -471,7 +477,7 @@ impl World {
         }
 
         let effect = context.run_action(choice)?;
-        Ok(Some(self.apply_effect_with_sentence(
+        Ok(Some(self.apply_and_describe_effect(
             rules,
             actor,
             effect,
@@ -481,7 +487,7 @@ impl World {
 
     /// Applies the effect of a rule. If the rule has no sentence, describes what changed in the
     /// picture instead.
-    fn apply_effect_with_sentence(
+    fn apply_and_describe_effect(
         &mut self,
         rules: Rules<'_>,
         actor: ActorId,
@@ -522,7 +528,7 @@ impl World {
     }
 
     /// Returns the isolated or partitioned actor that keeps `from` from reaching `to`, if any.
-    pub fn cut_off_endpoint(
+    pub fn find_disconnected_endpoint(
         &self,
         rules: Rules<'_>,
         from: ActorId,
@@ -566,7 +572,7 @@ impl World {
             initial_registers(rules.program, rules.cluster, actor, Some(&state.registers))?;
         state.alive = true;
 
-        let effect = self.actor_context(rules, actor).run_restart_rule()?;
+        let effect = self.rule_evaluator(rules, actor).run_restart_rule()?;
         let base = empty_outcome(actor, None);
         Ok(Some(match effect {
             Some(effect) => self.apply_effect(rules, actor, effect, base),
@@ -586,7 +592,7 @@ impl World {
 
         // Once an actor has done anything else, its initial values are final.
         if rules.role(actor).rules[effect.rule]
-            .initialized_register()
+            .register_chosen_at_start()
             .is_none()
         {
             state.open.clear();
@@ -707,7 +713,7 @@ pub fn crash_notifications(rules: Rules<'_>, crashed: ActorId) -> Vec<OutgoingMe
     };
 
     let has_handler =
-        |to: &ActorId| *to != crashed && rules.role(*to).rules_for(name).next().is_some();
+        |to: &ActorId| *to != crashed && rules.role(*to).rules_for_message(name).next().is_some();
     let notification = |to| OutgoingMessage {
         message: Message {
             name,
@@ -725,8 +731,8 @@ pub fn crash_notifications(rules: Rules<'_>, crashed: ActorId) -> Vec<OutgoingMe
 }
 
 /// Whether a message waits in its receiver's inbox instead of being handled on arrival.
-pub fn is_queued(rules: Rules<'_>, to: ActorId, message: &Message) -> bool {
-    let mut rules = rules.role(to).rules_for(message.name);
+pub fn is_queued_on_arrival(rules: Rules<'_>, to: ActorId, message: &Message) -> bool {
+    let mut rules = rules.role(to).rules_for_message(message.name);
     rules.any(Rule::is_queued)
 }
 

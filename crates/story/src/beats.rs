@@ -12,7 +12,7 @@ use protocol::value::ActorId;
 use simulation::fault::Fault;
 use simulation::settle::Drive;
 use simulation::timeline::Event;
-use simulation::world::{EnvelopeId, Rules, Step, StepOutcome, World, is_queued};
+use simulation::world::{EnvelopeId, Rules, Step, StepOutcome, World, is_queued_on_arrival};
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 use words::Words;
@@ -38,7 +38,7 @@ pub fn split_into_beats(
         narrated,
         text,
         steps,
-    } in group_steps(words, rules, opening, steps)?
+    } in group_steps_for_narration(words, rules, opening, steps)?
     {
         // Whatever happens without a click continues the previous beat.
         let is_consequence = narrated.first().is_none_or(|first| match first.step {
@@ -89,36 +89,36 @@ struct StepGroup {
 }
 
 /// Groups the steps of a run. Events without a sentence belong to the group before them.
-fn group_steps(
+fn group_steps_for_narration(
     words: &Words,
     rules: Rules<'_>,
     opening: &World,
     steps: &[Step],
 ) -> EvalResult<Vec<StepGroup>> {
     let mut queue = DeferredDeliveries {
-        handled: find_handled_messages(rules, opening, steps)?,
+        handled: find_handled_queued_messages(rules, opening, steps)?,
         pending: Vec::new(),
     };
 
     let mut world = opening.clone();
     let mut groups: Vec<StepGroup> = Vec::new();
     for step in steps {
-        let Some(happened) = world.apply(rules, *step)? else {
+        let Some(outcome) = world.apply(rules, *step)? else {
             continue;
         };
 
-        let visible_steps = queue.steps_to_display(rules, *step, &happened);
+        let visible_steps = queue.steps_to_display(rules, *step, &outcome);
         let event = Event {
             time_ms: 0,
             step: *step,
-            outcome: happened,
+            outcome,
         };
         let text = describe_event(words, rules, &event).unwrap_or_default();
 
         let belongs = groups.last().is_some_and(|group| {
             text.is_empty()
                 || group.narrated.is_empty()
-                || belongs_to_group(
+                || repeats_group_at_other_actor(
                     rules,
                     &group.narrated,
                     &event,
@@ -142,7 +142,12 @@ fn group_steps(
 
 /// Returns whether `event` does the same as the events in `group`, at another actor of their role.
 /// The text must also fit, except for choices of initial values, which always stay together.
-fn belongs_to_group(rules: Rules<'_>, group: &[Event], event: &Event, text_fits: bool) -> bool {
+fn repeats_group_at_other_actor(
+    rules: Rules<'_>,
+    group: &[Event],
+    event: &Event,
+    text_fits: bool,
+) -> bool {
     let Some(first) = group.first() else {
         return true;
     };
@@ -161,7 +166,7 @@ fn belongs_to_group(rules: Rules<'_>, group: &[Event], event: &Event, text_fits:
 }
 
 /// Returns the queued messages that are handled at some point of the run.
-fn find_handled_messages(
+fn find_handled_queued_messages(
     rules: Rules<'_>,
     opening: &World,
     steps: &[Step],
@@ -196,27 +201,29 @@ impl DeferredDeliveries {
         &mut self,
         rules: Rules<'_>,
         step: Step,
-        happened: &StepOutcome,
+        outcome: &StepOutcome,
     ) -> Vec<Step> {
         let StepOutcome {
             actor,
             envelope,
             lost,
             ..
-        } = happened;
+        } = outcome;
 
         match (step, envelope) {
             (Step::Deliver(id), Some(envelope))
-                if !lost && is_queued(rules, *actor, &envelope.message) =>
+                if !lost && is_queued_on_arrival(rules, *actor, &envelope.message) =>
             {
                 self.pending.push((*actor, id));
-                self.flush_unhandled_messages(*actor)
+                self.deliver_never_handled_messages(*actor)
             }
             (Step::Act(_), Some(envelope)) => {
                 let index = self.pending.iter().position(|(_, id)| *id == envelope.id);
                 let delivery = index.map(|index| Step::Deliver(self.pending.remove(index).1));
                 let steps = delivery.into_iter().chain([step]);
-                steps.chain(self.flush_unhandled_messages(*actor)).collect()
+                steps
+                    .chain(self.deliver_never_handled_messages(*actor))
+                    .collect()
             }
             // These messages have really arrived. Deliver them now, or the fault would drop them.
             (Step::ActorFault(Fault::Isolate | Fault::Split, _), _) => {
@@ -229,7 +236,7 @@ impl DeferredDeliveries {
 
     /// Delivers an actor's oldest pending messages as long as they are never handled, since no
     /// later step would show them.
-    fn flush_unhandled_messages(&mut self, actor: ActorId) -> Vec<Step> {
+    fn deliver_never_handled_messages(&mut self, actor: ActorId) -> Vec<Step> {
         let mut steps = Vec::new();
         while let Some(index) = self.pending.iter().position(|(to, _)| *to == actor)
             && !self.handled.contains(&self.pending[index].1)

@@ -14,7 +14,7 @@ use table::toml_reader::Spanned;
 
 /// The effect of a click, before it is resolved against the state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RawAct {
+pub enum RawClickAction {
     /// An action that does not depend on the state.
     Act(ClickAction),
     /// The actor performs the rule at this index of its role, with this parameter as written.
@@ -32,9 +32,9 @@ pub enum RawAct {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RawClick {
     /// Its effect.
-    pub act: RawAct,
+    pub action: RawClickAction,
     /// The time, in milliseconds. Without one, the click comes when the run is at rest.
-    pub at: Option<u32>,
+    pub time_ms: Option<u32>,
 }
 
 /// The maximum number of clicks in a start or a demo.
@@ -53,7 +53,7 @@ pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -
     let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
 
     let act = match verb {
-        _ if let Some(ms) = parse_duration_ms(command) => RawAct::Wait(ms),
+        _ if let Some(ms) = parse_duration_ms(command) => RawClickAction::Wait(ms),
         _ if let Some(row) = Fault::find_by_name(verb) => {
             parse_fault(row, command, rest, click, rules, reader)?
         }
@@ -70,32 +70,35 @@ pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -
             Some((who, action)) => {
                 let who = resolve_actor(who.trim(), click, rules, reader)?;
                 let (rule, parameter) = self::parse_action(who, action, click, rules, reader)?;
-                RawAct::Do(who, rule, parameter)
+                RawClickAction::Do(who, rule, parameter)
             }
-            None => RawAct::Act(ClickAction::Act(resolve_actor(
+            None => RawClickAction::Act(ClickAction::Act(resolve_actor(
                 command, click, rules, reader,
             )?)),
         },
     };
 
-    Some(RawClick { act, at })
+    Some(RawClick {
+        action: act,
+        time_ms: at,
+    })
 }
 
 /// Parses a fault such as `kill acceptor 1`, `split server 1, server 2`, `heal` or
 /// `drop acceptor 1 > learner 1`. `targets` is the part of `command` after the verb.
 fn parse_fault(
-    row: &FaultInfo,
+    fault_info: &FaultInfo,
     command: &str,
     targets: &str,
     click: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
-) -> Option<RawAct> {
-    if let Some(error) = impossible_fault_error(row.fault, rules.program, &click.span) {
+) -> Option<RawClickAction> {
+    if let Some(error) = impossible_fault_error(fault_info.fault, rules.program, &click.span) {
         return reader.report(error).into_none();
     }
 
-    if row.target == FaultTarget::Actor {
+    if fault_info.target == FaultTarget::Actor {
         let names = targets
             .split(',')
             .map(str::trim)
@@ -107,8 +110,8 @@ fn parse_fault(
             .collect();
         let who: Vec<ActorId> = who.into_iter().collect::<Option<_>>()?;
         return Some(match who.as_slice() {
-            [only] => RawAct::Act(ClickAction::ActorFault(row.fault, *only)),
-            _ => RawAct::FaultOnActors(row.fault, who),
+            [only] => RawClickAction::Act(ClickAction::ActorFault(fault_info.fault, *only)),
+            _ => RawClickAction::FaultOnActors(fault_info.fault, who),
         });
     }
 
@@ -120,7 +123,11 @@ fn parse_fault(
     };
     let from = resolve_actor(from.trim(), click, rules, reader);
     let to = resolve_actor(to.trim(), click, rules, reader);
-    Some(RawAct::FaultOnOldestMessage(row.fault, from?, to?))
+    Some(RawClickAction::FaultOnOldestMessage(
+        fault_info.fault,
+        from?,
+        to?,
+    ))
 }
 
 /// Returns a help text with an example of each form of click, using the scene's own actors.
@@ -148,7 +155,10 @@ fn click_syntax_help(rules: Rules<'_>) -> String {
 }
 
 /// Returns the first `CLICKS_MAX` clicks, and reports an error if there are more.
-pub fn limit_clicks<'c>(clicks: &'c [Spanned<String>], reader: &Reader) -> &'c [Spanned<String>] {
+pub fn truncate_and_report_excess_clicks<'c>(
+    clicks: &'c [Spanned<String>],
+    reader: &Reader,
+) -> &'c [Spanned<String>] {
     if let Some(extra) = clicks.get(CLICKS_MAX) {
         let message = format!("more than {CLICKS_MAX} clicks");
         reader.error(&extra.span, message, "make the story shorter");
@@ -157,20 +167,27 @@ pub fn limit_clicks<'c>(clicks: &'c [Spanned<String>], reader: &Reader) -> &'c [
 }
 
 /// Returns the actions that a click stands for in the current state of `timeline`.
-pub fn resolve_click(act: &RawAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<ClickAction> {
+pub fn resolve_click(
+    act: &RawClickAction,
+    rules: Rules<'_>,
+    timeline: &Timeline,
+) -> Vec<ClickAction> {
     match act {
-        RawAct::Act(act) => vec![*act],
-        RawAct::Wait(_) => Vec::new(),
-        RawAct::Do(actor, rule, parameter) => {
-            let choice = find_choice(rules, &timeline.world, *actor, *rule, parameter);
+        RawClickAction::Act(act) => vec![*act],
+        RawClickAction::Wait(_) => Vec::new(),
+        RawClickAction::Do(actor, rule, parameter) => {
+            let choice =
+                find_action_choice_by_parameter(rules, &timeline.world, *actor, *rule, parameter);
             let act = choice.map(|choice| ClickAction::Do(*actor, choice));
             act.into_iter().collect()
         }
-        RawAct::FaultOnActors(fault, who) => fault_targets(*fault, who, rules, &timeline.world)
-            .into_iter()
-            .map(|actor| ClickAction::ActorFault(*fault, actor))
-            .collect(),
-        RawAct::FaultOnOldestMessage(fault, from, to) => {
+        RawClickAction::FaultOnActors(fault, who) => {
+            named_or_all_affected_actors(*fault, who, rules, &timeline.world)
+                .into_iter()
+                .map(|actor| ClickAction::ActorFault(*fault, actor))
+                .collect()
+        }
+        RawClickAction::FaultOnOldestMessage(fault, from, to) => {
             let oldest = timeline
                 .world
                 .flying
@@ -185,7 +202,7 @@ pub fn resolve_click(act: &RawAct, rules: Rules<'_>, timeline: &Timeline) -> Vec
 
 /// Returns the actors that a fault hits: `named` or, if that is empty, every actor of the service
 /// that the fault would change.
-pub fn fault_targets(
+pub fn named_or_all_affected_actors(
     fault: Fault,
     named: &[ActorId],
     rules: Rules<'_>,
@@ -266,7 +283,7 @@ pub fn parse_action(
 }
 
 /// Finds the choice of `rule` that has this parameter. Returns `None` if it is not available now.
-pub fn find_choice(
+pub fn find_action_choice_by_parameter(
     rules: Rules<'_>,
     world: &World,
     actor: ActorId,
@@ -274,8 +291,8 @@ pub fn find_choice(
     parameter: &str,
 ) -> Option<ActionChoice> {
     let candidates = world
-        .actor_context(rules, actor)
-        .action_parameters(rule)
+        .rule_evaluator(rules, actor)
+        .possible_action_arguments(rule)
         .ok()?;
     let mut candidates = candidates.iter().map(|locals| locals.first());
     let index = candidates.position(|first| {
@@ -289,14 +306,16 @@ pub fn find_choice(
 
 /// Explains why an action does nothing by quoting its first false guard, as the start of a help
 /// text. Returns an empty string if there is another reason.
-pub fn explain_failed_guard(rules: Rules<'_>, world: &World, act: &RawAct) -> String {
-    let RawAct::Do(actor, rule, parameter) = act else {
+pub fn explain_failed_guard(rules: Rules<'_>, world: &World, act: &RawClickAction) -> String {
+    let RawClickAction::Do(actor, rule, parameter) = act else {
         return String::new();
     };
 
-    let choice = find_choice(rules, world, *actor, *rule, parameter);
+    let choice = find_action_choice_by_parameter(rules, world, *actor, *rule, parameter);
     let guard = choice.and_then(|choice| {
-        let refused_by = world.actor_context(rules, *actor).blocking_guard(choice);
+        let refused_by = world
+            .rule_evaluator(rules, *actor)
+            .guard_blocking_action(choice);
         refused_by.ok().flatten()
     });
 
@@ -315,20 +334,22 @@ pub fn format_available_clicks(rules: Rules<'_>, world: &World, actor: ActorId) 
     let next = world
         .next_activity(rules, actor, |_| true)
         .unwrap_or_default();
-    let offers = world.reader_options(rules, actor, next).unwrap_or_default();
+    let offers = world
+        .activities_offered_to_reader(rules, actor, next)
+        .unwrap_or_default();
     let name = format::actor_source_name(rules.program, rules.cluster, actor);
     let role = &rules.program.roles[rules.cluster.role_of(actor)];
 
     // The name alone is enough, unless there is a choice or the action picks an initial value.
     let begins = |next: &Activity| match next {
-        Activity::Action(choice) => role.rules[choice.rule].initialized_register().is_some(),
+        Activity::Action(choice) => role.rules[choice.rule].register_chosen_at_start().is_some(),
         Activity::Handle => false,
     };
     if offers.len() < 2 && !offers.iter().any(begins) {
         return offers.iter().map(|_| format!("`{name}`")).collect();
     }
 
-    let acting = world.actor_context(rules, actor);
+    let acting = world.rule_evaluator(rules, actor);
     offers
         .iter()
         .map(|next| {
@@ -340,7 +361,7 @@ pub fn format_available_clicks(rules: Rules<'_>, world: &World, actor: ActorId) 
                 return format!("`{name}`");
             };
 
-            let parameters = acting.action_parameters(*rule).unwrap_or_default();
+            let parameters = acting.possible_action_arguments(*rule).unwrap_or_default();
             let parameter = parameters
                 .get(*index)
                 .and_then(|locals| locals.last())
@@ -356,7 +377,7 @@ pub fn format_available_clicks(rules: Rules<'_>, world: &World, actor: ActorId) 
 pub fn impossible_fault_error(fault: Fault, program: &Program, span: &Span) -> Option<Diagnostic> {
     let (message, cause) = match fault {
         Fault::Duplicate => {
-            let (reason, cause) = program.reason_against_duplicates()?;
+            let (reason, cause) = program.why_duplicates_are_impossible()?;
             (format!("no message arrives twice when {reason}"), cause)
         }
         Fault::Hold if program.has_fifo_channels() => {

@@ -1,7 +1,7 @@
 //! Builds the diagnostics for a story or a click that cannot be played.
 
 use crate::{Intervention, Until, clicks};
-use diagnostic::{Diagnostic, Span, format_count, format_thousands};
+use diagnostic::{Diagnostic, Span, format_count_with_noun, format_thousands};
 use protocol::claim::ClaimKind;
 use protocol::evaluate::RuntimeError;
 use protocol::program::Program;
@@ -11,7 +11,7 @@ use table::toml_reader::Spanned;
 
 /// A condition that an earlier beat waited for, kept so that a later failure can be traced to it.
 #[derive(Clone)]
-pub(super) struct PastWait {
+pub(super) struct AwaitedCondition {
     /// The 1-based number of the beat.
     pub beat_number: usize,
     /// The condition as written.
@@ -25,7 +25,7 @@ pub(super) struct PastWait {
 /// The maximum length of a list on one line, in characters.
 const LINE_MAX: usize = 100;
 /// How many clicks per actor a long list shows.
-const CHOICES_MAX: usize = 3;
+const CLICKS_PER_ACTOR_MAX: usize = 3;
 
 /// Why a search did not reach a beat's condition.
 pub(super) enum SearchFailure {
@@ -70,7 +70,7 @@ impl SearchFailure {
             ),
 
             SearchFailure::Exhausted(states) => {
-                let states = format_count(states, "state");
+                let states = format_count_with_noun(states, "state");
                 let available = describe_available_actions(rules, world);
                 (
                     format!("sentence {beat_number} is not true: `{text}` is never reached"),
@@ -102,7 +102,7 @@ pub(super) fn ineffective_intervention_error(
     raw: &Spanned<String>,
 ) -> Diagnostic {
     let reason = match intervention {
-        Intervention::Click(click) => clicks::explain_failed_guard(rules, world, &click.act),
+        Intervention::Click(click) => clicks::explain_failed_guard(rules, world, &click.action),
         Intervention::Deliver(..) => String::new(),
     };
 
@@ -113,10 +113,10 @@ pub(super) fn ineffective_intervention_error(
 
 /// Builds the error for a condition that was still reachable before the `earlier` wait, but not
 /// after it.
-pub(super) fn overshot_condition_error(
+pub(super) fn earlier_beat_too_far_error(
     beat_number: usize,
     condition: &Spanned<String>,
-    earlier: &PastWait,
+    earlier: &AwaitedCondition,
 ) -> Diagnostic {
     let (first, waited, what) = (earlier.beat_number, &earlier.raw, &condition.value);
     let message = format!("sentence {first} goes too far: after it, `{what}` no longer happens");
@@ -144,7 +144,7 @@ pub(super) fn overshot_condition_error(
 
 /// Builds the error for a condition that reached its `expected` value, but lost it again before the
 /// beat ended.
-pub(super) fn reverted_condition_error(
+pub(super) fn condition_no_longer_holds_error(
     beat_number: usize,
     condition: &Spanned<String>,
     expected: bool,
@@ -191,7 +191,7 @@ pub(super) fn format_click_list(clicks_by_actor: &[Vec<String>]) -> String {
     let mut lines = String::new();
 
     for actor in clicks_by_actor.iter().filter(|clicks| !clicks.is_empty()) {
-        let (first, others) = actor.split_at(actor.len().min(CHOICES_MAX));
+        let (first, others) = actor.split_at(actor.len().min(CLICKS_PER_ACTOR_MAX));
         lines.push_str(&format!("\n  {}", first.join(", ")));
         if !others.is_empty() {
             lines.push_str(&format!(" and {} more", others.len()));

@@ -46,7 +46,7 @@ pub struct Story {
     /// The sentences, with what happens during them.
     pub beats: Vec<Beat>,
     /// The timing of its beats and steps.
-    pub times: StorySchedule,
+    pub schedule: StorySchedule,
     /// The same run, played to its end.
     pub run: Timeline,
     /// The verdict on that run, if there is one: the page stops there, and a reader may let the run
@@ -72,7 +72,7 @@ pub struct Beat {
     /// The conditions that have come true at its end.
     pub until: Vec<Until>,
     /// The timing of its last steps, if it runs for a fixed duration.
-    pub pace: Option<RealTiming>,
+    pub real_timing: Option<RealTiming>,
 }
 
 /// The beats of a story, each with its steps.
@@ -141,12 +141,12 @@ pub enum Until {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunVerdict {
     /// The index of the event that leads to it.
-    pub event: usize,
+    pub event_index: usize,
     /// The time at which it is shown, in milliseconds: that of the event or, if nothing happens
     /// during the last sentence of a story, the end of that sentence.
-    pub at: u32,
+    pub time_ms: u32,
     /// The text that is shown: `✕ Learner 1 has learnt request 1, and learner 2 request 2.`
-    pub words: String,
+    pub text: String,
     /// Whether a goal was reached; otherwise a claim is broken.
     pub is_goal: bool,
     /// The index of the event from which the same steps repeat forever.
@@ -171,7 +171,7 @@ impl Story {
                 .events
                 .partition_point(|event| event.time_ms <= end)
         };
-        let ends = &self.times.beat_ends_ms;
+        let ends = &self.schedule.beat_ends_ms;
         let start = beat_index
             .checked_sub(1)
             .map_or(0, |last| n_events_until(ends[last]));
@@ -181,12 +181,12 @@ impl Story {
     /// Returns the verdict on the run, if it falls within this beat.
     pub fn verdict_in_beat(&self, beat_index: usize) -> Option<&RunVerdict> {
         let beat_at = |time_ms: u32| {
-            self.times
+            self.schedule
                 .beat_ends_ms
                 .partition_point(|end| *end < time_ms)
         };
         let verdict = self.verdict.as_ref();
-        verdict.filter(|verdict| beat_at(verdict.at) == beat_index)
+        verdict.filter(|verdict| beat_at(verdict.time_ms) == beat_index)
     }
 }
 

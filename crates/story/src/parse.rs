@@ -1,6 +1,6 @@
 //! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
-use crate::clicks::{self, RawAct};
+use crate::clicks::{self, RawClickAction};
 use crate::{Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest};
@@ -45,7 +45,7 @@ pub(super) fn parse_story(
     }
 
     // Parse everything before giving up, so that all errors are reported in one build.
-    let until = parse_all_conditions(story, rules, reader);
+    let until = parse_until_conditions_per_beat(story, rules, reader);
     let does: Vec<Option<Vec<Intervention>>> = story
         .iter()
         .map(|beat| {
@@ -74,7 +74,7 @@ pub(super) fn parse_story(
     }
 
     let until = until.filter(|_| has_sentences)?;
-    check_endless_beat_is_last(story, &until, reader)?;
+    check_eventually_only_in_last_beat(story, &until, reader)?;
     check_durations_and_click_times(story, &until, &does, reader)?;
 
     let mut parsed_beats = Vec::new();
@@ -93,7 +93,7 @@ pub(super) fn parse_story(
 
 /// Reports an `eventually` claim in any beat but the last. Nothing can follow a run that repeats
 /// forever.
-fn check_endless_beat_is_last(
+fn check_eventually_only_in_last_beat(
     story: &[RawBeat],
     until: &[Vec<Until>],
     reader: &Reader,
@@ -134,7 +134,7 @@ fn check_durations_and_click_times(
 
         let clicks = does.iter().flatten().zip(&beat.does);
         for (intervention, raw) in clicks.filter(|_| time.is_none()) {
-            if matches!(intervention, Intervention::Click(click) if click.at.is_some()) {
+            if matches!(intervention, Intervention::Click(click) if click.time_ms.is_some()) {
                 let help = "remove `@ …`: the build works out when things happen";
                 reader.warning(&raw.span, "a story needs no times", help);
             }
@@ -202,7 +202,7 @@ fn parse_message_and_sender(
 
 /// Parses the `until` lists of all beats. Expressions are compiled in one batch, because each
 /// compilation needs the whole protocol.
-fn parse_all_conditions(
+fn parse_until_conditions_per_beat(
     story: &[RawBeat],
     rules: Rules<'_>,
     reader: &Reader,
@@ -321,13 +321,13 @@ fn wrong_receiver_error(
 ) -> Option<(String, String)> {
     let roles = &rules.program.roles;
     let role = &roles[rules.cluster.role_of(receiver)];
-    if role.rules_for(message).next().is_some() {
+    if role.rules_for_message(message).next().is_some() {
         return None;
     }
 
     let to = roles
         .iter()
-        .find(|role| role.rules_for(message).next().is_some())?;
+        .find(|role| role.rules_for_message(message).next().is_some())?;
     let name = &rules.program.messages[message];
     let error = format!("`{name}` goes to {}, not to {}", to.plural, role.plural);
     let help = format!("write `{} gets {name}`, or choose another message", to.name);
@@ -343,21 +343,21 @@ fn starts_with_role_name(text: &str, rules: Rules<'_>) -> bool {
 
 /// Resolves the name of an actor to that actor, and the name of a role to all its actors.
 fn resolve_actor_or_role(
-    who: &str,
+    actor_or_role: &str,
     context: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Vec<ActorId>> {
-    if let Some(role) = rules.program.find_role(who) {
+    if let Some(role) = rules.program.find_role(actor_or_role) {
         return Some(rules.cluster.actors_of_role(role).collect());
     }
 
-    let known = rules.actor_names().find(|(_, name)| name == who);
+    let known = rules.actor_names().find(|(_, name)| name == actor_or_role);
     if let Some((actor, _)) = known {
         return Some(vec![actor]);
     }
 
-    let mut error = clicks::unknown_actor_error(who, context, rules);
+    let mut error = clicks::unknown_actor_error(actor_or_role, context, rules);
     // Roles are valid here too, so the quick fix offers them.
     if let Some(suggestion) = error.help.as_mut().and_then(|help| help.instead.as_mut()) {
         let roles = rules.program.roles.iter().map(|role| role.name.clone());
@@ -385,9 +385,9 @@ fn default_highlighted_actors(
     if actors.is_empty() {
         actors.extend(does.iter().filter_map(|intervention| match intervention {
             Intervention::Deliver(who, ..) => (who.len() == 1).then(|| who[0]),
-            Intervention::Click(click) => match &click.act {
-                RawAct::Do(who, ..)
-                | RawAct::Act(
+            Intervention::Click(click) => match &click.action {
+                RawClickAction::Do(who, ..)
+                | RawClickAction::Act(
                     ClickAction::Act(who)
                     | ClickAction::ActorFault(Fault::Kill, who)
                     | ClickAction::ActorFault(Fault::Restart, who),

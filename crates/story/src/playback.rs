@@ -1,6 +1,6 @@
 //! Plays a scene's list of clicks: each at its time, or when the run has come to rest.
 
-use crate::clicks::{self, RawAct, RawClick};
+use crate::clicks::{self, RawClick, RawClickAction};
 use crate::errors;
 use diagnostic::reader::{ErrorReported, ReadResult, Reader};
 use diagnostic::{Diagnostic, Span};
@@ -44,36 +44,36 @@ pub fn play_clicks(
             |error| reader.report(errors::runtime_error_diagnostic(program, &error, span));
         let previous_ms = clicks.last().map_or(0, |click| click.time_ms);
 
-        if let RawAct::Wait(ms) = click.act {
-            let result = timeline.advance(config, Until::Time(timeline.now + ms));
+        if let RawClickAction::Wait(ms) = click.action {
+            let result = timeline.advance(config, Until::Time(timeline.now_ms + ms));
             result.map_err(report_here)?;
             has_waited = true;
             continue;
         }
 
-        let result = match click.at {
+        let result = match click.time_ms {
             None if std::mem::take(&mut has_waited) => Ok(()),
-            None => run_until_rest(&mut timeline, config),
+            None => run_until_idle_or_repeating(&mut timeline, config),
             Some(at) => timeline.advance(config, Until::Time(at.max(previous_ms))),
         };
         result.map_err(report_here)?;
 
-        if click.at.is_none() && !clicks.is_empty() {
+        if click.time_ms.is_none() && !clicks.is_empty() {
             // A run that repeats itself keeps going during the pause.
-            timeline.now += PAUSE_MS;
-            let result = timeline.advance(config, Until::Time(timeline.now));
+            timeline.now_ms += PAUSE_MS;
+            let result = timeline.advance(config, Until::Time(timeline.now_ms));
             result.map_err(report_here)?;
         }
-        if click.at.is_some_and(|at| at < previous_ms) {
+        if click.time_ms.is_some_and(|at| at < previous_ms) {
             let message =
                 format!("this click comes before the previous one, which is at {previous_ms} ms");
             reader.error(span, message, "sort the clicks by time");
         }
 
-        let at = timeline.now;
+        let at = timeline.now_ms;
         let mut does_something = false;
 
-        for act in clicks::resolve_click(&click.act, config.rules, &timeline) {
+        for act in clicks::resolve_click(&click.action, config.rules, &timeline) {
             if timeline.apply_click(config, act).map_err(report)? {
                 clicks.push(Click {
                     time_ms: at,
@@ -100,7 +100,7 @@ pub fn play_clicks(
     }
 
     let last = raw_clicks.last().map(|(_, span)| span);
-    let rests = run_until_rest(&mut timeline, config);
+    let rests = run_until_idle_or_repeating(&mut timeline, config);
     rests.map_err(|error| reader.report(endless_run_error(program, &error, last, scene_span)))?;
     Ok((clicks, timeline))
 }
@@ -110,7 +110,7 @@ pub fn play_clicks(
 /// That may take long, or never happen: if six actors gossip forever, the same messages are rarely
 /// in flight twice. The run is then cut off where an actor first repeats an action and no actor
 /// ever changes again.
-fn run_until_rest(timeline: &mut Timeline, config: RunConfig<'_>) -> EvalResult<()> {
+fn run_until_idle_or_repeating(timeline: &mut Timeline, config: RunConfig<'_>) -> EvalResult<()> {
     let before = timeline.clone();
     let result = timeline.advance_until_cycle(config, Until::Rest);
     // An error without a source range comes from a limit on the whole run, not from a rule.
@@ -122,7 +122,7 @@ fn run_until_rest(timeline: &mut Timeline, config: RunConfig<'_>) -> EvalResult<
     let Some(end) = find_repetition_start_ms(&before, timeline, config)? else {
         return result;
     };
-    if timeline.now - end < QUIET_MS_MIN {
+    if timeline.now_ms - end < QUIET_MS_MIN {
         return result;
     }
     *timeline = before;
@@ -167,12 +167,12 @@ fn are_actors_unchanged(before: &World, after: &World) -> bool {
 
 /// Returns the help text for a click that does nothing.
 fn ineffective_click_help(click: &RawClick, config: RunConfig<'_>, timeline: &Timeline) -> String {
-    if click.at.is_none() && matches!(click.act, RawAct::FaultOnOldestMessage(..)) {
+    if click.time_ms.is_none() && matches!(click.action, RawClickAction::FaultOnOldestMessage(..)) {
         let help = "without a time, this comes when everything has arrived; say when: `… @ 100ms`";
         return help.to_string();
     }
 
-    clicks::explain_failed_guard(config.rules, &timeline.world, &click.act)
+    clicks::explain_failed_guard(config.rules, &timeline.world, &click.action)
         + &describe_available_clicks(config, timeline)
 }
 
@@ -218,7 +218,7 @@ fn describe_available_clicks(config: RunConfig<'_>, timeline: &Timeline) -> Stri
         }
     }
 
-    let now = timeline.now;
+    let now = timeline.now_ms;
     if clicks_by_actor.iter().all(Vec::is_empty) {
         format!("at {now} ms, no actor can do anything")
     } else {

@@ -21,10 +21,10 @@ use protocol::program::{Claim, Trigger};
 use protocol::value::{ActorId, Value, actors_in_set};
 use simulation::claims::condition_holds_in_world;
 use simulation::fault::Fault;
-use simulation::settle::{Drive, is_immediate};
+use simulation::settle::{Drive, is_immediate_trigger};
 use simulation::story_timing::will_arrive;
 use simulation::timeline::{Event, RunConfig};
-use simulation::world::{Rules, Step, StepOutcome, World, is_queued};
+use simulation::world::{Rules, Step, StepOutcome, World, is_queued_on_arrival};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display, Formatter};
 use std::slice::from_ref;
@@ -55,7 +55,7 @@ pub struct RecordedBeat {
     /// Its events.
     pub events: Vec<Event>,
     /// When it ends, in milliseconds.
-    pub end: u32,
+    pub end_ms: u32,
     /// The script that the author already has for this beat, if any.
     pub existing: Option<BeatScript>,
 }
@@ -86,7 +86,7 @@ impl Display for RecordError {
 /// # Errors
 ///
 /// If no script makes the build find this run.
-pub fn write_beat_scripts(
+pub fn derive_scripts_from_recording(
     config: RunConfig<'_>,
     run_continues: bool,
     beats: &[RecordedBeat],
@@ -109,17 +109,18 @@ pub fn write_beat_scripts(
             states: [&worlds[index], &worlds[index + 1]],
             is_last: index + 1 == beats.len() && !run_continues,
         };
-        let draft = writer.find_script(beat);
+        let draft = writer.find_script_reproducing(beat);
         let played = writer.before.n_steps_played;
         writers.push(writer);
 
         // Nobody wants to read a long list of conditions.
-        let is_short =
-            |draft: &Draft<'_>| draft.count_non_manual_items(beat, config.rules) <= CONDITIONS_MAX;
+        let is_short = |draft: &ScriptDraft<'_>| {
+            draft.count_non_manual_items(beat, config.rules) <= CONDITIONS_MAX
+        };
         let timed = if draft.as_ref().is_ok_and(is_short) {
             None
         } else {
-            find_timed_scripts(&mut writers, beats)
+            find_scripts_with_recorded_times(&mut writers, beats)
         };
         solver = if let Some((timed, after)) = timed {
             scripts.truncate(index + 1 - timed.len());
@@ -154,7 +155,7 @@ fn states_between_beats(config: RunConfig<'_>, beats: &[RecordedBeat]) -> Vec<Wo
 
 /// Scripts the last beat with its recorded times, along with as few beats before it as necessary.
 /// Returns their scripts, and the solver after them.
-fn find_timed_scripts<'a>(
+fn find_scripts_with_recorded_times<'a>(
     writers: &mut [ScriptWriter<'a, '_>],
     beats: &[RecordedBeat],
 ) -> Option<(Vec<BeatScript>, Solver<'a>)> {
@@ -169,7 +170,8 @@ fn find_timed_scripts<'a>(
             // An attempt overwrites the writers' solvers, so save them for the next one.
             let before: Vec<Solver<'_>> =
                 writers.iter().map(|other| other.before.clone()).collect();
-            let scripts = try_timed_scripts(&mut writers[first..], &beats[..=last], unit);
+            let scripts =
+                try_scripts_with_rounded_times(&mut writers[first..], &beats[..=last], unit);
             if scripts.is_some() {
                 return scripts;
             }
@@ -183,20 +185,20 @@ fn find_timed_scripts<'a>(
 
 /// Scripts the last `writers.len()` beats with their times rounded to `unit_ms`. Returns `None` if
 /// that changes the run.
-fn try_timed_scripts<'a>(
+fn try_scripts_with_rounded_times<'a>(
     writers: &mut [ScriptWriter<'a, '_>],
     beats: &[RecordedBeat],
     unit_ms: u32,
 ) -> Option<(Vec<BeatScript>, Solver<'a>)> {
     let (earlier, beats) = beats.split_at(beats.len() - writers.len());
-    let origin_ms = earlier.last().map_or(0, |beat| beat.end);
+    let origin_ms = earlier.last().map_or(0, |beat| beat.end_ms);
     let rounded = |time: u32| (time.saturating_sub(origin_ms) + unit_ms / 2) / unit_ms * unit_ms;
 
     let mut scripts = Vec::new();
     let mut start = 0;
     let mut solver = writers[0].before.clone();
     for (writer, beat) in writers.iter_mut().zip(beats) {
-        let end = rounded(beat.end);
+        let end = rounded(beat.end_ms);
         let clicks: Vec<String> = beat
             .events
             .iter()
@@ -213,7 +215,8 @@ fn try_timed_scripts<'a>(
 
         writer.before = solver;
         writer.steps_played_max = usize::MAX;
-        let draft = writer.try_script(&clicks, &[format_seconds(end - start)])?;
+        let draft =
+            writer.draft_if_script_reproduces_beat(&clicks, &[format_seconds(end - start)])?;
         scripts.push(draft.script);
         solver = draft.after;
         start = end;
@@ -306,13 +309,13 @@ pub fn phrase_for_event(rules: Rules<'_>, event: &Event) -> Option<EventPhrase> 
     Some(phrase)
 }
 
-fn phrase_for_action(rules: Rules<'_>, happened: &StepOutcome) -> Option<EventPhrase> {
-    let role = rules.role(happened.actor);
-    let rule = &role.rules[happened.rule?];
+fn phrase_for_action(rules: Rules<'_>, outcome: &StepOutcome) -> Option<EventPhrase> {
+    let role = rules.role(outcome.actor);
+    let rule = &role.rules[outcome.rule?];
     let name = rule.action_name()?;
-    let who = format::actor_source_name(rules.program, rules.cluster, happened.actor);
+    let who = format::actor_source_name(rules.program, rules.cluster, outcome.actor);
     let short = format!("{who}: {name}");
-    let text = match &happened.argument {
+    let text = match &outcome.argument {
         Some(value) => {
             let chosen = format::format_parameter(rules.program, rules.cluster, value);
             format!("{short} {chosen}")
@@ -320,7 +323,7 @@ fn phrase_for_action(rules: Rules<'_>, happened: &StepOutcome) -> Option<EventPh
         None => short.clone(),
     };
 
-    if !rule.is_click_action() && rule.initialized_register().is_none() {
+    if !rule.is_click_action() && rule.register_chosen_at_start().is_none() {
         return Some(EventPhrase {
             exact: text.clone(),
             text,
@@ -337,7 +340,7 @@ fn phrase_for_action(rules: Rules<'_>, happened: &StepOutcome) -> Option<EventPh
         .filter(|rule| rule.is_click_action())
         .count()
         == 1
-        && happened.argument.is_none();
+        && outcome.argument.is_none();
     Some(EventPhrase {
         shorter: if is_clear { vec![who] } else { Vec::new() },
         ..EventPhrase::new_manual(text)
@@ -382,21 +385,21 @@ fn group_events_by_actor(rules: Rules<'_>, events: &[Event]) -> ActorHistories {
 }
 
 /// Returns whether a step is a delivery in which the message is only lost or queued.
-fn is_lost_or_queued_delivery(rules: Rules<'_>, step: Step, happened: &StepOutcome) -> bool {
-    let waits = |message| is_queued(rules, happened.actor, message);
-    let envelope = happened.envelope.as_ref();
+fn is_lost_or_queued_delivery(rules: Rules<'_>, step: Step, outcome: &StepOutcome) -> bool {
+    let waits = |message| is_queued_on_arrival(rules, outcome.actor, message);
+    let envelope = outcome.envelope.as_ref();
     matches!(step, Step::Deliver(_))
-        && (happened.lost || envelope.is_some_and(|envelope| waits(&envelope.message)))
+        && (outcome.lost || envelope.is_some_and(|envelope| waits(&envelope.message)))
 }
 
 /// A script that reproduces the recorded beat.
-struct Draft<'a> {
+struct ScriptDraft<'a> {
     script: BeatScript,
     /// The solver after it.
     after: Solver<'a>,
 }
 
-impl Draft<'_> {
+impl ScriptDraft<'_> {
     /// Returns the number of items in `do` and `until`.
     fn item_count(&self) -> usize {
         self.script.does.len() + self.script.until.len()
@@ -432,11 +435,11 @@ struct ScriptWriter<'a, 'w> {
 
 impl<'a> ScriptWriter<'a, '_> {
     /// Returns a short script that reproduces `beat`, or the reason why there is none.
-    fn find_script(&mut self, beat: &RecordedBeat) -> Result<Draft<'a>, String> {
+    fn find_script_reproducing(&mut self, beat: &RecordedBeat) -> Result<ScriptDraft<'a>, String> {
         let existing = beat.existing.as_ref();
-        if let Some(draft) =
-            existing.and_then(|existing| self.try_script(&existing.does, &existing.until))
-        {
+        if let Some(draft) = existing.and_then(|existing| {
+            self.draft_if_script_reproduces_beat(&existing.does, &existing.until)
+        }) {
             return Ok(draft);
         }
 
@@ -448,7 +451,7 @@ impl<'a> ScriptWriter<'a, '_> {
                 Some((phrase, self.is_immediate_event(event)))
             })
             .collect();
-        let conditions = self.candidate_conditions(&beat.events);
+        let conditions = self.candidate_until_conditions(&beat.events);
         let actions: Vec<&EventPhrase> = phrases
             .iter()
             .filter(|(_, is_at_once)| !is_at_once)
@@ -459,20 +462,23 @@ impl<'a> ScriptWriter<'a, '_> {
 
         // If the story ends by breaking an invariant, prefer waiting for that.
         let broken = if self.is_last {
-            self.flipped_claim_names(&ClaimKind::Invariant)
+            self.claims_flipped_by_beat(&ClaimKind::Invariant)
         } else {
             Vec::new()
         };
         let draft = broken
             .into_iter()
-            .find_map(|claim| self.try_script(&manual, &[claim]))
-            .or_else(|| self.try_with_single_condition(&manual, &conditions));
+            .find_map(|claim| self.draft_if_script_reproduces_beat(&manual, &[claim]))
+            .or_else(|| self.try_with_at_most_one_condition(&manual, &conditions));
         let draft = match draft {
             Some(draft) => draft,
             None => self.minimize_explicit_script(&actions, &conditions)?,
         };
         let mut draft = self.shorten_script(draft, &actions);
-        draft.script.until.extend(self.final_stop_condition());
+        draft
+            .script
+            .until
+            .extend(self.until_that_skips_final_delivery());
         Ok(draft)
     }
 
@@ -492,7 +498,7 @@ impl<'a> ScriptWriter<'a, '_> {
                         ..
                     }
                 );
-                drive.is_automatic() && !begins && is_immediate(trigger)
+                drive.is_automatic() && !begins && is_immediate_trigger(trigger)
             }
             (None, None) => false,
         }
@@ -500,16 +506,16 @@ impl<'a> ScriptWriter<'a, '_> {
 
     /// Tries `does` without a condition, then with each single condition. Returns the first draft
     /// that works.
-    fn try_with_single_condition(
+    fn try_with_at_most_one_condition(
         &mut self,
         does: &[String],
         conditions: &[String],
-    ) -> Option<Draft<'a>> {
-        let unconditional = self.try_script(does, &[]);
+    ) -> Option<ScriptDraft<'a>> {
+        let unconditional = self.draft_if_script_reproduces_beat(does, &[]);
         unconditional.or_else(|| {
             conditions
                 .iter()
-                .find_map(|until| self.try_script(does, from_ref(until)))
+                .find_map(|until| self.draft_if_script_reproduces_beat(does, from_ref(until)))
         })
     }
 
@@ -518,15 +524,15 @@ impl<'a> ScriptWriter<'a, '_> {
         &mut self,
         phrases: &[&EventPhrase],
         conditions: &[String],
-    ) -> Result<Draft<'a>, String> {
+    ) -> Result<ScriptDraft<'a>, String> {
         let explicit = self.list_events_explicitly(phrases)?;
         let mut draft = self
-            .try_script(&explicit, &[])
+            .draft_if_script_reproduces_beat(&explicit, &[])
             .ok_or("there is too much to play")?;
 
         let untils = conditions.iter().map(from_ref);
         for until in [&[][..]].into_iter().chain(untils) {
-            let Some(mut shorter) = self.try_script(&explicit, until) else {
+            let Some(mut shorter) = self.draft_if_script_reproduces_beat(&explicit, until) else {
                 continue;
             };
             // Going backwards keeps the indices of earlier items valid after a removal.
@@ -534,7 +540,9 @@ impl<'a> ScriptWriter<'a, '_> {
                 let mut does = shorter.script.does.clone();
                 if !phrases[index].is_manual {
                     does.remove(index);
-                    shorter = self.try_script(&does, until).unwrap_or(shorter);
+                    shorter = self
+                        .draft_if_script_reproduces_beat(&does, until)
+                        .unwrap_or(shorter);
                 }
             }
             if shorter.item_count() < draft.item_count() {
@@ -548,17 +556,17 @@ impl<'a> ScriptWriter<'a, '_> {
     /// messages apart.
     fn list_events_explicitly(&mut self, phrases: &[&EventPhrase]) -> Result<Vec<String>, String> {
         let plain = phrase_texts(phrases.iter().copied());
-        if self.try_script(&plain, &[]).is_some() {
+        if self.draft_if_script_reproduces_beat(&plain, &[]).is_some() {
             return Ok(plain);
         }
 
         let mut items: Vec<String> = phrases.iter().map(|phrase| phrase.exact.clone()).collect();
-        if self.try_script(&items, &[]).is_none() {
-            return Err(self.explain_failure(&items));
+        if self.draft_if_script_reproduces_beat(&items, &[]).is_none() {
+            return Err(self.explain_unreproducible_run(&items));
         }
         for (index, plain) in plain.into_iter().enumerate() {
             let exact = std::mem::replace(&mut items[index], plain);
-            if self.try_script(&items, &[]).is_none() {
+            if self.draft_if_script_reproduces_beat(&items, &[]).is_none() {
                 items[index] = exact;
             }
         }
@@ -568,9 +576,9 @@ impl<'a> ScriptWriter<'a, '_> {
     /// Returns all conditions that the beat could wait for, shortest first. Among equally short
     /// ones, claims come before registers and registers before events, because they are more likely
     /// to catch a change in the protocol.
-    fn candidate_conditions(&self, events: &[Event]) -> Vec<String> {
-        let mut candidates = self.flipped_claim_names(&ClaimKind::Invariant);
-        candidates.extend(self.flipped_claim_names(&ClaimKind::Goal));
+    fn candidate_until_conditions(&self, events: &[Event]) -> Vec<String> {
+        let mut candidates = self.claims_flipped_by_beat(&ClaimKind::Invariant);
+        candidates.extend(self.claims_flipped_by_beat(&ClaimKind::Goal));
         candidates.push("rest".to_string());
         candidates.extend(self.changed_register_conditions());
 
@@ -600,7 +608,7 @@ impl<'a> ScriptWriter<'a, '_> {
 
     /// Returns the names of the goals that the beat reaches or the invariants that it breaks,
     /// depending on `kind`.
-    fn flipped_claim_names(&self, kind: &ClaimKind) -> Vec<String> {
+    fn claims_flipped_by_beat(&self, kind: &ClaimKind) -> Vec<String> {
         let rules = self.config.rules;
         let flips = |claim: &&Claim| {
             let holds = self
@@ -679,7 +687,11 @@ impl<'a> ScriptWriter<'a, '_> {
     }
 
     /// Plays a script. Returns `None` unless it reproduces the recorded beat.
-    fn try_script(&mut self, does: &[String], until: &[String]) -> Option<Draft<'a>> {
+    fn draft_if_script_reproduces_beat(
+        &mut self,
+        does: &[String],
+        until: &[String],
+    ) -> Option<ScriptDraft<'a>> {
         // Conditions need a search. Over budget, only scripts without any are still tried.
         if self.before.n_steps_played > self.steps_played_max && !until.is_empty() {
             return None;
@@ -689,7 +701,7 @@ impl<'a> ScriptWriter<'a, '_> {
             does: does.to_vec(),
             until: until.to_vec(),
         };
-        (self.replay_actor_histories(&after) == self.expected).then_some(Draft {
+        (self.replay_actor_histories(&after) == self.expected).then_some(ScriptDraft {
             script: wording,
             after,
         })
@@ -700,7 +712,7 @@ impl<'a> ScriptWriter<'a, '_> {
         let is_timed = until
             .last()
             .is_some_and(|last| parse_duration_ms(last).is_some());
-        let stop = self.final_stop_condition().filter(|_| !is_timed);
+        let stop = self.until_that_skips_final_delivery().filter(|_| !is_timed);
         let until = [until, stop.as_slice()].concat();
         let mut parsed = ParsedBeat::default();
         for item in does {
@@ -714,7 +726,7 @@ impl<'a> ScriptWriter<'a, '_> {
                 .extend(self.parse_items_cached(&[], from_ref(condition))?.until);
         }
 
-        let (sentence, reader) = build_raw_beat(does, &until);
+        let (sentence, reader) = placeholder_beat_and_reader(does, &until);
         let mut solver = self.before.clone();
         let played = solver.play_beat(1, &sentence, &parsed, self.is_last, &reader);
         self.before.n_steps_played = solver.n_steps_played;
@@ -728,7 +740,7 @@ impl<'a> ScriptWriter<'a, '_> {
             .parse_cache
             .entry([does, until].map(<[String]>::to_vec));
         let parsed = entry.or_insert_with(|| {
-            let (sentence, reader) = build_raw_beat(does, until);
+            let (sentence, reader) = placeholder_beat_and_reader(does, until);
             parse::parse_story(&[sentence], self.config.rules, &reader)?.pop()?
         });
         parsed.clone()
@@ -736,7 +748,7 @@ impl<'a> ScriptWriter<'a, '_> {
 
     /// Returns the condition `0 s` if the story ends with messages in flight. Without it, the
     /// solver would deliver them.
-    fn final_stop_condition(&self) -> Option<String> {
+    fn until_that_skips_final_delivery(&self) -> Option<String> {
         let [_, after] = self.states;
         let mut flying = after.flying.iter();
         let goes_on = |envelope| will_arrive(self.config.rules, after, envelope);
@@ -760,7 +772,7 @@ impl<'a> ScriptWriter<'a, '_> {
     }
 
     /// Explains why even the explicit list of all events does not reproduce the run.
-    fn explain_failure(&mut self, items: &[String]) -> String {
+    fn explain_unreproducible_run(&mut self, items: &[String]) -> String {
         match (1..=items.len()).find(|count| self.play_script(&items[..*count], &[]).is_none()) {
             Some(count) => format!("`{}` cannot happen here in a story", items[count - 1]),
             None => "two messages overtake each other in a way that a story cannot tell".into(),
@@ -769,7 +781,11 @@ impl<'a> ScriptWriter<'a, '_> {
 
     /// Merges items of `do` into role-wide ones and shortens others, wherever the run stays the
     /// same.
-    fn shorten_script(&mut self, mut draft: Draft<'a>, phrases: &[&EventPhrase]) -> Draft<'a> {
+    fn shorten_script(
+        &mut self,
+        mut draft: ScriptDraft<'a>,
+        phrases: &[&EventPhrase],
+    ) -> ScriptDraft<'a> {
         // The run is already known, so this takes few steps and needs no budget.
         self.steps_played_max = usize::MAX;
         for phrase in phrases {
@@ -798,7 +814,7 @@ impl<'a> ScriptWriter<'a, '_> {
 
             let until = draft.script.until.clone();
             for does in shorter {
-                if let Some(shorter) = self.try_script(&does, &until) {
+                if let Some(shorter) = self.draft_if_script_reproduces_beat(&does, &until) {
                     draft = shorter;
                     break;
                 }
@@ -827,7 +843,7 @@ fn condition_word_count(text: &str) -> usize {
 
 /// Builds a placeholder beat for the parser and the solver, and a reader whose errors are
 /// discarded.
-fn build_raw_beat(does: &[String], until: &[String]) -> (RawBeat, Reader) {
+fn placeholder_beat_and_reader(does: &[String], until: &[String]) -> (RawBeat, Reader) {
     let source = Source::new("scenes.toml", "");
     let spanned = |text: &String| Spanned {
         value: text.clone(),

@@ -12,7 +12,7 @@ use words::{Words, capitalize_sentences};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// The time, in milliseconds.
-    pub at: u32,
+    pub time_ms: u32,
     /// The actor.
     pub actor: ActorId,
     /// One or more sentences about the actor.
@@ -32,13 +32,13 @@ pub fn describe_events(
 
     for (index, event) in events.iter().enumerate() {
         let repeats = verdict.is_some_and(|verdict| verdict.repeats_from == Some(index));
-        let verdict = verdict.filter(|verdict| verdict.event == index);
+        let verdict = verdict.filter(|verdict| verdict.event_index == index);
 
         let parts = [
             repeats.then(|| words.text("repeats").to_string()),
             describe_event(words, rules, event)
                 .map(|text| strip_check_marks_after_violation(&text, event.time_ms, run_verdict)),
-            verdict.map(|verdict| verdict.words.clone()),
+            verdict.map(|verdict| verdict.text.clone()),
         ];
         let sentence = parts.into_iter().flatten().collect::<Vec<_>>().join(" ");
         if sentence.is_empty() {
@@ -47,12 +47,12 @@ pub fn describe_events(
 
         let actor = event.outcome.actor;
         match moments.last_mut() {
-            Some(last) if (last.at, last.actor) == (event.time_ms, actor) => {
+            Some(last) if (last.time_ms, last.actor) == (event.time_ms, actor) => {
                 last.sentence.push(' ');
                 last.sentence.push_str(&sentence);
             }
             _ => moments.push(Moment {
-                at: event.time_ms,
+                time_ms: event.time_ms,
                 actor,
                 sentence,
             }),
@@ -69,7 +69,7 @@ pub fn strip_check_marks_after_violation(
     verdict: Option<&RunVerdict>,
 ) -> String {
     match verdict {
-        Some(verdict) if !verdict.is_goal && verdict.at <= time_ms => text.replace("✓ ", ""),
+        Some(verdict) if !verdict.is_goal && verdict.time_ms <= time_ms => text.replace("✓ ", ""),
         _ => text.to_string(),
     }
 }

@@ -6,8 +6,8 @@
 //! to a default order is known as delay-bounded scheduling: Emmi, Qadeer and Rakamarić, 2011.) Ties
 //! are broken by position, so the same story always gives the same run.
 
-use crate::clicks::{self, RawAct};
-use crate::errors::{self, PastWait, SearchFailure};
+use crate::clicks::{self, RawClickAction};
+use crate::errors::{self, AwaitedCondition, SearchFailure};
 use crate::parse::{self, ParsedBeat};
 use crate::{Beat, Beats, Intervention, MessagePattern, RawBeat, Until};
 use diagnostic::reader::{ReadResult, Reader};
@@ -17,9 +17,11 @@ use protocol::value::{ActorId, Value};
 use simulation::claims::condition_holds_in_world;
 use simulation::lasso;
 use simulation::settle::{ACTS_MAX, Drive};
-use simulation::story_timing::{RealTiming, will_arrive, will_be_lost};
+use simulation::story_timing::{RealTiming, will_arrive, will_be_lost_on_arrival};
 use simulation::timeline::{self, ClickAction, Event, RunConfig, Timeline, hash_world};
-use simulation::world::{Activity, Envelope, Rules, Step, StepOutcome, World, is_queued};
+use simulation::world::{
+    Activity, Envelope, Rules, Step, StepOutcome, World, is_queued_on_arrival,
+};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 /// The maximum number of states that the search for one condition may visit.
@@ -31,7 +33,7 @@ const COST_MAX: usize = 40;
 /// The cost of delivering a message that is held back. It is high, so that this is a last resort.
 const HELD_COST: usize = 10;
 /// How many earlier conditions are tried as the cause when one cannot be reached.
-const PAST_WAITS_MAX: usize = 4;
+const AWAITED_CONDITIONS_MAX: usize = 4;
 
 /// An `eventually` claim that a story refutes, and the steps before the loop. If the run simply
 /// stops, these are all its steps.
@@ -41,7 +43,7 @@ pub type LivenessViolation = (ClaimId, Vec<Step>);
 /// or `None` after reporting errors to `reader`.
 ///
 /// Unless `run_continues` after the story, the last beat also delivers the remaining messages.
-pub fn solve_story(
+pub fn find_run_for_story(
     story: &[RawBeat],
     config: RunConfig<'_>,
     run_continues: bool,
@@ -73,7 +75,7 @@ pub fn solve_story(
             text: strip_markup(&raw.say.value),
             look: parsed.look,
             until: deliveries.chain(parsed.until).collect(),
-            pace: solver.pace.take(),
+            real_timing: solver.real_timing.take(),
         };
         beats.push((beat, solver.steps[before..].to_vec()));
     }
@@ -112,9 +114,9 @@ pub(super) struct Solver<'a> {
     actor_steps: Vec<ActorStep>,
     pub(super) liveness_violation: Option<LivenessViolation>,
     /// The conditions that have been waited for so far.
-    past_waits: Vec<PastWait>,
+    awaited_conditions: Vec<AwaitedCondition>,
     /// The timing of this beat's last steps, if it runs for a fixed duration.
-    pace: Option<RealTiming>,
+    real_timing: Option<RealTiming>,
     /// The timeline at the end of the last beat with a duration, so that the next one can resume
     /// it.
     timed_run: Option<Timeline>,
@@ -126,7 +128,7 @@ pub(super) struct Solver<'a> {
 }
 
 /// A state that a search has reached. Node 0 is the root, which has no step.
-struct Node {
+struct SearchNode {
     world: World,
     step: Option<Step>,
     actor_step: Option<ActorStep>,
@@ -145,8 +147,8 @@ impl<'a> Solver<'a> {
             steps: Vec::new(),
             actor_steps: Vec::new(),
             liveness_violation: None,
-            past_waits: Vec::new(),
-            pace: None,
+            awaited_conditions: Vec::new(),
+            real_timing: None,
             timed_run: None,
             is_draft: false,
             n_steps_played: 0,
@@ -173,7 +175,7 @@ impl<'a> Solver<'a> {
         };
 
         self.actor_steps.clear();
-        self.pace = None;
+        self.real_timing = None;
         self.take_immediate_steps().map_err(report)?;
 
         // If actors act by themselves, clicks can be placed at times within the beat's duration.
@@ -195,20 +197,24 @@ impl<'a> Solver<'a> {
             return Err(reader.report(diagnostic));
         }
         // Real timing means that the duration, which is the only condition, has just been played.
-        let until = if self.pace.is_some() { &[] } else { &until[..] };
+        let until = if self.real_timing.is_some() {
+            &[]
+        } else {
+            &until[..]
+        };
 
         for (until, raw) in until.iter().zip(&raw.until) {
             let before = self.world.clone();
             if let Err(failure) = self.play_until(until) {
-                let diagnostic = match self.find_overshooting_wait(&failure, until) {
-                    Some(earlier) => errors::overshot_condition_error(beat_number, raw, earlier),
+                let diagnostic = match self.find_wait_that_went_too_far(&failure, until) {
+                    Some(earlier) => errors::earlier_beat_too_far_error(beat_number, raw, earlier),
                     None => failure.into_diagnostic(rules, &self.world, beat_number, raw),
                 };
                 return Err(reader.report(diagnostic));
             }
 
             if !self.is_draft {
-                self.past_waits.push(PastWait {
+                self.awaited_conditions.push(AwaitedCondition {
                     beat_number,
                     raw: raw.clone(),
                     until: until.clone(),
@@ -218,7 +224,7 @@ impl<'a> Solver<'a> {
         }
 
         // A beat with a duration ends on time, and leaves its messages in flight.
-        if self.pace.is_none() {
+        if self.real_timing.is_none() {
             if is_last && self.liveness_violation.is_none() {
                 let arrived = self.deliver_remaining_messages();
                 arrived.map_err(|failure| {
@@ -238,7 +244,7 @@ impl<'a> Solver<'a> {
             if let Until::Holds(claim, expected) = until
                 && condition_holds_in_world(rules, &claim.condition, &self.world) != Ok(*expected)
             {
-                return Err(reader.report(errors::reverted_condition_error(
+                return Err(reader.report(errors::condition_no_longer_holds_error(
                     beat_number,
                     raw,
                     *expected,
@@ -269,28 +275,33 @@ impl<'a> Solver<'a> {
                 }
                 return Ok(changed);
             }
-            Intervention::Click(click) => match click.act {
-                RawAct::Do(actor, rule, ref parameter) => {
-                    let choice =
-                        clicks::find_choice(self.rules, &self.world, actor, rule, parameter);
+            Intervention::Click(click) => match click.action {
+                RawClickAction::Do(actor, rule, ref parameter) => {
+                    let choice = clicks::find_action_choice_by_parameter(
+                        self.rules,
+                        &self.world,
+                        actor,
+                        rule,
+                        parameter,
+                    );
                     choice.map(|choice| Step::Do(actor, choice))
                 }
-                RawAct::Act(ClickAction::Act(actor)) => {
+                RawClickAction::Act(ClickAction::Act(actor)) => {
                     let next = self.world.next_activity(self.rules, actor, |_| true)?;
                     next.map(|next| next.to_step(actor))
                 }
-                RawAct::Act(ClickAction::ActorFault(fault, actor)) => {
+                RawClickAction::Act(ClickAction::ActorFault(fault, actor)) => {
                     Some(Step::ActorFault(fault, actor))
                 }
-                RawAct::Act(
+                RawClickAction::Act(
                     ClickAction::Do(..)
                     | ClickAction::MessageFault(..)
                     | ClickAction::Deliver(..)
                     | ClickAction::LeaveStory(_),
                 ) => None,
                 // In a story, time only passes through `until`.
-                RawAct::Wait(_) => None,
-                RawAct::FaultOnOldestMessage(fault, from, to) => {
+                RawClickAction::Wait(_) => None,
+                RawClickAction::FaultOnOldestMessage(fault, from, to) => {
                     let oldest = self
                         .world
                         .flying
@@ -298,9 +309,11 @@ impl<'a> Solver<'a> {
                         .find(|envelope| envelope.from == from && envelope.to == to);
                     oldest.map(|envelope| Step::MessageFault(fault, envelope.id))
                 }
-                RawAct::FaultOnActors(fault, ref who) => {
+                RawClickAction::FaultOnActors(fault, ref who) => {
                     let mut changed = false;
-                    for actor in clicks::fault_targets(fault, who, self.rules, &self.world) {
+                    for actor in
+                        clicks::named_or_all_affected_actors(fault, who, self.rules, &self.world)
+                    {
                         changed |= self.take_step(Step::ActorFault(fault, actor))?;
                     }
                     return Ok(changed);
@@ -367,10 +380,18 @@ impl<'a> Solver<'a> {
 
     /// Looks for the cause of an unreachable condition: the latest earlier wait before which it was
     /// still reachable.
-    fn find_overshooting_wait(&self, failure: &SearchFailure, until: &Until) -> Option<&PastWait> {
+    fn find_wait_that_went_too_far(
+        &self,
+        failure: &SearchFailure,
+        until: &Until,
+    ) -> Option<&AwaitedCondition> {
         let may_be_late =
             matches!(failure, SearchFailure::Exhausted(_)) && !matches!(until, Until::Never(_));
-        let earlier = self.past_waits.iter().rev().take(PAST_WAITS_MAX);
+        let earlier = self
+            .awaited_conditions
+            .iter()
+            .rev()
+            .take(AWAITED_CONDITIONS_MAX);
         earlier.filter(|_| may_be_late).find(|wait| {
             let mut solver = Solver::new(self.config);
             solver.world = wait.before.clone();
@@ -398,7 +419,7 @@ impl<'a> Solver<'a> {
                         step_satisfies_condition(rules, until, *who, actor_step)
                     };
 
-                    self.search_and_advance(|nodes, index| {
+                    self.play_cheapest_path_to_goal(|nodes, index| {
                         let actor_step = nodes[index].actor_step.as_ref();
                         Ok(actor_step.is_some_and(|actor_step| {
                             remaining.iter().any(|who| satisfies(actor_step, who))
@@ -416,19 +437,19 @@ impl<'a> Solver<'a> {
             }
             Until::Holds(claim, expected) => {
                 let condition = &claim.condition;
-                self.search_and_advance(|tree, index| {
+                self.play_cheapest_path_to_goal(|tree, index| {
                     Ok(
                         condition_holds_in_world(rules, condition, &tree[index].world)
                             == Ok(*expected),
                     )
                 })
             }
-            Until::Rest => self.search_and_advance(|nodes, index| {
+            Until::Rest => self.play_cheapest_path_to_goal(|nodes, index| {
                 let world = &nodes[index].world;
                 Ok(have_all_messages_arrived(rules, world)
                     && next_immediate_step(rules, drive, world)?.is_none())
             }),
-            Until::Never(claim) => self.find_liveness_violation(*claim),
+            Until::Never(claim) => self.play_until_liveness_violation(*claim),
             Until::Time(ms) => Ok(self.play_for_duration(&[], *ms).map(drop)?),
         }
     }
@@ -441,7 +462,7 @@ impl<'a> Solver<'a> {
         clicks: &[Intervention],
         duration_ms: u32,
     ) -> EvalResult<Option<usize>> {
-        self.pace = Some(RealTiming::default());
+        self.real_timing = Some(RealTiming::default());
         if duration_ms == 0 && clicks.is_empty() {
             return Ok(None);
         }
@@ -461,7 +482,7 @@ impl<'a> Solver<'a> {
             Some(run) => run,
             None => Timeline::start(config)?,
         };
-        let start_ms = run.now;
+        let start_ms = run.now_ms;
 
         for (index, intervention) in clicks.iter().enumerate() {
             let Intervention::Click(click) = intervention else {
@@ -469,11 +490,11 @@ impl<'a> Solver<'a> {
             };
             run.advance(
                 config,
-                timeline::Until::Time(start_ms + click.at.unwrap_or(0)),
+                timeline::Until::Time(start_ms + click.time_ms.unwrap_or(0)),
             )?;
 
             let mut does_something = false;
-            for act in clicks::resolve_click(&click.act, self.rules, &run) {
+            for act in clicks::resolve_click(&click.action, self.rules, &run) {
                 does_something |= run.apply_click(config, act)?;
             }
             if !does_something {
@@ -490,7 +511,7 @@ impl<'a> Solver<'a> {
 
     /// Records the events of a timed run that began at `start_ms`.
     fn append_timed_events(&mut self, events: &[Event], start_ms: u32, duration_ms: u32) {
-        self.pace = Some(RealTiming {
+        self.real_timing = Some(RealTiming {
             offsets_ms: events
                 .iter()
                 .map(|event| event.time_ms - start_ms)
@@ -508,14 +529,14 @@ impl<'a> Solver<'a> {
     }
 
     /// Finds the calmest run that can go on forever without fulfilling an `eventually` claim.
-    fn find_liveness_violation(&mut self, claim: ClaimId) -> Result<(), SearchFailure> {
+    fn play_until_liveness_violation(&mut self, claim: ClaimId) -> Result<(), SearchFailure> {
         let (rules, opening) = (self.rules, self.opening);
         let earlier = self.steps.clone();
         let definition = &rules.program.claims[claim];
         let loop_start =
-            |steps: &[Step]| lasso::find_lasso_start(definition, rules, opening, steps);
+            |steps: &[Step]| lasso::find_violating_loop_start(definition, rules, opening, steps);
 
-        self.search_and_advance(|nodes, index| {
+        self.play_cheapest_path_to_goal(|nodes, index| {
             let steps = [&earlier[..], &path_to_node(nodes, index)].concat();
             Ok(loop_start(&steps)?.is_some())
         })?;
@@ -529,7 +550,7 @@ impl<'a> Solver<'a> {
     /// need clicks, delivered messages may stay queued.
     fn deliver_remaining_messages(&mut self) -> Result<(), SearchFailure> {
         let (rules, drive) = (self.rules, self.drive);
-        self.search_and_advance(|nodes, index| {
+        self.play_cheapest_path_to_goal(|nodes, index| {
             let world = &nodes[index].world;
             let acts = drive.is_automatic() && next_immediate_step(rules, drive, world)?.is_some();
             Ok(have_all_messages_arrived(rules, world) && !acts)
@@ -540,12 +561,12 @@ impl<'a> Solver<'a> {
     ///
     /// This is Dijkstra's algorithm with a bucket queue. The cost of a path is its number of
     /// exceptions, and each bucket is first in, first out, which makes ties deterministic.
-    fn search_and_advance(
+    fn play_cheapest_path_to_goal(
         &mut self,
-        is_goal: impl Fn(&[Node], usize) -> EvalResult<bool>,
+        is_goal: impl Fn(&[SearchNode], usize) -> EvalResult<bool>,
     ) -> Result<(), SearchFailure> {
         let keeps_order = self.rules.program.has_fifo_channels();
-        let first = Node {
+        let first = SearchNode {
             world: self.world.clone(),
             step: None,
             actor_step: None,
@@ -591,7 +612,7 @@ impl<'a> Solver<'a> {
                     else {
                         continue;
                     };
-                    nodes.push(Node {
+                    nodes.push(SearchNode {
                         world,
                         step: Some(step),
                         actor_step,
@@ -612,7 +633,7 @@ impl<'a> Solver<'a> {
     }
 
     /// Appends the path to `nodes[index]` to the run, and continues from that state.
-    fn advance_to_node(&mut self, mut nodes: Vec<Node>, mut index: usize) {
+    fn advance_to_node(&mut self, mut nodes: Vec<SearchNode>, mut index: usize) {
         self.steps.extend(path_to_node(&nodes, index));
         self.world = nodes[index].world.clone();
 
@@ -629,7 +650,7 @@ impl<'a> Solver<'a> {
     fn drop_undeliverable_messages(&mut self) -> EvalResult<()> {
         let flying = self.world.flying.iter();
         let doomed: Vec<Step> = flying
-            .filter(|flying| will_be_lost(self.rules, &self.world, flying))
+            .filter(|flying| will_be_lost_on_arrival(self.rules, &self.world, flying))
             .map(|flying| Step::Deliver(flying.id))
             .collect();
 
@@ -642,7 +663,7 @@ impl<'a> Solver<'a> {
 }
 
 /// Returns the steps from the root to `nodes[index]`.
-fn path_to_node(nodes: &[Node], mut index: usize) -> Vec<Step> {
+fn path_to_node(nodes: &[SearchNode], mut index: usize) -> Vec<Step> {
     let mut path = Vec::new();
     while let Some(step) = nodes[index].step {
         path.push(step);
@@ -671,7 +692,7 @@ fn successor_state(
 fn actor_step_from_outcome(
     rules: Rules<'_>,
     step: Step,
-    happened: &StepOutcome,
+    outcome: &StepOutcome,
 ) -> Option<ActorStep> {
     let StepOutcome {
         actor,
@@ -680,14 +701,14 @@ fn actor_step_from_outcome(
         envelope,
         lost,
         ..
-    } = happened;
+    } = outcome;
     if let Step::MessageFault(..) = step {
         return None;
     }
 
     let message = envelope.as_ref().map(|envelope| &envelope.message);
     let is_only_queued = matches!(step, Step::Deliver(_))
-        && message.is_some_and(|message| is_queued(rules, *actor, message));
+        && message.is_some_and(|message| is_queued_on_arrival(rules, *actor, message));
 
     let received = envelope
         .as_ref()
@@ -735,7 +756,7 @@ fn step_satisfies_condition(
 fn next_immediate_step(rules: Rules<'_>, drive: Drive, world: &World) -> EvalResult<Option<Step>> {
     for actor in rules.cluster.actors() {
         let next = world.next_activity(rules, actor, |trigger| {
-            drive.is_automatic() && !is_waiting_trigger(trigger)
+            drive.is_automatic() && !needs_message_timeout_or_click(trigger)
         })?;
         if let Some(next) = next {
             return Ok(Some(next.to_step(actor)));
@@ -751,7 +772,7 @@ fn next_immediate_step(rules: Rules<'_>, drive: Drive, world: &World) -> EvalRes
 }
 
 /// Returns whether a trigger needs a message, a timeout or a click.
-fn is_waiting_trigger(trigger: &Trigger) -> bool {
+fn needs_message_timeout_or_click(trigger: &Trigger) -> bool {
     !matches!(
         trigger,
         Trigger::Action {
@@ -803,7 +824,7 @@ fn enabled_steps_with_costs(
             .iter()
             .any(|flying| flying.from == actor || flying.to == actor);
 
-        for choice in world.actor_context(rules, actor).enabled_actions()? {
+        for choice in world.rule_evaluator(rules, actor).enabled_actions()? {
             let role = &rules.program.roles[rules.cluster.role_of(actor)];
             let trigger = &role.rules[choice.rule].trigger;
             // A timeout is one exception, and acting while messages are in flight is another.

@@ -30,7 +30,7 @@ pub fn is_several_rows(row: &str, layout: &[Option<Column>]) -> bool {
     for (position, column) in layout.iter().enumerate() {
         let fits: fn(&str) -> bool = match column {
             Some(column) if column.kind != "string" => is_number_or_boolean,
-            Some(column) if column.name == "scene" => is_scene_name,
+            Some(column) if column.name == "scene" => has_only_scene_name_chars,
             Some(column) if !column.optional => continue,
             _ => {
                 has_evidence |= cells(position).all(str::is_empty);
@@ -50,7 +50,7 @@ fn is_number_or_boolean(text: &str) -> bool {
         || BOOLEAN_WORDS.contains(&text.to_lowercase().as_str())
 }
 
-fn is_scene_name(text: &str) -> bool {
+fn has_only_scene_name_chars(text: &str) -> bool {
     let mut chars = text.chars();
     chars.all(|ch| ch.is_lowercase() || ch.is_numeric() || "-_".contains(ch))
 }

@@ -43,7 +43,7 @@ impl RawCell {
     }
 
     /// Replaces its text with the number that the spreadsheet stores, if any: `0.5` for `50%`.
-    pub fn with_stored_number(self, source: &Arc<Source>) -> RawCell {
+    pub fn with_unformatted_number(self, source: &Arc<Source>) -> RawCell {
         let cell = source.span(self.range.clone());
         let number = cell.cell().and_then(|cell| cell.number.clone());
         RawCell {
@@ -73,7 +73,7 @@ impl RawCell {
 pub fn split_row(source_text: &str, start: usize, separator: char) -> Vec<RawCell> {
     let line = source_text[start..].split('\n').next().unwrap_or_default();
     if line.contains('"')
-        && let Some(cells) = split_quoted_row(source_text, start, separator)
+        && let Some(cells) = split_row_if_valid_csv(source_text, start, separator)
     {
         return cells;
     }
@@ -111,7 +111,11 @@ pub fn split_sheet_row(source: &Source, start: usize) -> Vec<RawCell> {
 
 /// Splits the row at offset `start` as CSV. Returns `None` if serializing the cells does not
 /// reproduce the source, which means that somebody typed the quotes as part of the text.
-fn split_quoted_row(source_text: &str, start: usize, separator: char) -> Option<Vec<RawCell>> {
+fn split_row_if_valid_csv(
+    source_text: &str,
+    start: usize,
+    separator: char,
+) -> Option<Vec<RawCell>> {
     let mut reader = csv::ReaderBuilder::new()
         .delimiter(u8::try_from(separator).expect("separators are ASCII"))
         .flexible(true)

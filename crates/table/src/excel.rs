@@ -68,7 +68,7 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
 
             read_cells(&mut sheet, &mut workbook, &locale)
                 .map_err(|error| damaged(format!("is damaged ({error})")))?;
-            read_hidden_ranges(&mut sheet, &document);
+            read_hidden_rows_and_columns(&mut sheet, &document);
             add_text_style_warnings(&mut sheet, &document, &styled_texts);
         }
         sheets.push(sheet);
@@ -184,7 +184,7 @@ fn format_cell(value: &Data, style: Option<&Style>, locale: &NumberLocale) -> Di
 
     DisplayedCell {
         number: Some(number.to_string()),
-        warning: is_regional.then(|| date_warning(&text)),
+        warning: is_regional.then(|| text_became_date_warning(&text)),
         text,
     }
 }
@@ -254,7 +254,7 @@ fn format_text_value(format: Option<&NumberFormat>, value: &Data) -> String {
     formatted
 }
 
-fn date_warning(text: &str) -> CellWarning {
+fn text_became_date_warning(text: &str) -> CellWarning {
     CellWarning {
         message: format!("a spreadsheet has taken this text for a date, `{text}`"),
         help: "every computer shows it in another way, so write it as a text, with an apostrophe \
@@ -333,7 +333,7 @@ fn is_month_or_day_name(part: &FormatPart) -> bool {
 }
 
 /// Records which rows and columns are hidden, which `calamine` does not expose.
-fn read_hidden_ranges(sheet: &mut Sheet, document: &Document<'_>) {
+fn read_hidden_rows_and_columns(sheet: &mut Sheet, document: &Document<'_>) {
     for (number, row) in row_elements(document) {
         if is_row_or_column_hidden(row, "ht", "customHeight") {
             sheet.hidden_rows.push(number.saturating_sub(1)..number);

@@ -74,7 +74,7 @@ fn read_sheet(table: Node<'_, '_>, styled_names: &[&str]) -> Sheet {
         .descendants()
         .filter(|node| has_tag_name(*node, "table-column"))
     {
-        let next = column.saturating_add(count_attribute(node, "number-columns-repeated"));
+        let next = column.saturating_add(count_attribute_or_one(node, "number-columns-repeated"));
         if is_row_or_column_hidden(node) {
             sheet.hidden_columns.push(column..next);
         }
@@ -86,7 +86,7 @@ fn read_sheet(table: Node<'_, '_>, styled_names: &[&str]) -> Sheet {
         .descendants()
         .filter(|node| has_tag_name(*node, "table-row"))
     {
-        let next = row.saturating_add(count_attribute(node, "number-rows-repeated"));
+        let next = row.saturating_add(count_attribute_or_one(node, "number-rows-repeated"));
         if is_row_or_column_hidden(node) {
             sheet.hidden_rows.push(row..next);
         }
@@ -108,7 +108,7 @@ fn read_row_cells(row: Node<'_, '_>, styled_names: &[&str]) -> Vec<(u32, Display
     let mut cells = Vec::new();
     let mut column = 0_u32;
     for node in row.children().filter(Node::is_element) {
-        let next = column.saturating_add(count_attribute(node, "number-columns-repeated"));
+        let next = column.saturating_add(count_attribute_or_one(node, "number-columns-repeated"));
 
         // A `covered-table-cell` lies under a merged cell. It takes up a column, but its text is
         // not visible.
@@ -135,7 +135,7 @@ fn read_cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<DisplayedCell>
         || attribute_by_local_name(node, "value-type").is_some();
     let note = if !is_calculated {
         Some(uncalculated_formula_warning())
-    } else if count_attribute(node, "number-rows-spanned") > 1 {
+    } else if count_attribute_or_one(node, "number-rows-spanned") > 1 {
         Some(merged_cell_warning())
     } else if node
         .descendants()
@@ -168,7 +168,7 @@ fn is_span_with_style(node: Node<'_, '_>, style_names: &[&str]) -> bool {
 fn text_content(node: Node<'_, '_>) -> String {
     node.descendants()
         .map(|part| match part.tag_name().name() {
-            "s" => " ".repeat(count_attribute(part, "c").min(REPEAT_MAX) as usize),
+            "s" => " ".repeat(count_attribute_or_one(part, "c").min(REPEAT_MAX) as usize),
             "tab" => "\t".to_string(),
             "line-break" => "\n".to_string(),
             _ if part.is_text() => part.text().unwrap_or_default().to_string(),
@@ -188,7 +188,7 @@ fn attribute_by_local_name<'a>(node: Node<'a, '_>, name: &str) -> Option<&'a str
 }
 
 /// Reads a repeat count or a span, which defaults to 1.
-fn count_attribute(node: Node<'_, '_>, name: &str) -> u32 {
+fn count_attribute_or_one(node: Node<'_, '_>, name: &str) -> u32 {
     attribute_by_local_name(node, name)
         .and_then(|count| count.parse().ok())
         .unwrap_or(1)

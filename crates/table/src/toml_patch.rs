@@ -2,7 +2,7 @@
 //!
 //! The edits preserve everything else: comments, key order and whitespace.
 
-use crate::toml_reader::{Spanned, escape_string};
+use crate::toml_reader::{Spanned, escape_for_toml_string};
 use diagnostic::{Source, Span};
 use serde::Deserialize;
 use std::ops::Range;
@@ -23,7 +23,7 @@ pub struct KeyedString {
 pub type Edit = (Range<usize>, String);
 
 /// Returns all strings of a file in source order, or none if it is not valid TOML.
-pub fn find_strings(source: &Arc<Source>) -> Vec<KeyedString> {
+pub fn find_toml_strings(source: &Arc<Source>) -> Vec<KeyedString> {
     let (table, errors) = DeTable::parse_recoverable(&source.text);
     let mut found = Vec::new();
     if errors.is_empty() {
@@ -74,7 +74,7 @@ fn collect_value_strings(
 
 /// Serializes `text` as a replacement for the string at `original`, in the same quoting style if
 /// possible.
-pub fn quote_like(text: &str, original: &Span) -> String {
+pub fn quote_in_original_style(text: &str, original: &Span) -> String {
     let old_literal = &original.source.text[original.range.clone()];
     // Single-quoted strings have no escapes, so they cannot hold every text.
     let fits_literal_string = |delimiter: &str| {
@@ -90,17 +90,17 @@ pub fn quote_like(text: &str, original: &Span) -> String {
         if old_literal.starts_with('\'') && fits_literal_string("'''") {
             return format!("'''{start}{text}'''");
         }
-        return format!("\"\"\"{start}{}\"\"\"", escape_string(text, true));
+        return format!("\"\"\"{start}{}\"\"\"", escape_for_toml_string(text, true));
     }
     if old_literal.starts_with('\'') && fits_literal_string("'") && !text.contains('\n') {
         return format!("'{text}'");
     }
-    format!("\"{}\"", escape_string(text, false))
+    format!("\"{}\"", escape_for_toml_string(text, false))
 }
 
 /// Returns the edit that sets or removes the value at `key_path`, creating parent tables as needed.
 /// Returns `None` if the file is invalid or a parent is not a table.
-pub fn set_key_edit(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
+pub fn edit_to_set_key(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
     let mut document: DocumentMut = source.text.parse().ok()?;
     let (last, tables) = key_path.split_last()?;
 
@@ -145,7 +145,7 @@ pub struct TableCopy<'a> {
 
 /// Returns the edit that appends a copy of a table to `source`, or `None` if there is no such
 /// table.
-pub fn append_table_copy_edit(source: &Source, spec: &TableCopy<'_>) -> Option<Edit> {
+pub fn edit_to_append_table_copy(source: &Source, spec: &TableCopy<'_>) -> Option<Edit> {
     let from: DocumentMut = spec.source.text.parse().ok()?;
     let table = from.get(spec.parent)?.get(spec.name)?;
 
@@ -238,15 +238,15 @@ pub fn minimal_edit(before: &str, after: &str) -> Edit {
 
 #[cfg(test)]
 mod tests {
-    use super::{KeyValue, find_strings, quote_like, set_key_edit};
+    use super::{KeyValue, edit_to_set_key, find_toml_strings, quote_in_original_style};
     use diagnostic::Source;
 
     /// Returns `file` with its first string replaced by `text`.
     fn replace_first_string(file: &str, text: &str) -> String {
         let source = Source::new("a.toml", file);
-        let span = find_strings(&source).remove(0).text.span;
+        let span = find_toml_strings(&source).remove(0).text.span;
         let mut file = file.to_string();
-        file.replace_range(span.range.clone(), &quote_like(text, &span));
+        file.replace_range(span.range.clone(), &quote_in_original_style(text, &span));
         file
     }
 
@@ -290,7 +290,7 @@ mod tests {
             for text in texts {
                 let file = replace_first_string(file, text);
                 let source = Source::new("a.toml", file.as_str());
-                assert_eq!(find_strings(&source)[0].text.value, text, "{file}");
+                assert_eq!(find_toml_strings(&source)[0].text.value, text, "{file}");
             }
         }
     }
@@ -314,13 +314,13 @@ mod tests {
             ),
         ] {
             let source = Source::new("a.toml", file);
-            let edit = set_key_edit(&source, &["role", "client", "name"], &text("x"));
+            let edit = edit_to_set_key(&source, &["role", "client", "name"], &text("x"));
             let (range, new) = edit.expect("there is room for it");
             let mut after = file.to_string();
             after.replace_range(range, &new);
             assert_eq!(after, expected);
         }
         let source = Source::new("a.toml", "role = 1\n");
-        assert!(set_key_edit(&source, &["role", "client"], &text("x")).is_none());
+        assert!(edit_to_set_key(&source, &["role", "client"], &text("x")).is_none());
     }
 }

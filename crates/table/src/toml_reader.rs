@@ -10,8 +10,8 @@
 use crate::cells::{NO_BREAK_SPACE, normalize_no_break_spaces};
 use diagnostic::reader::{self, Reader};
 use diagnostic::{
-    Diagnostic, Diagnostics, Source, Span, control_character_error, is_forbidden_control, suggest,
-    truncate_for_message, with_article,
+    Diagnostic, Diagnostics, Source, Span, control_character_error, is_forbidden_control_char,
+    suggest, truncate_for_message, with_article,
 };
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -84,17 +84,17 @@ pub fn parse<T>(
 }
 
 /// Serializes `text` as a TOML string. Prefers single quotes if they avoid escapes.
-pub fn quote_string(text: &str) -> String {
+pub fn to_toml_string_literal(text: &str) -> String {
     let is_plain = |ch: char| !ch.is_control() && ch != '\'';
     if text.contains(['"', '\\']) && text.chars().all(is_plain) {
         return format!("'{text}'");
     }
-    format!("\"{}\"", escape_string(text, false))
+    format!("\"{}\"", escape_for_toml_string(text, false))
 }
 
 /// Escapes `text` for a double-quoted TOML string. With `is_multiline`, line feeds stay as they
 /// are.
-pub(crate) fn escape_string(text: &str, is_multiline: bool) -> String {
+pub(crate) fn escape_for_toml_string(text: &str, is_multiline: bool) -> String {
     let mut escaped = String::with_capacity(text.len());
     for ch in text.chars() {
         match ch {
@@ -125,8 +125,8 @@ fn replace_unquoted_no_break_spaces(text: &str) -> String {
 }
 
 /// The help text for a backslash that was not meant as an escape.
-const BACKSLASH_HELP: &str = "put a text with a backslash in single quotes, `'` `'`; in double quotes, \
-                         it changes the next letter";
+const BACKSLASH_HELP: &str = "put a text with a backslash in single quotes, `'` `'`; in double \
+                              quotes, it changes the next letter";
 
 /// Builds the diagnostic for a syntax error. The parser often fails some way after the real cause,
 /// so this looks for the usual ones: curly quotes, a missing quote, and a missing comma at the end
@@ -202,7 +202,10 @@ impl<'a> TableReader<'a> {
     /// Returns each unread key with the span of its whole `key = value`, in source order. Skips
     /// tables that have a `[header]` of their own.
     pub fn unread_entry_spans(&self) -> Vec<(String, Span)> {
-        let entries = self.entries.iter().filter(|entry| !entry.has_header());
+        let entries = self
+            .entries
+            .iter()
+            .filter(|entry| !entry.is_table_with_header());
         entries
             .map(|entry| {
                 let range = entry.name.span().start..entry.end_offset();
@@ -239,7 +242,7 @@ impl<'a> TableReader<'a> {
     }
 
     /// Takes a value of any type, and returns only its span.
-    pub fn skip_key(&mut self, name: &'static str) -> Option<Span> {
+    pub fn take_value_span(&mut self, name: &'static str) -> Option<Span> {
         Some(self.take_entry(name)?.value_span())
     }
 
@@ -406,7 +409,7 @@ impl<'a> Entry<'a> {
             value: self.name.get_ref().to_string(),
             span: self.reader.span(self.name.span()),
         };
-        if let Some(control) = key.value.chars().find(|ch| is_forbidden_control(*ch)) {
+        if let Some(control) = key.value.chars().find(|ch| is_forbidden_control_char(*ch)) {
             self.reader
                 .report(control_character_error(key.span.clone(), control));
         }
@@ -415,7 +418,7 @@ impl<'a> Entry<'a> {
 
     /// Returns whether this is a table with a header such as `[scene.crash.limits]`. The span of
     /// such a table is its header, so it starts before the key.
-    fn has_header(self) -> bool {
+    fn is_table_with_header(self) -> bool {
         self.value.span().start < self.name.span().start
     }
 
@@ -446,7 +449,7 @@ impl<'a> Entry<'a> {
         // A string can contain a control character as an escape such as `\u0007`. Usually it is an
         // accident: in the TeX commands `\frac` and `\binom`, TOML sees a form feed and a
         // backspace.
-        if let Some(control) = text.chars().find(|ch| is_forbidden_control(*ch)) {
+        if let Some(control) = text.chars().find(|ch| is_forbidden_control_char(*ch)) {
             let error = control_character_error(self.value_span(), control);
             let is_formula = matches!(control, '\u{8}' | '\u{c}');
             self.reader.report(if is_formula {

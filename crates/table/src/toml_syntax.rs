@@ -50,10 +50,10 @@ struct Statement {
 /// Returns the sections of the subtables of the top-level table `parent`, in order.
 ///
 /// A subtable that is continued after another one has several sections.
-pub fn sections(text: &str, parent: &str) -> Vec<Section> {
+pub fn find_subtable_sections(text: &str, parent: &str) -> Vec<Section> {
     let source = Source::new(text);
     let tokens = source.lex().into_vec();
-    let chunks = split_at_headers(source, &tokens, parent).into_iter();
+    let chunks = split_at_subtable_headers(source, &tokens, parent).into_iter();
 
     let mut sections: Vec<Section> = Vec::new();
     let mut is_open = false;
@@ -87,7 +87,7 @@ pub fn sections(text: &str, parent: &str) -> Vec<Section> {
 }
 
 /// Returns the contents of all quoted strings, outside comments.
-pub fn string_contents(text: &str) -> Vec<String> {
+pub fn decode_all_toml_strings(text: &str) -> Vec<String> {
     let source = Source::new(text);
     let strings = source.lex().filter(is_string);
     strings
@@ -126,7 +126,11 @@ pub fn word_context(text: &str, word: &Range<usize>) -> WordContext {
 ///
 /// The parser would let an unclosed array or inline table run to the end of the file. No value can
 /// begin like that, so this confines the damage to one section and changes nothing in a valid text.
-fn split_at_headers<'t>(source: Source<'_>, tokens: &'t [Token], parent: &str) -> Vec<&'t [Token]> {
+fn split_at_subtable_headers<'t>(
+    source: Source<'_>,
+    tokens: &'t [Token],
+    parent: &str,
+) -> Vec<&'t [Token]> {
     let mut chunks = Vec::new();
     let (mut chunk_start, mut line_start) = (0, 0);
     for line in tokens.split_inclusive(|token| token.kind() == TokenKind::Newline) {
@@ -219,13 +223,13 @@ fn decode_string(raw: Option<Raw<'_>>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{WordContext, sections, string_contents, word_context};
+    use super::{WordContext, decode_all_toml_strings, find_subtable_sections, word_context};
 
     /// Joins the lines of sections, and checks that they are found again with these names.
     fn assert_sections(before: &str, expected: &[(&str, &str)]) {
         let lines = expected.iter().map(|(_, lines)| *lines);
         let text: String = [before].into_iter().chain(lines).collect();
-        let sections = sections(&text, "scene");
+        let sections = find_subtable_sections(&text, "scene");
         let found: Vec<(&str, &str)> = sections
             .iter()
             .map(|section| (section.name.as_str(), &text[section.range.clone()]))
@@ -277,7 +281,7 @@ mod tests {
     #[test]
     fn strings_are_decoded() {
         let text = "a = 'x' # \"comment\"\nb = [\"y\\n\", \"\"\"\nz\"\"\"]";
-        assert_eq!(string_contents(text), ["x", "y\n", "z"]);
+        assert_eq!(decode_all_toml_strings(text), ["x", "y\n", "z"]);
     }
 
     /// `|` is the cursor.

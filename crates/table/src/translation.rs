@@ -82,7 +82,7 @@ impl Translation {
             // Earlier versions of Synod appended the same text repeatedly, so duplicates are
             // allowed. The last non-empty translation wins.
             let known = texts
-                .entry(lookup_key(&text.value))
+                .entry(normalize_for_lookup(&text.value))
                 .or_insert_with(|| (text.clone(), translation.clone()));
             if !translation.value.trim().is_empty() {
                 *known = (text, translation);
@@ -119,8 +119,8 @@ impl Translation {
     }
 
     /// Looks up a translation, and records the text as used and, if need be, as missing.
-    fn lookup(&self, text: &str, span: Option<&Span>) -> Option<&Spanned<String>> {
-        let key = lookup_key(text);
+    fn lookup_and_record_use(&self, text: &str, span: Option<&Span>) -> Option<&Spanned<String>> {
+        let key = normalize_for_lookup(text);
 
         let listed = self.texts.get(&key);
         let translation = listed
@@ -141,21 +141,21 @@ impl Translation {
 
     /// Translates a text that belongs to the deck as a whole. Falls back on the text itself.
     pub fn translate(&self, text: &str) -> String {
-        self.lookup(text, None)
+        self.lookup_and_record_use(text, None)
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
 
     /// Like [`Translation::translate`], for a text at `span` in the deck.
     pub fn translate_at(&self, text: &str, span: &Span) -> String {
-        self.lookup(text, Some(span))
+        self.lookup_and_record_use(text, Some(span))
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
 
     /// Translates a name. Names may stay as they are, so a missing translation is not recorded.
-    pub fn translate_name(&self, name: &str) -> String {
-        let key = lookup_key(name);
+    pub fn translate_if_available(&self, name: &str) -> String {
+        let key = normalize_for_lookup(name);
         let listed = self.texts.get(&key);
         self.used_keys.borrow_mut().insert(key);
 
@@ -168,7 +168,7 @@ impl Translation {
     /// Translates a cell. The result's span is in the translation table, so that errors in its
     /// markup point there.
     pub fn translate_cell<'a>(&'a self, cell: &Cell<'a>) -> Cell<'a> {
-        match self.lookup(cell.text, Some(&cell.span)) {
+        match self.lookup_and_record_use(cell.text, Some(&cell.span)) {
             Some(Spanned { value, span }) => Cell {
                 text: value,
                 span: span.clone(),
@@ -178,8 +178,8 @@ impl Translation {
     }
 
     /// Returns the table's translation of `text`, which may be empty, without recording the lookup.
-    pub fn peek_translation(&self, text: &str) -> Option<&str> {
-        let listed = self.texts.get(&lookup_key(text));
+    pub fn lookup_without_recording(&self, text: &str) -> Option<&str> {
+        let listed = self.texts.get(&normalize_for_lookup(text));
         listed.map(|(_, translation)| translation.value.as_str())
     }
 
@@ -193,7 +193,7 @@ impl Translation {
         missing.sort_by_cached_key(sort_key);
 
         let mut seen = BTreeSet::new();
-        missing.retain(|entry| seen.insert(lookup_key(&entry.text)));
+        missing.retain(|entry| seen.insert(normalize_for_lookup(&entry.text)));
         missing
     }
 
@@ -218,7 +218,7 @@ impl Translation {
                 format!("`synod translate {}` adds them to the table", self.language)
             };
 
-            let listed = self.texts.get(&lookup_key(&first.text));
+            let listed = self.texts.get(&normalize_for_lookup(&first.text));
             let span = listed.map_or(self.source.span(0..0), |(text, _)| text.span.clone());
             diagnostics.push(Diagnostic::warning(span, message).help(help));
         }
@@ -271,12 +271,12 @@ pub fn set_translation_change(source: &Arc<Source>, text: &str, translation: &st
     let table = tsv::parse(source, COLUMNS, &mut Diagnostics::new());
     let cell = |index: usize, column| {
         let cell = table.cell(&table.rows[index], column);
-        cell.map_or(String::new(), |cell| lookup_key(cell.text))
+        cell.map_or(String::new(), |cell| normalize_for_lookup(cell.text))
     };
 
     let rows = 0..table.rows.len();
     let rows: Vec<usize> = rows
-        .filter(|index| cell(*index, 1) == lookup_key(text))
+        .filter(|index| cell(*index, 1) == normalize_for_lookup(text))
         .collect();
     // Among duplicates, edit the row that `Translation::parse` uses.
     let filled = rows.iter().rfind(|index| !cell(**index, 2).is_empty());
@@ -298,7 +298,7 @@ pub fn set_translation_change(source: &Arc<Source>, text: &str, translation: &st
 
 /// Normalizes a text for lookup. Ignores whitespace around it and at line ends, and the different
 /// ways in which tables store line breaks, tabs and spaces.
-fn lookup_key(text: &str) -> String {
+fn normalize_for_lookup(text: &str) -> String {
     let text = cells::normalize_no_break_spaces(text).replace("<br>", "\n");
     let lines: Vec<&str> = text.trim().lines().map(str::trim_end).collect();
     lines.join("\n").replace('\t', " ")

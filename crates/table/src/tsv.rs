@@ -8,7 +8,7 @@ use crate::ambiguous_quotes;
 use crate::cells::{self, RawCell};
 use crate::header::{self, Column, Header};
 use diagnostic::reader::{self, Reader};
-use diagnostic::{Diagnostic, Diagnostics, Source, Span, format_count};
+use diagnostic::{Diagnostic, Diagnostics, Source, Span, format_count_with_noun};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -96,13 +96,13 @@ impl Table {
     pub fn header_span(&self, column: &str) -> Option<Span> {
         let is_named = |name: &String| name.split(':').next().map(str::trim) == Some(column);
         let index = self.columns.iter().position(is_named)?;
-        let cells = self.raw_cells_at(self.header_start);
+        let cells = self.raw_cells_of_row_at(self.header_start);
         Some(self.source.span(cells.get(index)?.range.clone()))
     }
 
     /// Splits the row at offset `start` into cells, including those of columns that were not
     /// requested.
-    pub(crate) fn raw_cells_at(&self, start: usize) -> Vec<RawCell> {
+    pub(crate) fn raw_cells_of_row_at(&self, start: usize) -> Vec<RawCell> {
         if !self.source.cells.is_empty() {
             return cells::split_sheet_row(&self.source, start);
         }
@@ -111,9 +111,12 @@ impl Table {
         let cells = cells::split_row(source_text, start, self.separator);
         // Quotes that span lines may be a quotation across several slides rather than one cell. If
         // so, only the first line is this row.
-        let is_several_rows = self.ambiguous_row_text(&cells).is_some_and(|row| {
-            cells.len() != self.layout.len() || ambiguous_quotes::is_several_rows(row, &self.layout)
-        });
+        let is_several_rows = self
+            .row_text_if_lines_look_like_rows(&cells)
+            .is_some_and(|row| {
+                cells.len() != self.layout.len()
+                    || ambiguous_quotes::is_several_rows(row, &self.layout)
+            });
         if is_several_rows && start != self.header_start {
             cells::split_ignoring_quotes(source_text, start, self.separator)
         } else {
@@ -122,7 +125,7 @@ impl Table {
     }
 
     /// Returns the source text of a multi-line row if each of its lines could also be a whole row.
-    fn ambiguous_row_text(&self, cells: &[RawCell]) -> Option<&str> {
+    fn row_text_if_lines_look_like_rows(&self, cells: &[RawCell]) -> Option<&str> {
         let row = &self.source.text[cells[0].range.start..cells[cells.len() - 1].range.end];
         let has_tabs = self.separator == '\t' && self.source.cells.is_empty();
         (has_tabs && ambiguous_quotes::is_ambiguous_row(row, self.layout.len())).then_some(row)
@@ -169,7 +172,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
     };
 
     while offset < source_text.len() {
-        let cells = table.raw_cells_at(offset);
+        let cells = table.raw_cells_of_row_at(offset);
         offset = cells[cells.len() - 1].range.end + 1;
 
         if let Some(header) = &header {
@@ -200,7 +203,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
             break;
         }
 
-        warn_if_ambiguous(reader, &table, &cells);
+        warn_if_cell_looks_like_rows(reader, &table, &cells);
         first_unnamed =
             first_unnamed.or_else(|| find_cell_in_unnamed_column(source_text, header, &cells));
         if !is_sheet && is_space_separated(source_text, header, &cells) {
@@ -256,9 +259,9 @@ fn is_code_fence(text: &str) -> bool {
 }
 
 /// Warns about a quoted cell whose lines could also be rows.
-fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[RawCell]) {
+fn warn_if_cell_looks_like_rows(reader: &Reader, table: &Table, cells: &[RawCell]) {
     let source_text = &reader.source.text;
-    if table.ambiguous_row_text(cells).is_some()
+    if table.row_text_if_lines_look_like_rows(cells).is_some()
         && let Some(cell) = cells
             .iter()
             .find(|cell| cell.text(source_text).contains('\n'))
@@ -364,15 +367,18 @@ fn parse_row(
              cell, write `<br>`",
             header::separator_name(header.separator)
         );
-        let error = Diagnostic::error(reader.span(end..end), cell_count_message(header, cells))
-            .label(format!("the row ends before `{first}`"));
+        let error = Diagnostic::error(
+            reader.span(end..end),
+            wrong_cell_count_message(header, cells),
+        )
+        .label(format!("the row ends before `{first}`"));
         return reader.report(error.help(help)).into_none();
     }
 
     let mut extra = cells.iter().skip(header.names.len());
     if let Some(extra) = extra.find(|cell| !cell.is_blank(source_text)) {
         let span = reader.span(extra.range.start..end);
-        let error = Diagnostic::error(span, cell_count_message(header, cells))
+        let error = Diagnostic::error(span, wrong_cell_count_message(header, cells))
             .label("the header has no columns for this");
         let help = header::separator_in_cell_help(header.separator);
         return reader.report(error.help(help)).into_none();
@@ -389,7 +395,7 @@ fn parse_row(
             // there would find that of the last cell.
             None => RawCell::empty(end),
             Some(cell) if column.kind == "string" => cell,
-            Some(cell) => cell.with_stored_number(&reader.source),
+            Some(cell) => cell.with_unformatted_number(&reader.source),
         }));
     }
 
@@ -401,8 +407,8 @@ fn parse_row(
     })
 }
 
-fn cell_count_message(header: &Header, cells: &[RawCell]) -> String {
-    let expected = format_count(header.names.len(), "cell");
+fn wrong_cell_count_message(header: &Header, cells: &[RawCell]) -> String {
+    let expected = format_count_with_noun(header.names.len(), "cell");
     format!("expected {expected} but found {}", cells.len())
 }
 

@@ -44,7 +44,7 @@ impl Translator<'_> {
         let mut translated = Vec::new();
 
         for (index, rule) in rules.iter().enumerate() {
-            if rule.trigger != Trigger::Restart && rule.initialized_register().is_none() {
+            if rule.trigger != Trigger::Restart && rule.register_chosen_at_start().is_none() {
                 translated.push(self.translate_rule(role, index, rule));
             }
         }
@@ -82,12 +82,12 @@ impl Translator<'_> {
         let mut actions = Vec::new();
 
         for (message, message_name) in (0..).map(MessageId).zip(&program.messages) {
-            let rules: Vec<&Rule> = program.roles[role].rules_for(message).collect();
+            let rules: Vec<&Rule> = program.roles[role].rules_for_message(message).collect();
             let always = |rule: &&Rule| rule.guards.is_empty() || rule.is_queued();
 
             let Some(first) = rules
                 .first()
-                .filter(|rule| self.handles_tracked_message(rule))
+                .filter(|rule| self.is_arrival_always_a_step(rule))
             else {
                 continue;
             };
@@ -110,11 +110,11 @@ impl Translator<'_> {
 
     /// Returns whether a rule is for a message whose arrival is always a step, because it is then
     /// no longer in flight.
-    fn handles_tracked_message(&self, rule: &Rule) -> bool {
+    fn is_arrival_always_a_step(&self, rule: &Rule) -> bool {
         let Trigger::Message { message, .. } = rule.trigger else {
             return false;
         };
-        self.program.tracked_message_mask() >> message.0 & 1 == 1
+        self.program.arrival_is_step_message_mask() >> message.0 & 1 == 1
     }
 
     /// Generates the action for a crash, if that is a step of its own.
@@ -156,7 +156,7 @@ impl Translator<'_> {
         let name = self.program.crash?;
         let roles = self.program.roles.iter().zip(&self.names.roles);
         let listeners: Vec<&str> = roles
-            .filter(|(role, _)| role.rules_for(name).next().is_some())
+            .filter(|(role, _)| role.rules_for_message(name).next().is_some())
             .map(|(_, names)| names.actor_set.as_str())
             .collect();
         let all = listeners.join(" \\cup ");
@@ -206,14 +206,14 @@ impl Translator<'_> {
         role: usize,
         rule_index: usize,
         rule: &Rule,
-        title: ActionHeading<'_>,
+        heading: ActionHeading<'_>,
     ) -> Action {
         let ActionHeading {
             header,
-            remark: and,
+            remark,
             name,
-        } = title;
-        let mut effect = self.initial_effect(role, rule);
+        } = heading;
+        let mut effect = self.symbolic_state_at_rule_start(role, rule);
         let mut conjuncts = self.translate_guards(role, rule_index, rule, &mut effect.scope);
         self.translate_block(&rule.body, BlockContext::default(), &mut effect);
 
@@ -221,9 +221,9 @@ impl Translator<'_> {
         let is_reset = is_restart && self.has_volatile_registers(role);
         let comes_up = is_restart && self.tracks_crashes;
         let has_effect = !effect.assigned.is_empty() || !effect.sends.is_empty();
-        let is_counted = self.handles_tracked_message(rule);
+        let is_always_a_step = self.is_arrival_always_a_step(rule);
 
-        if !has_effect && !is_reset && !comes_up && !is_counted {
+        if !has_effect && !is_reset && !comes_up && !is_always_a_step {
             let text = format!("\\* {header}: no step, as it changes nothing and sends nothing.\n");
             return Action { text, call: None };
         }
@@ -236,7 +236,7 @@ impl Translator<'_> {
 
         let (call, parameters) = match &rule.trigger {
             Trigger::Message { message, .. } => {
-                if !is_counted {
+                if !is_always_a_step {
                     conjuncts.extend(self.render_has_effect_condition(role, &effect));
                 }
                 let message = self.program.messages[*message].clone();
@@ -248,7 +248,7 @@ impl Translator<'_> {
 
             _ => match rule.parameter_domain() {
                 Some(choices) => {
-                    let call = self.call_with_each_parameter(role, rule, choices, &name);
+                    let call = self.existential_call_over_parameter(role, rule, choices, &name);
                     (call, format!("self, {}", effect.scope.locals[0].text))
                 }
                 None => (ActionCall::Plain(name.clone()), "self".to_string()),
@@ -259,18 +259,18 @@ impl Translator<'_> {
             conjuncts.push("Click".to_string());
         }
         conjuncts.extend(self.render_network_update(rule, &effect));
-        conjuncts.extend(self.render_unchanged(role, rule, &effect, is_reset));
+        conjuncts.extend(self.render_unchanged_clause(role, rule, &effect, is_reset));
 
         let lets = self.render_let_block(role, is_reset, &effect.scope, &conjuncts);
         let conjuncts = render_conjunct_list(&conjuncts);
         Action {
-            text: format!("\\* {header}{and}\n{name}({parameters}) ==\n{lets}{conjuncts}"),
+            text: format!("\\* {header}{remark}\n{name}({parameters}) ==\n{lets}{conjuncts}"),
             call: Some(call),
         }
     }
 
     /// Builds the call of an action for each parameter that may be chosen.
-    fn call_with_each_parameter(
+    fn existential_call_over_parameter(
         &mut self,
         role: usize,
         rule: &Rule,
@@ -364,7 +364,7 @@ impl Translator<'_> {
     fn render_let_block(
         &self,
         role: usize,
-        is_reset: bool,
+        is_reset_by_crash: bool,
         scope: &TermScope,
         conjuncts: &[String],
     ) -> String {
@@ -374,7 +374,7 @@ impl Translator<'_> {
         if texts.any(|text| contains_identifier(text, "me")) {
             definitions.push(format!(
                 "me == {}",
-                self.render_own_registers(role, is_reset)
+                self.render_own_registers(role, is_reset_by_crash)
             ));
         }
         for (name, value) in &scope.lets {
@@ -392,10 +392,10 @@ impl Translator<'_> {
 
     /// Renders the actor's registers; right after a crash, the initial values and whatever is
     /// durable.
-    fn render_own_registers(&self, role: usize, is_reset: bool) -> String {
+    fn render_own_registers(&self, role: usize, is_reset_by_crash: bool) -> String {
         let names = &self.names.roles[role];
         let current = format!("{}[self]", names.variable);
-        if !is_reset {
+        if !is_reset_by_crash {
             return current;
         }
 

@@ -66,13 +66,13 @@ impl Translator<'_> {
             kinds: self.kinds.scope_for_claim(),
             ..TermScope::default()
         };
-        let body = self.translate_wrapped(&claim.condition.body, 4, &mut scope);
+        let body = self.translate_with_line_wrapping(&claim.condition.body, 4, &mut scope);
         format!("{} ==\n    {body}\n", self.names.claims[id.0].claim)
     }
 
     fn render_never_claim(&mut self, id: ClaimId, claim: &Claim, never: Never) -> String {
         let Some((role, register)) = claim.register else {
-            return self.render_never_value_claim(id, never, &claim.condition);
+            return self.render_never_claim_on_expression(id, never, &claim.condition);
         };
 
         let RoleNames {
@@ -152,13 +152,18 @@ impl Translator<'_> {
     }
 
     /// Renders a `never` claim about a computed value: an operator for the value, and the property.
-    fn render_never_value_claim(&mut self, id: ClaimId, never: Never, value: &Condition) -> String {
+    fn render_never_claim_on_expression(
+        &mut self,
+        id: ClaimId,
+        never: Never,
+        value: &Condition,
+    ) -> String {
         let ForClause {
             mut scope,
             quantifiers: all,
             names: parameters,
         } = self.translate_for_clause(value);
-        let formula = self.translate_wrapped(strip_for_clause(value), 4, &mut scope);
+        let formula = self.translate_with_line_wrapping(strip_for_clause(value), 4, &mut scope);
 
         let ModuleNames { none, vars, .. } = &self.names;
         let ClaimNames {

@@ -36,7 +36,7 @@ pub fn render_config(translator: &Translator<'_>, search: &Search) -> String {
     constant(&names.crashes, truth(search.crashes).to_string());
     constant(&names.duplicates, truth(search.duplicates).to_string());
 
-    if program.tracked_message_mask() != 0 {
+    if program.arrival_is_step_message_mask() != 0 {
         constant(&names.losses, truth(search.losses).to_string());
     }
 

@@ -66,7 +66,7 @@ pub enum Receivers {
 
 impl Translator<'_> {
     /// Returns the effect of a rule before its first line.
-    pub fn initial_effect(&self, role: usize, rule: &Rule) -> SymbolicEffect {
+    pub fn symbolic_state_at_rule_start(&self, role: usize, rule: &Rule) -> SymbolicEffect {
         let register_names: Vec<String> = self.program.roles[role]
             .registers
             .iter()
@@ -174,7 +174,7 @@ impl Translator<'_> {
         context: BlockContext<'_>,
         effect: &mut SymbolicEffect,
     ) {
-        let changed = self.name_long_register_values(&[block], &mut effect.scope);
+        let changed = self.bind_long_registers_with_let(&[block], &mut effect.scope);
         let (bound, set) =
             self.enter_quantifier(std::slice::from_ref(name), domain, &mut effect.scope);
         let before = effect.scope.registers.clone();
@@ -212,7 +212,7 @@ impl Translator<'_> {
 
     /// Binds the values of the registers that these blocks change with `LET`, if they are long:
     /// they are repeated, and would grow each time. Returns the indices of all changed registers.
-    fn name_long_register_values(
+    fn bind_long_registers_with_let(
         &self,
         blocks: &[&[Statement]],
         scope: &mut TermScope,
@@ -247,10 +247,10 @@ impl Translator<'_> {
     ) {
         let mut condition = self.translate_expr(condition, &mut effect.scope);
         // The condition is repeated for each change, so it gets a name if there are several.
-        if count_effects(then) + count_effects(otherwise) > 1 {
+        if count_assignments_and_sends(then) + count_assignments_and_sends(otherwise) > 1 {
             condition = self.bind_with_let("holds", &condition, &mut effect.scope);
         }
-        self.name_long_register_values(&[then, otherwise], &mut effect.scope);
+        self.bind_long_registers_with_let(&[then, otherwise], &mut effect.scope);
 
         let before = effect.scope.registers.clone();
 
@@ -282,7 +282,7 @@ impl Translator<'_> {
     fn translate_send(
         &mut self,
         message: MessageId,
-        carried: &[Expr],
+        arguments: &[Expr],
         to: &Expr,
         context: BlockContext<'_>,
         effect: &mut SymbolicEffect,
@@ -290,19 +290,19 @@ impl Translator<'_> {
         let scope = &mut effect.scope;
         let mut carries = Vec::new();
 
-        for value in carried {
+        for value in arguments {
             carries.push(self.translate_expr(value, scope).text);
         }
 
-        let whom = match expr_kind(to, &scope.kinds) {
+        let receivers = match expr_kind(to, &scope.kinds) {
             ValueKind::Set => Receivers::All(self.translate_expr(to, scope).text),
-            _ => Receivers::One(self.translate_actor(to, scope)),
+            _ => Receivers::One(self.translate_non_none_actor(to, scope)),
         };
 
         effect.sends.push(SymbolicSend {
             message,
             carries,
-            receivers: whom,
+            receivers,
             conditions: context.conditions.to_vec(),
             labels: context.labels.to_vec(),
             loops: Vec::new(),
@@ -325,7 +325,7 @@ impl SymbolicEffect {
 }
 
 /// Counts the statements of a block that change a register or send a message.
-fn count_effects(block: &[Statement]) -> usize {
+fn count_assignments_and_sends(block: &[Statement]) -> usize {
     let mut count = 0;
     visit::walk_statements(block, &mut |statement| {
         let is_change = matches!(statement.does, Instruction::Set(..) | Instruction::Send(..));

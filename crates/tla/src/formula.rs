@@ -11,7 +11,7 @@ const WIDTH: usize = 88;
 impl Translator<'_> {
     /// Translates a condition whose first line begins at this column, and wraps it if it is too
     /// long.
-    pub fn translate_wrapped(
+    pub fn translate_with_line_wrapping(
         &mut self,
         expr: &Expr,
         column: usize,
@@ -38,7 +38,7 @@ impl Translator<'_> {
                 for part in flatten_operands(expr, *operator) {
                     // The bullet `/\ ` is three columns wide, and TLA+ reads lists by their
                     // alignment.
-                    let part = self.translate_wrapped(part, column + 3, scope);
+                    let part = self.translate_with_line_wrapping(part, column + 3, scope);
                     lines.push(format!("{sign} {part}"));
                 }
                 lines.join(&format!("\n{}", " ".repeat(column)))
@@ -48,7 +48,7 @@ impl Translator<'_> {
                 *scope = saved_scope;
                 let column = column + 4;
                 let (bound, set) = self.enter_quantifier(names, domain, scope);
-                let body = self.translate_wrapped(body, column, scope);
+                let body = self.translate_with_line_wrapping(body, column, scope);
                 self.leave_quantifier(names.len(), scope);
 
                 let sign = if *each == Quantifier::All {

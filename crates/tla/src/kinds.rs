@@ -136,8 +136,10 @@ pub fn expr_kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
 
         // In TLA+, this is a set of functions, not a list.
         Expr::BinaryFunction(BinaryFunction::Ways, ..) => ValueKind::Single,
-        Expr::Function(function, a) => call_kind(function.properties().result, a, kinds),
-        Expr::BinaryFunction(function, a, _) => call_kind(function.properties().result, a, kinds),
+        Expr::Function(function, a) => call_result_kind(function.properties().result, a, kinds),
+        Expr::BinaryFunction(function, a, _) => {
+            call_result_kind(function.properties().result, a, kinds)
+        }
 
         Expr::Conditional(_, a, b) => match expr_kind(a, kinds) {
             ValueKind::Single => expr_kind(b, kinds),
@@ -166,7 +168,7 @@ pub fn expr_kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
 }
 
 /// Returns the kind of a call of a built-in function.
-fn call_kind(result: ResultKind, first_argument: &Expr, kinds: &KindsInScope) -> ValueKind {
+fn call_result_kind(result: ResultKind, first_argument: &Expr, kinds: &KindsInScope) -> ValueKind {
     match result {
         ResultKind::Single => ValueKind::Single,
         ResultKind::Set => ValueKind::Set,

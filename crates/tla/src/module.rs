@@ -72,7 +72,8 @@ impl Translator<'_> {
 
         text.push_str(&format!(
             "\\* Written by `synod export {protocol_name} --tla`. To check it:\n\
-             \\*     java -cp tla2tools.jar tlc2.TLC -deadlock -config {module_name}-1.cfg {module_name}.tla\n"
+             \\*     java -cp tla2tools.jar tlc2.TLC -deadlock \
+             -config {module_name}-1.cfg {module_name}.tla\n"
         ));
         text
     }
@@ -103,7 +104,7 @@ impl Translator<'_> {
         );
         add(&names.duplicates, "whether messages may arrive again");
 
-        if program.tracked_message_mask() != 0 {
+        if program.arrival_is_step_message_mask() != 0 {
             add(&names.losses, "whether messages get lost");
         }
         if program.has_click_limit() {
@@ -186,7 +187,7 @@ impl Translator<'_> {
         let mut text = String::new();
         for role in 0..self.program.roles.len() {
             text.push_str(&self.render_initial_registers(role));
-            text.push_str(&self.render_initial_choices(role));
+            text.push_str(&self.render_possible_initial_states(role));
         }
         text + &self.render_init_predicate()
     }
@@ -199,7 +200,7 @@ impl Translator<'_> {
         } = &self.program.roles[role];
         let chosen: Vec<RegisterId> = rules
             .iter()
-            .filter_map(Rule::initialized_register)
+            .filter_map(Rule::register_chosen_at_start)
             .collect();
 
         let is_multiline = registers.len() > 1;
@@ -247,7 +248,7 @@ impl Translator<'_> {
             let has_choices = role
                 .rules
                 .iter()
-                .any(|rule| rule.initialized_register().is_some());
+                .any(|rule| rule.register_chosen_at_start().is_some());
 
             text.push_str(&if has_choices {
                 format!(
@@ -284,7 +285,7 @@ impl Translator<'_> {
     }
 
     /// Renders the set of all initial values of an actor, if some can be chosen.
-    fn render_initial_choices(&mut self, role: usize) -> String {
+    fn render_possible_initial_states(&mut self, role: usize) -> String {
         let program = self.program;
         let mut scope = TermScope {
             bound: vec!["self".to_string()],
@@ -294,7 +295,8 @@ impl Translator<'_> {
         let mut values = Vec::new();
         let mut sets = Vec::new();
         for rule in &program.roles[role].rules {
-            let (Some(_), Some(choices)) = (rule.initialized_register(), rule.parameter_domain())
+            let (Some(_), Some(choices)) =
+                (rule.register_chosen_at_start(), rule.parameter_domain())
             else {
                 continue;
             };
@@ -404,22 +406,22 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             }
         }
 
-        let counted = self.program.tracked_message_mask();
+        let tracked = self.program.arrival_is_step_message_mask();
         let messages = (0..).zip(&self.program.messages);
-        let counted: Vec<String> = messages
-            .filter(|(index, _)| counted >> index & 1 == 1)
+        let tracked: Vec<String> = messages
+            .filter(|(index, _)| tracked >> index & 1 == 1)
             .map(|(_, name)| format!("\"{name}\""))
             .collect();
 
         let mut lose = String::new();
-        if !counted.is_empty() {
+        if !tracked.is_empty() {
             lose = self.render_lose_action();
             let network = &self.names.network;
 
-            let types = if counted.len() == self.program.messages.len() {
+            let types = if tracked.len() == self.program.messages.len() {
                 format!("DOMAIN {network}")
             } else {
-                format!("{{{}}}", join_with_commas(counted))
+                format!("{{{}}}", join_with_commas(tracked))
             };
             text.push_str(&format!(
                 "    \\/ \\E type \\in {types} : \\E m \\in BagToSet({network}[type]) : Lose(m)\n"
@@ -485,7 +487,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 
     /// Returns, for each role and message, the actions that receive it.
-    fn collect_arrivals(&self, actions: &[Vec<Action>]) -> Vec<Arrival<'_>> {
+    fn group_actions_by_received_message(&self, actions: &[Vec<Action>]) -> Vec<Arrival<'_>> {
         let mut arrivals = Vec::new();
         for (names, actions) in self.names.roles.iter().zip(actions) {
             for message in &self.program.messages {
@@ -544,7 +546,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             "\n\\* Of the messages that are sent again and again, some arrive.\nLossesAreFair ==\n",
         );
 
-        for arrival in self.collect_arrivals(actions) {
+        for arrival in self.group_actions_by_received_message(actions) {
             text.push_str(&format!(
                 "    /\\ {}\n",
                 self.render_arrival_fairness("SF", &arrival)
@@ -569,7 +571,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             let all = &names.actor_set;
             // The same filter as in `translate_role_actions`, so that rules and actions line up.
             let is_step = |rule: &&Rule| {
-                rule.trigger != Trigger::Restart && rule.initialized_register().is_none()
+                rule.trigger != Trigger::Restart && rule.register_chosen_at_start().is_none()
             };
 
             for (rule, action) in role.rules.iter().filter(is_step).zip(actions) {
@@ -596,7 +598,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         }
 
         let mut arrivals = Vec::new();
-        for mut arrival in self.collect_arrivals(actions) {
+        for mut arrival in self.group_actions_by_received_message(actions) {
             arrival.calls.push("Lose(m)".to_string());
             arrivals.push(self.render_arrival_fairness("WF", &arrival));
         }

@@ -190,11 +190,11 @@ impl ModuleNames {
                 count: take("Count"),
                 initial: take("First"),
                 initial_set: take("Firsts"),
-                rules: rule_action_suffixes(program, role)
+                rules: action_name_suffixes_for_rules(program, role)
                     .iter()
                     .map(|it| take(it))
                     .collect(),
-                ignores: ignore_action_suffixes(program)
+                ignores: suffixes_for_ignored_messages(program)
                     .iter()
                     .map(|it| take(it))
                     .collect(),
@@ -270,7 +270,7 @@ fn reserve_claim_names(program: &Program, taken: &mut UsedNames) -> Vec<ClaimNam
     for (claim, names) in program.claims.iter().zip(&mut reserved) {
         if claim.kind == ClaimKind::Goal {
             names.auxiliary = taken.reserve_unique(&format!("no_{}", claim.name));
-        } else if claim.watches_computed_value() {
+        } else if claim.is_never_claim_on_expression() {
             names.auxiliary = taken.reserve_unique(&claim.name);
         }
     }
@@ -301,7 +301,7 @@ fn preferred_claim_name(claim: &Claim) -> String {
 
 /// Returns the suffix of the action's name for each rule of a role. Several rules for one message
 /// are numbered.
-fn rule_action_suffixes(program: &Program, role: &Role) -> Vec<String> {
+fn action_name_suffixes_for_rules(program: &Program, role: &Role) -> Vec<String> {
     let suffixes: Vec<String> = role
         .rules
         .iter()
@@ -328,8 +328,8 @@ fn rule_action_suffixes(program: &Program, role: &Role) -> Vec<String> {
 }
 
 /// Returns the suffixes of the actions for messages without effect, if there are such actions.
-fn ignore_action_suffixes(program: &Program) -> Vec<String> {
-    if program.tracked_message_mask() == 0 {
+fn suffixes_for_ignored_messages(program: &Program) -> Vec<String> {
+    if program.arrival_is_step_message_mask() == 0 {
         return Vec::new();
     }
     program

@@ -10,7 +10,7 @@ impl Translator<'_> {
     /// Defines a term with `LET` and returns its name, unless it is short enough to repeat.
     pub fn bind_with_let(&self, preferred_name: &str, term: &Term, scope: &mut TermScope) -> Term {
         let is_name = scope.lets.iter().any(|(name, _)| *name == term.text);
-        if term.is_short() || is_name {
+        if term.is_cheap_to_repeat() || is_name {
             return term.clone();
         }
 

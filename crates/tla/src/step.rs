@@ -24,7 +24,7 @@ impl Translator<'_> {
         &self,
         role: usize,
         effect: &SymbolicEffect,
-        is_reset: bool,
+        is_reset_by_crash: bool,
     ) -> Option<String> {
         let variable = &self.names.roles[role].variable;
         let mut clauses = Vec::new();
@@ -44,7 +44,7 @@ impl Translator<'_> {
         }
 
         // 11 is the column of continuation lines: four more than the text of a conjunct.
-        let change = match (is_reset, clauses.is_empty()) {
+        let change = match (is_reset_by_crash, clauses.is_empty()) {
             (false, true) => return None,
             (true, true) => " ![self] = me]".to_string(),
             (true, false) => {
@@ -64,9 +64,9 @@ impl Translator<'_> {
         role: usize,
         effect: &SymbolicEffect,
     ) -> Option<String> {
-        let is_sure = |sending: &SymbolicSend| {
-            let is_always = sending.conditions.is_empty() && sending.loops.is_empty();
-            is_always && matches!(sending.receivers, Receivers::One(_))
+        let is_sure = |send: &SymbolicSend| {
+            let is_always = send.conditions.is_empty() && send.loops.is_empty();
+            is_always && matches!(send.receivers, Receivers::One(_))
         };
         if effect.sends.iter().any(is_sure) {
             return None;
@@ -78,17 +78,17 @@ impl Translator<'_> {
             disjuncts.push(format!("{variable}' # {variable}"));
         }
 
-        for sending in &effect.sends {
+        for send in &effect.sends {
             let SymbolicSend {
-                receivers: whom,
+                receivers,
                 conditions: when,
-                loops: each,
+                loops,
                 ..
-            } = sending;
+            } = send;
 
             let mut conditions = when.clone();
-            if let Receivers::All(whom) = whom {
-                conditions.push(format!("{whom} # {{}}"));
+            if let Receivers::All(receivers) = receivers {
+                conditions.push(format!("{receivers} # {{}}"));
             }
 
             let mut disjunct = match conditions.len() {
@@ -97,7 +97,7 @@ impl Translator<'_> {
                 _ => format!("({})", conditions.join(r" /\ ")),
             };
 
-            for (bound, set) in each.iter().rev() {
+            for (bound, set) in loops.iter().rev() {
                 disjunct = format!("(\\E {bound} \\in {set} : {disjunct})");
             }
             disjuncts.push(disjunct);
@@ -145,24 +145,24 @@ impl Translator<'_> {
     }
 
     /// Renders the set of the messages that are sent, beginning at this column.
-    fn render_sent_messages(&self, sending: &SymbolicSend, column: usize) -> String {
-        if let Some(nested) = self.render_nested_sends(sending) {
+    fn render_sent_messages(&self, send: &SymbolicSend, column: usize) -> String {
+        if let Some(nested) = self.render_send_in_nested_loops(send) {
             return nested;
         }
 
         let mut generators = Vec::new();
-        let mut when = sending.conditions.join(r" /\ ");
-        if let [(bound, set)] = sending.loops.as_slice()
+        let mut when = send.conditions.join(r" /\ ");
+        if let [(bound, set)] = send.loops.as_slice()
             && !when.is_empty()
         {
             generators.push(format!("{bound} \\in {{{bound} \\in {set} : {when}}}"));
             when.clear();
         } else {
-            let each = sending.loops.iter();
+            let each = send.loops.iter();
             generators.extend(each.map(|(bound, set)| format!("{bound} \\in {set}")));
         }
 
-        let to = match &sending.receivers {
+        let to = match &send.receivers {
             Receivers::One(to) => to.as_str(),
             Receivers::All(all) => {
                 generators.push(format!("a \\in {all}"));
@@ -176,12 +176,12 @@ impl Translator<'_> {
             format!(" : {}", join_with_commas(generators))
         };
 
-        let name = &self.program.messages[sending.message];
+        let name = &self.program.messages[send.message];
         let head = format!("{{[type |-> \"{name}\", from |-> self, to |-> {to}");
-        let carries = &sending.carries;
-        let count = u8::try_from(carries.len()).expect("the checker lets six pass");
+        let carries = &send.carries;
+        let count = u8::try_from(carries.len()).expect("a message has only a few fields");
         let fields = self
-            .message_field_names(sending.message, count)
+            .message_field_names(send.message, count)
             .into_iter()
             .zip(carries);
         let fields = join_with_commas(fields.map(|(field, value)| format!("{field} |-> {value}")));
@@ -213,50 +213,50 @@ impl Translator<'_> {
 
     /// Renders the sent messages as a union of sets, if one loop depends on another, or if several
     /// loops decide whether the message is sent.
-    fn render_nested_sends(&self, sending: &SymbolicSend) -> Option<String> {
+    fn render_send_in_nested_loops(&self, send: &SymbolicSend) -> Option<String> {
         let SymbolicSend {
-            receivers: whom,
+            receivers,
             conditions: when,
-            loops: each,
+            loops,
             ..
-        } = sending;
-        let inner = match whom {
+        } = send;
+        let inner = match receivers {
             Receivers::All(all) => Some(all),
             Receivers::One(_) => None,
         };
 
-        let sets = each.iter().map(|(_, set)| set).chain(inner);
-        let is_nested = each.iter().enumerate().any(|(index, (bound, _))| {
+        let sets = loops.iter().map(|(_, set)| set).chain(inner);
+        let is_nested = loops.iter().enumerate().any(|(index, (bound, _))| {
             sets.clone()
                 .skip(index + 1)
                 .any(|set| contains_identifier(set, bound))
-        }) || (each.len() > 1 && !when.is_empty());
+        }) || (loops.len() > 1 && !when.is_empty());
         if !is_nested {
             return None;
         }
 
         let alone = SymbolicSend {
             loops: Vec::new(),
-            ..sending.clone()
+            ..send.clone()
         };
         let once = self.render_sent_messages(&alone, 0);
         let mut text = once.split_whitespace().collect::<Vec<&str>>().join(" ");
 
-        for (bound, set) in each.iter().rev() {
+        for (bound, set) in loops.iter().rev() {
             text = format!("UNION {{{text} : {bound} \\in {set}}}");
         }
         Some(text)
     }
 
     /// Renders the conjunct for the variables that do not change, if there are any.
-    pub fn render_unchanged(
+    pub fn render_unchanged_clause(
         &self,
         role: usize,
         rule: &Rule,
         effect: &SymbolicEffect,
-        is_reset: bool,
+        is_reset_by_crash: bool,
     ) -> Option<String> {
-        let changes = is_reset || !effect.assigned.is_empty();
+        let changes = is_reset_by_crash || !effect.assigned.is_empty();
         let receives = matches!(rule.trigger, Trigger::Message { .. });
         let mut variables: Vec<&str> = Vec::new();
         for (index, names) in self.names.roles.iter().enumerate() {

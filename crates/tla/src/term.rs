@@ -69,7 +69,7 @@ impl Term {
     }
 
     /// Returns whether it is short enough to be written twice instead of getting a name.
-    pub fn is_short(&self) -> bool {
+    pub fn is_cheap_to_repeat(&self) -> bool {
         !self.text.contains([' ', '('])
     }
 }
@@ -164,7 +164,7 @@ impl<'a> Translator<'a> {
             program,
             names: ModuleNames::from_program(program),
             kinds: Kinds::infer(program),
-            tracks_crashes: spec::observes_crashes(program) || program.loses_nothing,
+            tracks_crashes: spec::can_observe_crashes(program) || program.loses_nothing,
             used_definitions: BTreeSet::new(),
         };
 
@@ -243,7 +243,9 @@ impl<'a> Translator<'a> {
             Expr::Record(..) | Expr::Field(..) | Expr::Table(..) => {
                 self.translate_record_or_table(expr, scope)
             }
-            Expr::Put(whole, index, value) => self.translate_put(whole, index, value, scope),
+            Expr::Put(whole, index, value) => {
+                self.translate_entry_update(whole, index, value, scope)
+            }
 
             Expr::RegisterOf(actor, role, register) => {
                 let actor = self.translate_expr(actor, scope).text;
@@ -320,7 +322,7 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates an expression that must be an actor. If it is `none`, TLC reports an error.
-    pub fn translate_actor(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
+    pub fn translate_non_none_actor(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
         let term = self.translate_expr(expr, scope);
         let is_actor = match expr {
             Expr::Me | Expr::Actor(..) | Expr::Function(Function::Next | Function::Previous, _) => {
@@ -376,7 +378,7 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates a table or a list in which one entry is replaced.
-    fn translate_put(
+    fn translate_entry_update(
         &mut self,
         container: &Expr,
         key: &Expr,
@@ -388,7 +390,7 @@ impl<'a> Translator<'a> {
         let key = if is_list {
             self.translate_expr(key, scope).text
         } else {
-            self.translate_actor(key, scope)
+            self.translate_non_none_actor(key, scope)
         };
         let value = self.translate_expr(value, scope).text;
 
@@ -413,7 +415,7 @@ impl<'a> Translator<'a> {
 
             Expr::BinaryFunction(BinaryFunction::With, before, last) => {
                 let mut elements = self.translate_literal_elements(before, scope)?;
-                elements.push(self.translate_actor(last, scope));
+                elements.push(self.translate_non_none_actor(last, scope));
                 Some(elements)
             }
             Expr::BinaryFunction(BinaryFunction::Append, before, last) => {
@@ -425,7 +427,7 @@ impl<'a> Translator<'a> {
         }
     }
 
-    fn call_definition(
+    fn translate_helper_operator_call(
         &mut self,
         definition: Definition,
         arguments: &[&Expr],
@@ -502,7 +504,7 @@ impl<'a> Translator<'a> {
                 );
             }
         };
-        self.call_definition(definition, &[argument], scope)
+        self.translate_helper_operator_call(definition, &[argument], scope)
     }
 
     fn translate_binary_function(
@@ -522,7 +524,10 @@ impl<'a> Translator<'a> {
                 let table = self
                     .translate_expr(a, scope)
                     .parenthesize_for(Precedence::Atom);
-                return Term::atom(format!("{table}[{}]", self.translate_actor(b, scope)));
+                return Term::atom(format!(
+                    "{table}[{}]",
+                    self.translate_non_none_actor(b, scope)
+                ));
             }
 
             BinaryFunction::With
@@ -548,7 +553,7 @@ impl<'a> Translator<'a> {
                 let set = self
                     .translate_expr(a, scope)
                     .parenthesize_for(Precedence::Atom);
-                let member = self.translate_actor(b, scope);
+                let member = self.translate_non_none_actor(b, scope);
                 return Term::new(format!("{set} \\ {{{member}}}"), Precedence::SetMinus);
             }
             BinaryFunction::Ways => {
@@ -557,7 +562,7 @@ impl<'a> Translator<'a> {
                 return Term::atom(format!("[{receivers} -> {values}]"));
             }
         };
-        self.call_definition(definition, &[a, b], scope)
+        self.translate_helper_operator_call(definition, &[a, b], scope)
     }
 
     /// Translates a set or a list that is built from others, or is a part of one.
@@ -584,7 +589,7 @@ impl<'a> Translator<'a> {
                     let value = self.translate_expr(b, scope).text;
                     return Term::atom(format!("Append({}, {value})", before.text));
                 }
-                let member = self.translate_actor(b, scope);
+                let member = self.translate_non_none_actor(b, scope);
                 let set = before.parenthesize_for(Precedence::Union);
                 Term::new(format!("{set} \\cup {{{member}}}"), Precedence::Union)
             }
@@ -682,16 +687,18 @@ impl<'a> Translator<'a> {
             O::Minus => "-",
             O::Times => "*",
             O::Divided if is_known_positive(b) => r"\div",
-            O::Divided => return self.call_definition(Definition::Div, &[a, b], scope),
+            O::Divided => {
+                return self.translate_helper_operator_call(Definition::Div, &[a, b], scope);
+            }
             O::Remainder if is_known_positive(b) => "%",
             O::Remainder => {
                 self.used_definitions.insert(Definition::Div);
-                return self.call_definition(Definition::Mod, &[a, b], scope);
+                return self.translate_helper_operator_call(Definition::Mod, &[a, b], scope);
             }
         };
 
         let a = match operator {
-            O::In => Term::atom(self.translate_actor(a, scope)),
+            O::In => Term::atom(self.translate_non_none_actor(a, scope)),
             _ => self.translate_expr(a, scope),
         };
         let b = self.translate_expr(b, scope);
@@ -770,7 +777,7 @@ impl<'a> Translator<'a> {
 
     fn translate_quantifier(
         &mut self,
-        each: Quantifier,
+        quantifier: Quantifier,
         names: &[String],
         domain: &Expr,
         body: &Expr,
@@ -780,8 +787,8 @@ impl<'a> Translator<'a> {
         let body = self.translate_expr(body, scope);
         self.leave_quantifier(names.len(), scope);
         let names = join_with_commas(&bound);
-        if matches!(each, Quantifier::First | Quantifier::Last) {
-            let is_last = each == Quantifier::Last;
+        if matches!(quantifier, Quantifier::First | Quantifier::Last) {
+            let is_last = quantifier == Quantifier::Last;
             let number = if is_last {
                 format!("-{}", body.parenthesize_for(Precedence::Atom))
             } else {
@@ -796,13 +803,13 @@ impl<'a> Translator<'a> {
             Expr::UnderWay(_) => format!("{}[{names}]", self.translate_expr(domain, scope).text),
             _ => String::new(),
         };
-        let each_copy = match each {
+        let each_copy = match quantifier {
             Quantifier::Count => format!("IF {} THEN {copies} ELSE 0", body.text),
             _ => format!("{copies} * {}", body.parenthesize_for(Precedence::Atom)),
         };
 
         let body = body.text;
-        match each {
+        match quantifier {
             Quantifier::Count | Quantifier::Sum if !copies.is_empty() => {
                 self.used_definitions.insert(Definition::Total);
                 Term::atom(format!(r"Total([{names} \in {set} |-> {each_copy}])"))
@@ -823,7 +830,7 @@ impl<'a> Translator<'a> {
             Quantifier::Count if bound.len() == 1 => {
                 Term::atom(format!(r"Cardinality({{{names} \in {set} : {body}}})"))
             }
-            Quantifier::First | Quantifier::Last => unreachable!("`one_of` writes these"),
+            Quantifier::First | Quantifier::Last => unreachable!("these have returned above"),
             Quantifier::Count => {
                 let pairs = vec![set.as_str(); bound.len()].join(r" \X ");
                 Term::atom(format!(

@@ -163,9 +163,9 @@ impl Words {
     /// that of its protocols. Scripts find them as `words.register_values`.
     pub fn add_register_translations<'a>(
         &mut self,
-        values: impl Iterator<Item = (&'a String, &'a String)>,
+        translations: impl Iterator<Item = (&'a String, &'a String)>,
     ) {
-        for (value, translated) in values {
+        for (value, translated) in translations {
             // These are not plural forms, but `Counted` serializes as the map that scripts expect.
             let entry = self
                 .texts
@@ -349,7 +349,10 @@ fn check_against_english(
         .map(|(name, _)| name)
         .collect();
     if !untranslated.is_empty() {
-        let message = format!("not translated: {}", format_first_names(&untranslated));
+        let message = format!(
+            "not translated: {}",
+            format_truncated_name_list(&untranslated)
+        );
         let help = "pages show the English texts, which are in words/en.toml";
         reader.warning(&reader.span(0..0), message, help);
     }
@@ -363,20 +366,20 @@ fn check_against_english(
         };
         reader.warning(
             span,
-            format!("no page uses {}", format_first_names(&names)),
+            format!("no page uses {}", format_truncated_name_list(&names)),
             help,
         );
     }
 
     texts.retain(|name, (span, text)| match english_texts.get(name) {
-        Some((_, english)) => check_translation(reader, name, span, text, english),
+        Some((_, english)) => check_translation_is_usable(reader, name, span, text, english),
         None => true,
     });
 }
 
 /// Warns if a translation differs from the English text in kind or placeholders. Returns whether
 /// pages can still use it.
-fn check_translation(
+fn check_translation_is_usable(
     reader: &Reader,
     name: &str,
     span: &Span,
@@ -413,15 +416,15 @@ fn check_translation(
 
 /// Returns the names and spans of the `texts` that are not in `others`.
 fn texts_missing_from<'a>(
-    all: &'a SpannedWordings,
+    texts: &'a SpannedWordings,
     others: &SpannedWordings,
 ) -> impl Iterator<Item = (&'a str, Span)> {
-    let all = all.iter().filter(|(name, _)| !others.contains_key(*name));
-    all.map(|(name, (span, _))| (name.as_str(), span.clone()))
+    let texts = texts.iter().filter(|(name, _)| !others.contains_key(*name));
+    texts.map(|(name, (span, _))| (name.as_str(), span.clone()))
 }
 
 /// Formats the first five names, and the number of the others.
-fn format_first_names(names: &[&str]) -> String {
+fn format_truncated_name_list(names: &[&str]) -> String {
     let first = names
         .iter()
         .take(5)

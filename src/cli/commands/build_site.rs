@@ -8,14 +8,15 @@ use crate::cli::fs::files;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::render::previews;
 use crate::cli::{
-    Failure, build_and_report, eprint_escaped, format_changed_files, print_diagnostics,
-    print_unless_quiet, publish_output, read_inputs, stage_site,
+    Failure, build_and_print_diagnostics, commit_staged_output, eprint_escaped,
+    format_changed_files, print_diagnostics, print_unless_quiet, read_build_inputs,
+    stage_site_files,
 };
 use crate::deck::image;
 use crate::deck::raster_image;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count};
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use crate::page::context::Card;
-use crate::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, studio_copy_url};
+use crate::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, url_to_copy_deck_in_studio};
 use crate::site::{self, BuildOptions, Folder, Inputs, Site};
 use crate::table::sheet;
 use crate::words;
@@ -42,7 +43,7 @@ const STUDIO_BYTES_MAX: u64 = 1 << 24;
 
 /// Builds the decks into folders inside `--out`, and a front page called `title`. If there is a
 /// `studio`, it is copied beside them, and readers can change the decks that allow it.
-pub fn site_command(
+pub fn build_multi_deck_site(
     options: &Options,
     decks: &[DeckFolder],
     title: &str,
@@ -53,12 +54,12 @@ pub fn site_command(
     let studio = studio.map(read_studio_files).transpose()?;
     let deck_options: Vec<Options> = decks
         .iter()
-        .map(|deck| options_for_deck(options, deck))
+        .map(|deck| options_for_series_deck(options, deck))
         .collect();
     for deck_options in &deck_options {
-        output::check_no_overlap(
+        output::check_output_disjoint_from_inputs(
             &options.out,
-            &[&deck_options.content, deck_options.templates()],
+            &[&deck_options.content, deck_options.templates_folder()],
         )?;
         disk::reject_symlink(&deck_options.out)?;
     }
@@ -69,7 +70,10 @@ pub fn site_command(
     };
     let inputs = read_series_inputs(&deck_options, decks, extras, studio.is_some())?;
     for inputs in inputs.iter().filter(|_| studio.is_some()) {
-        print_diagnostics(options, &warn_about_scripts(&inputs.templates));
+        print_diagnostics(
+            options,
+            &warn_about_scripts_beside_studio(&inputs.templates),
+        );
     }
     let sites = build_all_decks(&deck_options, inputs)?;
 
@@ -86,23 +90,23 @@ pub fn site_command(
 
     // The folder around the others comes first, so that two commands that build the same decks in a
     // different order cannot wait for each other.
-    let front = stage_site(options, &page)?;
+    let front = stage_site_files(options, &page)?;
     let staged = deck_options
         .iter()
         .zip(&sites)
-        .map(|(deck_options, site)| stage_site(deck_options, site))
+        .map(|(deck_options, site)| stage_site_files(deck_options, site))
         .collect::<Result<Vec<_>, Failure>>()?;
 
     let mut text = String::new();
     for (((deck, deck_options), site), staged) in
         decks.iter().zip(&deck_options).zip(&sites).zip(staged)
     {
-        let changes = publish_output(deck_options, staged)?;
+        let changes = commit_staged_output(deck_options, staged)?;
         text.push_str(&format_changed_files(deck_options, &changes));
         text.push_str(&format!(
             "{}: {}\n",
             deck.name,
-            build_summary(site, &changes)
+            format_build_summary(site, &changes)
         ));
         if site.card.change {
             text.push_str(&format!(
@@ -115,15 +119,18 @@ pub fn site_command(
         StagedOutput::prepare(
             &studio_folder,
             OutputKind::Deck,
-            archive::file_entries(&files),
+            archive::borrowed_file_entries(&files),
             options.quiet,
         )?
-        .publish()?;
+        .move_into_place()?;
     }
-    let changes = publish_output(options, front)?;
+    let changes = commit_staged_output(options, front)?;
     text.push_str(&format_changed_files(options, &changes));
 
-    let (n_decks, out) = (format_count(decks.len(), "deck"), options.out.display());
+    let (n_decks, out) = (
+        format_count_with_noun(decks.len(), "deck"),
+        options.out.display(),
+    );
     let ms = started.elapsed().as_secs_f64() * 1000.0;
     print_unless_quiet(options, &format!("{text}{n_decks} in {out}, {ms:.1} ms\n"))
 }
@@ -132,7 +139,8 @@ pub fn site_command(
 fn read_studio_files(folder: &Path) -> Result<Files, Failure> {
     let mut files = Files::new();
     for name in STUDIO_FILES {
-        let bytes = disk::read_input(&folder.join(name), STUDIO_BYTES_MAX)?.ok_or_else(|| {
+        let bytes = disk::read_file_with_limit(&folder.join(name), STUDIO_BYTES_MAX)?;
+        let bytes = bytes.ok_or_else(|| {
             let folder = folder.display();
             Failure::System(format!(
                 "`{folder}` has no {name}; unpack the studio of a release there, or build it with \
@@ -145,9 +153,9 @@ fn read_studio_files(folder: &Path) -> Result<Files, Failure> {
 }
 
 /// Returns how many slides a deck has, and how many files were written and removed.
-fn build_summary(site: &Site, changes: &OutputChanges) -> String {
-    let slides = format_count(site.card.n_slides, "slide");
-    let written = format_count(changes.written.len(), "file");
+fn format_build_summary(site: &Site, changes: &OutputChanges) -> String {
+    let slides = format_count_with_noun(site.card.n_slides, "slide");
+    let written = format_count_with_noun(changes.written.len(), "file");
     let removed = changes.removed.len();
     format!("{slides}, {written} written, {removed} removed")
 }
@@ -163,7 +171,7 @@ fn read_series_inputs(
         .iter()
         .map(|options| {
             let single = output::has_single_file_deck(&options.out);
-            read_inputs(options, BuildOptions { single, ..extras })
+            read_build_inputs(options, BuildOptions { single, ..extras })
         })
         .collect::<Result<Vec<Inputs>, Failure>>()?;
 
@@ -174,7 +182,7 @@ fn read_series_inputs(
             .zip(titles.get(index + 1).cloned().flatten())
             .map(|(deck, title)| (deck.name.clone(), title));
         let studio = if has_studio {
-            studio_copy_url(&decks[index].name)
+            url_to_copy_deck_in_studio(&decks[index].name)
         } else {
             String::new()
         };
@@ -188,8 +196,8 @@ fn read_series_inputs(
 }
 
 /// Returns the options for building one of the decks.
-fn options_for_deck(options: &Options, deck: &DeckFolder) -> Options {
-    let mut options = files::options_for_deck(options, &deck.content);
+fn options_for_series_deck(options: &Options, deck: &DeckFolder) -> Options {
+    let mut options = files::options_for_deck_or_project(options, &deck.content);
     options.out.push(&deck.name);
     options
 }
@@ -199,7 +207,7 @@ fn build_all_decks(deck_options: &[Options], inputs: Vec<Inputs>) -> Result<Vec<
     let sites = deck_options
         .iter()
         .zip(inputs)
-        .map(|(deck_options, inputs)| build_deck(deck_options, inputs));
+        .map(|(deck_options, inputs)| build_deck_for_publishing(deck_options, inputs));
     // The first failure must not keep the others from being built.
     let sites: Vec<Result<Site, Failure>> = sites.collect();
 
@@ -211,13 +219,14 @@ fn build_all_decks(deck_options: &[Options], inputs: Vec<Inputs>) -> Result<Vec<
     })
 }
 
-fn build_deck(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
+fn build_deck_for_publishing(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
     let mut public = inputs.clone();
-    let (mut site, previous_cache) = build_and_report(options, inputs)?.ok_or(Failure::Content)?;
+    let (mut site, previous_cache) =
+        build_and_print_diagnostics(options, inputs)?.ok_or(Failure::Content)?;
     files::save_search_cache(&options.content, &previous_cache, &site.checks);
 
     if site.card.change {
-        remove_unused_files(&mut public.content.files);
+        remove_unused_images_and_stubs(&mut public.content.files);
         let archive = archive::pack(
             &archive::folder_name_for_title(&site.title),
             &to_project_files(&public),
@@ -226,13 +235,13 @@ fn build_deck(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
         site.files
             .insert(SOURCE_ARCHIVE.to_string(), archive.into());
     }
-    previews::add_preview_images(options, &mut site, true)?;
+    previews::add_link_preview_images(options, &mut site, true)?;
     Ok(site)
 }
 
 /// Removes what a deck does not need, because `lesson.zip` is public: the images that no text
 /// names, such as the solutions of an exam, and the empty stand-ins for files that were not read.
-fn remove_unused_files(files: &mut BTreeMap<String, Vec<u8>>) {
+fn remove_unused_images_and_stubs(files: &mut BTreeMap<String, Vec<u8>>) {
     let mut texts = String::new();
     for (path, bytes) in files.iter() {
         let ignored = &mut Diagnostics::new();
@@ -265,7 +274,7 @@ fn remove_unused_files(files: &mut BTreeMap<String, Vec<u8>>) {
 }
 
 /// Warns about the templates that run scripts on the same website as the studio.
-fn warn_about_scripts(templates: &Folder) -> Diagnostics {
+fn warn_about_scripts_beside_studio(templates: &Folder) -> Diagnostics {
     let paths = templates.files.keys();
     let first = paths
         .filter(|path| path.ends_with(".js") || path.ends_with(".html"))
@@ -294,7 +303,7 @@ mod tests {
             ("todo.txt", ""),
         ];
         let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
-        super::remove_unused_files(&mut files);
+        super::remove_unused_images_and_stubs(&mut files);
         assert!(files.keys().eq(["a/b/my figure.png", "slides.tsv"]));
     }
 
@@ -309,7 +318,10 @@ mod tests {
                 name: "templates".into(),
                 files: [(path.into(), Vec::new())].into(),
             };
-            assert_eq!(super::warn_about_scripts(&templates).len(), expected);
+            assert_eq!(
+                super::warn_about_scripts_beside_studio(&templates).len(),
+                expected
+            );
         }
     }
 }

@@ -19,7 +19,7 @@ pub fn export_tla_command(
 ) -> Result<(), Failure> {
     let inputs = files::read_deck(options)?;
     let mut diagnostics = Diagnostics::new();
-    let program = parse_protocol(&inputs, protocol_name, &mut diagnostics);
+    let program = compile_named_protocol(&inputs, protocol_name, &mut diagnostics);
     diagnostics.extend(program.iter().flat_map(tla::check_exportable));
     print_diagnostics(options, &diagnostics);
     let program = program
@@ -31,7 +31,7 @@ pub fn export_tla_command(
     let files = exported
         .iter()
         .map(|(file, text)| (file.clone(), text.as_bytes().into()));
-    StagedOutput::prepare(folder, OutputKind::Export, files, options.quiet)?.publish()?;
+    StagedOutput::prepare(folder, OutputKind::Export, files, options.quiet)?.move_into_place()?;
 
     print_unless_quiet(
         options,
@@ -40,7 +40,11 @@ pub fn export_tla_command(
 }
 
 /// Compiles the deck's protocol `name`. Reports an error if there is none.
-fn parse_protocol(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Program> {
+fn compile_named_protocol(
+    inputs: &Inputs,
+    name: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<Program> {
     let path = format!("protocols/{name}.protocol");
     let display_path = format!("{}/{path}", inputs.content.name);
     if let Some(bytes) = inputs.content.files.get(&path) {

@@ -23,8 +23,8 @@ pub fn format_lesson_list(lessons: &[Lesson]) -> String {
 /// to do next. Fails if the folder is not empty. If the deck cannot be written completely, the
 /// folder stays empty.
 pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
-    disk::create_folder(dir)?;
-    disk::remove_stale_drafts(dir);
+    disk::create_folder_if_missing(dir)?;
+    disk::remove_stale_staging_folders(dir);
 
     let mut entries = fs::read_dir(dir).map_err(|error| io_failure("read", dir, &error))?;
     if entries.next().is_some() {
@@ -40,12 +40,12 @@ pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Fai
     };
 
     let draft =
-        disk::create_drafts_folder(dir).map_err(|error| io_failure("write", dir, &error))?;
+        disk::create_staging_folder(dir).map_err(|error| io_failure("write", dir, &error))?;
     for (name, bytes) in new_deck_files(lesson) {
-        disk::write_draft(&draft, dir, &Path::new("content").join(name), &bytes)?;
+        disk::write_staged_file(&draft, dir, &Path::new("content").join(name), &bytes)?;
     }
 
-    disk::write_draft(
+    disk::write_staged_file(
         &draft,
         dir,
         Path::new("dist/.gitignore"),
@@ -60,7 +60,8 @@ pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Fai
     }
 
     Ok(format!(
-        "{description} is in {}. To see it change while you write:\n\n  cd {} && synod watch --open\n",
+        "{description} is in {}. To see it change while you write:\n\n  \
+         cd {} && synod watch --open\n",
         dir.display(),
         shell_quote(&dir.to_string_lossy())
     ))

@@ -4,7 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::fs::files;
 use crate::cli::{Failure, print_diagnostics, print_unless_quiet};
 use crate::diagnostic::{Diagnostic, Diagnostics, has_errors};
-use crate::scene::authoring::record::{RecordingStop, record_story};
+use crate::scene::authoring::record::{RecordingStop, story_from_recorded_run};
 use crate::scene::run::link::RunLink;
 use crate::site::{self, content::find_playable_scene};
 use crate::verify::SearchMode;
@@ -37,7 +37,8 @@ pub fn print_recorded_story(
         )
     };
     let edits = scene.and_then(|(scene, play)| {
-        let recorded = record_story(scene, play, run, stops).map_err(|error| error.to_string());
+        let recorded =
+            story_from_recorded_run(scene, play, run, stops).map_err(|error| error.to_string());
         let edits = recorded.and_then(|recording| recording.to_edits(scene));
         let to_diagnostic = |message| Diagnostic::error(scene.span.clone(), message);
         edits

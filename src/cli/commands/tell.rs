@@ -12,7 +12,7 @@ use crate::verify::SearchMode;
 use std::ops::ControlFlow;
 
 /// Prints each sentence of `scene`, or of all scenes that play, with what happens during it.
-pub fn tell_command(options: &Options, scene: Option<&str>) -> Result<(), Failure> {
+pub fn print_story_transcripts(options: &Options, scene_name: Option<&str>) -> Result<(), Failure> {
     let mut inputs = files::read_deck(options)?;
     inputs.searches = SearchMode::CachedOnly;
     let mut diagnostics = Diagnostics::new();
@@ -22,8 +22,8 @@ pub fn tell_command(options: &Options, scene: Option<&str>) -> Result<(), Failur
     let playable = content
         .scenes
         .iter()
-        .filter_map(|scene| Some((scene, scene.play.as_ref()?)));
-    let selected: Vec<(&Scene, &Play)> = match scene {
+        .filter_map(|scene_name| Some((scene_name, scene_name.play.as_ref()?)));
+    let selected: Vec<(&Scene, &Play)> = match scene_name {
         Some(_) if has_errors(&diagnostics) => Vec::new(),
         Some(name) => find_playable_scene(&content.scenes, name, &inputs.content, &mut diagnostics)
             .into_iter()
@@ -45,7 +45,8 @@ pub fn tell_command(options: &Options, scene: Option<&str>) -> Result<(), Failur
         ));
         // Without a sentence, there is nothing to proofread yet.
         let beats = &play.story.beats;
-        if scene.is_some() && !beats.is_empty() && beats.iter().all(|beat| beat.say.is_none()) {
+        if scene_name.is_some() && !beats.is_empty() && beats.iter().all(|beat| beat.say.is_none())
+        {
             text.push_str(&format!(
                 "\nA story to start from:\n\n{}",
                 transcript::draft_story_toml(play)

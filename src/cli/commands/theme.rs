@@ -8,23 +8,23 @@ use crate::page::built_in;
 
 /// Writes a copy of the built-in theme to the deck's own templates, as the theme `name`, or prints
 /// it.
-pub fn theme_command(options: &Options, name: Option<&str>) -> Result<(), Failure> {
+pub fn copy_or_print_default_theme(options: &Options, name: Option<&str>) -> Result<(), Failure> {
     let text = &built_in::template_files()[&format!("theme/{}.css", settings::DEFAULT_THEME)].text;
     let Some(name) = name else {
         return print_bytes(std::io::stdout(), text.as_bytes());
     };
 
-    let folder = options.templates().join("theme");
+    let folder = options.templates_folder().join("theme");
     let file = folder.join(format!("{name}.css"));
 
-    if disk::read_output(&file)?.is_some() {
+    if disk::read_non_symlink_file(&file)?.is_some() {
         let file = file.display();
         return Err(Failure::System(format!(
             "`{file}` already exists; choose another name"
         )));
     }
 
-    disk::create_folder(&folder)?;
+    disk::create_folder_if_missing(&folder)?;
     disk::write_atomically(&file, text.as_bytes())?;
 
     let (file, settings) = (file.display(), options.content.join("deck.toml"));

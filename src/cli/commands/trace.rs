@@ -3,14 +3,16 @@
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::commands::trace_deck::TraceDeck;
 use crate::cli::watch;
-use crate::cli::{Failure, build_command, open_in_browser, print_diagnostics, print_unless_quiet};
-use crate::diagnostic::{Diagnostics, format_count};
+use crate::cli::{
+    Failure, build_and_write_deck, open_in_browser, print_diagnostics, print_unless_quiet,
+};
+use crate::diagnostic::{Diagnostics, format_count_with_noun};
 use crate::site::BuildOptions;
 use std::path::{Path, PathBuf};
 
 /// Writes a deck that narrates the trace in `file`, and builds its pages. Keeps rebuilding it if
 /// `should_watch`, and opens it in a browser if `should_open`.
-pub fn trace_command(
+pub fn build_deck_from_trace(
     options: &Options,
     file: &Path,
     folder: Option<PathBuf>,
@@ -27,18 +29,18 @@ pub fn trace_command(
             poll: false,
             notes: false,
         };
-        return watch::watch(&options, &watch_options, Some(trace_deck), &[]);
+        return watch::watch_and_serve(&options, &watch_options, Some(trace_deck), &[]);
     }
 
     let mut diagnostics = Diagnostics::new();
-    let deck = trace_deck.write_content(&mut diagnostics)?;
+    let deck = trace_deck.generate_and_write_deck(&mut diagnostics)?;
     print_diagnostics(&options, &diagnostics);
     let (n_states, narrated) = deck.ok_or(Failure::Content)?.state_counts;
 
-    build_command(&options, BuildOptions::default())?;
+    build_and_write_deck(&options, BuildOptions::default())?;
     let index = options.out.join("index.html");
 
-    let states = format_count(n_states, "state");
+    let states = format_count_with_noun(n_states, "state");
     let narrated = if narrated < n_states {
         format!("{narrated} of {states}")
     } else {

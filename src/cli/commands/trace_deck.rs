@@ -46,7 +46,7 @@ impl TraceDeck {
             .extension()
             .is_some_and(|extension| extension == "toml");
         let folder = folder.unwrap_or_else(|| {
-            let name = trace_name(file);
+            let name = trace_file_stem(file);
             // A file without an extension already occupies that name.
             PathBuf::from(if Path::new(&name).is_file() {
                 name + "-deck"
@@ -93,15 +93,15 @@ impl TraceDeck {
 
     /// Writes the deck again if a file has changed. Returns whether one has.
     pub fn regenerate_if_changed(&mut self) -> bool {
-        if self.last_stamps == self.input_stamps() {
+        if self.last_stamps == self.input_mtimes_and_sizes() {
             return false;
         }
 
         loop {
-            self.last_stamps = self.input_stamps();
+            self.last_stamps = self.input_mtimes_and_sizes();
             let mut diagnostics = Diagnostics::new();
 
-            self.errors = match self.write_content(&mut diagnostics) {
+            self.errors = match self.generate_and_write_deck(&mut diagnostics) {
                 Ok(_) if has_errors(&diagnostics) => report::render(&diagnostics),
                 Ok(_) => String::new(),
                 Err(failure) => {
@@ -115,7 +115,7 @@ impl TraceDeck {
 
             // The tool may still be writing.
             std::thread::sleep(WRITE_PAUSE);
-            if self.last_stamps == self.input_stamps() {
+            if self.last_stamps == self.input_mtimes_and_sizes() {
                 if self.errors.is_empty() {
                     print_diagnostics(&self.options, &diagnostics);
                 }
@@ -124,7 +124,7 @@ impl TraceDeck {
         }
     }
 
-    fn input_stamps(&self) -> Vec<FileStamp> {
+    fn input_mtimes_and_sizes(&self) -> Vec<FileStamp> {
         let stamp = |file: &PathBuf| {
             let metadata = fs::metadata(file).ok()?;
             Some((metadata.modified().ok()?, metadata.len()))
@@ -134,7 +134,7 @@ impl TraceDeck {
 
     /// Writes the content of the deck. Returns `None` if the trace or the settings have errors,
     /// which are then in `diagnostics`.
-    pub fn write_content(
+    pub fn generate_and_write_deck(
         &self,
         diagnostics: &mut Diagnostics,
     ) -> Result<Option<GeneratedDeck>, Failure> {
@@ -148,7 +148,7 @@ impl TraceDeck {
             }
         };
 
-        let Some(bytes) = disk::read_input(&file, TRACE_BYTES_MAX)? else {
+        let Some(bytes) = disk::read_file_with_limit(&file, TRACE_BYTES_MAX)? else {
             return Err(Failure::System(format!(
                 "there is no file `{}`",
                 file.display()
@@ -168,14 +168,15 @@ impl TraceDeck {
             return Ok(None);
         }
 
-        let deck = trace::generate_deck(&raw_trace, &settings, &trace_name(&file), diagnostics);
+        let deck =
+            trace::generate_deck(&raw_trace, &settings, &trace_file_stem(&file), diagnostics);
         if let Some(deck) = &deck {
             let content = &self.options.content;
             let quiet = self.options.quiet;
-            let files = archive::file_entries(&deck.files);
-            StagedOutput::prepare(content, OutputKind::Export, files, quiet)?.publish()?;
+            let files = archive::borrowed_file_entries(&deck.files);
+            StagedOutput::prepare(content, OutputKind::Export, files, quiet)?.move_into_place()?;
             // Once there is a file with settings, it belongs to the author.
-            if disk::read_output(&self.settings)?.is_none() {
+            if disk::read_non_symlink_file(&self.settings)?.is_none() {
                 disk::write_atomically(
                     &self.settings,
                     draft::draft_settings_toml(&deck.plan).as_bytes(),
@@ -186,7 +187,7 @@ impl TraceDeck {
     }
 
     fn read_settings(&self, diagnostics: &mut Diagnostics) -> Result<TraceSettings, Failure> {
-        let Some(bytes) = disk::read_input(&self.settings, SETTINGS_BYTES_MAX)? else {
+        let Some(bytes) = disk::read_file_with_limit(&self.settings, SETTINGS_BYTES_MAX)? else {
             if self.trace.is_none() {
                 let missing = std::io::Error::from(std::io::ErrorKind::NotFound);
                 return Err(io_failure("read", &self.settings, &missing));
@@ -214,7 +215,7 @@ impl TraceDeck {
 }
 
 /// Returns the name of a trace: that of its file without extensions, of which `.itf.json` has two.
-fn trace_name(file: &Path) -> String {
+fn trace_file_stem(file: &Path) -> String {
     let stem = file.file_stem().unwrap_or_default().to_string_lossy();
     stem.strip_suffix(".itf").unwrap_or(&stem).to_string()
 }

@@ -5,7 +5,7 @@ use crate::cli::arguments::Options;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::{Failure, print_bytes, print_diagnostics, print_unless_quiet};
-use crate::diagnostic::{Diagnostics, Segment, Source, format_count, has_errors};
+use crate::diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
 use crate::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
 use crate::site::{self, Inputs};
 use crate::verify::SearchMode;
@@ -15,7 +15,7 @@ const BYTE_ORDER_MARK: char = '\u{FEFF}';
 
 /// Adds all texts without a translation into `language` to the end of its table. A spreadsheet is
 /// not changed: its rows are printed, to be copied.
-pub fn translate_command(options: &Options, language: &str) -> Result<(), Failure> {
+pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result<(), Failure> {
     let inputs = Inputs {
         searches: SearchMode::CachedOnly,
         ..files::read_deck(options)?
@@ -58,11 +58,11 @@ pub fn translate_command(options: &Options, language: &str) -> Result<(), Failur
 
         let before = inputs.content.files.get(&name);
         let before = before.map_or(texts.header.as_bytes(), Vec::as_slice);
-        disk::create_folder(&options.content.join(TRANSLATIONS_DIR))?;
+        disk::create_folder_if_missing(&options.content.join(TRANSLATIONS_DIR))?;
         disk::overwrite_keeping_permissions(&path, &append_rows(before, &texts.rows))?;
     }
 
-    let n_texts = format_count(texts.n_texts, "text");
+    let n_texts = format_count_with_noun(texts.n_texts, "text");
     print_unless_quiet(
         options,
         &format!("{display_path} has {n_texts} to translate, in the column `translation`\n"),

@@ -5,7 +5,7 @@ use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::commands::new_deck;
 use crate::cli::fs::files;
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
-use crate::cli::watch::watch_and_notify;
+use crate::cli::watch::watch_and_serve_with_callback;
 use crate::cli::{Failure, eprint_escaped, open_in_browser, print_unless_quiet};
 use crate::site;
 use crate::workspace::starter::{Lesson, LessonChoice, LessonList, LessonSummary};
@@ -58,7 +58,7 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
     };
 
     let router = Router::new()
-        .route("/", get(serve_page))
+        .route("/", get(serve_page_with_token))
         .route(
             "/main.js",
             get(async || text_response("text/javascript", SCRIPT.to_string())),
@@ -87,7 +87,10 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
             };
             let opened = deck.and_then(|deck| {
                 if !addresses.contains_key(&deck) {
-                    addresses.insert(deck.clone(), start_watch(scope, options, &deck, lessons)?);
+                    addresses.insert(
+                        deck.clone(),
+                        spawn_watch_server(scope, options, &deck, lessons)?,
+                    );
                 }
                 open_in_browser(&addresses[&deck]);
                 Ok(())
@@ -141,13 +144,13 @@ fn create_lesson(
 }
 
 /// Watches a lesson in another thread. Returns its address as soon as it is served.
-fn start_watch<'scope>(
+fn spawn_watch_server<'scope>(
     scope: &'scope Scope<'scope, '_>,
     options: &Options,
     deck: &Path,
     lessons: &'scope [Lesson],
 ) -> Result<String, Failure> {
-    let mut options = files::options_for_deck(options, deck);
+    let mut options = files::options_for_deck_or_project(options, deck);
     options.out = deck.join("dist");
     let watch_options = WatchOptions {
         open: false,
@@ -159,7 +162,8 @@ fn start_watch<'scope>(
     let (started, start) = channel();
     scope.spawn(move || {
         let on_serving = |address: &str| drop(started.send(Ok(address.to_string())));
-        if let Err(failure) = watch_and_notify(&options, &watch_options, None, lessons, on_serving)
+        if let Err(failure) =
+            watch_and_serve_with_callback(&options, &watch_options, None, lessons, on_serving)
         {
             let _ = started.send(Err(failure));
         }
@@ -168,7 +172,7 @@ fn start_watch<'scope>(
     start.recv().map_err(stopped)?
 }
 
-async fn serve_page(State(state): State<ServerState>) -> Response {
+async fn serve_page_with_token(State(state): State<ServerState>) -> Response {
     let script = "src=\"main.js\"";
     let page = PAGE.replace(script, &format!("{script} data-token=\"{}\"", state.token));
     text_response("text/html", page)

@@ -11,7 +11,7 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 /// The prefix and the suffix of the name of a staging folder.
-const DRAFTS_AFFIXES: (&str, &str) = (".synod-", ".draft");
+const STAGING_AFFIXES: (&str, &str) = (".synod-", ".draft");
 /// How long to wait before each new attempt to rename or remove a file, in milliseconds. Virus
 /// scanners and programs like Dropbox open every new file for a moment, and Windows then refuses.
 const RETRY_DELAYS_MS: [u64; 9] = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
@@ -20,7 +20,7 @@ const WINDOWS_IN_USE_CODES: [i32; 2] = [32, 33];
 
 /// Reads an input file of limited size, or returns `None` if there is none. It may be a link,
 /// because authors share files in this way.
-pub fn read_input(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8>>, Failure> {
+pub fn read_file_with_limit(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8>>, Failure> {
     let Some(metadata) = require_regular_file(path, fs::metadata(path))? else {
         return Ok(None);
     };
@@ -42,7 +42,7 @@ pub fn read_input(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8>>, Failur
 
 /// Reads a file that is about to be replaced, or returns `None` if there is none. It must not be a
 /// link, because Synod never writes any.
-pub fn read_output(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
+pub fn read_non_symlink_file(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
     match require_regular_file(path, fs::symlink_metadata(path))? {
         None => Ok(None),
         Some(_) => fs::read(path)
@@ -52,7 +52,7 @@ pub fn read_output(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
 }
 
 /// Returns whether there is a folder at `path`. Fails if there is something else.
-pub fn is_folder(path: &Path) -> Result<bool, Failure> {
+pub fn folder_exists(path: &Path) -> Result<bool, Failure> {
     match metadata_if_exists(path, fs::metadata(path))? {
         Some(metadata) if !metadata.is_dir() => {
             Err(wrong_file_type_error(path, &metadata, "a folder"))
@@ -122,7 +122,7 @@ fn write_atomically_with_permissions(
     permissions: Option<Permissions>,
 ) -> io::Result<()> {
     // The draft is in the same folder, because a rename cannot cross file systems.
-    let drafts = create_drafts_folder(parent_folder(path))?;
+    let drafts = create_staging_folder(parent_folder(path))?;
     let draft = drafts.path().join("draft");
     fs::write(&draft, bytes)?;
     if let Some(permissions) = permissions {
@@ -143,7 +143,9 @@ fn retry_while_in_use(
     for delay in RETRY_DELAYS_MS {
         match attempt() {
             // Windows also denies access to a file that is merely open.
-            Err(error) if is_in_use(&error) || error.kind() == ErrorKind::PermissionDenied => {
+            Err(error)
+                if is_file_in_use_error(&error) || error.kind() == ErrorKind::PermissionDenied =>
+            {
                 wait(Duration::from_millis(delay));
             }
             result => return result,
@@ -152,7 +154,7 @@ fn retry_while_in_use(
     attempt()
 }
 
-fn is_in_use(error: &io::Error) -> bool {
+fn is_file_in_use_error(error: &io::Error) -> bool {
     let code = error.raw_os_error().filter(|_| cfg!(windows));
     error.kind() == ErrorKind::ResourceBusy
         || code.is_some_and(|code| WINDOWS_IN_USE_CODES.contains(&code))
@@ -215,10 +217,10 @@ pub fn resolve_symlinks(path: &Path) -> Result<PathBuf, Failure> {
 
 /// Creates a temporary folder inside `folder`, in which files are written as drafts before they are
 /// moved into place. It is removed when it is dropped.
-pub fn create_drafts_folder(folder: &Path) -> io::Result<TempDir> {
+pub fn create_staging_folder(folder: &Path) -> io::Result<TempDir> {
     let drafts = tempfile::Builder::new()
-        .prefix(DRAFTS_AFFIXES.0)
-        .suffix(DRAFTS_AFFIXES.1)
+        .prefix(STAGING_AFFIXES.0)
+        .suffix(STAGING_AFFIXES.1)
         .tempdir_in(folder);
 
     // The whole error contains the name of the draft, which would mean nothing to the user.
@@ -226,7 +228,7 @@ pub fn create_drafts_folder(folder: &Path) -> io::Result<TempDir> {
 }
 
 /// Writes a draft of the file `name` in `folder`. Errors mention its final path.
-pub fn write_draft(
+pub fn write_staged_file(
     drafts: &TempDir,
     folder: &Path,
     name: &Path,
@@ -243,10 +245,10 @@ pub fn write_draft(
 }
 
 /// Removes the staging folders that killed commands have left in a folder.
-pub fn remove_stale_drafts(folder: &Path) {
+pub fn remove_stale_staging_folders(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        if name.starts_with(DRAFTS_AFFIXES.0) && name.ends_with(DRAFTS_AFFIXES.1) {
+        if name.starts_with(STAGING_AFFIXES.0) && name.ends_with(STAGING_AFFIXES.1) {
             let path = entry.path();
             // The drafts of earlier versions are files. Links are removed, not followed.
             let _ = fs::remove_dir_all(&path).or_else(|_| fs::remove_file(&path));
@@ -255,8 +257,8 @@ pub fn remove_stale_drafts(folder: &Path) {
 }
 
 /// Creates a folder and its parents, unless it exists. Returns whether it is new.
-pub fn create_folder(folder: &Path) -> Result<bool, Failure> {
-    if is_folder(folder)? {
+pub fn create_folder_if_missing(folder: &Path) -> Result<bool, Failure> {
+    if folder_exists(folder)? {
         return Ok(false);
     }
     fs::create_dir_all(folder)
@@ -276,7 +278,9 @@ pub fn io_failure(action: &str, path: &Path, error: &io::Error) -> Failure {
 /// Returns a hint on how to fix a system error.
 pub fn io_error_hint(error: &io::Error) -> &'static str {
     match error.kind() {
-        _ if is_in_use(error) => "another program has it open; close it there, and try again",
+        _ if is_file_in_use_error(error) => {
+            "another program has it open; close it there, and try again"
+        }
         ErrorKind::PermissionDenied if cfg!(windows) => {
             "close it in other programs and check its permissions, or choose another place"
         }

@@ -12,7 +12,7 @@ use crate::site::{BuildOptions, Folder, Inputs};
 use crate::verify::SearchMode;
 use crate::workspace::deck_files::{
     FileKind, MAIN_FILES, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
-    is_hidden, is_template, looks_like_table,
+    is_dotfile_or_node_modules, is_template_path, looks_like_table,
 };
 use std::collections::BTreeMap;
 use std::fs;
@@ -36,7 +36,7 @@ const TEMPLATE_DEPTH_MAX: usize = 9;
 
 /// Returns the options for the deck in `folder`. That may also be a project from `synod new`, with
 /// the deck in `content` and perhaps templates beside it.
-pub fn options_for_deck(options: &Options, folder: &Path) -> Options {
+pub fn options_for_deck_or_project(options: &Options, folder: &Path) -> Options {
     let inner = folder.join("content");
     let is_deck = |folder: &Path| folder.join(SETTINGS_FILE).is_file();
 
@@ -59,7 +59,7 @@ pub fn options_for_deck(options: &Options, folder: &Path) -> Options {
 pub fn read_deck(options: &Options) -> Result<Inputs, Failure> {
     let mut inputs = read_deck_without_images(options)?;
     // Images in the deck's folder and its direct subfolders have to be readable.
-    let images = read_folder(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
+    let images = read_matching_files(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
     let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
 
     inputs
@@ -79,7 +79,7 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
     let entries = walk
         .sort_by_file_name()
         .into_iter()
-        .filter_entry(is_visible);
+        .filter_entry(is_root_or_not_hidden);
     let entries = entries.take(NESTED_ENTRIES_MAX).flatten();
 
     let read = |entry: DirEntry| {
@@ -88,7 +88,7 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
         let bytes_left = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
         let max = bytes_left.min(image::FILE_BYTES_MAX) as u64;
         entry.metadata().ok().filter(|file| file.len() <= max)?;
-        let bytes = disk::read_input(entry.path(), max).ok()??;
+        let bytes = disk::read_file_with_limit(entry.path(), max).ok()??;
         n_bytes += bytes.len();
         Some((name, bytes))
     };
@@ -102,9 +102,9 @@ fn is_image(path: &str) -> bool {
 
 /// Reads a deck without its images.
 pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
-    let (content, templates) = (&options.content, options.templates());
+    let (content, templates) = (&options.content, options.templates_folder());
 
-    if !disk::is_folder(content)? {
+    if !disk::folder_exists(content)? {
         let remedy = if Path::new(SETTINGS_FILE).is_file() {
             "this is the folder with the files of a deck, so go to the one around it: `cd ..`"
         } else {
@@ -116,7 +116,7 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         )));
     }
 
-    if !disk::is_folder(templates)? && options.templates.is_some() {
+    if !disk::folder_exists(templates)? && options.templates.is_some() {
         return Err(Failure::System(format!(
             "there is no folder `{}`; make it, or leave --templates out",
             templates.display()
@@ -131,12 +131,13 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
             LARGE_BYTES_MAX
         };
         files.extend(
-            disk::read_input(&content.join(name), max)?.map(|bytes| (name.to_string(), bytes)),
+            disk::read_file_with_limit(&content.join(name), max)?
+                .map(|bytes| (name.to_string(), bytes)),
         );
     }
     // A build only needs the names of these, for a hint.
     files.extend(
-        list_misnamed_files(content)
+        list_misnamed_tables(content)
             .into_iter()
             .map(|name| (name, Vec::new())),
     );
@@ -147,11 +148,11 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
     ] {
         let is_wanted = |name: &str| classify_file(&format!("{folder}{name}")) == Some(kind);
         let path = content.join(folder.trim_end_matches('/'));
-        let texts = read_folder(&path, 1, &is_wanted, max)?.into_iter();
+        let texts = read_matching_files(&path, 1, &is_wanted, max)?.into_iter();
         files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
     }
 
-    let unread = list_misnamed_files(&content.join(TRANSLATIONS_DIR)).into_iter();
+    let unread = list_misnamed_tables(&content.join(TRANSLATIONS_DIR)).into_iter();
     for name in unread.filter(|name| {
         !TABLE_EXTENSIONS
             .iter()
@@ -163,8 +164,8 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
     }
 
     // Without these results, everything is searched again.
-    let checks =
-        disk::read_input(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?.unwrap_or_default();
+    let checks = disk::read_file_with_limit(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?
+        .unwrap_or_default();
 
     let display_name = |path: &Path| path.to_string_lossy().replace('\\', "/");
     Ok(Inputs {
@@ -174,7 +175,12 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
         },
         templates: Folder {
             name: display_name(templates),
-            files: read_folder(templates, TEMPLATE_DEPTH_MAX, &is_template, TEXT_BYTES_MAX)?,
+            files: read_matching_files(
+                templates,
+                TEMPLATE_DEPTH_MAX,
+                &is_template_path,
+                TEXT_BYTES_MAX,
+            )?,
         },
         checks: String::from_utf8(checks).unwrap_or_default(),
         extras: BuildOptions::default(),
@@ -184,19 +190,19 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
 }
 
 /// Returns the names of files that were probably meant to be read, such as `slides (1).csv`.
-fn list_misnamed_files(content: &Path) -> Vec<String> {
+fn list_misnamed_tables(content: &Path) -> Vec<String> {
     let mut names: Vec<String> = fs::read_dir(content)
         .into_iter()
         .flatten()
         .flatten()
         .filter_map(|entry| entry.file_name().into_string().ok())
-        .filter(|name| is_misnamed(content, name))
+        .filter(|name| is_misnamed_table(content, name))
         .collect();
     names.sort();
     names
 }
 
-fn is_misnamed(folder: &Path, name: &str) -> bool {
+fn is_misnamed_table(folder: &Path, name: &str) -> bool {
     // Some systems do not distinguish `Slides.csv` from `slides.csv`.
     let lower = name.to_lowercase();
     let is_read = MAIN_FILES.contains(&lower.as_str()) && folder.join(&lower).exists();
@@ -205,16 +211,16 @@ fn is_misnamed(folder: &Path, name: &str) -> bool {
 }
 
 /// Returns whether the protocols and scenes of `deck` are the same as those on the disk.
-pub fn are_searched_files_saved(content: &Path, deck: &Inputs) -> bool {
+pub fn protocols_and_scenes_match_disk(content: &Path, deck: &Inputs) -> bool {
     let mut files = deck.search_input_files();
     // Line endings make no difference.
     let text = |bytes: &[u8]| Source::from_bytes("", bytes, &mut Vec::new());
-    files.all(
-        |(name, bytes)| match disk::read_input(&content.join(name), LARGE_BYTES_MAX) {
+    files.all(|(name, bytes)| {
+        match disk::read_file_with_limit(&content.join(name), LARGE_BYTES_MAX) {
             Ok(Some(saved)) => text(&saved) == text(bytes),
             _ => false,
-        },
-    )
+        }
+    })
 }
 
 /// Saves the search cache if it differs from `old_cache`. Errors are ignored: the only consequence
@@ -227,14 +233,14 @@ pub fn save_search_cache(deck_folder: &Path, old_cache: &str, new_cache: &str) {
 
 /// Reads the files in a folder, down to `depth`, whose file names pass `is_wanted`. Fails if one
 /// has more than `bytes_max` bytes. A missing folder counts as empty.
-fn read_folder(
+fn read_matching_files(
     folder: &Path,
     depth: usize,
     is_wanted: &dyn Fn(&str) -> bool,
     bytes_max: u64,
 ) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
     let mut files = BTreeMap::new();
-    if !disk::is_folder(folder)? {
+    if !disk::folder_exists(folder)? {
         return Ok(files);
     }
 
@@ -246,7 +252,7 @@ fn read_folder(
     for entry in walk
         .sort_by_file_name()
         .into_iter()
-        .filter_entry(is_visible)
+        .filter_entry(is_root_or_not_hidden)
     {
         let entry = match entry {
             Ok(entry) => entry,
@@ -269,21 +275,21 @@ fn read_folder(
         }
 
         n_entries += 1;
-        if !is_folder && let Some(bytes) = disk::read_input(path, bytes_max)? {
+        if !is_folder && let Some(bytes) = disk::read_file_with_limit(path, bytes_max)? {
             n_bytes += bytes.len();
             files.insert(relative_name(folder, path)?, bytes);
         }
 
         if n_entries > ENTRIES_MAX || n_bytes > BYTES_MAX {
-            return Err(too_large_failure(path));
+            return Err(folder_too_large_failure(path));
         }
     }
     Ok(files)
 }
 
 /// Returns whether a walk should visit an entry. The folder that the user has named may be hidden.
-fn is_visible(entry: &DirEntry) -> bool {
-    entry.depth() == 0 || !is_hidden(&entry.file_name().to_string_lossy())
+fn is_root_or_not_hidden(entry: &DirEntry) -> bool {
+    entry.depth() == 0 || !is_dotfile_or_node_modules(&entry.file_name().to_string_lossy())
 }
 
 /// Returns the path of a file relative to `folder`, as authors type it: with `/` between folders,
@@ -304,7 +310,7 @@ fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
     ))
 }
 
-fn too_large_failure(path: &Path) -> Failure {
+fn folder_too_large_failure(path: &Path) -> Failure {
     Failure::System(format!(
         "this folder has more than {} files and folders, or more than {} bytes (counted up to \
          `{}`), which is too much for a deck; move whatever does not belong to it",

@@ -33,7 +33,7 @@ impl Manifest {
         let is_first_format = !first.starts_with(FORMAT_PREFIX);
         let entries = text
             .lines()
-            .filter_map(|line| parse_entry(line, is_first_format));
+            .filter_map(|line| parse_name_and_checksum(line, is_first_format));
         Manifest(entries.collect())
     }
 
@@ -85,7 +85,7 @@ impl Manifest {
 }
 
 /// Parses the name and the checksum in a line. Returns `None` if the name leads out of the folder.
-fn parse_entry(line: &str, is_first_format: bool) -> Option<(String, String)> {
+fn parse_name_and_checksum(line: &str, is_first_format: bool) -> Option<(String, String)> {
     let (checksum, rest) = line.split_once(' ')?;
     let name = if is_first_format {
         rest.rsplit(' ').next()?

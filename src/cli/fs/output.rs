@@ -72,7 +72,7 @@ pub struct OutputChanges {
 impl OutputChanges {
     /// Marks the files that are no longer part of a deck as removed, or as kept if they were
     /// edited.
-    fn add_stale_files(&mut self, folder: &Path, earlier: &Manifest, stale: &Manifest) {
+    fn classify_stale_files(&mut self, folder: &Path, earlier: &Manifest, stale: &Manifest) {
         for name in stale.file_names() {
             match read_without_following_links(folder, name) {
                 Ok(None) => {}
@@ -107,16 +107,16 @@ impl StagedOutput {
         files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
         quiet: bool,
     ) -> Result<StagedOutput, Failure> {
-        let was_created = disk::create_folder(folder)?;
+        let was_created = disk::create_folder_if_missing(folder)?;
         let lock = lock_folder(folder, quiet);
-        disk::remove_stale_drafts(folder);
+        disk::remove_stale_staging_folders(folder);
         let is_new =
             was_created && fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none());
 
         let manifest =
-            disk::read_output(&folder.join(purpose.manifest_name()))?.unwrap_or_default();
+            disk::read_non_symlink_file(&folder.join(purpose.manifest_name()))?.unwrap_or_default();
         let earlier = Manifest::parse(&String::from_utf8_lossy(&manifest));
-        let drafts = disk::create_drafts_folder(folder)
+        let drafts = disk::create_staging_folder(folder)
             .map_err(|error| io_failure("write", folder, &error).with_note(UNCHANGED))?;
         let mut output = StagedOutput {
             changes: OutputChanges::default(),
@@ -133,9 +133,9 @@ impl StagedOutput {
         for (name, bytes) in files {
             output.stage_file(name, &bytes, &mut foreign)?;
         }
-        reject_foreign_files(&foreign)?;
+        refuse_to_overwrite_foreign_files(&foreign)?;
 
-        output.reconcile_earlier_files();
+        output.plan_leftover_files();
         if !is_new {
             output.create_subfolders()?;
         }
@@ -174,19 +174,21 @@ impl StagedOutput {
             _ => {}
         }
 
-        let drafted = disk::write_draft(&self.drafts, &self.folder, Path::new(&name), bytes);
+        let drafted = disk::write_staged_file(&self.drafts, &self.folder, Path::new(&name), bytes);
         drafted.map_err(|failure| failure.with_note(UNCHANGED))?;
         self.changes.written.push(name);
         Ok(())
     }
 
     /// Decides what becomes of earlier files that are not among the new ones.
-    fn reconcile_earlier_files(&mut self) {
+    fn plan_leftover_files(&mut self) {
         let [earlier, next] = &mut self.manifests;
         let others = earlier.without_files_in(next);
         match self.purpose {
             OutputKind::Export => *next = others.union(next),
-            OutputKind::Deck => self.changes.add_stale_files(&self.folder, earlier, &others),
+            OutputKind::Deck => self
+                .changes
+                .classify_stale_files(&self.folder, earlier, &others),
         }
     }
 
@@ -196,13 +198,13 @@ impl StagedOutput {
         let subfolders = names.filter_map(|name| Some(name.rsplit_once('/')?.0));
 
         for folder in subfolders.collect::<BTreeSet<&str>>() {
-            disk::create_folder(&self.folder.join(folder))?;
+            disk::create_folder_if_missing(&self.folder.join(folder))?;
         }
         Ok(())
     }
 
     /// Moves the files to their final paths, and removes those that are no longer needed.
-    pub fn publish(self) -> Result<OutputChanges, Failure> {
+    pub fn move_into_place(self) -> Result<OutputChanges, Failure> {
         let suggest_retry =
             |failure: Failure| failure.with_note("then run the command again to complete it");
         let [earlier, next] = &self.manifests;
@@ -212,7 +214,7 @@ impl StagedOutput {
 
         // A new folder may have got files by now, such as the decks of a site.
         if self.is_new {
-            if self.replace_folder().is_ok() {
+            if self.replace_empty_target_folder().is_ok() {
                 return Ok(self.changes);
             }
             self.create_subfolders()?;
@@ -242,7 +244,7 @@ impl StagedOutput {
 
     /// Puts the folder of drafts in the place of an empty one. Fails if there is anything in it, or
     /// if the system cannot do that. Then nothing has changed.
-    fn replace_folder(&self) -> io::Result<()> {
+    fn replace_empty_target_folder(&self) -> io::Result<()> {
         let drafts = self.drafts.path();
         let [_, next] = &self.manifests;
         fs::write(drafts.join(self.purpose.manifest_name()), next.serialize())?;
@@ -250,7 +252,7 @@ impl StagedOutput {
         fs::set_permissions(drafts, fs::metadata(&self.folder)?.permissions())?;
 
         // The drafts are inside the folder, so they first have to leave it.
-        let beside = disk::create_drafts_folder(disk::parent_folder(&self.folder))?;
+        let beside = disk::create_staging_folder(disk::parent_folder(&self.folder))?;
         let moved = beside.path().join("new");
         // Only the way back is retried: Windows never replaces a folder, and moving the files one
         // by one is quicker than waiting.
@@ -269,7 +271,7 @@ impl StagedOutput {
 }
 
 /// Fails if a command would replace files that somebody else wrote.
-fn reject_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure> {
+fn refuse_to_overwrite_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure> {
     let Some(first) = foreign.first() else {
         return Ok(());
     };
@@ -277,7 +279,7 @@ fn reject_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure> {
         "`{}` was not written by Synod, or has been changed since{}; move it away, or choose \
          another folder",
         first.display(),
-        more_files_suffix(foreign.len())
+        and_n_more_suffix(foreign.len())
     )))
 }
 
@@ -289,13 +291,13 @@ fn read_without_following_links(folder: &Path, name: &str) -> Result<Option<Vec<
             disk::reject_symlink(&folder.join(ancestor))?;
         }
     }
-    disk::read_output(&folder.join(name))
+    disk::read_non_symlink_file(&folder.join(name))
 }
 
 /// Returns whether an earlier build has made `deck.html`. Then the next ones keep it up to date,
 /// because somebody may want to send it.
 pub fn has_single_file_deck(folder: &Path) -> bool {
-    let bytes = disk::read_output(&folder.join(OutputKind::Deck.manifest_name()))
+    let bytes = disk::read_non_symlink_file(&folder.join(OutputKind::Deck.manifest_name()))
         .ok()
         .flatten()
         .unwrap_or_default();
@@ -313,7 +315,7 @@ fn has_generator_mark(bytes: &[u8]) -> bool {
 }
 
 /// Returns the suffix for a message that names only the first of `n_files`.
-pub fn more_files_suffix(n_files: usize) -> String {
+pub fn and_n_more_suffix(n_files: usize) -> String {
     if n_files < 2 {
         String::new()
     } else {
@@ -345,10 +347,10 @@ fn lock_folder(folder: &Path, quiet: bool) -> Option<Handle> {
 
 /// Fails if the output folder contains an input folder, because removing old files could then
 /// remove inputs, or if it lies inside one, because it would then be read as input.
-pub fn check_no_overlap(folder: &Path, inputs: &[&Path]) -> Result<(), Failure> {
-    let out = resolve_path(folder)?;
+pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[&Path]) -> Result<(), Failure> {
+    let out = canonicalize_existing_prefix(folder)?;
     for input in inputs {
-        let real = resolve_path(input)?;
+        let real = canonicalize_existing_prefix(input)?;
         if input.exists() && (out.starts_with(&real) || real.starts_with(&out)) {
             return Err(Failure::System(format!(
                 "one of the folders `{}` (output) and `{}` (input) contains the other; choose \
@@ -363,7 +365,7 @@ pub fn check_no_overlap(folder: &Path, inputs: &[&Path]) -> Result<(), Failure> 
 }
 
 /// Returns the absolute path without `..`, with links resolved as far as the path exists.
-fn resolve_path(path: &Path) -> Result<PathBuf, Failure> {
+fn canonicalize_existing_prefix(path: &Path) -> Result<PathBuf, Failure> {
     let path = std::path::absolute(path).map_err(|error| io_failure("find", path, &error))?;
 
     let mut real = PathBuf::new();

@@ -36,18 +36,18 @@ enum CheckEvent {
 type Decks = BTreeMap<PathBuf, CheckedDeck>;
 
 /// Checks decks on its own thread.
-pub struct Checker {
+pub struct DiagnosticsThread {
     sender: Sender<CheckEvent>,
 }
 
-impl Checker {
+impl DiagnosticsThread {
     /// Starts the thread, which passes diagnostics to `send_to_editor`. It polls the disk unless
     /// the editor watches the files.
     pub fn start(
         options: &Options,
         editor_watches_files: bool,
         send_to_editor: impl Fn(Message) + Send + 'static,
-    ) -> Checker {
+    ) -> DiagnosticsThread {
         let (sender, events) = channel();
         let (options, outcome_sender) = (options.clone(), sender.clone());
         std::thread::spawn(move || {
@@ -61,19 +61,19 @@ impl Checker {
 
                 let folders = match event {
                     Ok(first) => apply_events_until_pause(first, &events, &mut decks),
-                    Err(RecvTimeoutError::Timeout) => find_changed_on_disk(&options, &decks),
+                    Err(RecvTimeoutError::Timeout) => find_decks_changed_on_disk(&options, &decks),
                     Err(RecvTimeoutError::Disconnected) => return,
                 };
 
                 for (folder, deck) in &mut decks {
                     if folders.contains(folder) {
-                        deck.check(&options, folder, &outcome_sender);
+                        deck.recompute_diagnostics(&options, folder, &outcome_sender);
                         deck.publish_diagnostics(folder, &send_to_editor);
                     }
                 }
             }
         });
-        Checker { sender }
+        DiagnosticsThread { sender }
     }
 
     /// Checks the deck in `folder` at the next pause in typing.
@@ -84,7 +84,7 @@ impl Checker {
 }
 
 /// Returns the folders of the decks whose files have changed since their last check.
-fn find_changed_on_disk(options: &Options, decks: &Decks) -> BTreeSet<PathBuf> {
+fn find_decks_changed_on_disk(options: &Options, decks: &Decks) -> BTreeSet<PathBuf> {
     let changed = decks.iter().filter(|(folder, deck)| {
         let checked = deck.workspace.inputs();
         let now = deck.open_files.read_deck_with_images(options, folder);
@@ -130,7 +130,12 @@ struct CheckedDeck {
 }
 
 impl CheckedDeck {
-    fn check(&mut self, options: &Options, folder: &Path, sender: &Sender<CheckEvent>) {
+    fn recompute_diagnostics(
+        &mut self,
+        options: &Options,
+        folder: &Path,
+        sender: &Sender<CheckEvent>,
+    ) {
         // A folder that cannot be read may be readable again after the next change.
         let Ok(mut inputs) = self.open_files.read_deck_with_images(options, folder) else {
             return;
@@ -148,7 +153,7 @@ impl CheckedDeck {
         self.diagnostics = build.diagnostics;
         // Results about unsaved text would replace those that a build of the saved files needs.
         if let Some(cache) = &build.new_search_cache
-            && files::are_searched_files_saved(folder, &build.inputs)
+            && files::protocols_and_scenes_match_disk(folder, &build.inputs)
         {
             files::save_search_cache(folder, &self.workspace.inputs().checks, cache);
         }
@@ -156,7 +161,7 @@ impl CheckedDeck {
         let (sender, folder) = (sender.clone(), folder.to_path_buf());
         let on_finish = move |it| drop(sender.send(CheckEvent::SearchFinished(folder, it)));
         let job = self.workspace.search_job();
-        self.search_thread.set_job(job, on_finish);
+        self.search_thread.switch_to_job(job, on_finish);
     }
 
     fn publish_diagnostics(&mut self, folder: &Path, send_to_editor: &impl Fn(Message)) {

@@ -3,9 +3,9 @@
 use crate::cli::arguments::Options;
 use crate::cli::lsp::lines::byte_offset;
 use crate::cli::lsp::open_files::{DeckFile, OpenFiles};
-use crate::cli::lsp::to_lsp::{Converter, code_actions, semantic_tokens};
+use crate::cli::lsp::to_lsp::{LspConverter, encode_semantic_tokens, quick_fixes_for_diagnostic};
 use crate::workspace::Workspace;
-use crate::workspace::ide::highlight::highlight;
+use crate::workspace::ide::highlight::highlight_protocol;
 use crate::workspace::ide::is_protocol;
 use crate::workspace::slice::decode_text_file;
 use gen_lsp_types::{self as lsp, LspRequestMethod as Method};
@@ -20,7 +20,7 @@ type RequestError = (ErrorCode, String);
 
 /// The state of the server when a request arrived. It is cheap to make, and another thread can own
 /// it.
-pub struct Snapshot {
+pub struct ServerSnapshot {
     /// The options of the command.
     pub options: Options,
     /// The files in the editor.
@@ -34,11 +34,13 @@ struct Cursor {
     offset: usize,
 }
 
-impl Snapshot {
+impl ServerSnapshot {
     /// Answers a request. One about a file that belongs to no deck has the result `null`.
     pub fn respond(&self, Request { id, method, params }: Request) -> Response {
         // Whatever goes wrong with one request, the next one may succeed.
-        let result = catch_unwind(AssertUnwindSafe(|| self.dispatch(&method, params)));
+        let result = catch_unwind(AssertUnwindSafe(|| {
+            self.dispatch_lsp_request(&method, params)
+        }));
         let result = result.unwrap_or_else(|_| {
             let message = "this question has no answer".to_string();
             Err((ErrorCode::InternalError, message))
@@ -50,22 +52,28 @@ impl Snapshot {
         }
     }
 
-    fn dispatch(&self, method: &str, params: Value) -> Result<Value, RequestError> {
+    fn dispatch_lsp_request(&self, method: &str, params: Value) -> Result<Value, RequestError> {
         match Method::from(method) {
-            Method::TextDocumentCompletion => to_json(self.completions(&parse_params(params)?)),
-            Method::TextDocumentHover => to_json(self.hover(&parse_params(params)?)),
-            Method::TextDocumentDefinition => to_json(self.definitions(&parse_params(params)?)),
-            Method::TextDocumentReferences => to_json(self.references(&parse_params(params)?)),
+            Method::TextDocumentCompletion => {
+                to_json(self.handle_completion(&parse_params(params)?))
+            }
+            Method::TextDocumentHover => to_json(self.handle_hover(&parse_params(params)?)),
+            Method::TextDocumentDefinition => {
+                to_json(self.handle_goto_definition(&parse_params(params)?))
+            }
+            Method::TextDocumentReferences => {
+                to_json(self.handle_find_references(&parse_params(params)?))
+            }
             Method::TextDocumentDocumentHighlight => {
-                to_json(self.occurrences(&parse_params(params)?))
+                to_json(self.handle_document_highlight(&parse_params(params)?))
             }
             Method::TextDocumentPrepareRename => {
-                to_json(self.prepare_rename(&parse_params(params)?))
+                to_json(self.handle_prepare_rename(&parse_params(params)?))
             }
-            Method::TextDocumentRename => to_json(self.rename(&parse_params(params)?)?),
+            Method::TextDocumentRename => to_json(self.handle_rename(&parse_params(params)?)?),
             Method::TextDocumentCodeAction => to_json(quick_fixes(&parse_params(params)?)),
             Method::TextDocumentSemanticTokensFull => {
-                to_json(self.semantic_tokens(&parse_params(params)?))
+                to_json(self.handle_semantic_tokens(&parse_params(params)?))
             }
             _ => {
                 let message = format!("`{method}` is not supported");
@@ -74,7 +82,7 @@ impl Snapshot {
         }
     }
 
-    fn completions(
+    fn handle_completion(
         &self,
         params: &lsp::TextDocumentPositionParams,
     ) -> Option<Vec<lsp::CompletionItem>> {
@@ -82,41 +90,53 @@ impl Snapshot {
             workspace,
             file,
             offset,
-        } = self.load_cursor(params)?;
-        let mut converter = Converter::new(&self.files);
+        } = self.load_workspace_at_position(params)?;
+        let mut converter = LspConverter::new(&self.files);
         let completions = workspace.completions_at(&file, offset).into_iter();
-        let items = completions.map(|completion| converter.completion_item(completion));
+        let items = completions.map(|completion| converter.convert_completion(completion));
         Some(items.collect())
     }
 
-    fn hover(&self, params: &lsp::TextDocumentPositionParams) -> Option<lsp::Hover> {
+    fn handle_hover(&self, params: &lsp::TextDocumentPositionParams) -> Option<lsp::Hover> {
         let Cursor {
             workspace,
             file,
             offset,
-        } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).hover(workspace.hover_at(&file, offset)?))
+        } = self.load_workspace_at_position(params)?;
+        Some(LspConverter::new(&self.files).convert_hover(workspace.hover_at(&file, offset)?))
     }
 
-    fn definitions(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
+    fn handle_goto_definition(
+        &self,
+        params: &lsp::TextDocumentPositionParams,
+    ) -> Option<Vec<lsp::Location>> {
         let Cursor {
             workspace,
             file,
             offset,
-        } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).locations(&workspace.find_definitions(&file, offset)))
+        } = self.load_workspace_at_position(params)?;
+        Some(
+            LspConverter::new(&self.files)
+                .spans_to_locations(&workspace.find_definitions(&file, offset)),
+        )
     }
 
-    fn references(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
+    fn handle_find_references(
+        &self,
+        params: &lsp::TextDocumentPositionParams,
+    ) -> Option<Vec<lsp::Location>> {
         let Cursor {
             workspace,
             file,
             offset,
-        } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).locations(&workspace.find_references(&file, offset)))
+        } = self.load_workspace_at_position(params)?;
+        Some(
+            LspConverter::new(&self.files)
+                .spans_to_locations(&workspace.find_references(&file, offset)),
+        )
     }
 
-    fn occurrences(
+    fn handle_document_highlight(
         &self,
         params: &lsp::TextDocumentPositionParams,
     ) -> Option<Vec<lsp::DocumentHighlight>> {
@@ -124,22 +144,22 @@ impl Snapshot {
             workspace,
             file,
             offset,
-        } = self.load_cursor(params)?;
+        } = self.load_workspace_at_position(params)?;
         // References are always in a protocol, and a highlight cannot be in another file.
         if !is_protocol(&file) {
             return Some(Vec::new());
         }
 
-        let mut converter = Converter::new(&self.files);
+        let mut converter = LspConverter::new(&self.files);
         let spans = workspace.find_references(&file, offset);
         let highlights = spans.iter().map(|span| lsp::DocumentHighlight {
-            range: converter.range(span),
+            range: converter.span_to_range(span),
             kind: None,
         });
         Some(highlights.collect())
     }
 
-    fn prepare_rename(
+    fn handle_prepare_rename(
         &self,
         params: &lsp::TextDocumentPositionParams,
     ) -> Option<lsp::PrepareRenamePlaceholder> {
@@ -147,15 +167,15 @@ impl Snapshot {
             workspace,
             file,
             offset,
-        } = self.load_cursor(params)?;
+        } = self.load_workspace_at_position(params)?;
         let target = workspace.rename_target(&file, offset)?;
         Some(lsp::PrepareRenamePlaceholder {
-            range: Converter::new(&self.files).range(&target.span),
+            range: LspConverter::new(&self.files).span_to_range(&target.span),
             placeholder: target.name,
         })
     }
 
-    fn rename(
+    fn handle_rename(
         &self,
         params: &lsp::RenameParams,
     ) -> Result<Option<lsp::WorkspaceEdit>, RequestError> {
@@ -164,28 +184,37 @@ impl Snapshot {
             workspace,
             file,
             offset,
-        }) = self.load_cursor(position)
+        }) = self.load_workspace_at_position(position)
         else {
             return Ok(None);
         };
         let edits = workspace
             .edits_for_rename(&file, offset, &params.new_name)
             .map_err(|message| (ErrorCode::RequestFailed, message))?;
-        Ok(Some(Converter::new(&self.files).workspace_edit(edits)))
+        Ok(Some(
+            LspConverter::new(&self.files).convert_workspace_edit(edits),
+        ))
     }
 
-    fn semantic_tokens(&self, params: &lsp::SemanticTokensParams) -> Option<lsp::SemanticTokens> {
-        let (workspace, file) = self.load_workspace(&params.text_document.uri)?;
+    fn handle_semantic_tokens(
+        &self,
+        params: &lsp::SemanticTokensParams,
+    ) -> Option<lsp::SemanticTokens> {
+        let (workspace, file) = self.load_workspace_for_file(&params.text_document.uri)?;
         let protocol = decode_text_file(workspace.inputs(), &file).filter(|_| is_protocol(&file));
-        let tokens = protocol.map(|source| semantic_tokens(&source.text, &highlight(&source)));
+        let tokens = protocol
+            .map(|source| encode_semantic_tokens(&source.text, &highlight_protocol(&source)));
         Some(lsp::SemanticTokens {
             result_id: None,
             data: tokens.unwrap_or_default(),
         })
     }
 
-    fn load_cursor(&self, params: &lsp::TextDocumentPositionParams) -> Option<Cursor> {
-        let (workspace, file) = self.load_workspace(&params.text_document.uri)?;
+    fn load_workspace_at_position(
+        &self,
+        params: &lsp::TextDocumentPositionParams,
+    ) -> Option<Cursor> {
+        let (workspace, file) = self.load_workspace_for_file(&params.text_document.uri)?;
         let offset = decode_text_file(workspace.inputs(), &file).map_or(0, |source| {
             byte_offset(&source.text, &LineIndex::new(&source.text), params.position)
         });
@@ -198,7 +227,7 @@ impl Snapshot {
 
     /// Returns a workspace with the deck that a file belongs to, and the name of the file in it. It
     /// is not the one of the checks, which may be busy with a build and lags behind the typing.
-    fn load_workspace(&self, uri: &lsp::Uri) -> Option<(Workspace, String)> {
+    fn load_workspace_for_file(&self, uri: &lsp::Uri) -> Option<(Workspace, String)> {
         let file = DeckFile::from_uri(uri.as_ref())?;
         let mut workspace = Workspace::default();
         workspace.set_inputs(self.files.read_deck_texts(&self.options, &file.deck).ok()?);
@@ -209,7 +238,7 @@ impl Snapshot {
 fn quick_fixes(params: &lsp::CodeActionParams) -> Vec<lsp::CodeAction> {
     let diagnostics = params.context.diagnostics.iter();
     diagnostics
-        .flat_map(|diagnostic| code_actions(diagnostic, &params.text_document.uri))
+        .flat_map(|diagnostic| quick_fixes_for_diagnostic(diagnostic, &params.text_document.uri))
         .collect()
 }
 

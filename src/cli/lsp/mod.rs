@@ -13,8 +13,8 @@ mod to_lsp;
 use crate::cli::Failure;
 use crate::cli::arguments::Options;
 use crate::cli::lsp::capabilities::{can_watch_files, server_capabilities, watch_files_request};
-use crate::cli::lsp::check::Checker;
-use crate::cli::lsp::handlers::Snapshot;
+use crate::cli::lsp::check::DiagnosticsThread;
+use crate::cli::lsp::handlers::ServerSnapshot;
 use crate::cli::lsp::open_files::OpenFiles;
 use gen_lsp_types::{InitializeParams, LspRequestMethod};
 use lsp_server::{Connection, Message, Request};
@@ -36,7 +36,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
     }
 
     let (mut files, sender) = (OpenFiles::default(), client.sender.clone());
-    let checker = Checker::start(options, editor_watches_files, move |message| {
+    let checker = DiagnosticsThread::start(options, editor_watches_files, move |message| {
         drop(sender.send(message));
     });
 
@@ -47,7 +47,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
                     break;
                 }
                 let (options, files) = (options.clone(), files.clone());
-                send_response(&client, Snapshot { options, files }, request);
+                send_response(&client, ServerSnapshot { options, files }, request);
             }
             Message::Notification(notification) => {
                 for deck in files.apply_notification(notification) {
@@ -60,7 +60,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
     Ok(())
 }
 
-fn send_response(client: &Connection, snapshot: Snapshot, request: Request) {
+fn send_response(client: &Connection, snapshot: ServerSnapshot, request: Request) {
     // A rename reads the whole deck several times, while its user goes on typing.
     let is_slow = request.method == LspRequestMethod::TextDocumentRename.as_str();
     let sender = client.sender.clone();

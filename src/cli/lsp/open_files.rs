@@ -101,12 +101,16 @@ impl OpenFiles {
                 .filter_map(|file| DeckFile::from_uri(&file.uri));
             return files.map(|file| file.deck).collect();
         }
-        let deck = self.apply_document_event(method, notification.params);
+        let deck = self.apply_document_notification(method, notification.params);
         deck.into_iter().collect()
     }
 
     /// Returns the folder of the document's deck, or `None` if the notification is ignored.
-    fn apply_document_event(&mut self, method: Method<'_>, params: Value) -> Option<PathBuf> {
+    fn apply_document_notification(
+        &mut self,
+        method: Method<'_>,
+        params: Value,
+    ) -> Option<PathBuf> {
         let open = Arc::make_mut(&mut self.0);
         match method {
             Method::TextDocumentDidOpen => {
@@ -144,7 +148,7 @@ impl OpenFiles {
     /// Reads the texts of a deck from the disk, and replaces those that are open.
     pub fn read_deck_texts(&self, options: &Options, folder: &Path) -> Result<Inputs, Failure> {
         Ok(self.overlay_open_files(
-            files::read_deck_without_images(&deck_options(options, folder))?,
+            files::read_deck_without_images(&options_with_sibling_templates(options, folder))?,
             folder,
         ))
     }
@@ -155,7 +159,10 @@ impl OpenFiles {
         options: &Options,
         folder: &Path,
     ) -> Result<Inputs, Failure> {
-        Ok(self.overlay_open_files(files::read_deck(&deck_options(options, folder))?, folder))
+        Ok(self.overlay_open_files(
+            files::read_deck(&options_with_sibling_templates(options, folder))?,
+            folder,
+        ))
     }
 
     fn overlay_open_files(&self, mut deck: Inputs, folder: &Path) -> Inputs {
@@ -194,7 +201,7 @@ fn normalize_line_ends(text: &str) -> String {
 }
 
 /// Returns the options for a deck. Its templates lie beside it, as if `synod` ran there.
-fn deck_options(options: &Options, folder: &Path) -> Options {
+fn options_with_sibling_templates(options: &Options, folder: &Path) -> Options {
     let beside = folder.with_file_name("templates");
     let templates = options
         .templates

@@ -33,22 +33,22 @@ struct DiagnosticData {
 }
 
 /// Converts results that contain spans, and indexes the lines of each source only once.
-pub struct Converter<'a> {
+pub struct LspConverter<'a> {
     files: &'a OpenFiles,
     indexes: Vec<(Arc<Source>, LineIndex)>,
 }
 
-impl Converter<'_> {
+impl LspConverter<'_> {
     /// Returns a converter that spells the URIs of open files as the editor does.
-    pub fn new(files: &OpenFiles) -> Converter<'_> {
-        Converter {
+    pub fn new(files: &OpenFiles) -> LspConverter<'_> {
+        LspConverter {
             files,
             indexes: Vec::new(),
         }
     }
 
     /// Converts a span. A spreadsheet has no lines, so all its spans are at its start.
-    pub fn range(&mut self, span: &Span) -> lsp::Range {
+    pub fn span_to_range(&mut self, span: &Span) -> lsp::Range {
         if !span.source.cells.is_empty() {
             return lsp::Range::default();
         }
@@ -64,12 +64,15 @@ impl Converter<'_> {
     }
 
     /// Converts spans together with the URIs of their files.
-    pub fn locations(&mut self, spans: &[Span]) -> Vec<lsp::Location> {
-        spans.iter().map(|span| self.location(span)).collect()
+    pub fn spans_to_locations(&mut self, spans: &[Span]) -> Vec<lsp::Location> {
+        spans
+            .iter()
+            .map(|span| self.span_to_location(span))
+            .collect()
     }
 
     /// Converts a completion.
-    pub fn completion_item(&mut self, completion: Completion) -> lsp::CompletionItem {
+    pub fn convert_completion(&mut self, completion: Completion) -> lsp::CompletionItem {
         use lsp::CompletionItemKind as Kind;
         // The kind only chooses an icon.
         let kind = match completion.kind {
@@ -86,65 +89,68 @@ impl Converter<'_> {
             label: completion.label,
             kind: Some(kind),
             detail: Some(completion.kind.to_string()),
-            text_edit: Some(self.text_edit(completion.edit).into()),
+            text_edit: Some(self.convert_text_edit(completion.edit).into()),
             ..Default::default()
         }
     }
 
     /// Converts the description of a word.
-    pub fn hover(&mut self, hover: Hover) -> lsp::Hover {
+    pub fn convert_hover(&mut self, hover: Hover) -> lsp::Hover {
         let contents = lsp::MarkupContent {
             kind: lsp::MarkupKind::Markdown,
             value: hover.markdown,
         };
         lsp::Hover {
             contents: contents.into(),
-            range: Some(self.range(&hover.span)),
+            range: Some(self.span_to_range(&hover.span)),
         }
     }
 
     /// Converts edits in any number of files.
-    pub fn workspace_edit(&mut self, edits: Vec<TextEdit>) -> lsp::WorkspaceEdit {
+    pub fn convert_workspace_edit(&mut self, edits: Vec<TextEdit>) -> lsp::WorkspaceEdit {
         let mut workspace_edit = lsp::WorkspaceEdit::default();
         let changes = workspace_edit.changes.insert(Default::default());
         for edit in edits {
             let uri = self.files.uri_for_path(&edit.0.source.path).into();
-            changes.entry(uri).or_default().push(self.text_edit(edit));
+            changes
+                .entry(uri)
+                .or_default()
+                .push(self.convert_text_edit(edit));
         }
         workspace_edit
     }
 
-    fn location(&mut self, span: &Span) -> lsp::Location {
+    fn span_to_location(&mut self, span: &Span) -> lsp::Location {
         lsp::Location {
             uri: self.files.uri_for_path(&span.source.path).into(),
-            range: self.range(span),
+            range: self.span_to_range(span),
         }
     }
 
-    fn text_edit(&mut self, (span, new_text): TextEdit) -> lsp::TextEdit {
+    fn convert_text_edit(&mut self, (span, new_text): TextEdit) -> lsp::TextEdit {
         lsp::TextEdit {
-            range: self.range(&span),
+            range: self.span_to_range(&span),
             new_text,
         }
     }
 
-    fn diagnostic(&mut self, diagnostic: EditorDiagnostic) -> lsp::Diagnostic {
+    fn convert_diagnostic(&mut self, diagnostic: EditorDiagnostic) -> lsp::Diagnostic {
         let severity = match diagnostic.severity {
             Severity::Error => lsp::DiagnosticSeverity::Error,
             Severity::Warning => lsp::DiagnosticSeverity::Warning,
         };
 
         let related = diagnostic.related.into_iter().map(|(span, message)| {
-            let location = self.location(&span);
+            let location = self.span_to_location(&span);
             lsp::DiagnosticRelatedInformation { location, message }
         });
         let related = related.collect();
 
         let fixes = diagnostic.fixes.into_iter();
-        let fixes = fixes.map(|fix| self.text_edit(fix)).collect();
+        let fixes = fixes.map(|fix| self.convert_text_edit(fix)).collect();
 
         lsp::Diagnostic {
-            range: self.range(&diagnostic.span),
+            range: self.span_to_range(&diagnostic.span),
             severity: Some(severity),
             source: Some("synod".to_string()),
             message: diagnostic.message.into(),
@@ -160,8 +166,10 @@ pub fn diagnostics_by_uri(
     diagnostics: &[Diagnostic],
     files: &OpenFiles,
 ) -> BTreeMap<String, Vec<lsp::Diagnostic>> {
-    let mut converter = Converter::new(files);
-    let by_path = group_by_file(diagnostics, |diagnostic| converter.diagnostic(diagnostic));
+    let mut converter = LspConverter::new(files);
+    let by_path = group_by_file(diagnostics, |diagnostic| {
+        converter.convert_diagnostic(diagnostic)
+    });
 
     let mut by_uri: BTreeMap<String, Vec<lsp::Diagnostic>> = BTreeMap::new();
     for (path, in_file) in by_path {
@@ -184,7 +192,10 @@ pub fn diagnostics_notification(uri: String, diagnostics: Vec<lsp::Diagnostic>) 
 }
 
 /// Returns the quick fixes for a diagnostic that the editor has sent back.
-pub fn code_actions(diagnostic: &lsp::Diagnostic, uri: &lsp::Uri) -> Vec<lsp::CodeAction> {
+pub fn quick_fixes_for_diagnostic(
+    diagnostic: &lsp::Diagnostic,
+    uri: &lsp::Uri,
+) -> Vec<lsp::CodeAction> {
     // Editors also send the diagnostics of other servers, which have other data or none.
     let data = diagnostic.data.as_ref();
     let data = data.and_then(|data| DiagnosticData::deserialize(data).ok());
@@ -209,7 +220,7 @@ pub fn code_actions(diagnostic: &lsp::Diagnostic, uri: &lsp::Uri) -> Vec<lsp::Co
 }
 
 /// Converts the coloured ranges of a text, which are in order and each within one line.
-pub fn semantic_tokens(
+pub fn encode_semantic_tokens(
     text: &str,
     highlights: &[(Range<usize>, Highlight)],
 ) -> Vec<lsp::SemanticToken> {

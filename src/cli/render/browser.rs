@@ -115,8 +115,8 @@ const PDF: OutputFormat = OutputFormat {
 
 impl Browser {
     /// Finds a browser, and creates its temporary folder beside `output_file`.
-    pub fn find(output_file: &Path) -> Result<Browser, Failure> {
-        let program = find_executable().ok_or_else(|| {
+    pub fn find_installed(output_file: &Path) -> Result<Browser, Failure> {
+        let program = find_browser_executable().ok_or_else(|| {
             Failure::System(format!(
                 "this needs Chromium, Chrome or Edge, and none of them is installed; install one, \
                  or name its program in the variable {BROWSER_VARIABLE}"
@@ -124,7 +124,7 @@ impl Browser {
         })?;
 
         let parent = disk::parent_folder(output_file);
-        let folder = disk::create_drafts_folder(parent)
+        let folder = disk::create_staging_folder(parent)
             .map_err(|error| io_failure("write", parent, &error))?;
         Ok(Browser {
             program,
@@ -134,7 +134,7 @@ impl Browser {
     }
 
     /// Writes a page into the folder.
-    pub fn write_page(&self, name: &str, html: &[u8]) -> Result<(), Failure> {
+    pub fn write_temporary_page(&self, name: &str, html: &[u8]) -> Result<(), Failure> {
         let path = self.folder.path().join(name);
         fs::write(&path, html).map_err(|error| io_failure("write", &path, &error))
     }
@@ -147,7 +147,7 @@ impl Browser {
         extra_flags: &[&str],
     ) -> Result<Vec<u8>, Failure> {
         let window = format!("--window-size={},{}", size.width, size.height);
-        self.render_page(&PNG, &[&[window.as_str()], extra_flags].concat(), page)
+        self.render_page_with_fallback(&PNG, &[&[window.as_str()], extra_flags].concat(), page)
     }
 
     /// Draws elements of this size, and returns each of them; `None` where the browser has drawn
@@ -159,9 +159,9 @@ impl Browser {
         size: Size,
         style: &str,
     ) -> Result<Vec<Option<Pixels>>, Failure> {
-        self.write_page(
+        self.write_temporary_page(
             "sheet.html",
-            contact_sheet_html(elements, size, style).as_bytes(),
+            element_grid_html(elements, size, style).as_bytes(),
         )?;
 
         let rows =
@@ -186,19 +186,19 @@ impl Browser {
     /// Prints a page to a PDF file, with its headings as bookmarks.
     pub fn print_to_pdf(&mut self, page: &str) -> Result<Vec<u8>, Failure> {
         let extra_flags = ["--no-pdf-header-footer", "--generate-pdf-document-outline"];
-        self.render_page(&PDF, &extra_flags, page)
+        self.render_page_with_fallback(&PDF, &extra_flags, page)
     }
 
     /// Renders a page to a file, and returns its bytes. After a failure, it tries once more as for
     /// a confined browser.
-    fn render_page(
+    fn render_page_with_fallback(
         &mut self,
         output_format: &OutputFormat,
         extra_flags: &[&str],
         page: &str,
     ) -> Result<Vec<u8>, Failure> {
         loop {
-            if let Some(file) = self.try_render_page(output_format, extra_flags, page)? {
+            if let Some(file) = self.render_page_once(output_format, extra_flags, page)? {
                 return Ok(file);
             }
 
@@ -209,13 +209,13 @@ impl Browser {
                      {BROWSER_VARIABLE}"
                 )));
             }
-            self.prepare_confined()?;
+            self.switch_to_unsandboxed_fallback()?;
         }
     }
 
     /// Prepares for a confined browser. In a container, it often cannot create its sandbox. If it
     /// comes from Ubuntu's store, it reads only what is visible in the home folder.
-    fn prepare_confined(&mut self) -> Result<(), Failure> {
+    fn switch_to_unsandboxed_fallback(&mut self) -> Result<(), Failure> {
         self.is_confined = true;
 
         let mut visible = tempfile::Builder::new();
@@ -240,7 +240,7 @@ impl Browser {
     }
 
     /// Starts the browser once. Returns `None` if it makes no file.
-    fn try_render_page(
+    fn render_page_once(
         &self,
         output_format: &OutputFormat,
         extra_flags: &[&str],
@@ -370,11 +370,7 @@ fn is_owned_by_root(_: &Path) -> bool {
 }
 
 /// Returns a page with elements of this size in a grid.
-pub fn contact_sheet_html(
-    elements: &[String],
-    Size { width, height }: Size,
-    style: &str,
-) -> String {
+pub fn element_grid_html(elements: &[String], Size { width, height }: Size, style: &str) -> String {
     format!(
         "<!doctype html><meta charset=\"utf-8\"><style>body{{margin:0;display:grid;\
          grid:auto-flow {height}px/repeat({SHEET_COLUMNS},{width}px)}}{style}</style>{}",
@@ -383,7 +379,7 @@ pub fn contact_sheet_html(
 }
 
 /// Finds the executable of a browser.
-fn find_executable() -> Option<PathBuf> {
+fn find_browser_executable() -> Option<PathBuf> {
     if let Some(named) = std::env::var_os(BROWSER_VARIABLE).filter(|named| !named.is_empty()) {
         return Some(named.into());
     }

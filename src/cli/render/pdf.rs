@@ -5,8 +5,11 @@ use crate::cli::arguments::Options;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::render::browser::Browser;
-use crate::cli::render::picture::{append_signature, has_valid_signature};
-use crate::cli::{Failure, build_and_report, check_replaceable, print_unless_quiet, read_inputs};
+use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
+use crate::cli::{
+    Failure, build_and_print_diagnostics, check_safe_to_overwrite, print_unless_quiet,
+    read_build_inputs,
+};
 use crate::page::links;
 use crate::site::BuildOptions;
 use std::path::PathBuf;
@@ -20,7 +23,7 @@ const LETTER_COUNTRIES: [&str; 14] = [
 
 /// Prints the deck in one of the layouts that the printable document offers, in the language of the
 /// deck or in another one.
-pub fn pdf_command(
+pub fn print_deck_to_pdf(
     options: &Options,
     file: Option<PathBuf>,
     layout: &str,
@@ -31,7 +34,8 @@ pub fn pdf_command(
         ..BuildOptions::default()
     };
     let (mut site, previous_cache) =
-        build_and_report(options, read_inputs(options, extras)?)?.ok_or(Failure::Content)?;
+        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?
+            .ok_or(Failure::Content)?;
     files::save_search_cache(&options.content, &previous_cache, &site.checks);
 
     if let Some(language) = language {
@@ -43,18 +47,19 @@ pub fn pdf_command(
 
     let file = file
         .unwrap_or_else(|| format!("{}.pdf", archive::folder_name_for_title(&site.title)).into());
-    check_replaceable(&file, "a document", has_valid_signature)?;
+    check_safe_to_overwrite(&file, "a document", has_valid_checksum_trailer)?;
 
-    let mut browser = Browser::find(&file)?;
-    let page = links::make_links_absolute(&site.files[PRINT_PAGE].text(), &site.address);
+    let mut browser = Browser::find_installed(&file)?;
+    let page = links::make_links_absolute_or_disable(&site.files[PRINT_PAGE].text(), &site.address);
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen(
         "<html ",
         &format!("<html data-paper=\"{}\" ", system_paper_size()),
         1,
     );
-    browser.write_page(PRINT_PAGE, with_spaces_in_bookmarks(&page).as_bytes())?;
-    let document = append_signature(&browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?);
+    browser.write_temporary_page(PRINT_PAGE, prepare_headings_for_bookmarks(&page).as_bytes())?;
+    let document =
+        append_checksum_trailer(&browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?);
 
     disk::write_atomically(&file, &document)?;
     print_unless_quiet(
@@ -65,7 +70,7 @@ pub fn pdf_command(
 
 /// Chromium makes a bookmark from the characters that it draws for a heading, and draws no space
 /// where a line breaks. So the style preserves spaces in `[data-bookmark]`, and we collapse them.
-fn with_spaces_in_bookmarks(page: &str) -> String {
+fn prepare_headings_for_bookmarks(page: &str) -> String {
     let mut page = page.to_string();
     // In a quiz, the questions are the headings.
     for (tag, class) in [("h1", ""), ("h2", ""), ("p", " class=\"question\"")] {
@@ -118,11 +123,11 @@ fn missing_translation_error(language: &str) -> Failure {
 
 #[cfg(test)]
 mod tests {
-    use super::{paper_size_for_locale, with_spaces_in_bookmarks};
+    use super::{paper_size_for_locale, prepare_headings_for_bookmarks};
 
     #[test]
     fn headings_have_one_space_wherever_a_line_may_break() {
-        let page = with_spaces_in_bookmarks("<h1> a  b<br>\nc</h1><p>d  e<h2>f</h2><h2>");
+        let page = prepare_headings_for_bookmarks("<h1> a  b<br>\nc</h1><p>d  e<h2>f</h2><h2>");
         assert_eq!(
             page,
             "<h1 data-bookmark>a b <br>c</h1><p>d  e<h2 data-bookmark>f</h2><h2>"

@@ -6,14 +6,16 @@ use crate::cli::fs::files;
 use crate::cli::fs::manifest::sha256_hex;
 use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
 use crate::cli::render::pixels::{Animation, Pixels};
-use crate::cli::{Failure, check_replaceable, print_bytes, print_diagnostics, print_unless_quiet};
+use crate::cli::{
+    Failure, check_safe_to_overwrite, print_bytes, print_diagnostics, print_unless_quiet,
+};
 use crate::diagnostic::Diagnostics;
 use crate::site::{self, AnimatedSvg};
 use crate::verify::SearchMode;
 use std::path::Path;
 
 /// The text before and after the hash in the last line of a file.
-const SIGNATURE_AFFIXES: (&str, &str) = ("<!-- synod picture ", " -->\n");
+const TRAILER_AFFIXES: (&str, &str) = ("<!-- synod picture ", " -->\n");
 
 /// How long each frame of a GIF file lasts, in hundredths of a second, the unit of that format.
 const FRAME_CENTISECONDS: u16 = 12;
@@ -27,7 +29,7 @@ const STILL_BEFORE_END_MS: u32 = 500;
 
 /// Writes a scene's story to a file, in the format that its extension names, or as an SVG to
 /// standard output. Its texts are in the language of the deck, or in another one.
-pub fn picture_command(
+pub fn export_scene_picture(
     options: &Options,
     scene: &str,
     language: Option<&str>,
@@ -41,9 +43,12 @@ pub fn picture_command(
     let picture = picture.ok_or(Failure::Content)?;
 
     let Some(file) = file else {
-        return print_bytes(std::io::stdout(), &append_signature(picture.svg.as_bytes()));
+        return print_bytes(
+            std::io::stdout(),
+            &append_checksum_trailer(picture.svg.as_bytes()),
+        );
     };
-    check_replaceable(file, "a picture", has_valid_signature)?;
+    check_safe_to_overwrite(file, "a picture", has_valid_checksum_trailer)?;
 
     let extension = file
         .extension()
@@ -51,12 +56,12 @@ pub fn picture_command(
         .to_string_lossy()
         .to_lowercase();
     let bytes = match extension.as_str() {
-        "png" => render_final_png(&picture, file)?,
+        "png" => render_last_frame_as_png(&picture, file)?,
         "gif" => render_gif(&picture, file)?,
         _ => picture.svg.clone().into_bytes(),
     };
 
-    let bytes = append_signature(&bytes);
+    let bytes = append_checksum_trailer(&bytes);
     disk::write_atomically(file, &bytes)?;
 
     let (seconds, kilobytes) = (picture.length_ms.div_ceil(1000), bytes.len() / 1000);
@@ -72,15 +77,15 @@ pub fn picture_command(
 }
 
 /// Renders the end of the story as a PNG file, large enough for a projector.
-fn render_final_png(picture: &AnimatedSvg, file: &Path) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find(file)?;
+fn render_last_frame_as_png(picture: &AnimatedSvg, output_file: &Path) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find_installed(output_file)?;
     let size = svg_size(&picture.svg);
-    let end = frame_html(
+    let end = paused_animation_html(
         &picture.svg,
         picture.length_ms.saturating_sub(STILL_BEFORE_END_MS),
     );
-    let page = browser::contact_sheet_html(&[end], size, PAUSED_STYLE);
-    browser.write_page("still.html", page.as_bytes())?;
+    let page = browser::element_grid_html(&[end], size, PAUSED_STYLE);
+    browser.write_temporary_page("still.html", page.as_bytes())?;
 
     // The window is a little higher than the picture, and has twice as many pixels.
     let extra_flags = [
@@ -100,23 +105,23 @@ fn render_final_png(picture: &AnimatedSvg, file: &Path) -> Result<Vec<u8>, Failu
 }
 
 /// Renders the story as a GIF file.
-fn render_gif(picture: &AnimatedSvg, file: &Path) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find(file)?;
+fn render_gif(picture: &AnimatedSvg, output_file: &Path) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find_installed(output_file)?;
     let frames: Vec<u32> = (0..picture.length_ms)
         .step_by(usize::from(FRAME_CENTISECONDS) * 10)
         .collect();
 
-    let mut film = Animation::default();
+    let mut animation = Animation::default();
     for frames in frames.chunks(BATCH_FRAMES_MAX) {
         let frames: Vec<String> = frames
             .iter()
-            .map(|ms| frame_html(&picture.svg, *ms))
+            .map(|ms| paused_animation_html(&picture.svg, *ms))
             .collect();
         for drawn in browser.screenshot_elements(&frames, svg_size(&picture.svg), PAUSED_STYLE)? {
-            film.add_frame(drawn.ok_or_else(bad_screenshot_error)?, FRAME_CENTISECONDS);
+            animation.add_frame(drawn.ok_or_else(bad_screenshot_error)?, FRAME_CENTISECONDS);
         }
     }
-    film.encode_gif().ok_or_else(bad_screenshot_error)
+    animation.encode_gif().ok_or_else(bad_screenshot_error)
 }
 
 fn bad_screenshot_error() -> Failure {
@@ -126,7 +131,7 @@ fn bad_screenshot_error() -> Failure {
 
 /// Returns HTML that shows the picture at a time. A negative delay makes its animations start
 /// there.
-fn frame_html(svg: &str, time_ms: u32) -> String {
+fn paused_animation_html(svg: &str, time_ms: u32) -> String {
     format!(
         "<div style=\"--at:-{}.{:03}s\">{svg}</div>",
         time_ms / 1000,
@@ -151,31 +156,31 @@ fn numeric_attribute(tag: &str, name: &str) -> Option<u32> {
 
 /// Appends a line with a hash, by which the file is recognized as ours. Programs ignore what comes
 /// after the end of a picture or a document.
-pub fn append_signature(file: &[u8]) -> Vec<u8> {
+pub fn append_checksum_trailer(file: &[u8]) -> Vec<u8> {
     let mark = format!(
         "\n{}{}{}",
-        SIGNATURE_AFFIXES.0,
+        TRAILER_AFFIXES.0,
         sha256_hex(file),
-        SIGNATURE_AFFIXES.1
+        TRAILER_AFFIXES.1
     );
     [file, mark.as_bytes()].concat()
 }
 
 /// Returns whether Synod wrote this file, and nobody has changed it since.
-pub fn has_valid_signature(bytes: &[u8]) -> bool {
+pub fn has_valid_checksum_trailer(bytes: &[u8]) -> bool {
     // The last line always has the same length.
-    let end = bytes.len().checked_sub(append_signature(b"").len());
-    end.is_some_and(|end| append_signature(&bytes[..end]) == bytes)
+    let end = bytes.len().checked_sub(append_checksum_trailer(b"").len());
+    end.is_some_and(|end| append_checksum_trailer(&bytes[..end]) == bytes)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{append_signature, has_valid_signature, svg_size};
+    use super::{append_checksum_trailer, has_valid_checksum_trailer, svg_size};
 
     #[test]
     fn a_picture_is_ours_until_somebody_changes_it() {
-        let ours = append_signature(b"<svg/>");
-        assert!(has_valid_signature(&ours));
+        let ours = append_checksum_trailer(b"<svg/>");
+        assert!(has_valid_checksum_trailer(&ours));
         let text = String::from_utf8(ours).expect("it is text");
         for other in [
             "",
@@ -183,7 +188,7 @@ mod tests {
             &text.replace("<svg/>", "<svg></svg>"),
             &format!("{text}\n"),
         ] {
-            assert!(!has_valid_signature(other.as_bytes()), "{other}");
+            assert!(!has_valid_checksum_trailer(other.as_bytes()), "{other}");
         }
     }
 

@@ -226,12 +226,12 @@ impl Animation {
         for FrameDelta {
             rect: [left, top, width, height],
             pixels,
-            centiseconds: lasts,
+            centiseconds: delay,
         } in &self.changes
         {
             let indexes: Vec<u8> = pixels
                 .rgb_pixels()
-                .map(|colour| palette.nearest_index(colour))
+                .map(|colour| palette.nearest_colour_index(colour))
                 .collect();
 
             let frame = Frame {
@@ -239,7 +239,7 @@ impl Animation {
                 top: size(*top)?,
                 width: size(*width)?,
                 height: size(*height)?,
-                delay: *lasts,
+                delay: *delay,
                 buffer: indexes.into(),
                 ..Frame::default()
             };
@@ -288,7 +288,7 @@ impl Palette {
         }
     }
 
-    fn nearest_index(&mut self, colour: [u8; 3]) -> u8 {
+    fn nearest_colour_index(&mut self, colour: [u8; 3]) -> u8 {
         let Palette {
             colours,
             nearest_cache: known,

@@ -14,14 +14,14 @@ const BATCH_SLIDES_MAX: usize = 24;
 const BYTES_MAX: usize = 290_000;
 
 /// Adds the pictures that the pages of a site and of its translations name.
-pub fn add_preview_images(
+pub fn add_link_preview_images(
     options: &Options,
     site: &mut Site,
     render_missing: bool,
 ) -> Result<(), Failure> {
-    add_previews_in_folder(options, "", site, render_missing)?;
+    add_link_previews_in_folder(options, "", site, render_missing)?;
     for (language, site) in &mut site.translations {
-        add_previews_in_folder(options, language, site, render_missing)?;
+        add_link_previews_in_folder(options, language, site, render_missing)?;
     }
     Ok(())
 }
@@ -29,7 +29,7 @@ pub fn add_preview_images(
 /// Adds the pictures for one language, whose pages are in this subfolder of the output. If a page
 /// there is unchanged, its picture is reused. The others are drawn if `render_missing`, and
 /// otherwise left out until the next build.
-fn add_previews_in_folder(
+fn add_link_previews_in_folder(
     options: &Options,
     folder: &str,
     site: &mut Site,
@@ -40,11 +40,11 @@ fn add_previews_in_folder(
 
     for page in site.previews.clone() {
         let name = link_preview::preview_image_name(&page);
-        let previous = disk::read_output(&folder.join(&page))?;
+        let previous = disk::read_non_symlink_file(&folder.join(&page))?;
         let current = site.files.get(&page).map(Contents::bytes);
         let is_same = previous.as_deref() == current.as_deref();
 
-        match disk::read_output(&folder.join(&name))?.filter(|_| is_same) {
+        match disk::read_non_symlink_file(&folder.join(&name))?.filter(|_| is_same) {
             Some(picture) => drop(site.files.insert(name, picture.into())),
             None => missing.push(page),
         }
@@ -54,12 +54,12 @@ fn add_previews_in_folder(
         return Ok(());
     }
 
-    disk::create_folder(&options.out)?;
+    disk::create_folder_if_missing(&options.out)?;
     // The name `page` does not matter: the browser gets its temporary folder beside it.
-    let drawn = Browser::find(&options.out.join("page")).and_then(|mut browser| {
+    let drawn = Browser::find_installed(&options.out.join("page")).and_then(|mut browser| {
         missing
             .chunks(BATCH_SLIDES_MAX)
-            .map(|pages| render_previews(&mut browser, site, pages))
+            .map(|pages| render_link_preview_pngs(&mut browser, site, pages))
             .collect::<Result<Vec<_>, Failure>>()
     });
 
@@ -81,7 +81,7 @@ fn add_previews_in_folder(
 }
 
 /// Renders the pictures of these pages, and returns them with their file names.
-fn render_previews(
+fn render_link_preview_pngs(
     browser: &mut Browser,
     site: &Site,
     pages: &[String],
@@ -90,7 +90,7 @@ fn render_previews(
 
     for page in pages {
         let contents = &site.files[page];
-        browser.write_page(page, &contents.bytes())?;
+        browser.write_temporary_page(page, &contents.bytes())?;
 
         // A slide in a frame with this name shows neither controls nor later sentences. A beat
         // beyond the last one reveals all points that appear one by one.

@@ -5,7 +5,7 @@ use crate::cli::arguments::Options;
 use crate::cli::terminal::verdict_report;
 use crate::cli::{Failure, eprint_escaped, eprint_styled, print_unless_quiet};
 use crate::diagnostic::escape::escape_single_line;
-use crate::diagnostic::{format_count, format_thousands};
+use crate::diagnostic::{format_count_with_noun, format_thousands};
 use crate::site::Progress;
 use crate::verify::session::{SearchEvent, Verdict};
 use std::collections::BTreeMap;
@@ -74,10 +74,10 @@ impl<'a> ProgressLine<'a> {
             }
             Progress::Searches(SearchEvent::Search { of, .. }) => {
                 self.switch_search_timer(Some(of));
-                self.print_status_line(progress);
+                self.print_status_if_due(progress);
             }
             Progress::Searched { .. } => self.switch_search_timer(None),
-            Progress::Pages { .. } => self.print_status_line(progress),
+            Progress::Pages { .. } => self.print_status_if_due(progress),
         }
 
         if self.write_result.is_ok() {
@@ -139,7 +139,7 @@ impl<'a> ProgressLine<'a> {
         }
     }
 
-    fn print_status_line(&mut self, progress: Progress<'_>) {
+    fn print_status_if_due(&mut self, progress: Progress<'_>) {
         let (delay, interval) = if self.is_terminal {
             (INITIAL_DELAY, UPDATE_INTERVAL)
         } else {
@@ -194,8 +194,8 @@ fn describe_progress(progress: Progress<'_>) -> String {
         }) => {
             format!(
                 "{}, {}, {of}",
-                format_count(states, "state"),
-                format_count(transitions, "transition")
+                format_count_with_noun(states, "state"),
+                format_count_with_noun(transitions, "transition")
             )
         }
         Progress::Searches(SearchEvent::Verdict(verdict)) => verdict.subject.clone(),

@@ -2,7 +2,7 @@
 
 use crate::checker::finding::Unit;
 use crate::checker::result::SearchResult;
-use crate::diagnostic::format_count;
+use crate::diagnostic::format_count_with_noun;
 use crate::verify::session::Verdict;
 use std::time::Duration;
 
@@ -42,7 +42,9 @@ pub fn format_verdict(
         Unit::Runs => "run",
     };
 
-    let end = |(name, count): (&String, &u64)| format!("{name} ({})", format_count(*count, unit));
+    let end = |(name, count): (&String, &u64)| {
+        format!("{name} ({})", format_count_with_noun(*count, unit))
+    };
     let ends: Vec<String> = facts.outcomes.iter().map(end).collect();
     if !ends.is_empty() {
         text.push_str(&format!("    can end: {}\n", ends.join(", ")));
@@ -70,25 +72,25 @@ fn format_search_statistics(result: &SearchResult, elapsed: Option<Duration>) ->
         format!("{:.1} s", elapsed.as_secs_f64())
     });
     let (visited, depth) = (result.states, result.depth);
-    let steps = |noun| format_count(result.transitions, noun);
+    let steps = |noun| format_count_with_noun(result.transitions, noun);
 
     match (result.counted, result.complete) {
         (Unit::Walks, _) => {
             let (walks, longest) = (
-                format_count(visited, "random walk"),
-                format_count(depth, "step"),
+                format_count_with_noun(visited, "random walk"),
+                format_count_with_noun(depth, "step"),
             );
             format!("{walks} of up to {longest}, {}, {elapsed}", steps("step"))
         }
         (Unit::Runs, _) => {
             let (runs, longest) = (
-                format_count(visited, "timed run"),
-                format_count(depth, "event"),
+                format_count_with_noun(visited, "timed run"),
+                format_count_with_noun(depth, "event"),
             );
             format!("{runs} of up to {longest}, {}, {elapsed}", steps("event"))
         }
         (Unit::States, true) => {
-            let states = format_count(visited, "state");
+            let states = format_count_with_noun(visited, "state");
             format!(
                 "{states}, {}, depth {depth}, {elapsed}",
                 steps("transition")
@@ -96,7 +98,7 @@ fn format_search_statistics(result: &SearchResult, elapsed: Option<Duration>) ->
         }
         (Unit::States, false) => format!(
             "{}, {}, {elapsed}, incomplete: all states up to depth {depth}",
-            format_count(visited, "state"),
+            format_count_with_noun(visited, "state"),
             steps("transition")
         ),
     }

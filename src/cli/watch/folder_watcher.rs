@@ -56,7 +56,7 @@ impl FolderWatcher {
         let (event_sender, watched) = (sender.clone(), folders.clone());
         let on_event = move |event: notify::Result<Event>| {
             // After an error, events may have been lost.
-            if event.map_or(true, |event| is_relevant(&event, &watched)) {
+            if event.map_or(true, |event| is_change_in_folders(&event, &watched)) {
                 let _ = event_sender.send(WatchEvent::Files);
             }
         };
@@ -129,7 +129,7 @@ impl FolderWatcher {
 
 /// Returns whether an event concerns the folders. Read accesses do not count, because we cause them
 /// ourselves.
-fn is_relevant(event: &Event, folders: &[PathBuf]) -> bool {
+fn is_change_in_folders(event: &Event, folders: &[PathBuf]) -> bool {
     let is_reading = matches!(event.kind, EventKind::Access(access)
         if access != AccessKind::Close(AccessMode::Write));
     let is_inside = |path: &PathBuf| folders.iter().any(|folder| path.starts_with(folder));

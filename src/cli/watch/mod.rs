@@ -20,7 +20,7 @@ use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
 use crate::cli::{Failure, eprint_styled, open_in_browser, print_unless_quiet, write_site};
 use crate::diagnostic::escape::escape_for_terminal;
-use crate::diagnostic::{Diagnostic, format_count, report};
+use crate::diagnostic::{Diagnostic, format_count_with_noun, report};
 use crate::page::talk;
 use crate::site::{BuildOptions, Folder, Inputs, Site};
 use crate::workspace::Workspace;
@@ -47,25 +47,28 @@ const WRITE_RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Watches a deck until the user interrupts it. If the deck is generated from a trace, `trace_deck`
 /// regenerates it when the trace changes. Authors can copy slides from `lessons`.
-pub fn watch(
+pub fn watch_and_serve(
     options: &Options,
     watch_options: &WatchOptions,
     trace_deck: Option<TraceDeck>,
     lessons: &[Lesson],
 ) -> Result<(), Failure> {
-    watch_and_notify(options, watch_options, trace_deck, lessons, |_| {})
+    watch_and_serve_with_callback(options, watch_options, trace_deck, lessons, |_| {})
 }
 
 /// Works like [`watch_and_serve`], and calls `on_serving` with the address once the deck is served
 /// there.
-pub fn watch_and_notify(
+pub fn watch_and_serve_with_callback(
     options: &Options,
     watch_options: &WatchOptions,
     trace_deck: Option<TraceDeck>,
     lessons: &[Lesson],
     on_serving: impl FnOnce(&str),
 ) -> Result<(), Failure> {
-    output::check_no_overlap(&options.out, &[&options.content, options.templates()])?;
+    output::check_output_disjoint_from_inputs(
+        &options.out,
+        &[&options.content, options.templates_folder()],
+    )?;
     let trace_files = trace_deck
         .as_ref()
         .map(TraceDeck::input_files)
@@ -74,7 +77,7 @@ pub fn watch_and_notify(
     // Another command may add the speaker's notes to the output folder.
     let mut paths = vec![
         options.content.as_path(),
-        options.templates(),
+        options.templates_folder(),
         options.out.as_path(),
     ];
     paths.extend(trace_files.iter().map(PathBuf::as_path));
@@ -97,7 +100,7 @@ pub fn watch_and_notify(
         printed_warnings: Vec::new(),
     };
 
-    watch.check_for_changes();
+    watch.rebuild_if_changed();
     let _ = print_unless_quiet(
         options,
         &format!("watching {}; {address}\n", options.content.display()),
@@ -110,7 +113,7 @@ pub fn watch_and_notify(
 
     loop {
         match watcher.wait_for_event() {
-            WatchEvent::Files => watch.check_for_changes(),
+            WatchEvent::Files => watch.rebuild_if_changed(),
             WatchEvent::EditorRequest(request) => watch.handle_editor_request(request),
             WatchEvent::SearchFinished(outcome) => {
                 watch.workspace.finish_search(outcome);
@@ -144,7 +147,7 @@ type WarningKey = (String, String);
 
 impl Watch<'_> {
     /// Reads the deck, and rebuilds it if it has changed.
-    fn check_for_changes(&mut self) {
+    fn rebuild_if_changed(&mut self) {
         if let Some(trace_deck) = &mut self.trace_deck {
             let has_changed = trace_deck.regenerate_if_changed();
             if !trace_deck.errors.is_empty() {
@@ -157,7 +160,7 @@ impl Watch<'_> {
             }
         }
 
-        let read = self.read_complete_inputs();
+        let read = self.read_inputs_once_fully_written();
         let read = read.map(|inputs| self.workspace.set_inputs(inputs));
         let has_changed = self.last_read.as_ref() != Some(&read)
             || read.is_ok() && self.workspace.needs_rebuild();
@@ -179,9 +182,11 @@ impl Watch<'_> {
         if self.last_read != Some(Ok(())) {
             return;
         }
-        let preview = self.workspace.preview_slides(&self.server.open_slides());
+        let preview = self
+            .workspace
+            .preview_slides(&self.server.recently_served_slides());
         if let Some(deck) = self.server.live_deck().with_preview(&preview) {
-            self.server.publish(deck);
+            self.server.serve_deck(deck);
             std::thread::sleep(HEAD_START);
         }
     }
@@ -198,17 +203,17 @@ impl Watch<'_> {
         };
         let _ = reply.send(response);
         if has_changed {
-            self.check_for_changes();
+            self.rebuild_if_changed();
         }
     }
 
     /// Reads the deck. Waits a little if a file seems to be only partly written.
-    fn read_complete_inputs(&self) -> Result<Inputs, String> {
+    fn read_inputs_once_fully_written(&self) -> Result<Inputs, String> {
         let started = Instant::now();
         let before = self.workspace.inputs();
         let looks_complete = |now: &Inputs| {
-            is_fully_written(&before.content, &now.content)
-                && is_fully_written(&before.templates, &now.templates)
+            files_look_fully_written(&before.content, &now.content)
+                && files_look_fully_written(&before.templates, &now.templates)
         };
         loop {
             let now = self.read_inputs();
@@ -224,7 +229,7 @@ impl Watch<'_> {
     fn read_inputs(&self) -> Result<Inputs, String> {
         let mut inputs = files::read_deck(self.options).map_err(Failure::into_message)?;
         inputs.extras = BuildOptions {
-            notes: self.always_includes_notes || output_has_notes(self.options),
+            notes: self.always_includes_notes || output_has_speaker_notes(self.options),
             single: output::has_single_file_deck(&self.options.out),
             advice: true,
         };
@@ -245,19 +250,21 @@ impl Watch<'_> {
         let sender = self.event_sender.clone();
         let on_finish = move |outcome| drop(sender.send(WatchEvent::SearchFinished(outcome)));
         let job = self.workspace.search_job();
-        self.search_thread.set_job(job, on_finish);
+        self.search_thread.switch_to_job(job, on_finish);
 
         if let Some(errors) = build.error_report() {
             eprint_styled(&report::render(&build.diagnostics));
-            return self.server.publish(self.last_good_deck.with_errors(errors));
+            return self
+                .server
+                .serve_deck(self.last_good_deck.with_errors(errors));
         }
         let mut site = build.site.take().expect("there are no errors");
 
         self.print_new_warnings(&build.diagnostics);
-        let published = previews::add_preview_images(self.options, &mut site, false)
+        let published = previews::add_link_preview_images(self.options, &mut site, false)
             .and_then(|()| self.write_and_serve(&site, &build, started));
         match published {
-            Ok(()) => self.conclude_searches(&build),
+            Ok(()) => self.report_searches_and_save_cache(&build),
             Err(failure) => {
                 let message = failure.into_message();
                 if last_failure.as_ref() != Some(&message) {
@@ -269,7 +276,7 @@ impl Watch<'_> {
     }
 
     /// Prints how many searches are pending, or saves their results if all are done.
-    fn conclude_searches(&self, build: &Build) {
+    fn report_searches_and_save_cache(&self, build: &Build) {
         let message = match (build.pending_searches, &build.new_search_cache) {
             (0, None) => return,
             (0, Some(cache)) => {
@@ -301,9 +308,9 @@ impl Watch<'_> {
         let changes = write_site(self.options, site)?;
         let served = self.server.live_deck();
         self.last_good_deck = Arc::new(served.with_site(site, &build.inputs, &build.diagnostics));
-        self.server.publish(self.last_good_deck.clone());
+        self.server.serve_deck(self.last_good_deck.clone());
 
-        let written = format_count(changes.written.len(), "file");
+        let written = format_count_with_noun(changes.written.len(), "file");
         let removed = changes.removed.len();
         let ms = started.elapsed().as_secs_f64() * 1000.0;
         let summary = format!("{written} written, {removed} removed, {ms:.0} ms\n");
@@ -319,7 +326,8 @@ impl Watch<'_> {
     fn show_error_message(&self, message: &str) {
         eprint_styled(message);
         let errors = ErrorReport::from_message(message);
-        self.server.publish(self.last_good_deck.with_errors(errors));
+        self.server
+            .serve_deck(self.last_good_deck.with_errors(errors));
     }
 }
 
@@ -330,14 +338,14 @@ fn warning_key(warning: &Diagnostic) -> WarningKey {
 
 /// Returns whether the last command that wrote the output folder included the speaker's notes. Then
 /// so does the next build. `.synod` only lists names and checksums, so the page itself has to tell.
-fn output_has_notes(options: &Options) -> bool {
-    let page = disk::read_output(&options.out.join("present.html"));
-    talk::includes_notes(&page.ok().flatten().unwrap_or_default())
+fn output_has_speaker_notes(options: &Options) -> bool {
+    let page = disk::read_non_symlink_file(&options.out.join("present.html"));
+    talk::page_includes_speaker_notes(&page.ok().flatten().unwrap_or_default())
 }
 
 /// Returns whether no file seems to be in the middle of a save: compared with `before`, none has
 /// disappeared, become empty, or lost its final line break.
-fn is_fully_written(before: &Folder, now: &Folder) -> bool {
+fn files_look_fully_written(before: &Folder, now: &Folder) -> bool {
     before.files.iter().all(|(name, bytes)| {
         let now = now.files.get(name).map_or(&[][..], Vec::as_slice);
         bytes.is_empty() || !now.is_empty() && (!bytes.ends_with(b"\n") || now.ends_with(b"\n"))

@@ -54,7 +54,7 @@ fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditErro
     let to_error = |failure: Failure| EditError::from_message(failure.into_message());
     // A deck may not have any protocols yet.
     let folder = path.parent().unwrap_or(content);
-    disk::create_folder(folder).map_err(to_error)?;
+    disk::create_folder_if_missing(folder).map_err(to_error)?;
     let real = disk::resolve_symlinks(&path).map_err(to_error)?;
     if !real.starts_with(disk::resolve_symlinks(content).map_err(to_error)?) {
         return Err(EditError::from_message(format!(

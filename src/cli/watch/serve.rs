@@ -52,7 +52,7 @@ impl OpenSlides {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn mark_served(&self, path: &str) {
+    fn mark_most_recently_served(&self, path: &str) {
         let Some(name) = live::slide_page_name(path) else {
             return;
         };
@@ -91,12 +91,12 @@ impl Server {
     }
 
     /// Replaces the served deck and notifies open pages.
-    pub fn publish(&self, deck: impl Into<Arc<LiveDeck>>) {
+    pub fn serve_deck(&self, deck: impl Into<Arc<LiveDeck>>) {
         self.deck.send_replace(deck.into());
     }
 
     /// Returns the paths of the slides that the author is probably looking at.
-    pub fn open_slides(&self) -> Vec<String> {
+    pub fn recently_served_slides(&self) -> Vec<String> {
         self.open.lock().clone()
     }
 
@@ -172,7 +172,7 @@ pub fn has_token(headers: &HeaderMap, token: &str) -> bool {
 
 fn build_router(state: ServerState) -> Router {
     Router::new()
-        .route("/.live", get(stream_status))
+        .route("/.live", get(stream_build_status))
         .route("/.edit", post(forward_editor_request))
         .fallback(get(serve_page))
         .with_state(state)
@@ -239,7 +239,7 @@ fn is_loopback_host(host: &str) -> bool {
 }
 
 /// Sends the status of the deck as server-sent events: at once, and after each build.
-async fn stream_status(State(state): State<ServerState>) -> impl IntoResponse {
+async fn stream_build_status(State(state): State<ServerState>) -> impl IntoResponse {
     let events = WatchStream::new(state.deck_updates)
         .map(|deck| serde_json::to_string(&deck.status()).map(|json| Event::default().data(json)));
     // A proxy that compresses responses would buffer the events.
@@ -262,7 +262,7 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
     let deck = state.deck_updates.borrow().clone();
     match deck.render_page(path, request.uri().query(), token) {
         Some(page) => {
-            state.open.mark_served(path);
+            state.open.mark_most_recently_served(path);
             text_response("text/html; charset=utf-8", page)
         }
         None => (StatusCode::NOT_FOUND, "there is no such page\n").into_response(),

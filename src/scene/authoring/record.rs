@@ -66,20 +66,20 @@ impl Recording {
 /// # Errors
 ///
 /// The sentence that cannot be written, and the reason.
-pub fn record_story(
+pub fn story_from_recorded_run(
     scene: &Scene,
     play: &Play,
     run: &RunLink,
     stops: &[RecordingStop],
 ) -> Result<Recording, RecordError> {
-    let (program, changed) = program_for_run(play, run);
-    let stage = run_config_with_program(play, &program);
-    let parts = split_events_at_stops(scene, play, stage, run, stops)?;
+    let (program, changed) = program_with_run_switches(play, run);
+    let config = run_config_with_program(play, &program);
+    let parts = split_events_at_stops(scene, play, config, run, stops)?;
     // A `find` continues an existing story. In a scene without one, the new story replaces it.
-    let has_story = !story_source::read_sentences(scene).is_empty();
+    let has_story = !story_source::story_sentences_from_source(scene).is_empty();
     let continues_story = |find: &RunQuery| has_story || find.is_dare;
-    let wordings = record::write_beat_scripts(
-        stage,
+    let wordings = record::derive_scripts_from_recording(
+        config,
         play.find.as_ref().is_some_and(continues_story),
         &parts,
     )?;
@@ -102,14 +102,14 @@ pub fn record_story(
 /// # Errors
 ///
 /// If the run does not belong to this scene.
-pub fn stops_from_protocol(play: &Play, run: &RunLink) -> Result<Vec<RecordingStop>, RecordError> {
-    let (program, _) = program_for_run(play, run);
-    let stage = run_config_with_program(play, &program);
-    let events = events_until(play, stage, run, &run.clicks, run.now)?;
-    let moments = sentences::describe_events(&play.words, stage.rules, &events, None);
+pub fn auto_narrated_stops(play: &Play, run: &RunLink) -> Result<Vec<RecordingStop>, RecordError> {
+    let (program, _) = program_with_run_switches(play, run);
+    let config = run_config_with_program(play, &program);
+    let events = events_until(play, config, run, &run.clicks, run.now)?;
+    let moments = sentences::describe_events(&play.words, config.rules, &events, None);
 
     let stop = |moment: Moment| RecordingStop {
-        at: moment.at,
+        at: moment.time_ms,
         clicks: None,
         say: moment.sentence,
     };
@@ -136,7 +136,7 @@ fn run_config_with_program<'p>(play: &'p Play, program: &'p Program) -> RunConfi
 
 /// Returns the protocol with the lines that the run has, and the `without` and `with` that give a
 /// scene these lines if the run has switched any.
-fn program_for_run(play: &Play, run: &RunLink) -> (Arc<Program>, Option<ChangedLines>) {
+fn program_with_run_switches(play: &Play, run: &RunLink) -> (Arc<Program>, Option<ChangedLines>) {
     let Some(struck) = &run.struck_labels else {
         return (play.program.clone(), None);
     };
@@ -150,7 +150,7 @@ fn program_for_run(play: &Play, run: &RunLink) -> (Arc<Program>, Option<ChangedL
     let (off, on): (Vec<String>, _) = labels
         .iter()
         .cloned()
-        .partition(|label| play.is_label_off(label));
+        .partition(|label| play.is_label_off_by_default(label));
     let changed = ChangedLines {
         without: on.into_iter().filter(|label| lacks(label)).collect(),
         with: off.into_iter().filter(|label| !lacks(label)).collect(),
@@ -159,17 +159,17 @@ fn program_for_run(play: &Play, run: &RunLink) -> (Arc<Program>, Option<ChangedL
 }
 
 /// Whether a run in which the `struck_labels` are struck out lacks the line with this label.
-fn run_lacks_label(play: &Play, struck: &[String], label: &String) -> bool {
+fn run_lacks_label(play: &Play, struck_labels: &[String], label: &String) -> bool {
     if play.switchable_labels().any(|switched| switched == label) {
-        struck.contains(label)
+        struck_labels.contains(label)
     } else {
-        play.lacks_label(label)
+        play.omits_labelled_lines(label)
     }
 }
 
 /// Returns the run to which an address leads. An address may also name a sentence of the story;
 /// anything else leads to the opening of the slide.
-pub fn run_from_address(play: &Play, address: &str) -> RunLink {
+pub fn run_from_url_or_opening(play: &Play, address: &str) -> RunLink {
     let opening = RunLink {
         seed: 0,
         clicks: Vec::new(),
@@ -178,7 +178,7 @@ pub fn run_from_address(play: &Play, address: &str) -> RunLink {
     };
     let beat = address.split_once("#beat=").map(|(_, beat)| beat.parse());
     let Some(Ok(beat)) = beat else {
-        return link::parse_run_address(address).unwrap_or(opening);
+        return link::parse_run_from_url(address).unwrap_or(opening);
     };
 
     // A run that follows the story to its end is stored as leaving it after the latest possible
@@ -187,7 +187,7 @@ pub fn run_from_address(play: &Play, address: &str) -> RunLink {
         time_ms: RUN_MS_MAX + 1,
         action: ClickAction::LeaveStory(0),
     };
-    let ends = &play.story.times.beat_ends_ms;
+    let ends = &play.story.schedule.beat_ends_ms;
     let end = ends.iter().take(beat).next_back();
     RunLink {
         clicks: vec![leaves],
@@ -202,7 +202,7 @@ pub fn run_from_address(play: &Play, address: &str) -> RunLink {
 ///
 /// If the run does not belong to this scene.
 pub fn world_at_reader_position(play: &Play, run: &RunLink) -> Result<World, RecordError> {
-    let (program, _) = program_for_run(play, run);
+    let (program, _) = program_with_run_switches(play, run);
     Ok(replay_until(
         play,
         run_config_with_program(play, &program),
@@ -216,18 +216,18 @@ pub fn world_at_reader_position(play: &Play, run: &RunLink) -> Result<World, Rec
 /// Returns the events of a run with these clicks, up to `end_ms`.
 fn events_until(
     play: &Play,
-    stage: RunConfig<'_>,
+    config: RunConfig<'_>,
     run: &RunLink,
     clicks: &[Click],
     end_ms: u32,
 ) -> Result<Vec<Event>, RecordError> {
-    Ok(replay_until(play, stage, run, clicks, end_ms)?.events)
+    Ok(replay_until(play, config, run, clicks, end_ms)?.events)
 }
 
 /// Replays a run with these clicks, up to `end_ms`.
 fn replay_until(
     play: &Play,
-    stage: RunConfig<'_>,
+    config: RunConfig<'_>,
     run: &RunLink,
     clicks: &[Click],
     end_ms: u32,
@@ -249,17 +249,17 @@ fn replay_until(
 
     let clicks: Vec<Click> = clicks
         .iter()
-        .filter(|click| link::is_click_possible(play, click))
+        .filter(|click| link::is_click_possible_in_story(play, click))
         .cloned()
         .collect();
     let follows_story =
         matches!(clicks.first(), Some(click) if click.action == ClickAction::LeaveStory(0));
-    let stage = RunConfig {
-        rules: stage.rules,
-        story: follows_story.then_some(&play.story.times),
+    let config = RunConfig {
+        rules: config.rules,
+        story: follows_story.then_some(&play.story.schedule),
         ..play.run_config(run.seed)
     };
-    let timeline = timeline::play_run(stage, &clicks, Until::Time(end_ms));
+    let timeline = timeline::play_run(config, &clicks, Until::Time(end_ms));
     timeline.map_err(|fault| failed(fault.message))
 }
 
@@ -267,23 +267,23 @@ fn replay_until(
 fn split_events_at_stops(
     scene: &Scene,
     play: &Play,
-    stage: RunConfig<'_>,
+    config: RunConfig<'_>,
     run: &RunLink,
     stops: &[RecordingStop],
 ) -> Result<Vec<RecordedBeat>, RecordError> {
-    let mut earlier = story_source::read_sentences(scene);
+    let mut earlier = story_source::story_sentences_from_source(scene);
     let mut parts = Vec::new();
     let mut from = 0;
     for stop in stops {
         // Time stands still while an author writes, so the next click may come at the same moment.
         let count = stop.clicks.unwrap_or(usize::MAX).min(run.clicks.len());
-        let events = events_until(play, stage, run, &run.clicks[..count], stop.at)?;
+        let events = events_until(play, config, run, &run.clicks[..count], stop.at)?;
         let to = events.len().max(from);
         let known = earlier.iter().position(|sentence| sentence.say == stop.say);
         parts.push(RecordedBeat {
             events: events[from..to].to_vec(),
             existing: known.map(|at| earlier.remove(at).wording),
-            end: stop.at,
+            end_ms: stop.at,
         });
         from = to;
     }

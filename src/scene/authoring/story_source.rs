@@ -4,7 +4,7 @@
 use crate::diagnostic::{Diagnostics, Span};
 use crate::scene::Scene;
 use crate::story::record::BeatScript;
-use crate::table::toml_reader::{self, TableReader, quote_string};
+use crate::table::toml_reader::{self, TableReader, to_toml_string_literal};
 use std::ops::Range;
 
 /// A sentence of a story.
@@ -37,7 +37,7 @@ struct SceneSource {
 }
 
 /// Returns the sentences of a scene as they are written in the file.
-pub fn read_sentences(scene: &Scene) -> Vec<Sentence> {
+pub fn story_sentences_from_source(scene: &Scene) -> Vec<Sentence> {
     parse_scene_source(scene)
         .story
         .into_iter()
@@ -111,8 +111,8 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
     let scene_source = parse_scene_source(scene);
     let source = &scene.span.source;
 
-    if let Some((place, start)) = scene_source.list_span("story") {
-        let text = format_sentence_list(
+    if let Some((place, start)) = scene_source.key_span_and_list_offset("story") {
+        let text = rewrite_sentence_list(
             &source.text,
             start..place.range.end,
             &scene_source.story,
@@ -130,14 +130,14 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
         .key_span("demo")
         .or(scene_source.key_span("find"))
     {
-        return Ok((old_key.clone(), format_story_key(story)));
+        return Ok((old_key.clone(), format_story_as_toml(story)));
     }
-    scene_source.edit_to_append_line(scene, &format_story_key(story))
+    scene_source.edit_to_append_line(scene, &format_story_as_toml(story))
 }
 
 /// Formats the key `story` with these sentences.
-pub fn format_story_key(story: &[Sentence]) -> String {
-    format!("story = {}", format_sentence_list("", 0..0, &[], story))
+pub fn format_story_as_toml(story: &[Sentence]) -> String {
+    format!("story = {}", rewrite_sentence_list("", 0..0, &[], story))
 }
 
 /// Returns the edit that sets `without` or `with` to these labels, or `None` if there is nothing to
@@ -152,9 +152,12 @@ pub fn edit_to_set_labels(
     labels: &[String],
 ) -> Result<Option<TextEdit>, String> {
     let scene_source = parse_scene_source(scene);
-    let labels: Vec<String> = labels.iter().map(|label| quote_string(label)).collect();
+    let labels: Vec<String> = labels
+        .iter()
+        .map(|label| to_toml_string_literal(label))
+        .collect();
     let list = format!("[{}]", labels.join(", "));
-    match scene_source.list_span(key) {
+    match scene_source.key_span_and_list_offset(key) {
         Some((place, start)) => {
             let key = &place.source.text[place.range.start..start];
             Ok(Some((place.clone(), format!("{key}{list}"))))
@@ -176,7 +179,7 @@ impl SceneSource {
     }
 
     /// Returns the span of a key with its list, and the offset of the list's `[`.
-    fn list_span(&self, name: &str) -> Option<(&Span, usize)> {
+    fn key_span_and_list_offset(&self, name: &str) -> Option<(&Span, usize)> {
         let place = self.key_span(name)?;
         let start = place.source.text[place.range.clone()].find('[')?;
         Some((place, place.range.start + start))
@@ -205,7 +208,7 @@ impl SceneSource {
 
 /// Formats a list of sentences to replace the one at `old_range`. The text between two neighbours
 /// of the old list, such as a comment, is kept if they are still neighbours.
-fn format_sentence_list(
+fn rewrite_sentence_list(
     text: &str,
     old_range: Range<usize>,
     old: &[SourceSentence],
@@ -233,10 +236,10 @@ fn format_sentence_list(
             Some(line) => {
                 let part = |place: &Span| text[place.range.clone()].to_string();
                 let others: Vec<String> = line.others.iter().map(part).collect();
-                format_sentence_table(part(&line.say), &sentence.wording, others)
+                format_sentence_as_inline_table(part(&line.say), &sentence.wording, others)
             }
-            None => format_sentence_table(
-                format!("say = {}", quote_string(&sentence.say)),
+            None => format_sentence_as_inline_table(
+                format!("say = {}", to_toml_string_literal(&sentence.say)),
                 &sentence.wording,
                 vec![],
             ),
@@ -254,12 +257,19 @@ fn format_sentence_list(
 }
 
 /// Formats a sentence as an inline table. `say` and `others` are keys with their values, as TOML.
-fn format_sentence_table(say: String, wording: &BeatScript, others: Vec<String>) -> String {
+fn format_sentence_as_inline_table(
+    say: String,
+    wording: &BeatScript,
+    others: Vec<String>,
+) -> String {
     let does = [("do", &wording.does), ("until", &wording.until)]
         .into_iter()
         .filter(|(_, texts)| !texts.is_empty())
         .map(|(key, texts)| {
-            let texts: Vec<String> = texts.iter().map(|text| quote_string(text)).collect();
+            let texts: Vec<String> = texts
+                .iter()
+                .map(|text| to_toml_string_literal(text))
+                .collect();
             match &texts[..] {
                 [one] => format!("{key} = {one}"),
                 all => format!("{key} = [{}]", all.join(", ")),

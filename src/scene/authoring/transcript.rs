@@ -5,7 +5,7 @@ use crate::protocol::format;
 use crate::scene::authoring::story_source::{self, Sentence};
 use crate::scene::picture::labels::message_label;
 use crate::scene::play::Play;
-use crate::simulation::story_timing::will_be_lost;
+use crate::simulation::story_timing::will_be_lost_on_arrival;
 use crate::simulation::world::{Envelope, World};
 use crate::story::record::{BeatScript, EventPhrase, phrase_for_event};
 use crate::story::sentences::describe_event;
@@ -53,7 +53,7 @@ fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -
     let label = message_label(&play.program, &play.cluster, envelope);
     let [from, to] = [envelope.from, envelope.to]
         .map(|actor| format::actor_display_name(&play.program, &play.cluster, actor));
-    let is_lost = will_be_lost(play.rules(), world, envelope);
+    let is_lost = will_be_lost_on_arrival(play.rules(), world, envelope);
     let lost = if is_lost { " (will be lost)" } else { "" };
     format!("{label}, {from} to {to}{lost}")
 }
@@ -81,6 +81,6 @@ pub fn draft_story_toml(play: &Play) -> String {
     });
     format!(
         "{}\n",
-        story_source::format_story_key(&beats.collect::<Vec<Sentence>>())
+        story_source::format_story_as_toml(&beats.collect::<Vec<Sentence>>())
     )
 }

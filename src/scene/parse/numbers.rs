@@ -20,7 +20,7 @@ const COMBINATIONS_MAX: usize = 30;
 pub type Combination = Vec<(Spanned<String>, u32)>;
 
 /// Resolves the numbers that readers may change. Errors go to `reader`.
-pub(crate) fn resolve_numbers(
+pub(crate) fn resolve_adjustable_numbers(
     raw: &RawScene,
     play: &Play,
     cast: &Cast,
@@ -29,7 +29,7 @@ pub(crate) fn resolve_numbers(
     let numbers: Vec<AdjustableNumber> = raw
         .numbers
         .iter()
-        .filter_map(|(name, values)| resolve_number(name, values, play, cast, reader))
+        .filter_map(|(name, values)| resolve_adjustable_number(name, values, play, cast, reader))
         .collect();
 
     let values = numbers.iter().map(|number| number.values.len());
@@ -45,7 +45,7 @@ pub(crate) fn resolve_numbers(
 }
 
 /// Resolves one entry of `numbers` to a role or a limit.
-fn resolve_number(
+fn resolve_adjustable_number(
     name: &Spanned<String>,
     values: &[Spanned<u32>],
     play: &Play,
@@ -58,7 +58,7 @@ fn resolve_number(
         .find_role(&name.value)
         .zip(cast.role_index(&name.value));
 
-    let (shown, now) = if let Some((role, index)) = role {
+    let (label, initial) = if let Some((role, index)) = role {
         let n_max = u32::from(ACTORS_PER_ROLE_MAX);
         if let Some(invalid) = values.iter().find(|it| !(1..=n_max).contains(&it.value)) {
             let message = format!("a cast has 1 to {n_max} actors per role");
@@ -73,8 +73,8 @@ fn resolve_number(
             cast.roles[index].1.into(),
         )
     } else if let Some(index) = limits.clone().position(|limit| limit == name.value) {
-        let now = play.cluster.limits[index].unsigned_abs();
-        (name.value.replace('_', " "), now)
+        let initial = play.cluster.limits[index].unsigned_abs();
+        (name.value.replace('_', " "), initial)
     } else {
         let message = format!(
             "`{}` is neither a role of this cast nor a limit of `{}`",
@@ -85,24 +85,24 @@ fn resolve_number(
         return reader.error(&name.span, message, remedy).into_none();
     };
 
-    let mut values: Vec<u32> = values.iter().map(|it| it.value).chain([now]).collect();
+    let mut values: Vec<u32> = values.iter().map(|it| it.value).chain([initial]).collect();
     values.sort_unstable();
     values.dedup();
 
     if values.len() < 2 {
-        let message = format!("readers can only choose {now} here");
+        let message = format!("readers can only choose {initial} here");
         let help = format!(
-            "list other values, too: `{} = [{now}, {}]`",
+            "list other values, too: `{} = [{initial}, {}]`",
             name.value,
-            now + 1
+            initial + 1
         );
         return reader.error(&name.span, message, help).into_none();
     }
     Some(AdjustableNumber {
         name: name.clone(),
-        label: shown,
+        label,
         values,
-        initial: now,
+        initial,
     })
 }
 
@@ -168,12 +168,12 @@ fn all_combinations(numbers: &[AdjustableNumber]) -> Vec<Combination> {
 }
 
 /// Returns the variant of a scene that has the numbers of a combination, and its cast.
-pub(crate) fn apply_combination(
+pub(crate) fn variant_with_numbers(
     combination: &Combination,
     raw: &RawScene,
     cast: &Cast,
 ) -> (RawScene, Cast) {
-    let (mut raw, mut cast) = (raw.to_variant(), cast.clone());
+    let (mut raw, mut cast) = (raw.clone_without_run_specific_keys(), cast.clone());
     for (name, value) in combination {
         match cast.role_index(&name.value) {
             Some(role) => cast.roles[role].1 = u8::try_from(*value).expect("a role has few actors"),

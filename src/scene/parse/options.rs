@@ -167,7 +167,7 @@ fn resolve_network_drive(
     program: &Program,
     reader: &Reader,
 ) -> Drive {
-    let has_queue = program.roles.iter().any(may_hold_queued_message);
+    let has_queue = program.roles.iter().any(may_leave_message_in_queue);
     let problem = if program.has_fifo_channels() {
         Some("its channels keep order")
     } else if has_queue {
@@ -207,7 +207,7 @@ fn resolve_network_drive(
 }
 
 /// Whether a queued message may have to wait because every rule for it has a guard.
-fn may_hold_queued_message(role: &Role) -> bool {
+fn may_leave_message_in_queue(role: &Role) -> bool {
     role.rules.iter().any(|rule| {
         let mut same = role
             .rules
@@ -218,7 +218,11 @@ fn may_hold_queued_message(role: &Role) -> bool {
 }
 
 /// Returns the faults that readers may cause.
-pub(crate) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
+pub(crate) fn resolve_allowed_faults(
+    raw: &RawScene,
+    program: &Program,
+    reader: &Reader,
+) -> FaultSet {
     let mut faults = FaultSet::default();
 
     for fault in &raw.faults {
@@ -251,7 +255,7 @@ pub(crate) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader)
 }
 
 /// Returns the timing for each seed. A scene without seeds has the seed 1.
-pub(crate) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
+pub(crate) fn timings_from_seeds(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
         reader.error(&extra.span, message, "keep only the interesting ones");
@@ -266,7 +270,7 @@ pub(crate) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.
-pub(crate) fn resolve_run_query(
+pub(crate) fn resolve_find_or_dare(
     raw: &RawScene,
     protocol: &str,
     program: &Program,
@@ -309,7 +313,7 @@ pub(crate) fn resolve_run_query(
     let claims = program.claims_with_ids().filter(|(_, candidate)| {
         // Readers cannot see for themselves that something is no longer possible.
         let can_be_seen = !is_dare || candidate.kind != ClaimKind::Possible;
-        can_be_seen && candidate.kind.scope() != ClaimScope::Nothing
+        can_be_seen && candidate.kind.evaluation_scope() != ClaimScope::Nothing
     });
 
     let Some((claim, _)) = claims.clone().find(|(_, claim)| claim.name == name.value) else {

@@ -23,7 +23,7 @@ const LABEL_CHARS_MAX: usize = 32;
 const REGISTERS_MAX: usize = 6;
 
 /// Builds a scene from the keys that need no protocol.
-pub(crate) fn build_picture(
+pub(crate) fn build_scene_without_play(
     name: &Spanned<String>,
     raw: &RawScene,
     cast: Cast,
@@ -56,7 +56,7 @@ pub(crate) fn build_picture(
         widest_messages: BTreeMap::new(),
         self_sending_roles: BTreeSet::new(),
         sequence_diagram: None,
-        still: names.resolve_still_parts(raw),
+        still: names.resolve_still_picture(raw),
         play: None,
         words: words.clone(),
         cast,
@@ -64,14 +64,14 @@ pub(crate) fn build_picture(
 }
 
 /// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
-pub(crate) fn continue_scene(
+pub(crate) fn inherit_from_earlier_scene(
     reader: &Reader,
     scene: &mut Scene,
     earlier: &Scene,
     earlier_index: usize,
-    lists_dead: bool,
+    has_own_dead_list: bool,
 ) {
-    still::inherit_picture(scene, earlier, earlier_index, lists_dead);
+    still::inherit_picture(scene, earlier, earlier_index, has_own_dead_list);
 
     let mut cards = scene.registers.values();
     if cards.any(|shown| shown.len() > REGISTERS_MAX) {
@@ -105,14 +105,14 @@ impl ActorResolver<'_> {
         let actors = self.cast.find_actors(&name.value);
         if actors.is_empty() {
             let message = format!("nobody in this scene is called `{}`", name.value);
-            let remedy = self.suggest_name(&name.value);
+            let remedy = self.help_for_unknown_name(&name.value);
             self.reader.error(&name.span, message, remedy);
         }
         actors
     }
 
     /// Suggests an actor for an unknown name that looks like one, and otherwise a role.
-    fn suggest_name(self, unknown: &str) -> Help {
+    fn help_for_unknown_name(self, unknown: &str) -> Help {
         let cast = self.cast;
         let actors: Vec<(String, String)> = cast
             .actors()
@@ -193,11 +193,11 @@ impl ActorResolver<'_> {
         }
     }
 
-    fn resolve_still_parts(self, raw: &RawScene) -> StillPicture {
+    fn resolve_still_picture(self, raw: &RawScene) -> StillPicture {
         let flights = raw
             .messages
             .iter()
-            .flat_map(|message| self.parse_flights(message));
+            .flat_map(|message| self.parse_messages_in_flight(message));
         StillPicture {
             flights: flights.collect(),
             names: self.expand_to_actors(&raw.names, |name| validate_label(self.reader, name)),
@@ -206,8 +206,8 @@ impl ActorResolver<'_> {
     }
 
     /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
-    fn parse_flights(self, message: &Spanned<String>) -> Vec<Flight> {
-        let Some([from, to, label]) = split_message(&message.value) else {
+    fn parse_messages_in_flight(self, message: &Spanned<String>) -> Vec<Flight> {
+        let Some([from, to, label]) = split_sender_receiver_label(&message.value) else {
             let error = format!("`{}` does not say who sends what to whom", message.value);
             let help = "write \"client 1 > server 2: pay 10\"";
             self.reader.error(&message.span, error, help);
@@ -239,7 +239,7 @@ impl ActorResolver<'_> {
     }
 
     /// Returns the help for an invalid channel, with examples from this cast.
-    fn channel_help(self) -> String {
+    fn channel_syntax_help(self) -> String {
         let roles = &self.cast.roles;
         let (Some((first, _)), Some((last, count))) = (roles.first(), roles.last()) else {
             return "write both ends".to_string();
@@ -269,21 +269,22 @@ impl ActorResolver<'_> {
         } else {
             let message = format!("`{}` does not name two roles or two actors", channel.value);
             let place = &channel.span;
-            self.reader.error(place, message, self.channel_help());
+            self.reader
+                .error(place, message, self.channel_syntax_help());
         }
         Vec::new()
     }
 }
 
 /// Splits `client > server 2: pay 10` into the sender, the receiver and the label.
-pub(crate) fn split_message(text: &str) -> Option<[&str; 3]> {
+pub(crate) fn split_sender_receiver_label(text: &str) -> Option<[&str; 3]> {
     let (ends, label) = text.split_once(": ")?;
     let (from, to) = ends.split_once(" > ")?;
     Some([from, to, label])
 }
 
 /// Splits `highest -1` into the name of a register and its value.
-pub(crate) fn split_register(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_register_name_and_value(text: &str) -> Option<(&str, &str)> {
     text.split_once(' ')
 }
 
@@ -301,7 +302,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
 
         let parts = match &name {
             Some(name) => Some((name.as_str(), text.as_str())),
-            None => split_register(&text),
+            None => split_register_name_and_value(&text),
         };
 
         let Some((name, value)) = parts.filter(|(_, value)| !value.trim().is_empty()) else {

@@ -14,8 +14,8 @@ use crate::scene::cast::{Actor, Cast, RoleNames};
 use crate::scene::controls::Controls;
 use crate::scene::parse::numbers;
 use crate::scene::parse::options::{
-    resolve_budget, resolve_drive, resolve_faults, resolve_limits, resolve_run_query,
-    resolve_timings,
+    resolve_allowed_faults, resolve_budget, resolve_drive, resolve_find_or_dare, resolve_limits,
+    timings_from_seeds,
 };
 use crate::scene::parse::switches;
 use crate::scene::picture::channels;
@@ -65,7 +65,7 @@ pub(crate) struct PlayResolver<'a> {
 impl PlayResolver<'_> {
     /// Builds the play with a variant for each switch. Returns `None` after errors.
     pub fn build_play(self) -> Option<Play> {
-        let mut play = self.build_without_variants()?;
+        let mut play = self.build_play_without_variants()?;
 
         let build_variant = |raw: &RawScene, reader: &Reader| {
             PlayResolver {
@@ -73,33 +73,35 @@ impl PlayResolver<'_> {
                 reader,
                 ..self
             }
-            .build_without_variants()
+            .build_play_without_variants()
         };
         (play.switch_variants, play.restorable_labels) =
             switches::build_switch_variants(self.raw, &play, build_variant, self.reader);
         play.switchable_program = program_with_switchable_lines(&play);
-        play.numbers = numbers::resolve_numbers(self.raw, &play, self.cast, self.reader);
+        play.numbers = numbers::resolve_adjustable_numbers(self.raw, &play, self.cast, self.reader);
         Some(play)
     }
 
-    fn build_without_variants(self) -> Option<Play> {
+    fn build_play_without_variants(self) -> Option<Play> {
         let PlayResolver { raw, reader, .. } = self;
-        let (whole, program) = self.resolve_program()?;
+        let (whole, program) = self.resolve_full_and_reduced_program()?;
         let cluster = self.resolve_cluster(&program)?;
         let drive = resolve_drive(raw, &program, reader);
-        let [whole, program] = [whole, program].map(|program| adapt_to_drive(program, drive));
-        let faults = resolve_faults(raw, &program, reader);
-        let find = resolve_run_query(raw, &self.protocol.value, &program, reader);
+        let [whole, program] =
+            [whole, program].map(|program| without_queues_if_network_drive(program, drive));
+        let faults = resolve_allowed_faults(raw, &program, reader);
+        let find = resolve_find_or_dare(raw, &self.protocol.value, &program, reader);
         let budget = resolve_budget(raw, reader);
-        let timings = resolve_timings(raw, reader);
+        let timings = timings_from_seeds(raw, reader);
 
         let rules = Rules {
             program: &program,
             cluster: &cluster,
         };
         let dead = self.dead_actor_ids(rules);
-        let Opening { start, demo, run } = self.run_start(&dead, rules, drive, &timings[0])?;
-        check_isolated_can_heal(faults, &run.world, &start, &raw.start, reader);
+        let Opening { start, demo, run } =
+            self.run_start_clicks(&dead, rules, drive, &timings[0])?;
+        report_unhealable_isolation(faults, &run.world, &start, &raw.start, reader);
 
         let mut play = Play {
             protocol: self.protocol.value.clone(),
@@ -136,13 +138,13 @@ impl PlayResolver<'_> {
         if raw.story.is_empty() {
             play.narrate_demo(&demo, reader)?;
         } else {
-            play.solve_story(&raw.story, reader)?;
+            play.find_run_matching_story(&raw.story, reader)?;
         }
         Some(play)
     }
 
     /// Returns the protocol with all its lines, and without those that the scene leaves out.
-    fn resolve_program(self) -> Option<(Arc<Program>, Arc<Program>)> {
+    fn resolve_full_and_reduced_program(self) -> Option<(Arc<Program>, Arc<Program>)> {
         let PlayResolver {
             raw, deck, reader, ..
         } = self;
@@ -180,7 +182,7 @@ impl PlayResolver<'_> {
             }
         }
 
-        let labels = switches::resolve_omitted_labels(&program, &name.value, raw, reader);
+        let labels = switches::resolve_omitted_line_labels(&program, &name.value, raw, reader);
         let lacking = if labels.is_empty() {
             program.clone()
         } else {
@@ -221,7 +223,7 @@ impl PlayResolver<'_> {
 
         // If a role has a name that the protocol does not know, it may be the one that is missing.
         let has_unknown_roles = !is_valid;
-        for (from, to) in channels::find_channels(program).any {
+        for (from, to) in channels::infer_channels_from_sends(program).any {
             let index_in_cast = |role: RoleId| cast.role_index(&program.roles[role].name);
 
             if let (Some(index), None, false) =
@@ -261,12 +263,12 @@ impl PlayResolver<'_> {
 
     fn dead_actor_ids(self, rules: Rules<'_>) -> Vec<ActorId> {
         let dead = self.dead.iter();
-        dead.filter_map(|actor| actor_id(rules, self.cast, *actor))
+        dead.filter_map(|actor| cast_actor_to_id(rules, self.cast, *actor))
             .collect()
     }
 
     /// Runs the clicks of `start`, which happen before the slide opens, and parses those of `demo`.
-    fn run_start(
+    fn run_start_clicks(
         self,
         dead: &[ActorId],
         rules: Rules<'_>,
@@ -290,7 +292,7 @@ impl PlayResolver<'_> {
         let demo = parse_clicks(&raw.demo, rules, reader);
         let (start, demo) = (start?, demo?);
 
-        if let Some((_, place)) = demo.iter().find(|(click, _)| click.at.is_some()) {
+        if let Some((_, place)) = demo.iter().find(|(click, _)| click.time_ms.is_some()) {
             let message = "this demo has times";
             let help = "write a `story` instead, which needs no times; `synod tell SCENE` prints \
                         one to start from";
@@ -315,7 +317,7 @@ impl PlayResolver<'_> {
 fn empty_story(run: Timeline) -> Story {
     Story {
         beats: Vec::new(),
-        times: StorySchedule::default(),
+        schedule: StorySchedule::default(),
         run,
         verdict: None,
         liveness_verdict: None,
@@ -328,9 +330,9 @@ fn label_names(labels: &[Spanned<String>]) -> Vec<String> {
 
 /// Removes the queues if readers deliver the messages, because these are then handled as they
 /// arrive.
-fn adapt_to_drive(program: Arc<Program>, drive: Drive) -> Arc<Program> {
-    if drive.is_network() {
-        Arc::new(ablation::without_queues(&program))
+fn without_queues_if_network_drive(program: Arc<Program>, drive: Drive) -> Arc<Program> {
+    if drive.has_manual_delivery() {
+        Arc::new(ablation::without_message_queueing(&program))
     } else {
         program
     }
@@ -347,7 +349,7 @@ struct Opening {
 fn program_with_switchable_lines(play: &Play) -> Arc<Program> {
     if !play
         .switchable_labels()
-        .any(|label| play.lacks_label(label))
+        .any(|label| play.omits_labelled_lines(label))
     {
         return play.program.clone();
     }
@@ -358,7 +360,7 @@ fn program_with_switchable_lines(play: &Play) -> Arc<Program> {
         .full_program
         .labels
         .iter()
-        .filter(|label| play.lacks_label(label))
+        .filter(|label| play.omits_labelled_lines(label))
     {
         if !play.switchable_labels().any(|switched| switched == label) {
             lacking.extend(play.full_program.find_label(label));
@@ -377,7 +379,7 @@ fn parse_clicks(
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Vec<(RawClick, Span)>> {
-    let clicks = clicks::limit_clicks(clicks, reader);
+    let clicks = clicks::truncate_and_report_excess_clicks(clicks, reader);
     let all: Vec<Option<RawClick>> = clicks
         .iter()
         .map(|click| clicks::parse_click(click, rules, reader))
@@ -397,7 +399,7 @@ fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
 }
 
 /// Reports actors that are isolated when the scene opens and can never be healed.
-fn check_isolated_can_heal(
+fn report_unhealable_isolation(
     faults: FaultSet,
     opening: &World,
     start: &[Click],
@@ -410,7 +412,7 @@ fn check_isolated_can_heal(
 
     for (click, raw) in start.iter().zip(raw) {
         if let ClickAction::ActorFault(Fault::Isolate, actor) = click.action
-            && opening.actors[actor].is_cut_off()
+            && opening.actors[actor].is_disconnected()
         {
             let message = "this actor is isolated when the slide opens, and nobody can heal it";
             let help = "let readers do it, with `faults = [\"heal\"]`, or make the actor `dead`";
@@ -420,7 +422,7 @@ fn check_isolated_can_heal(
 }
 
 /// Converts an actor of the cast to its id in a run.
-fn actor_id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
+fn cast_actor_to_id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
     let role = rules.program.find_role(cast.role_name(actor))?;
     rules.cluster.find_actor(role, i32::from(actor.number))
 }

@@ -7,7 +7,7 @@ use crate::scene::Scene;
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
 use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
-use crate::scene::parse::picture_keys::{build_picture, continue_scene};
+use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
 use crate::scene::parse::resolve::{DeckContext, PlayResolver};
 use crate::scene::picture::initial_picture;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
@@ -74,7 +74,8 @@ fn parse_scene(
     }
 
     let after = raw.after.as_ref();
-    let previous = after.and_then(|after| resolve_after(reader, after, earlier_scenes));
+    let previous =
+        after.and_then(|after| resolve_continued_scene_index(reader, after, earlier_scenes));
     let cast = resolve_cast(
         &raw.cast,
         name,
@@ -84,9 +85,9 @@ fn parse_scene(
     )?;
 
     let build = |raw: &RawScene, cast: Cast, reader: &Reader| {
-        let mut scene = build_picture(name, raw, cast, deck.words, reader);
+        let mut scene = build_scene_without_play(name, raw, cast, deck.words, reader);
         if let Some(index) = previous {
-            continue_scene(
+            inherit_from_earlier_scene(
                 reader,
                 &mut scene,
                 &earlier_scenes[index],
@@ -94,25 +95,25 @@ fn parse_scene(
                 raw.dead.is_some(),
             );
         }
-        add_play(&mut scene, raw, deck, reader)?;
+        resolve_and_attach_play(&mut scene, raw, deck, reader)?;
         Some(scene)
     };
     let mut scene = build(&raw, cast, reader)?;
 
     let build_variant = |combination: &Combination, reader: &Reader| {
-        let (raw, cast) = numbers::apply_combination(combination, &raw, &scene.cast);
+        let (raw, cast) = numbers::variant_with_numbers(combination, &raw, &scene.cast);
         build(&raw, cast, reader)
     };
     let variants = numbers::build_number_variants(&scene, build_variant, reader);
     if let Some(play) = &mut scene.play {
         play.number_variants = variants;
     }
-    scene.reserve_space();
+    scene.reserve_layout_space();
     Some(scene)
 }
 
 /// Adds the play and the kind of `picture` to a scene. Returns `None` if it cannot be played.
-fn add_play(
+fn resolve_and_attach_play(
     scene: &mut Scene,
     raw: &RawScene,
     deck: DeckContext<'_>,
@@ -120,7 +121,7 @@ fn add_play(
 ) -> Option<()> {
     let picture = raw.picture.as_ref();
     let has_lines =
-        picture.is_some_and(|picture| check_sequence_diagram(reader, picture, scene, raw));
+        picture.is_some_and(|picture| validate_sequence_diagram_key(reader, picture, scene, raw));
     let Some(protocol) = &raw.protocol else {
         return Some(());
     };
@@ -136,7 +137,7 @@ fn add_play(
     };
     let play = resolver.build_play()?;
     warn_about_ignored_keys(raw, &play.program, reader);
-    initial_picture::attach_play(scene, play, &protocol.span, reader);
+    initial_picture::attach_play_and_opening_state(scene, play, &protocol.span, reader);
 
     if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
         scene.sequence_diagram = Some(SequenceDiagram::from_story(&scene.cast, play));
@@ -148,7 +149,7 @@ fn add_play(
 
 /// Whether `picture` asks for a sequence diagram that can be drawn. Reports unknown pictures, and
 /// keys that conflict with one.
-fn check_sequence_diagram(
+fn validate_sequence_diagram_key(
     reader: &Reader,
     picture: &Spanned<String>,
     scene: &Scene,
@@ -193,7 +194,7 @@ fn check_sequence_diagram(
 }
 
 /// Returns the index of the scene that `after` names, which must be a still picture.
-fn resolve_after(
+fn resolve_continued_scene_index(
     reader: &Reader,
     after: &Spanned<String>,
     earlier_scenes: &[Scene],
@@ -291,11 +292,11 @@ fn resolve_cast(
 fn build_cast(
     roles: &[(Spanned<String>, u32)],
     span: &Span,
-    called: &RoleNames,
+    role_names: &RoleNames,
     reader: &Reader,
 ) -> Cast {
     let mut cast = Cast {
-        display_names: called.clone(),
+        display_names: role_names.clone(),
         ..Cast::default()
     };
 

@@ -49,14 +49,14 @@ fn build_switch_variant(
     build_play: &impl Fn(&RawScene, &Reader) -> Option<Play>,
     reader: &Reader,
 ) -> Option<Play> {
-    let mut variant = raw.to_variant();
+    let mut variant = raw.clone_without_run_specific_keys();
     let is_other = |it: &Spanned<String>| it.value != label.value;
     let before = variant.without.len() + variant.with.len();
     variant.without.retain(is_other);
     variant.with.retain(is_other);
     let is_restored = variant.without.len() + variant.with.len() < before;
 
-    let (changed, preposition) = if play.lacks_label(&label.value) {
+    let (changed, preposition) = if play.omits_labelled_lines(&label.value) {
         (&mut variant.with, "with")
     } else {
         (&mut variant.without, "without")
@@ -119,7 +119,7 @@ fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Sp
 
 /// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
 /// entries of `with` and `without` that change nothing.
-pub(crate) fn resolve_omitted_labels(
+pub(crate) fn resolve_omitted_line_labels(
     program: &Program,
     protocol: &str,
     raw: &RawScene,

@@ -25,14 +25,14 @@ pub struct Channels {
 }
 
 /// Finds the channels of a protocol by inspecting its `send` statements.
-pub fn find_channels(program: &Program) -> Channels {
+pub fn infer_channels_from_sends(program: &Program) -> Channels {
     let mut channels = Channels::default();
     for from in program.role_ids() {
         for rule in &program.roles[from].rules {
             visit::walk_sends(&rule.body, &mut |_, _, to| match to {
                 // The sender of the message that is being answered, or the parameter of an action.
                 Expr::Local(_) => {
-                    let receivers = roles_of_bound_actor(program, rule).into_iter();
+                    let receivers = roles_of_sender_or_parameter(program, rule).into_iter();
                     channels.any.extend(receivers.map(|to| (from, to)));
                 }
                 _ => channels.add_receivers(from, to),
@@ -95,7 +95,7 @@ pub fn connections_between<'a>(
 
 /// Returns the possible roles of the actor that a rule binds: the sender of its message, the actor
 /// that has crashed or, for an action, its parameter.
-fn roles_of_bound_actor(program: &Program, rule: &Rule) -> Vec<RoleId> {
+fn roles_of_sender_or_parameter(program: &Program, rule: &Rule) -> Vec<RoleId> {
     let mut roles = Vec::new();
 
     let Trigger::Message {
@@ -135,7 +135,11 @@ fn roles_of_bound_actor(program: &Program, rule: &Rule) -> Vec<RoleId> {
 
 /// Infers the role of the actors in a register that holds a set. Returns `None` unless the protocol
 /// puts actors of exactly one role into it.
-pub fn infer_member_role(program: &Program, role: RoleId, register: RegisterId) -> Option<RoleId> {
+pub fn infer_role_of_set_members(
+    program: &Program,
+    role: RoleId,
+    register: RegisterId,
+) -> Option<RoleId> {
     let mut roles = BTreeSet::new();
     for rule in &program.roles[role].rules {
         // The index of the local in which the rule binds an actor. The sender of a message comes
@@ -163,7 +167,7 @@ pub fn infer_member_role(program: &Program, role: RoleId, register: RegisterId) 
                     roles.insert(role);
                 }
                 Expr::Local(local) if Some(*local) == sender => {
-                    roles.extend(roles_of_bound_actor(program, rule));
+                    roles.extend(roles_of_sender_or_parameter(program, rule));
                 }
                 _ => {}
             });

@@ -13,13 +13,13 @@ use crate::words::{Words, capitalize_sentences};
 
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
 /// [`actor_alt_text`] instead.
-pub fn describe_scene(scene: &Scene) -> String {
+pub fn scene_alt_text(scene: &Scene) -> String {
     if let Some(description) = &scene.description {
         return description.clone();
     }
 
     let words = &*scene.words;
-    let mut sentences = vec![describe_cast(scene)];
+    let mut sentences = vec![describe_cast_and_messages(scene)];
 
     if let Some(cluster) = &scene.cluster {
         let roles = cluster
@@ -89,7 +89,7 @@ fn sentence_about_actors(
 }
 
 /// Describes the events of the story in order, with the sentences of the protocol.
-pub fn describe_story(play: &Play) -> Vec<Moment> {
+pub fn describe_story_events(play: &Play) -> Vec<Moment> {
     let mut story = sentences::describe_events(
         &play.words,
         play.rules(),
@@ -109,7 +109,7 @@ pub fn describe_story(play: &Play) -> Vec<Moment> {
 
 /// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
 pub fn describe_reached_limit(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
-    let index = limit::find_blocking_limit(play.run_config(timing_index), run)?;
+    let index = limit::find_limit_that_ends_run(play.run_config(timing_index), run)?;
     let name = play.program.limits[index].0.replace('_', " ");
     let number = play.cluster.limits[index].to_string();
     Some(
@@ -132,7 +132,7 @@ fn actor_display_name(scene: &Scene, actor: Actor) -> String {
     }
 
     let name = role_display_name(scene, role, 1);
-    if is_proper_name(scene, role, *count) {
+    if is_sole_actor_with_custom_name(scene, role, *count) {
         name
     } else {
         format!("{name} {}", actor.number)
@@ -140,12 +140,12 @@ fn actor_display_name(scene: &Scene, actor: Actor) -> String {
 }
 
 /// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
-fn is_proper_name(scene: &Scene, role: &str, n_actors: u8) -> bool {
+fn is_sole_actor_with_custom_name(scene: &Scene, role: &str, n_actors: u8) -> bool {
     n_actors == 1 && scene.cast.display_names.contains_key(role)
 }
 
 /// Describes an actor by its name and its state: `server 1, crashed`.
-pub fn describe_actor(scene: &Scene, actor: Actor) -> String {
+pub fn actor_alt_text(scene: &Scene, actor: Actor) -> String {
     let mut label = actor_display_name(scene, actor);
     if scene.dead.contains(&actor) {
         label.push_str(&format!(", {}", scene.words.text("crashed")));
@@ -169,7 +169,7 @@ pub fn describe_actor(scene: &Scene, actor: Actor) -> String {
 }
 
 /// Returns the sentence that lists the cast and the messages in flight.
-fn describe_cast(scene: &Scene) -> String {
+fn describe_cast_and_messages(scene: &Scene) -> String {
     let mut all = Vec::new();
     for (role, number) in &scene.cast.roles {
         all.push(count_with_role_name(scene, role, *number));
@@ -191,7 +191,7 @@ fn describe_cast(scene: &Scene) -> String {
 
 fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
     let name = role_display_name(scene, role, n_actors);
-    if is_proper_name(scene, role, n_actors) {
+    if is_sole_actor_with_custom_name(scene, role, n_actors) {
         name
     } else {
         format!("{n_actors} {name}")

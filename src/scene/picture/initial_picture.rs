@@ -9,9 +9,9 @@ use crate::protocol::program::{Program, RoleId};
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::picture::channels;
 use crate::scene::picture::labels::{
-    display_registers, find_blocked_connections, format_register_values, message_label,
+    displayed_registers_of_actor, find_blocked_connections, format_register_values, message_label,
 };
-use crate::scene::picture::random_runs::{FAULTS, RUNS, visit_random_run};
+use crate::scene::picture::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
 use crate::scene::picture::reserved_space::ReservedSpace;
 use crate::scene::play::Play;
 use crate::scene::{Scene, ValueForm};
@@ -24,7 +24,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 /// Adds a play and its opening state to a scene: the registers, and the actors that have crashed or
 /// are cut off. Space has to be reserved before the scene is drawn.
-pub fn attach_play(scene: &mut Scene, play: Play, protocol_span: &Span, reader: &Reader) {
+pub fn attach_play_and_opening_state(
+    scene: &mut Scene,
+    play: Play,
+    protocol_span: &Span,
+    reader: &Reader,
+) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted texts in the protocol say what is shown";
         let message = "a scene with a `protocol` cannot have `registers` as well";
@@ -32,11 +37,11 @@ pub fn attach_play(scene: &mut Scene, play: Play, protocol_span: &Span, reader: 
     }
 
     for id in play.cluster.actors() {
-        let Some(actor) = play.cast_actor(&scene.cast, id) else {
+        let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
             continue;
         };
 
-        let registers = display_registers(&play, &play.opening, id);
+        let registers = displayed_registers_of_actor(&play, &play.opening, id);
         if !registers.is_empty() {
             scene.registers.insert(actor, registers);
         }
@@ -45,7 +50,7 @@ pub fn attach_play(scene: &mut Scene, play: Play, protocol_span: &Span, reader: 
         if !state.alive {
             scene.dead.insert(actor);
         }
-        if state.is_cut_off() {
+        if state.is_disconnected() {
             scene.isolated.insert(actor);
         }
     }
@@ -55,20 +60,20 @@ pub fn attach_play(scene: &mut Scene, play: Play, protocol_span: &Span, reader: 
 
 impl Scene {
     /// Reserves space in its picture, and in those of its variants with other casts.
-    pub(crate) fn reserve_space(&mut self) {
-        reserve_space_and_connect(self);
+    pub(crate) fn reserve_layout_space(&mut self) {
+        reserve_space_and_add_connections(self);
 
-        let drawn = self.variants_with_other_casts();
+        let drawn = self.variant_indices_with_new_cast();
         if let Some(play) = &mut self.play {
             for index in drawn {
-                reserve_space_and_connect(&mut play.number_variants[index]);
+                reserve_space_and_add_connections(&mut play.number_variants[index]);
             }
         }
     }
 
     /// Returns the indices of the number variants that need a picture of their own: the first one
     /// with each other cast.
-    pub fn variants_with_other_casts(&self) -> Vec<usize> {
+    pub fn variant_indices_with_new_cast(&self) -> Vec<usize> {
         let variants = self
             .play
             .as_ref()
@@ -84,7 +89,7 @@ impl Scene {
 /// Reserves space for everything that readers may see: in the story, with any seed, with lines
 /// switched, and after clicks of their own. Also connects the actors between which messages travel,
 /// unless the author has chosen the connections.
-fn reserve_space_and_connect(scene: &mut Scene) {
+fn reserve_space_and_add_connections(scene: &mut Scene) {
     let Some(play) = &scene.play else { return };
     let mut space = ReservedSpace::default();
     for play in std::iter::once(play).chain(&play.switch_variants) {
@@ -92,14 +97,14 @@ fn reserve_space_and_connect(scene: &mut Scene) {
         let mut world = play.opening.clone();
         for event in &play.story.run.events {
             let _ = world.apply(play.rules(), event.step);
-            observer.observe_world(&world, &mut space);
+            observer.reserve_space_for_world(&world, &mut space);
         }
     }
     space.merge(&cached_space_for_random_runs(play, &scene.cast));
 
     let mut connections = std::mem::take(&mut space.connections);
     let role = |id: RoleId| scene.cast.role_index(&play.program.roles[id].name);
-    let channels = channels::find_channels(&play.program);
+    let channels = channels::infer_channels_from_sends(&play.program);
 
     for ring in channels.rings.into_iter().filter_map(role) {
         let ring: Vec<Actor> = scene.cast.actors_of_role(ring).collect();
@@ -161,7 +166,7 @@ fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> 
     // The lock is not held during the runs, which are slow.
     drop(cache);
 
-    let space = Arc::new(measure_random_runs(play, cast));
+    let space = Arc::new(space_needed_by_random_runs(play, cast));
     let mut cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if cache.len() == SPACE_CACHE_MAX {
         cache.pop_front();
@@ -171,12 +176,14 @@ fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> 
 }
 
 /// Returns the space for everything that is seen in random runs.
-fn measure_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
+fn space_needed_by_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
     let mut space = ReservedSpace::default();
     let mut observer = SpaceObserver::new(play, cast);
     for run in 0..RUNS {
         observer.next_envelope = EnvelopeId(0);
-        visit_random_run(play, run, |world| observer.observe_world(world, &mut space));
+        visit_worlds_of_random_run(play, run, |world| {
+            observer.reserve_space_for_world(world, &mut space);
+        });
     }
     space
 }
@@ -195,7 +202,7 @@ impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has seen nothing yet.
     fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
         let actors = play.cluster.actors();
-        let actors = actors.map(|id| (play.cast_actor(cast, id), FxHashSet::default()));
+        let actors = actors.map(|id| (play.actor_id_to_cast_actor(cast, id), FxHashSet::default()));
         SpaceObserver {
             play,
             actors: actors.collect(),
@@ -204,7 +211,7 @@ impl<'a> SpaceObserver<'a> {
     }
 
     /// Reserves space for the values and messages that are new in this world.
-    fn observe_world(&mut self, world: &World, space: &mut ReservedSpace) {
+    fn reserve_space_for_world(&mut self, world: &World, space: &mut ReservedSpace) {
         let play = self.play;
         for (id, (actor, seen)) in play.cluster.actors().zip(&mut self.actors) {
             let current = &world.actors[id].registers;

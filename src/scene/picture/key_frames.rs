@@ -61,7 +61,7 @@ fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut Wo
         .sequence_diagram
         .clone()
         .map(|history| SequenceDiagram {
-            now: play.story.times.beat_ends_ms[beat_index],
+            now: play.story.schedule.beat_ends_ms[beat_index],
             ..history
         });
     KeyFrame {
@@ -77,13 +77,13 @@ fn envelope_to_flight(
     scene: &Scene,
     play: &Play,
     envelope: &Envelope,
-    fate: FlightStatus,
+    status: FlightStatus,
 ) -> Option<Flight> {
     Some(Flight {
-        from: play.cast_actor(&scene.cast, envelope.from)?,
-        to: play.cast_actor(&scene.cast, envelope.to)?,
+        from: play.actor_id_to_cast_actor(&scene.cast, envelope.from)?,
+        to: play.actor_id_to_cast_actor(&scene.cast, envelope.to)?,
         label: message_label(&play.program, &play.cluster, envelope),
-        status: fate,
+        status,
     })
 }
 
@@ -94,7 +94,7 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World) -> Scene {
     let mut registers = scene.registers.clone();
 
     for id in play.cluster.actors() {
-        let Some(actor) = play.cast_actor(&scene.cast, id) else {
+        let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, id) else {
             continue;
         };
         let state = &world.actors[id];
@@ -103,13 +103,13 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World) -> Scene {
             dead.insert(actor);
         }
 
-        if state.is_cut_off() {
+        if state.is_disconnected() {
             isolated.insert(actor);
         }
 
-        let now = labels::display_registers(play, world, id);
+        let now = labels::displayed_registers_of_actor(play, world, id);
         for (register, now) in registers.entry(actor).or_default().iter_mut().zip(now) {
-            register.form.update_contents(now.form);
+            register.form.set_contents_keeping_size(now.form);
             register.value = now.value;
             register.raw = now.raw;
         }

@@ -27,13 +27,15 @@ pub fn find_blocked_connections(
     let ids: BTreeMap<Actor, ActorId> = play
         .cluster
         .actors()
-        .filter_map(|id| Some((play.cast_actor(cast, id)?, id)))
+        .filter_map(|id| Some((play.actor_id_to_cast_actor(cast, id)?, id)))
         .collect();
 
     let mut cut = BTreeSet::new();
     for (from, to) in connections {
         if let (Some(one), Some(other)) = (ids.get(from), ids.get(to))
-            && world.cut_off_endpoint(play.rules(), *one, *other).is_some()
+            && world
+                .find_disconnected_endpoint(play.rules(), *one, *other)
+                .is_some()
         {
             cut.insert((*from, *to));
         }
@@ -43,7 +45,7 @@ pub fn find_blocked_connections(
 
 impl ValueForm {
     /// Takes over the contents of `later`, and keeps the reserved space.
-    pub fn update_contents(&mut self, later: ValueForm) {
+    pub fn set_contents_keeping_size(&mut self, later: ValueForm) {
         match (self, later) {
             (ValueForm::Cells { items, .. }, ValueForm::Cells { items: later, .. }) => {
                 *items = later;
@@ -93,7 +95,11 @@ fn default_message_label(program: &Program, cluster: &Cluster, message: &Message
 }
 
 /// Returns the registers of an actor that the picture displays.
-pub fn display_registers(play: &Play, world: &World, id: ActorId) -> Vec<DisplayRegister> {
+pub fn displayed_registers_of_actor(
+    play: &Play,
+    world: &World,
+    id: ActorId,
+) -> Vec<DisplayRegister> {
     let values = &world.actors[id].registers;
     self::format_register_values(play, world, id)
         .map(|(register_id, register, text, form)| DisplayRegister {
@@ -129,21 +135,22 @@ pub(crate) fn format_register_values<'a>(
             let template = register.shown.as_ref()?;
             let text = format::format_register(program, cluster, id, values, register_id)
                 .unwrap_or_default();
-            let form = graphical_form(play, role, register_id, template, &values[register_id])
-                .unwrap_or_else(|| ValueForm::Text(replace_none_with_dash(&text)));
+            let form =
+                value_as_cells_or_dots(play, role, register_id, template, &values[register_id])
+                    .unwrap_or_else(|| ValueForm::Text(replace_none_with_dash(&text)));
             Some((register_id, register, text, form))
         })
 }
 
 /// Returns the form of a value that is more than text: a list, or a set of actors of one role.
-fn graphical_form(
+fn value_as_cells_or_dots(
     play: &Play,
     role: RoleId,
     register: RegisterId,
     template: &RegisterText,
     value: &Value,
 ) -> Option<ValueForm> {
-    let members = || channels::infer_member_role(&play.program, role, register);
+    let members = || channels::infer_role_of_set_members(&play.program, role, register);
     match (value, template.value.as_slice()) {
         (Value::List(all), []) => {
             // Initials keep the cells narrow.
@@ -178,8 +185,8 @@ fn graphical_form(
             ],
         ) if slash == "/" && *counted == Function::Count.call(Expr::Register(register)) => {
             let (of, shows_majority) = match of {
-                Expr::Function(Function::Majority, all) => (role_of_full_set(all)?, true),
-                Expr::Function(Function::Count, all) => (role_of_full_set(all)?, false),
+                Expr::Function(Function::Majority, all) => (role_if_set_of_all_actors(all)?, true),
+                Expr::Function(Function::Count, all) => (role_if_set_of_all_actors(all)?, false),
                 _ => return None,
             };
 
@@ -203,7 +210,7 @@ fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool
 }
 
 /// Returns the role if the expression is the set of all its actors.
-fn role_of_full_set(set: &Expr) -> Option<RoleId> {
+fn role_if_set_of_all_actors(set: &Expr) -> Option<RoleId> {
     match set {
         Expr::Everyone(role) => Some(*role),
         _ => None,

@@ -19,7 +19,7 @@ const CLICKS: usize = 60;
 const PAUSE_MS: u32 = 300;
 
 /// Plays a random run, and calls `visit` with the world before each click, if it has changed.
-pub fn visit_random_run(play: &Play, seed: u32, mut visit: impl FnMut(&World)) {
+pub fn visit_worlds_of_random_run(play: &Play, seed: u32, mut visit: impl FnMut(&World)) {
     let Ok(mut first) = World::initial(play.rules()) else {
         return;
     };
@@ -39,7 +39,7 @@ pub fn visit_random_run(play: &Play, seed: u32, mut visit: impl FnMut(&World)) {
 
     let mut reader = RandomReader {
         play,
-        stage,
+        config: stage,
         rng: SeededRng::new([seed, 1, 2, 3]),
         offers: BTreeMap::new(),
     };
@@ -60,7 +60,7 @@ pub fn visit_random_run(play: &Play, seed: u32, mut visit: impl FnMut(&World)) {
 /// A simulated reader who clicks at random.
 struct RandomReader<'a> {
     play: &'a Play,
-    stage: RunConfig<'a>,
+    config: RunConfig<'a>,
     rng: SeededRng,
     /// A cache of the clicks that actors have offered since the last event. Many runs are over long
     /// before the last click.
@@ -70,17 +70,17 @@ struct RandomReader<'a> {
 impl RandomReader<'_> {
     /// Clicks once, and lets time pass.
     fn click_and_wait(&mut self, timeline: &mut Timeline) -> EvalResult<()> {
-        let now = timeline.now + PAUSE_MS;
-        if let Some(act) = self.draw_click(timeline)? {
-            timeline.apply_click(self.stage, act)?;
+        let now = timeline.now_ms + PAUSE_MS;
+        if let Some(act) = self.pick_random_click(timeline)? {
+            timeline.apply_click(self.config, act)?;
         }
-        timeline.advance(self.stage, Until::Time(now))
+        timeline.advance(self.config, Until::Time(now))
     }
 
     /// Picks the next click. Usually an actor acts or, where readers deliver messages, one of these
     /// arrives; now and then an actor crashes or restarts. Returns `None` if the actor can do
     /// nothing.
-    fn draw_click(&mut self, timeline: &Timeline) -> EvalResult<Option<ClickAction>> {
+    fn pick_random_click(&mut self, timeline: &Timeline) -> EvalResult<Option<ClickAction>> {
         let Play {
             cluster, faults, ..
         } = self.play;
@@ -88,7 +88,7 @@ impl RandomReader<'_> {
         let actor = ActorId(u8::try_from(index).expect("a cast has a limit"));
         let is_alive = timeline.world.actors[actor].alive;
 
-        let waiting: Vec<&Envelope> = if self.stage.drive.is_network() {
+        let waiting: Vec<&Envelope> = if self.config.drive.has_manual_delivery() {
             timeline.world.flying.iter().collect()
         } else {
             Vec::new()
@@ -103,20 +103,20 @@ impl RandomReader<'_> {
             }
             0 if may_crash && is_alive => ClickAction::ActorFault(Fault::Kill, actor),
             _ if may_restart && !is_alive => ClickAction::ActorFault(Fault::Restart, actor),
-            _ => return self.draw_offered_click(timeline, actor),
+            _ => return self.pick_random_offered_click(timeline, actor),
         };
         Ok(Some(act))
     }
 
     /// Picks one of the clicks that an actor offers.
-    fn draw_offered_click(
+    fn pick_random_offered_click(
         &mut self,
         timeline: &Timeline,
         actor: ActorId,
     ) -> EvalResult<Option<ClickAction>> {
         let offers = match self.offers.entry(actor) {
             Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(timeline.click_options(self.stage, actor)?),
+            Entry::Vacant(new) => new.insert(timeline.click_options(self.config, actor)?),
         };
         Ok(self.rng.choose(offers))
     }

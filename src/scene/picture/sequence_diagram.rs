@@ -4,7 +4,7 @@
 use crate::protocol::format::replace_none_with_dash;
 use crate::protocol::value::ActorId;
 use crate::scene::cast::{Actor, Cast};
-use crate::scene::picture::labels::{display_registers, message_label};
+use crate::scene::picture::labels::{displayed_registers_of_actor, message_label};
 use crate::scene::play::Play;
 use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, EnvelopeId, Step, World};
@@ -72,11 +72,16 @@ impl SequenceDiagram {
         let mut world = play.opening.clone();
         let mut last_values: Vec<Vec<String>> = vec![Vec::new(); world.actors.len()];
         for id in play.cluster.actors() {
-            let Some(actor) = play.cast_actor(cast, id) else {
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
                 continue;
             };
 
-            let holds = take_changed_values(&mut last_values[usize::from(id.0)], play, &world, id);
+            let holds = format_changes_and_update_last(
+                &mut last_values[usize::from(id.0)],
+                play,
+                &world,
+                id,
+            );
             diagram.marks.push(EventMark {
                 actor,
                 at: None,
@@ -88,7 +93,7 @@ impl SequenceDiagram {
             }
         }
 
-        let ends = message_outcomes(play);
+        let ends = message_arrivals_and_losses(play);
         for envelope in &world.flying {
             diagram
                 .arrows
@@ -106,7 +111,7 @@ impl SequenceDiagram {
             }
 
             let id = event.outcome.actor;
-            let Some(actor) = play.cast_actor(cast, id) else {
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
                 continue;
             };
 
@@ -118,9 +123,13 @@ impl SequenceDiagram {
                         .push((actor, event.time_ms, is_up));
                 }
                 Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.outcome.lost => {
-                    let holds =
-                        take_changed_values(&mut last_values[usize::from(id.0)], play, &world, id);
-                    diagram.add_mark(EventMark {
+                    let holds = format_changes_and_update_last(
+                        &mut last_values[usize::from(id.0)],
+                        play,
+                        &world,
+                        id,
+                    );
+                    diagram.add_or_merge_mark(EventMark {
                         actor,
                         at: Some(event.time_ms),
                         changed_values: holds,
@@ -134,7 +143,7 @@ impl SequenceDiagram {
 
     /// Adds a mark. The events of an actor at the same time share one, with the last values that
     /// changed.
-    fn add_mark(&mut self, mark: EventMark) {
+    fn add_or_merge_mark(&mut self, mark: EventMark) {
         let mut before = self.marks.iter_mut().rev();
         match before.find(|it| it.actor == mark.actor && it.at == mark.at) {
             Some(known) if !mark.changed_values.is_empty() => *known = mark,
@@ -148,16 +157,16 @@ impl SequenceDiagram {
 fn message_arrow(
     cast: &Cast,
     play: &Play,
-    ends: &MessageOutcomes,
+    outcomes: &MessageOutcomes,
     envelope: &Envelope,
-    left: Option<u32>,
+    sent_at: Option<u32>,
 ) -> Option<MessageArrow> {
-    let end = ends.get(&envelope.id);
+    let end = outcomes.get(&envelope.id);
     Some(MessageArrow {
-        from: play.cast_actor(cast, envelope.from)?,
-        to: play.cast_actor(cast, envelope.to)?,
+        from: play.actor_id_to_cast_actor(cast, envelope.from)?,
+        to: play.actor_id_to_cast_actor(cast, envelope.to)?,
         label: message_label(&play.program, &play.cluster, envelope),
-        sent_at: left,
+        sent_at,
         arrives_at: end.map(|(at, _)| *at),
         is_lost: end.is_some_and(|(_, is_lost)| *is_lost),
     })
@@ -167,7 +176,7 @@ fn message_arrow(
 pub type MessageOutcomes = BTreeMap<EnvelopeId, (u32, bool)>;
 
 /// Returns the outcome of each message that arrives or gets lost during the story.
-pub fn message_outcomes(play: &Play) -> MessageOutcomes {
+pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
     let mut ends = BTreeMap::new();
 
     for event in play.story.events() {
@@ -186,7 +195,7 @@ pub fn message_outcomes(play: &Play) -> MessageOutcomes {
 
 /// Lists the values of an actor that differ from `last_values`, except empty ones, and updates
 /// `last_values`.
-fn take_changed_values(
+fn format_changes_and_update_last(
     last_values: &mut Vec<String>,
     play: &Play,
     world: &World,
@@ -195,7 +204,10 @@ fn take_changed_values(
     let mut now = Vec::new();
     let mut new = Vec::new();
 
-    for (index, register) in display_registers(play, world, id).iter().enumerate() {
+    for (index, register) in displayed_registers_of_actor(play, world, id)
+        .iter()
+        .enumerate()
+    {
         let value = replace_none_with_dash(&register.value);
         if value != "–" && last_values.get(index) != Some(&value) {
             new.push(value.clone());

@@ -22,9 +22,14 @@ pub struct StillPicture {
 
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
 /// belong to one picture and are not inherited. Crashed actors are, unless it `has_own_dead_list`.
-pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
-    scene.still.series_start = Some(earlier.still.series_start.unwrap_or(index));
-    if !lists_dead {
+pub(crate) fn inherit_picture(
+    scene: &mut Scene,
+    earlier: &Scene,
+    earlier_index: usize,
+    has_own_dead_list: bool,
+) {
+    scene.still.series_start = Some(earlier.still.series_start.unwrap_or(earlier_index));
+    if !has_own_dead_list {
         scene.dead.clone_from(&earlier.dead);
     }
     if !scene.has_explicit_connections {
@@ -43,8 +48,8 @@ pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, 
     for (actor, registers) in own_registers {
         let shown = scene.registers.entry(actor).or_default();
         for register in registers {
-            if let Some(index) = upsert_register(shown, register) {
-                scene.still.changed.insert((actor, index));
+            if let Some(earlier_index) = upsert_register(shown, register) {
+                scene.still.changed.insert((actor, earlier_index));
             }
         }
     }

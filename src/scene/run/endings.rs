@@ -58,7 +58,7 @@ pub fn find_runs_for_endings(
             continue;
         };
 
-        let Some(ending) = claims::world_outcome(play.rules(), &run.world) else {
+        let Some(ending) = claims::format_world_outcome(play.rules(), &run.world) else {
             continue;
         };
 
@@ -81,17 +81,17 @@ pub fn replay_to_outcome(play: &Play, run: &str) -> Option<String> {
     if timing >= play.timings.len()
         || !clicks
             .iter()
-            .all(|click| has_valid_actors(play, click.action))
+            .all(|click| click_names_existing_actors(play, click.action))
     {
         return None;
     }
 
     let run = timeline::play_run(play.run_config(timing), &clicks, Until::Rest).ok()?;
-    claims::world_outcome(play.rules(), &run.world).filter(|_| run.ignored_clicks.is_empty())
+    claims::format_world_outcome(play.rules(), &run.world).filter(|_| run.ignored_clicks.is_empty())
 }
 
 /// Whether the click is about actors of this scene.
-fn has_valid_actors(play: &Play, act: ClickAction) -> bool {
+fn click_names_existing_actors(play: &Play, act: ClickAction) -> bool {
     let is_there = |actor: ActorId| actor.0 < play.cluster.actor_count();
     match act {
         ClickAction::Act(actor) | ClickAction::Do(actor, _) | ClickAction::ActorFault(_, actor) => {
@@ -186,7 +186,10 @@ fn random_manual_action(play: &Play, actor: ActorId, rng: &mut SeededRng) -> Cli
     let role = &play.program.roles[play.cluster.role_of(actor)];
     let mut manual_rules: Vec<usize> = (0..role.rules.len()).collect();
     manual_rules.retain(|nth| role.rules[*nth].is_click_action());
-    let Some(rule) = rng.choose(&manual_rules).filter(|_| role.has_choices()) else {
+    let Some(rule) = rng
+        .choose(&manual_rules)
+        .filter(|_| role.has_click_choices())
+    else {
         return ClickAction::Act(actor);
     };
 
@@ -207,20 +210,20 @@ fn random_manual_action(play: &Play, actor: ActorId, rng: &mut SeededRng) -> Cli
 
 /// A run in progress, with the clicks so far.
 struct RecordedRun<'a> {
-    stage: RunConfig<'a>,
+    config: RunConfig<'a>,
     timeline: Timeline,
     clicks: Vec<Click>,
 }
 
 impl RecordedRun<'_> {
     /// Clicks at the current time. Returns `None` if the run stops with an error.
-    fn record_click(&mut self, act: ClickAction) -> Option<()> {
-        let at = self.timeline.now;
+    fn apply_and_record_click(&mut self, act: ClickAction) -> Option<()> {
+        let at = self.timeline.now_ms;
         self.clicks.push(Click {
             time_ms: at,
             action: act,
         });
-        self.timeline.apply_click(self.stage, act).ok()?;
+        self.timeline.apply_click(self.config, act).ok()?;
         Some(())
     }
 }
@@ -236,7 +239,7 @@ fn random_clicks_for_step_drive(
 ) -> Option<Vec<Click>> {
     let stage = play.run_config(timing_index);
     let mut run = RecordedRun {
-        stage,
+        config: stage,
         timeline: Timeline::start(stage).ok()?,
         clicks: Vec::new(),
     };
@@ -265,16 +268,16 @@ fn random_clicks_for_step_drive(
         }
 
         if isolates && rng.next_below(4) == 0 {
-            faults.extend(random_isolation(play, &run.timeline.world, rng));
+            faults.extend(random_isolate_or_heal_click(play, &run.timeline.world, rng));
         }
 
         for act in faults {
-            run.record_click(act)?;
+            run.apply_and_record_click(act)?;
         }
 
         for message in run.timeline.world.flying.clone() {
             if rng.next_below(2) < loss_in_halves {
-                run.record_click(ClickAction::MessageFault(
+                run.apply_and_record_click(ClickAction::MessageFault(
                     Fault::Drop,
                     message.from,
                     message.to,
@@ -294,16 +297,20 @@ fn random_clicks_for_step_drive(
         let weight = |actor: ActorId| role_weights[usize::from(play.cluster.role_of(actor).0)];
         let chosen = pick_weighted_actor(&enabled, weight, rng)?;
         let offers = run.timeline.click_options(stage, chosen).ok()?;
-        run.record_click(rng.choose(&offers)?)?;
+        run.apply_and_record_click(rng.choose(&offers)?)?;
     }
     None
 }
 
 /// Draws an actor, and returns the click that isolates it, or heals it if it is isolated. Returns
 /// `None` for an actor outside the service.
-fn random_isolation(play: &Play, world: &World, rng: &mut SeededRng) -> Option<ClickAction> {
+fn random_isolate_or_heal_click(
+    play: &Play,
+    world: &World,
+    rng: &mut SeededRng,
+) -> Option<ClickAction> {
     let actor = ActorId(rng.next_below(play.cluster.actor_count().into()) as u8);
-    let fault = if world.actors[actor].is_cut_off() {
+    let fault = if world.actors[actor].is_disconnected() {
         Fault::Heal
     } else {
         Fault::Isolate

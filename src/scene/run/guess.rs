@@ -77,7 +77,7 @@ impl Play {
 
     /// Decides which answer is right, and reports an error unless that is exactly one. `results`
     /// has the finished searches for the claims that answers depend on.
-    pub(crate) fn judge_answers(
+    pub(crate) fn determine_right_answer(
         &mut self,
         results: &[(ClaimId, SearchResult)],
         diagnostics: &mut Diagnostics,
@@ -100,10 +100,9 @@ impl Play {
 
         let span = first.say.span.clone();
         let world = self.world_after_story();
-        let verdicts = self
-            .answers
-            .iter()
-            .map(|answer| self.judge_answer(answer, &world, results, diagnostics));
+        let verdicts = self.answers.iter().map(|answer| {
+            self.evaluate_whether_answer_is_right(answer, &world, results, diagnostics)
+        });
         let Some(verdicts) = verdicts.collect::<Option<Vec<Option<bool>>>>() else {
             return;
         };
@@ -128,12 +127,12 @@ impl Play {
             }
         };
 
-        diagnostics.push(error.help(self.help_with_deciding_values(&world)));
+        diagnostics.push(error.help(self.answer_help_with_register_values(&world)));
     }
 
     /// Whether an answer is right. Returns `Some(None)` if its search has not run yet, and `None`
     /// after an error.
-    fn judge_answer(
+    fn evaluate_whether_answer_is_right(
         &self,
         answer: &Answer,
         world: &World,
@@ -178,7 +177,7 @@ impl Play {
     }
 
     /// Returns the help for a wrong number of right answers, with the values that decide them.
-    fn help_with_deciding_values(&self, world: &World) -> String {
+    fn answer_help_with_register_values(&self, world: &World) -> String {
         let mut registers = BTreeSet::new();
 
         for answer in &self.answers {

@@ -37,7 +37,7 @@ pub struct RunLink {
 
 impl RunLink {
     /// Whether its reader has done nothing but follow the story.
-    pub fn follows_story(&self) -> bool {
+    pub fn only_follows_story(&self) -> bool {
         let first_act = self.clicks.first().map(|click| click.action);
         first_act.is_none_or(|act| act == ClickAction::LeaveStory(0)) && self.clicks.len() <= 1
     }
@@ -45,7 +45,7 @@ impl RunLink {
 
 /// Parses the fragment of an address: `#run=0/0a3.400k5/1200_2.x4f`. Returns `None` if it is
 /// damaged.
-pub fn parse_run_address(address: &str) -> Option<RunLink> {
+pub fn parse_run_from_url(address: &str) -> Option<RunLink> {
     let (_, run) = address.rsplit_once('=')?;
     // The format and the check after `_` are ignored here.
     let run = run.split('_').next()?;
@@ -73,13 +73,13 @@ pub fn encode_run(seed_index: usize, clicks: &[Click]) -> String {
 }
 
 fn encode_click(click: &Click) -> String {
-    let (letter, numbers) = encode_act(click.action);
+    let (letter, numbers) = encode_click_action(click.action);
     let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
     format!("{}{letter}{}", click.time_ms, numbers.join("-"))
 }
 
 /// Returns the letter and the numbers that stand for a click.
-fn encode_act(act: ClickAction) -> (char, Vec<u32>) {
+fn encode_click_action(act: ClickAction) -> (char, Vec<u32>) {
     let id = |actor: ActorId| u32::from(actor.0);
     let to_u32 = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
 
@@ -109,12 +109,14 @@ fn encode_act(act: ClickAction) -> (char, Vec<u32>) {
 }
 
 /// Returns the click that a letter and its numbers stand for, if there is one.
-fn decode_act(letter: char, numbers: &[u32]) -> Option<ClickAction> {
+fn decode_click_action(letter: char, numbers: &[u32]) -> Option<ClickAction> {
     Some(match (letter, numbers) {
         ('a', &[who]) => ClickAction::Act(decode_actor_id(who)?),
-        ('d', &[who, rule]) => ClickAction::Do(decode_actor_id(who)?, decode_choice(rule, 0)?),
+        ('d', &[who, rule]) => {
+            ClickAction::Do(decode_actor_id(who)?, decode_action_choice(rule, 0)?)
+        }
         ('d', &[who, rule, nth]) => {
-            ClickAction::Do(decode_actor_id(who)?, decode_choice(rule, nth)?)
+            ClickAction::Do(decode_actor_id(who)?, decode_action_choice(rule, nth)?)
         }
         ('m', &[from, to, nth]) => {
             ClickAction::Deliver(decode_actor_id(from)?, decode_actor_id(to)?, nth)
@@ -136,10 +138,10 @@ fn decode_actor_id(id: u32) -> Option<ActorId> {
     u8::try_from(id).ok().map(ActorId)
 }
 
-fn decode_choice(rule: u32, nth: u32) -> Option<ActionChoice> {
+fn decode_action_choice(rule: u32, parameter_index: u32) -> Option<ActionChoice> {
     Some(ActionChoice {
         rule: usize::try_from(rule).ok()?,
-        parameter_index: usize::try_from(nth).ok()?,
+        parameter_index: usize::try_from(parameter_index).ok()?,
     })
 }
 
@@ -160,8 +162,8 @@ pub fn decode_run(text: &str) -> Option<(usize, Vec<Click>)> {
 }
 
 /// Whether a reader of the scene could make this click. A page ignores all other clicks in a link.
-pub fn is_click_allowed(play: &Play, click: &Click) -> bool {
-    is_click_possible(play, click)
+pub fn is_click_allowed_for_reader(play: &Play, click: &Click) -> bool {
+    is_click_possible_in_story(play, click)
         && match click.action {
             ClickAction::ActorFault(fault, _) | ClickAction::MessageFault(fault, ..) => {
                 play.faults.contains(fault)
@@ -171,7 +173,7 @@ pub fn is_click_allowed(play: &Play, click: &Click) -> bool {
 }
 
 /// Whether a story of the scene could make this click. Stories may use every fault.
-pub fn is_click_possible(play: &Play, click: &Click) -> bool {
+pub fn is_click_possible_in_story(play: &Play, click: &Click) -> bool {
     let is_there = |actor: ActorId| actor.0 < play.cluster.actor_count();
     let is_of_service =
         |actor: ActorId| is_there(actor) && !World::is_outside_service(play.rules(), actor);
@@ -209,7 +211,7 @@ fn decode_click(word: &str) -> Option<Click> {
         .split('-')
         .map(|number| number.parse().ok());
 
-    let act = decode_act(letter, &numbers.collect::<Option<Vec<u32>>>()?)?;
+    let act = decode_click_action(letter, &numbers.collect::<Option<Vec<u32>>>()?)?;
     Some(Click {
         time_ms: time.parse().ok()?,
         action: act,
@@ -218,7 +220,7 @@ fn decode_click(word: &str) -> Option<Click> {
 
 #[cfg(test)]
 mod tests {
-    use super::{RunLink, decode_run, encode_run, parse_run_address};
+    use super::{RunLink, decode_run, encode_run, parse_run_from_url};
     use crate::protocol::evaluate::ActionChoice;
     use crate::protocol::value::ActorId;
     use crate::simulation::fault::Fault;
@@ -297,7 +299,7 @@ mod tests {
             ("#beat=3", None),
             ("22.html", None),
         ] {
-            assert_eq!(parse_run_address(address), expected, "{address}");
+            assert_eq!(parse_run_from_url(address), expected, "{address}");
         }
     }
 }

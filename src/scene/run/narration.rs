@@ -17,7 +17,7 @@ use crate::simulation::world::{Envelope, Step, World};
 use crate::story::clicks::RawClick;
 use crate::story::errors;
 use crate::story::playback::play_clicks;
-use crate::story::solve::solve_story;
+use crate::story::solve::find_run_for_story;
 use crate::story::{Beats, RawBeat, beats, reading_time_ms, sentences};
 
 /// The maximum number of messages that arrive after a run has shown that something is impossible.
@@ -38,7 +38,7 @@ impl Play {
     /// # Errors
     ///
     /// If it cannot be played.
-    pub fn narrate_found_run(
+    pub fn append_found_run_to_story(
         &mut self,
         moves: &[Move],
         repeats_from: Option<usize>,
@@ -47,7 +47,7 @@ impl Play {
         let start = self.world_after_script();
         let mut steps = Vec::new();
         for (actor, state) in (0..).map(ActorId).zip(&start.actors) {
-            if state.is_cut_off() {
+            if state.is_disconnected() {
                 steps.push(Step::ActorFault(Fault::Heal, actor));
             }
         }
@@ -61,7 +61,7 @@ impl Play {
                 .map_err(invalid_move_error)?,
         );
         steps.extend(
-            self.deliver_remaining_messages(&mut world)
+            self.drain_messages_to_show_deadlock(&mut world)
                 .map_err(invalid_move_error)?,
         );
 
@@ -95,7 +95,7 @@ impl Play {
             let text = format!("{} {}", self.words.text("repeats"), beat.text);
             beat.text = text.trim().to_string();
         }
-        self.set_story_beats(beats)?;
+        self.schedule_and_play_story(beats)?;
 
         let Some(claim) = self.find.as_ref().map(|find| find.claim) else {
             return Ok(());
@@ -105,7 +105,7 @@ impl Play {
             let before = (0..first).map(|index| self.story.events_of_beat(index).len());
             self.set_liveness_verdict(claim, before.sum());
         } else if self.program.claims[claim].kind == ClaimKind::Possible {
-            self.story.liveness_verdict = verdict::unreachable_verdict(self, claim);
+            self.story.liveness_verdict = verdict::verdict_for_unreachable_claim(self, claim);
             self.story.verdict = self.story.liveness_verdict.clone();
         }
         Ok(())
@@ -113,7 +113,7 @@ impl Play {
 
     /// After a run that breaks a `possible` claim, delivers the messages in flight, unless the
     /// protocol can lose them: readers see a deadlock best when nothing moves any more.
-    fn deliver_remaining_messages(&self, world: &mut World) -> Result<Vec<Step>, usize> {
+    fn drain_messages_to_show_deadlock(&self, world: &mut World) -> Result<Vec<Step>, usize> {
         let find = self.find.as_ref();
         let kind = find.map(|find| &self.program.claims[find.claim].kind);
         if kind != Some(&ClaimKind::Possible) || !self.program.loses_nothing {
@@ -156,15 +156,19 @@ impl Play {
     }
 
     /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
-    pub(crate) fn solve_story(&mut self, story: &[RawBeat], reader: &Reader) -> Option<()> {
+    pub(crate) fn find_run_matching_story(
+        &mut self,
+        story: &[RawBeat],
+        reader: &Reader,
+    ) -> Option<()> {
         let has_find = self.find.is_some();
-        let (beats, missing) = solve_story(story, self.run_config(0), has_find, reader)?;
+        let (beats, missing) = find_run_for_story(story, self.run_config(0), has_find, reader)?;
 
         if has_find {
             self.scripted_steps = beats.iter().map(|(_, steps)| steps.clone()).collect();
         }
 
-        self.set_story_beats(beats)
+        self.schedule_and_play_story(beats)
             .map_err(|fault| {
                 reader.report(errors::runtime_error_diagnostic(
                     &self.program,
@@ -193,7 +197,7 @@ impl Play {
         // if the protocol says what happens then.
         let stays_down = self.program.is_crash_stop();
 
-        for click in &self.story.times.clicks {
+        for click in &self.story.schedule.clicks {
             let ClickAction::ActorFault(fault, _) = click.action else {
                 continue;
             };
@@ -218,7 +222,7 @@ impl Play {
 
         let (rules, drive) = (self.rules(), self.drive);
         let beats = beats::split_into_beats(&self.words, rules, drive, &self.opening, &steps);
-        let taken = beats.and_then(|beats| self.set_story_beats(beats));
+        let taken = beats.and_then(|beats| self.schedule_and_play_story(beats));
         taken
             .map_err(|fault| {
                 reader.report(errors::runtime_error_diagnostic(
@@ -231,22 +235,22 @@ impl Play {
     }
 
     /// Makes these beats the story: schedules their steps, plays the run and judges it.
-    fn set_story_beats(&mut self, beats: Beats) -> EvalResult<()> {
+    fn schedule_and_play_story(&mut self, beats: Beats) -> EvalResult<()> {
         let untold = beats.iter().map(|(beat, steps)| UnscheduledBeat {
             steps,
             reading_ms: reading_time_ms(&beat.text),
-            real_timing: beat.pace.as_ref(),
+            real_timing: beat.real_timing.as_ref(),
         });
-        self.story.times = story_timing::schedule_story(self.rules(), &self.opening, untold)?;
+        self.story.schedule = story_timing::schedule_story(self.rules(), &self.opening, untold)?;
         self.story.beats = beats.into_iter().map(|(beat, _)| beat).collect();
         self.story.run = timeline::play_run(self.story_run_config(0), &[], Until::Rest)?;
-        self.story.verdict = verdict::judge_run(self, &self.story.run.events);
+        self.story.verdict = verdict::find_first_violation_or_goal(self, &self.story.run.events);
 
         for (beat, end) in self
             .story
             .beats
             .iter_mut()
-            .zip(&self.story.times.beat_ends_ms)
+            .zip(&self.story.schedule.beat_ends_ms)
         {
             if beat.say.is_none() {
                 beat.text = sentences::strip_check_marks_after_violation(

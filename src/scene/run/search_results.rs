@@ -29,7 +29,7 @@ pub struct SceneSearchResults {
 
 impl Scene {
     /// Whether readers can choose an answer before its story.
-    pub fn has_answers(&self) -> bool {
+    pub fn has_quiz_answers(&self) -> bool {
         let play = self.play.as_ref();
         play.is_some_and(|play| !play.answers.is_empty())
     }
@@ -64,7 +64,7 @@ impl Scene {
         let is_story_complete =
             results.own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
         if is_story_complete {
-            play.judge_answers(&results.answers, diagnostics);
+            play.determine_right_answer(&results.answers, diagnostics);
         }
 
         // The runs that were found may show longer values and other messages than any before.
@@ -72,7 +72,7 @@ impl Scene {
             || !play.switch_variants.is_empty()
             || !play.number_variants.is_empty()
         {
-            self.reserve_space();
+            self.reserve_layout_space();
         }
     }
 }
@@ -92,7 +92,7 @@ impl Play {
             return;
         };
 
-        if let Err(fault) = self.narrate_found_run(&run, result.repeats_from) {
+        if let Err(fault) = self.append_found_run_to_story(&run, result.repeats_from) {
             diagnostics.push(errors::runtime_error_diagnostic(
                 &self.program,
                 &fault,
@@ -119,11 +119,11 @@ impl Play {
         // reach.
         let before = self.story.clone();
         let run = self.decode_found_run(result);
-        let is_shown = run.is_some_and(|run| self.narrate_found_run(&run, None).is_ok());
+        let is_shown = run.is_some_and(|run| self.append_found_run_to_story(&run, None).is_ok());
 
         if !is_shown || self.story.verdict.is_none() {
             self.story = before;
-            self.story.verdict = verdict::judge_run(self, self.story.events());
+            self.story.verdict = verdict::find_first_violation_or_goal(self, self.story.events());
         }
     }
 

@@ -15,8 +15,8 @@ use crate::protocol::value::{ActorId, Value};
 use crate::protocol::visit;
 use crate::scene::play::Play;
 use crate::simulation::claims::{
-    BindingValue, Observation, claim_cost, condition_holds_in_world, evaluate_per_binding_in_world,
-    is_change_allowed, violates_register_invariant,
+    BindingValue, Observation, condition_holds_in_world, evaluate_per_binding_in_world,
+    is_change_allowed, max_claim_eval_cost, violates_register_invariant,
 };
 use crate::simulation::lasso;
 use crate::simulation::timeline::Event;
@@ -65,7 +65,7 @@ impl JudgedClaims {
 }
 
 /// Finds the claims by which the runs of a scene are judged.
-pub fn select_judged_claims(play: &Play) -> JudgedClaims {
+pub fn claims_to_check_during_playback(play: &Play) -> JudgedClaims {
     let mut judged = JudgedClaims::default();
     let asked = play.find.as_ref().map(|find| find.claim);
     if let Some(asked) = asked.or_else(|| invariant_broken_by_story(play)) {
@@ -81,7 +81,7 @@ pub fn select_judged_claims(play: &Play) -> JudgedClaims {
         };
 
         let is_cheap =
-            || claim.register.is_some() || claim_cost(claim, &play.cluster) <= JUDGED_MAX;
+            || claim.register.is_some() || max_claim_eval_cost(claim, &play.cluster) <= JUDGED_MAX;
         if is_judged && is_cheap() {
             judged.add_claim(play, id);
         }
@@ -150,17 +150,17 @@ fn verdict_heading(words: &Words, claim: &Claim) -> String {
 
 /// Judges the events of a run from the opening of its scene. Returns `None` if no claim is broken
 /// and no goal is reached.
-pub fn judge_run(play: &Play, events: &[Event]) -> Option<RunVerdict> {
+pub fn find_first_violation_or_goal(play: &Play, events: &[Event]) -> Option<RunVerdict> {
     let time = |events: &[Event], index: usize| events.get(index).map(|event| event.time_ms);
     // Replaying events cannot show that a run never ends. The verdict of the search is reused if
     // this run has its decisive event at the same time as the story.
     if let Some(endless) = &play.story.liveness_verdict
-        && time(events, endless.event) == time(play.story.events(), endless.event)
+        && time(events, endless.event_index) == time(play.story.events(), endless.event_index)
     {
         return Some(endless.clone());
     }
 
-    let judged = select_judged_claims(play);
+    let judged = claims_to_check_during_playback(play);
     let mut world = play.opening.clone();
     for (index, event) in events.iter().enumerate() {
         let before = world.clone();
@@ -174,11 +174,13 @@ pub fn judge_run(play: &Play, events: &[Event]) -> Option<RunVerdict> {
             .flatten()
             .map(|words| (words, false));
 
-        if let Some((words, is_goal)) = step.or_else(|| judge_state(play, &judged, &world)) {
+        if let Some((words, is_goal)) =
+            step.or_else(|| describe_violation_or_goal(play, &judged, &world))
+        {
             return Some(RunVerdict {
-                event: index,
-                at: event.time_ms,
-                words,
+                event_index: index,
+                time_ms: event.time_ms,
+                text: words,
                 is_goal,
                 repeats_from: None,
             });
@@ -209,13 +211,17 @@ fn describe_step_violation(
         let before =
             evaluate_per_binding_in_world(play.rules(), &claim.condition, before).into_iter();
         let after = evaluate_per_binding_in_world(play.rules(), &claim.condition, after);
-        describe_value_change(play, heading, claim.forbidden_change()?, before.zip(after))
+        describe_first_forbidden_change(play, heading, claim.forbidden_change()?, before.zip(after))
     })
 }
 
 /// Describes the first invariant that a world breaks, or the goal that it reaches. The flag is true
 /// for a goal.
-fn judge_state(play: &Play, judged: &JudgedClaims, world: &World) -> Option<(String, bool)> {
+fn describe_violation_or_goal(
+    play: &Play,
+    judged: &JudgedClaims,
+    world: &World,
+) -> Option<(String, bool)> {
     judged.claims.iter().find_map(|(heading, id)| {
         let claim = &play.program.claims[*id];
         let is_goal = claim.kind == ClaimKind::Goal;
@@ -250,7 +256,7 @@ pub fn liveness_verdict(
         format!("{is_broken}: {why}.")
     } else {
         let steps = events.iter().map(|event| event.step);
-        let missing = lasso::find_starved_binding(
+        let missing = lasso::find_binding_missing_goal(
             claim,
             play.rules(),
             &play.opening,
@@ -258,7 +264,7 @@ pub fn liveness_verdict(
             n_events_before_loop,
         );
         let members = missing.unwrap_or_default();
-        claim_sentence_for_members(play.rules(), claim, &play.world_after_story(), members)
+        claim_sentence_for_binding(play.rules(), claim, &play.world_after_story(), members)
     };
 
     let words = capitalize_sentences(&format!("✕ {words}"));
@@ -270,22 +276,22 @@ pub fn liveness_verdict(
         .events_of_beat(play.story.beats.len() - 1)
         .is_empty();
     let at = if is_over {
-        *play.story.times.beat_ends_ms.last()?
+        *play.story.schedule.beat_ends_ms.last()?
     } else {
         events[event].time_ms
     };
 
     Some(RunVerdict {
-        event,
-        at,
-        words,
+        event_index: event,
+        time_ms: at,
+        text: words,
         is_goal: false,
         repeats_from,
     })
 }
 
 /// Returns the verdict on a story after which a `possible` claim is out of reach.
-pub fn unreachable_verdict(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
+pub fn verdict_for_unreachable_claim(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
     let events = play.story.events();
     let words = &play.words;
     let claim = &play.program.claims[claim];
@@ -297,16 +303,16 @@ pub fn unreachable_verdict(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
             words.format_text("is_out_of_reach", &[("claim", &claim)])
         )
     } else {
-        claim_sentence_for_members(play.rules(), claim, &play.world_after_story(), Vec::new())
+        claim_sentence_for_binding(play.rules(), claim, &play.world_after_story(), Vec::new())
     };
 
     let words = capitalize_sentences(&format!("✕ {words}"));
 
     let (event, at) = (events.len().checked_sub(1)?, events.last()?.time_ms);
     Some(RunVerdict {
-        event,
-        at,
-        words,
+        event_index: event,
+        time_ms: at,
+        text: words,
         is_goal: false,
         repeats_from: None,
     })
@@ -341,7 +347,7 @@ fn describe_register_change(
 
 /// Describes a step that broke a step invariant about a value, for the first members for which it
 /// did. `changes` has the value before and after the step for each combination of members.
-fn describe_value_change(
+fn describe_first_forbidden_change(
     play: &Play,
     heading: &str,
     never: Never,
@@ -379,7 +385,7 @@ fn describe_value_change(
 /// Describes the verdict on a world: with the sentence of the claim, or else with the values that
 /// decide it.
 fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &World) -> String {
-    let (sentence, found) = explain_claim(play.rules(), claim, world);
+    let (sentence, found) = claim_sentence_and_deciding_reads(play.rules(), claim, world);
     if !sentence.is_empty() {
         return capitalize_sentences(&format!("{heading} {sentence}"));
     }
@@ -399,12 +405,12 @@ fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &Wor
 }
 
 /// Returns the sentence of a claim that is broken or reached in a world; empty if it has none.
-pub fn claim_sentence(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
-    explain_claim(rules, claim, world).0
+pub fn interpolate_claim_sentence(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
+    claim_sentence_and_deciding_reads(rules, claim, world).0
 }
 
 /// Returns the sentence of a claim about the future, for the members for which it fails.
-pub fn claim_sentence_for_members(
+pub fn claim_sentence_for_binding(
     rules: Rules<'_>,
     claim: &Claim,
     world: &World,
@@ -413,19 +419,19 @@ pub fn claim_sentence_for_members(
     let seen = Observation::from_world(world, &claim.condition);
     let mut frame = EvalContext {
         locals: members.into(),
-        ..seen.to_frame(rules)
+        ..seen.to_eval_context(rules)
     };
     format::interpolate_lossy(rules.program, rules.cluster, &claim.say, &mut frame)
 }
 
 /// Returns the registers that decide whether a claim holds in a world.
-pub fn deciding_registers(
+pub fn registers_deciding_claim(
     rules: Rules<'_>,
     claim: &Claim,
     world: &World,
 ) -> Vec<(ActorId, RegisterId)> {
     let mut registers = Vec::new();
-    for (actor, reads) in explain_claim(rules, claim, world).1 {
+    for (actor, reads) in claim_sentence_and_deciding_reads(rules, claim, world).1 {
         for read in reads {
             if let StateRead::Register(register) = read {
                 registers.push((actor, register));
@@ -436,7 +442,7 @@ pub fn deciding_registers(
 }
 
 /// Returns the sentence of a claim, and the values of each actor that decide it.
-fn explain_claim(
+fn claim_sentence_and_deciding_reads(
     rules: Rules<'_>,
     claim: &Claim,
     world: &World,
@@ -444,11 +450,11 @@ fn explain_claim(
     let Rules { program, cluster } = rules;
     let seen = Observation::from_world(world, &claim.condition);
     let mut collector = WitnessCollector {
-        frame: seen.to_frame(rules),
+        frame: seen.to_eval_context(rules),
         found: Vec::new(),
     };
 
-    collector.collect_reads(&claim.condition.body);
+    collector.collect_deciding_reads(&claim.condition.body);
 
     // The locals that were read last are still there: they are the witnesses that the sentence
     // names.
@@ -499,16 +505,16 @@ impl WitnessCollector<'_> {
         }
     }
 
-    fn collect_reads(&mut self, expr: &Expr) {
+    fn collect_deciding_reads(&mut self, expr: &Expr) {
         match expr {
             Expr::RegisterOf(actor, _, register) => {
-                self.collect_reads(actor);
+                self.collect_deciding_reads(actor);
                 if let Ok(actor) = self.frame.eval_actor(actor) {
                     self.record_read(actor, StateRead::Register(*register));
                 }
             }
             Expr::Function(function, inner) => {
-                self.collect_reads(inner);
+                self.collect_deciding_reads(inner);
                 if let (Function::Alive, Ok(actor)) = (function, self.frame.eval_actor(inner)) {
                     self.record_read(actor, StateRead::Alive);
                 }
@@ -517,21 +523,21 @@ impl WitnessCollector<'_> {
             Expr::Binary(operator @ (Operator::And | Operator::Or), a, b) => {
                 let decided = Ok(*operator == Operator::Or);
                 if self.frame.eval_bool(a) == decided {
-                    self.collect_reads(a);
+                    self.collect_deciding_reads(a);
                 } else if self.frame.eval_bool(b) == decided {
-                    self.collect_reads(b);
+                    self.collect_deciding_reads(b);
                 } else {
-                    self.collect_reads(a);
-                    self.collect_reads(b);
+                    self.collect_deciding_reads(a);
+                    self.collect_deciding_reads(b);
                 }
             }
             Expr::Conditional(condition, a, b) => {
-                self.collect_reads(condition);
+                self.collect_deciding_reads(condition);
                 let holds = self.frame.eval_bool(condition) == Ok(true);
-                self.collect_reads(if holds { a } else { b });
+                self.collect_deciding_reads(if holds { a } else { b });
             }
             Expr::Each(each, first, names, domain, body) => {
-                self.collect_reads(domain);
+                self.collect_deciding_reads(domain);
                 let domain = self.frame.eval(domain);
                 let all = domain
                     .and_then(|all| collection_members(&all))
@@ -542,7 +548,7 @@ impl WitnessCollector<'_> {
             }
             _ => {
                 for inner in visit::child_expressions(expr) {
-                    self.collect_reads(inner);
+                    self.collect_deciding_reads(inner);
                 }
             }
         }
@@ -564,14 +570,14 @@ impl WitnessCollector<'_> {
             && self.try_each_binding(locals.clone(), members, &mut |collector| {
                 let decides = collector.frame.eval_bool(body) == decided;
                 if decides {
-                    collector.collect_reads(body);
+                    collector.collect_deciding_reads(body);
                 }
                 decides
             });
 
         if !is_read {
             self.try_each_binding(locals, members, &mut |collector| {
-                collector.collect_reads(body);
+                collector.collect_deciding_reads(body);
                 false
             });
         }

@@ -10,11 +10,11 @@ use crate::scene::authoring::record;
 use crate::scene::play::Play;
 use crate::scene::schema::SceneKey;
 use crate::simulation::world::World;
-use crate::table::toml_patch::{KeyValue, find_strings};
+use crate::table::toml_patch::{KeyValue, find_toml_strings};
 use crate::words::capitalize_sentences;
 use crate::workspace::edit::slides::{append_scene_copy, insert_scene_slide};
 use crate::workspace::edit::suggest::{Condition, Suggestions, generate_conditions};
-use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};
 use crate::workspace::transaction::Transaction;
@@ -83,13 +83,14 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
     let Ok((_, play)) = deck.find_playing_scene(&request.page) else {
         return Vec::new();
     };
-    let Ok(world) =
-        record::world_at_reader_position(play, &record::run_from_address(play, &request.run))
-    else {
+    let Ok(world) = record::world_at_reader_position(
+        play,
+        &record::run_from_url_or_opening(play, &request.run),
+    ) else {
         return Vec::new();
     };
     if request.values.is_empty() && request.purpose == ConditionPurpose::Answer {
-        return suggest_for_answer(play, &world, &request.answer);
+        return suggest_conditions_for_answer(play, &world, &request.answer);
     }
 
     let rules = play.rules();
@@ -99,11 +100,11 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
         let (register, _) = registers.find(|(_, it)| it.name == *register)?;
         Some((actor, register))
     });
-    suggest_for_values(play, &world, request.purpose, &values.collect::<Vec<_>>())
+    suggest_conditions_for_values(play, &world, request.purpose, &values.collect::<Vec<_>>())
 }
 
 /// Suggests valid conditions about some values of `world`, the most likely one first.
-pub fn suggest_for_values(
+pub fn suggest_conditions_for_values(
     play: &Play,
     world: &World,
     purpose: ConditionPurpose,
@@ -129,7 +130,7 @@ pub fn suggest_for_values(
 
     // Some values cannot be compared in the language, so spare candidates are checked as well.
     conditions.truncate(3 * CONDITIONS_MAX);
-    while let Err(errors) = check_conditions(rules.program, &conditions) {
+    while let Err(errors) = type_check_conditions(rules.program, &conditions) {
         let is_invalid = |text: &String| errors.iter().any(|it| it.place.source.text == *text);
         let count = conditions.len();
         conditions.retain(|it| !is_invalid(&it.expression) && !is_invalid(&it.negation));
@@ -143,7 +144,7 @@ pub fn suggest_for_values(
 
 /// Suggests one condition for each visible value that has changed since the slide opened. Values
 /// that the text of the answer mentions come first.
-fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition> {
+fn suggest_conditions_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition> {
     let rules = play.rules();
     let answer = answer.to_lowercase();
     let words: Vec<&str> = answer.split(|it: char| !it.is_alphanumeric()).collect();
@@ -162,7 +163,8 @@ fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition
     changed.sort_by_key(|(is_mentioned, _)| !is_mentioned);
 
     let conditions = changed.iter().filter_map(|(_, value)| {
-        let conditions = suggest_for_values(play, world, ConditionPurpose::Answer, &[*value]);
+        let conditions =
+            suggest_conditions_for_values(play, world, ConditionPurpose::Answer, &[*value]);
         conditions.into_iter().next()
     });
     conditions.take(CONDITIONS_MAX).collect()
@@ -170,7 +172,7 @@ fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition
 
 /// Type-checks conditions and their negations. Each is a source of its own, so that an error shows
 /// which one it belongs to.
-fn check_conditions(program: &Program, conditions: &[Condition]) -> Result<(), Diagnostics> {
+fn type_check_conditions(program: &Program, conditions: &[Condition]) -> Result<(), Diagnostics> {
     let texts: Vec<(&str, Span)> = conditions
         .iter()
         .flat_map(|condition| [&*condition.expression, &*condition.negation])
@@ -188,7 +190,7 @@ impl Edit for AddClaimRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
         // A scene that leaves out a line shows what the whole protocol prevents.
         let purpose = match self.purpose {
@@ -205,8 +207,8 @@ impl Edit for AddClaimRequest {
         let mut label = format!("{file}, {claim}");
 
         let mut target = scene.name.clone();
-        if self.show_run && has_run_keys(scene) {
-            let omitted = SceneKey::names_where(SceneKey::describes_run);
+        if self.show_run && has_authored_run(scene) {
+            let omitted = SceneKey::names_where(SceneKey::narrates_or_requests_run);
             target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
             let title = capitalize_sentences(&self.condition.description);
             insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
@@ -214,27 +216,28 @@ impl Edit for AddClaimRequest {
         }
 
         // Where readers deliver the messages, a goal becomes their dare.
-        let is_dare =
-            purpose == ConditionPurpose::Goal && play.drive.is_network() && play.find.is_none();
+        let is_dare = purpose == ConditionPurpose::Goal
+            && play.drive.has_manual_delivery()
+            && play.find.is_none();
         if self.show_run {
             transaction.set_scene_key(&target, SceneKey::Find, &KeyValue::Text(claim))?;
         } else if is_dare {
             transaction.set_scene_key(&target, SceneKey::Dare, &KeyValue::Text(claim))?;
         }
 
-        Ok(Outcome {
+        Ok(EditOutcome {
             scene_to_search: Some(target),
-            ..Outcome::new(label)
+            ..EditOutcome::new(label)
         })
     }
 }
 
 /// Whether showing another run would replace something that the author has written.
-fn has_run_keys(scene: &Scene) -> bool {
-    find_strings(&scene.span.source).iter().any(|string| {
+fn has_authored_run(scene: &Scene) -> bool {
+    find_toml_strings(&scene.span.source).iter().any(|string| {
         matches!(&string.keys[..], [table, name, key, ..]
             if table == "scene" && *name == scene.name
-                && SceneKey::from_name(key).is_some_and(SceneKey::describes_run))
+                && SceneKey::from_name(key).is_some_and(SceneKey::narrates_or_requests_run))
     })
 }
 

@@ -11,11 +11,13 @@ use crate::diagnostic::{Span, has_errors};
 use crate::protocol;
 use crate::protocol::program::Program;
 use crate::scene::Scene;
-use crate::scene::parse::picture_keys::{split_message, split_register};
+use crate::scene::parse::picture_keys::{
+    split_register_name_and_value, split_sender_receiver_label,
+};
 use crate::scene::picture::describe;
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
-use crate::table::toml_patch::{KeyedString, find_strings};
+use crate::table::toml_patch::{KeyedString, find_toml_strings};
 use crate::table::translation::Translation;
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};
@@ -121,7 +123,7 @@ impl TextLocation {
 ///
 /// If the deck has errors. Its texts could then not be matched with those on the page, which shows
 /// an earlier version.
-pub fn list_fields(
+pub fn list_editable_fields(
     inputs: &Inputs,
     deck: &ParsedDeck,
     page: &str,
@@ -134,30 +136,30 @@ pub fn list_fields(
     let mut fields = Vec::new();
     if let Some(slide) = deck.find_slide(page) {
         let columns = SlideColumn::text_columns().into_iter();
-        fields.extend(columns.filter_map(|column| cell_field(deck, slide, column)));
+        fields.extend(columns.filter_map(|column| text_field_for_cell(deck, slide, column)));
 
         if let Some(scene) = deck.find_scene(slide) {
-            fields.extend(scene_fields(inputs, scene));
-            fields.extend(cast_fields(scene));
+            fields.extend(scene_text_fields(inputs, scene));
+            fields.extend(role_and_actor_name_fields(scene));
             let programs = scene.play.iter().map(|play| &play.full_program);
-            fields.extend(programs.flat_map(|program| protocol_fields(inputs, program)));
+            fields.extend(programs.flat_map(|program| protocol_text_fields(inputs, program)));
         }
     }
-    fields.extend(settings_fields(inputs, valid));
+    fields.extend(deck_settings_text_fields(inputs, valid));
 
-    let finish = |field| prepare_for_editing(field, deck.translation.as_ref());
+    let finish = |field| translate_and_expand_br_tags(field, deck.translation.as_ref());
     Ok(fields.into_iter().map(finish).collect())
 }
 
 /// Finds the field in one text column of the slide on a page.
 pub fn find_cell_field(deck: &ParsedDeck, page: &str, column: SlideColumn) -> Option<TextField> {
-    let field = cell_field(deck, deck.find_slide(page)?, column)?;
-    Some(prepare_for_editing(field, None))
+    let field = text_field_for_cell(deck, deck.find_slide(page)?, column)?;
+    Some(translate_and_expand_br_tags(field, None))
 }
 
 /// Finds the field that was at `location` and had the text `before`, although other edits may have
 /// moved it or changed its text since.
-pub fn relocate_field<'f>(
+pub fn find_possibly_moved_field<'f>(
     fields: &'f [TextField],
     location: &TextLocation,
     before: &str,
@@ -176,7 +178,7 @@ pub fn relocate_field<'f>(
 }
 
 /// Returns the field even if the cell is empty or the column is missing, so that it can be filled.
-fn cell_field(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) -> Option<TextField> {
+fn text_field_for_cell(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) -> Option<TextField> {
     let row = deck.find_row(slide)?;
     let spec = column.spec();
     Some(TextField {
@@ -194,8 +196,11 @@ fn cell_field(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) -> Option<T
 }
 
 /// Lists the strings of a scene that the schema marks as texts for readers.
-fn scene_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
-    let markdown = scene.play.iter().flat_map(|play| play.rendered_texts());
+fn scene_text_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
+    let markdown = scene
+        .play
+        .iter()
+        .flat_map(|play| play.markdown_texts_with_html());
     let html_by_offset: BTreeMap<usize, &str> = markdown
         .map(|(source, html)| (source.span.range.start, html))
         .collect();
@@ -210,26 +215,28 @@ fn scene_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
         Some(TextField {
             location: TextLocation::from_string_span(inputs, &text.span),
             group: key.spec().group,
-            label: key.text_label(path)?,
+            label: key.editor_label_for_path(path)?,
             rendered: match html_by_offset.get(&text.span.range.start) {
                 Some(html) => vec![(*html).to_string()],
-                None => render_plain_string(key, path, &text.value),
+                None => scene_string_to_html_pieces(key, path, &text.value),
             },
             source: text.value,
             beat: index.filter(|_| key == SceneKey::Story).map(|it| it + 1),
         })
     };
-    let strings = find_strings(&scene.span.source).into_iter();
+    let strings = find_toml_strings(&scene.span.source).into_iter();
     strings.filter_map(to_field).collect()
 }
 
 /// Returns the pieces in which a picture shows a string without Markdown.
-fn render_plain_string(key: SceneKey, path: &[&str], text: &str) -> Vec<String> {
+fn scene_string_to_html_pieces(key: SceneKey, path: &[&str], text: &str) -> Vec<String> {
     let pieces = match (key, path) {
-        (SceneKey::Messages, _) => split_message(text).map(|[_, _, label]| vec![label]),
+        (SceneKey::Messages, _) => {
+            split_sender_receiver_label(text).map(|[_, _, label]| vec![label])
+        }
         // In a list, the string has the name of the register as well. In a table, the key has.
         (SceneKey::Registers, [_, index]) if index.parse::<usize>().is_ok() => {
-            split_register(text).map(|(name, value)| vec![name.trim(), value.trim()])
+            split_register_name_and_value(text).map(|(name, value)| vec![name.trim(), value.trim()])
         }
         _ => None,
     };
@@ -238,7 +245,7 @@ fn render_plain_string(key: SceneKey, path: &[&str], text: &str) -> Vec<String> 
 }
 
 /// Lists the display names of the roles and actors in a scene.
-fn cast_fields(scene: &Scene) -> Vec<TextField> {
+fn role_and_actor_name_fields(scene: &Scene) -> Vec<TextField> {
     let cast = &scene.cast;
     let roles = cast.roles.iter().map(|(role, count)| {
         let location = TextLocation::Role { role: role.clone() };
@@ -276,7 +283,7 @@ fn cast_fields(scene: &Scene) -> Vec<TextField> {
 }
 
 /// Lists the strings of a protocol, and the names of its registers and values.
-fn protocol_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
+fn protocol_text_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
     // The source of a translated program has other strings, so the file is read again.
     let file = path_in_deck(&inputs.content, &program.source.path);
     let Some(source) = decode_text_file(inputs, file) else {
@@ -310,7 +317,7 @@ fn protocol_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
 }
 
 /// Lists the texts of `deck.toml`, except the names of roles.
-fn settings_fields(inputs: &Inputs, deck: &Deck) -> Vec<TextField> {
+fn deck_settings_text_fields(inputs: &Inputs, deck: &Deck) -> Vec<TextField> {
     let to_field = |KeyedString { keys, text }: KeyedString| {
         let (label, html) = match keys[0].as_str() {
             "title" => ("title of the deck", escape_html(&text.value)),
@@ -325,13 +332,16 @@ fn settings_fields(inputs: &Inputs, deck: &Deck) -> Vec<TextField> {
             ..TextField::from_plain_text(location, Group::Deck, label, &text.value)
         })
     };
-    let strings =
-        decode_text_file(inputs, "deck.toml").map_or(Vec::new(), |source| find_strings(&source));
+    let strings = decode_text_file(inputs, "deck.toml")
+        .map_or(Vec::new(), |source| find_toml_strings(&source));
     strings.into_iter().filter_map(to_field).collect()
 }
 
 /// Redirects a field to its translation, if there is one, and turns `<br>` into line breaks.
-fn prepare_for_editing(mut field: TextField, translation: Option<&Translation>) -> TextField {
+fn translate_and_expand_br_tags(
+    mut field: TextField,
+    translation: Option<&Translation>,
+) -> TextField {
     let is_block = field
         .location
         .column()
@@ -339,7 +349,7 @@ fn prepare_for_editing(mut field: TextField, translation: Option<&Translation>) 
     if let Some(translation) = translation {
         let original = field.source;
         field.source = translation
-            .peek_translation(&original)
+            .lookup_without_recording(&original)
             .unwrap_or_default()
             .to_string();
         field.rendered.push(escape_html(&field.source));

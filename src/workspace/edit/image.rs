@@ -4,8 +4,8 @@ use crate::deck::columns::SlideColumn;
 use crate::deck::image::{EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 use crate::site::Folder;
 use crate::workspace::edit::fields::find_cell_field;
-use crate::workspace::edit::text::write_field;
-use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::edit::text::write_text_field;
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::transaction::Transaction;
@@ -34,7 +34,7 @@ impl Edit for AddImageRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let field = find_cell_field(deck, &self.page, SlideColumn::Subtitle)
             .ok_or_else(|| EditError::from_message("images belong on slides"))?;
         let image = BASE64_STANDARD
@@ -42,7 +42,7 @@ impl Edit for AddImageRequest {
             .map_err(|_| EditError::from_message("this image has not arrived; try again"))?;
 
         let files = &transaction.inputs().content;
-        let (stem, extension) = choose_file_name(files, &self.name, &image)
+        let (stem, extension) = choose_image_stem_and_extension(files, &self.name, &image)
             .ok_or_else(|| EditError::from_message("no slide can show this kind of file"))?;
         let file = format!("{stem}.{extension}");
         check_image_size(files, &file, image.len())?;
@@ -50,8 +50,8 @@ impl Edit for AddImageRequest {
 
         let alt_text = stem.replace('-', " ");
         let text = format!("{}\n\n![{alt_text}]({file})", field.source);
-        write_field(transaction, &[], &field.location, text.trim_start())?;
-        Ok(Outcome::new(field.location.to_string()))
+        write_text_field(transaction, &[], &field.location, text.trim_start())?;
+        Ok(EditOutcome::new(field.location.to_string()))
     }
 }
 
@@ -76,7 +76,11 @@ fn check_image_size(files: &Folder, name: &str, size: usize) -> Result<(), EditE
 
 /// Returns a stem and an extension that need no escaping in Markdown or in a URL, and that no
 /// other image has. Returns `None` if `name` is not that of an image.
-fn choose_file_name(files: &Folder, name: &str, image: &[u8]) -> Option<(String, &'static str)> {
+fn choose_image_stem_and_extension(
+    files: &Folder,
+    name: &str,
+    image: &[u8],
+) -> Option<(String, &'static str)> {
     let (stem, extension) = name.rsplit_once('.')?;
     let extension = *EXTENSIONS
         .iter()

@@ -26,7 +26,7 @@ pub trait Edit {
     fn page(&self) -> Option<&str>;
 
     /// Whether the edit changes the translation if its page is in another language.
-    fn is_translatable(&self) -> bool {
+    fn applies_to_translations(&self) -> bool {
         false
     }
 
@@ -39,11 +39,11 @@ pub trait Edit {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError>;
+    ) -> Result<EditOutcome, EditError>;
 }
 
 /// Describes an applied edit, for its author and for validation.
-pub struct Outcome {
+pub struct EditOutcome {
     /// Tells the author where the edit is: `slides.tsv, column title`.
     pub label: String,
     /// A scene whose claims or possible runs have changed. It is searched while the author waits.
@@ -52,10 +52,10 @@ pub struct Outcome {
     pub expected_opening: Option<World>,
 }
 
-impl Outcome {
+impl EditOutcome {
     /// Creates the outcome of an edit that only has to leave the deck without new errors.
-    pub fn new(label: impl Into<String>) -> Outcome {
-        Outcome {
+    pub fn new(label: impl Into<String>) -> EditOutcome {
+        EditOutcome {
             label: label.into(),
             scene_to_search: None,
             expected_opening: None,
@@ -63,7 +63,7 @@ impl Outcome {
     }
 
     /// Like [`Self::new`], for an edit to the keys of a scene.
-    pub fn from_scene_name(scene: &str) -> Outcome {
-        Outcome::new(format!("scenes.toml, scene.{scene}"))
+    pub fn from_scene_name(scene: &str) -> EditOutcome {
+        EditOutcome::new(format!("scenes.toml, scene.{scene}"))
     }
 }

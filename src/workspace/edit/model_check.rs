@@ -7,7 +7,7 @@ use crate::site::{self, Inputs, Progress};
 use crate::verify::SearchMode;
 use crate::verify::session::SearchEvent;
 use crate::workspace::slice::{
-    SCENES_FILE, decode_text_file, scene_names_and_ranges, slice_deck_around,
+    SCENES_FILE, decode_text_file, reduce_deck_to_offset_context, scene_names_and_ranges,
 };
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -18,7 +18,7 @@ const STATES_MAX: u64 = 300_000;
 
 /// Searches a scene. Returns it with the results, and the diagnostics. `inputs` is unchanged
 /// afterwards; it only lends its images.
-pub fn search_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnostics) {
+pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnostics) {
     let scenes =
         decode_text_file(inputs, SCENES_FILE).map_or(String::new(), |source| source.text.clone());
     let range = scene_names_and_ranges(&scenes)
@@ -28,7 +28,7 @@ pub fn search_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnost
     // The sentences of a story can show images, so the slice needs them. Moving is cheaper than
     // copying.
     let mut images = take_images(inputs);
-    let mut slice = slice_deck_around(
+    let mut slice = reduce_deck_to_offset_context(
         inputs,
         SCENES_FILE,
         range.map_or(0, |(_, range)| range.start),

@@ -3,8 +3,8 @@
 use crate::draw::look;
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
-use crate::table::toml_patch::{KeyValue, find_strings};
-use crate::workspace::edit::{Edit, Outcome};
+use crate::table::toml_patch::{KeyValue, find_toml_strings};
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::slice::{SCENES_FILE, decode_text_file};
@@ -69,11 +69,15 @@ pub struct Toggle {
 }
 
 /// Returns the settings of the picture on a page, if it has a protocol.
-pub fn list_settings(inputs: &Inputs, deck: &ParsedDeck, page: &str) -> Option<PictureSettings> {
+pub fn picture_settings_for_page(
+    inputs: &Inputs,
+    deck: &ParsedDeck,
+    page: &str,
+) -> Option<PictureSettings> {
     let (scene, play) = deck.find_playing_scene(page).ok()?;
 
-    let settings =
-        decode_text_file(inputs, "deck.toml").map_or(Vec::new(), |source| find_strings(&source));
+    let settings = decode_text_file(inputs, "deck.toml")
+        .map_or(Vec::new(), |source| find_toml_strings(&source));
     let roles = scene.cast.roles.iter().map(|(name, count)| {
         let setting = |key: &str| {
             let string = settings.iter().find(|it| it.keys == ["role", name, key]);
@@ -122,7 +126,7 @@ impl Edit for SetKeyRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
         let (file, table) = match &self.role {
             None => (SCENES_FILE, ["scene", &scene.name]),
@@ -132,10 +136,10 @@ impl Edit for SetKeyRequest {
         let path: Vec<&str> = table.into_iter().chain(keys).collect();
         transaction.set_key(file, &path, &self.value)?;
 
-        Ok(Outcome {
+        Ok(EditOutcome {
             // The look of a role changes no run.
             scene_to_search: self.role.is_none().then(|| scene.name.clone()),
-            ..Outcome::new(format!("{file}, {}", path.join(".")))
+            ..EditOutcome::new(format!("{file}, {}", path.join(".")))
         })
     }
 }

@@ -1,13 +1,13 @@
 //! Gives a slide a question about a run, with its answers.
 
 use crate::deck::columns::SlideColumn;
-use crate::scene::authoring::record::run_from_address;
+use crate::scene::authoring::record::run_from_url_or_opening;
 use crate::scene::schema::SceneKey;
 use crate::table::toml_patch::KeyValue;
 use crate::workspace::edit::fields::find_cell_field;
 use crate::workspace::edit::story::write_run_as_story;
-use crate::workspace::edit::text::write_field;
-use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::edit::text::write_text_field;
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::transaction::Transaction;
@@ -41,17 +41,17 @@ impl Edit for SetQuestionRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
-        if !run_from_address(play, &self.run).follows_story() {
+        if !run_from_url_or_opening(play, &self.run).only_follows_story() {
             write_run_as_story(transaction, scene, play, &self.run, None)?;
         }
         transaction.set_scene_key(&scene.name, SceneKey::Guess, &self.answers_as_toml())?;
 
         if let Some(field) = find_cell_field(deck, &self.page, SlideColumn::Question) {
-            write_field(transaction, &[], &field.location, &self.question)?;
+            write_text_field(transaction, &[], &field.location, &self.question)?;
         }
-        Ok(Outcome::from_scene_name(&scene.name))
+        Ok(EditOutcome::from_scene_name(&scene.name))
     }
 }
 

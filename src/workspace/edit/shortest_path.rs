@@ -16,7 +16,7 @@ use crate::story::record::phrase_for_event;
 use crate::story::sentences::describe_event;
 use crate::table::toml_patch::{Edit, KeyValue};
 use crate::workspace::edit::claims::{ConditionPurpose, append_claim};
-use crate::workspace::edit::model_check::search_scene;
+use crate::workspace::edit::model_check::model_check_scene;
 use crate::workspace::edit::suggest::{Condition, generate_conditions};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, path_in_deck};
@@ -64,7 +64,7 @@ pub fn find_shortest_path(
     // The protocol's searches have to stay, because they bound the search of the scene. Their own
     // results are of no interest here.
     let searches = program.searches.iter();
-    let edits: Vec<Edit> = searches.filter_map(shorten_search).collect();
+    let edits: Vec<Edit> = searches.filter_map(edit_to_cut_search_short).collect();
     transaction.edit_text(file, &edits)?;
     let goal = append_claim(&mut transaction, program, condition, ConditionPurpose::Goal)?;
 
@@ -73,20 +73,20 @@ pub fn find_shortest_path(
     }
     transaction.set_scene_key(&scene.name, SceneKey::Find, &KeyValue::Text(goal.clone()))?;
 
-    let (found, _) = transaction.with_patched_deck(|inputs| search_scene(inputs, &scene.name));
+    let (found, _) = transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.name));
     let Some(play) = found.and_then(|scene| scene.play) else {
         return Ok(Vec::new());
     };
     let verdict = play.story.verdict.as_ref().filter(|it| it.is_goal);
     Ok(verdict.map_or(Vec::new(), |verdict| {
-        let events = &play.story.events()[..=verdict.event];
+        let events = &play.story.events()[..=verdict.event_index];
         let registers = list_registers_in_claim(&play.full_program, &goal);
         describe_steps(&play, events, condition, &registers)
     }))
 }
 
 /// Returns the edit after which a search ends almost at once, unless it has a limit of its own.
-fn shorten_search(search: &Search) -> Option<Edit> {
+fn edit_to_cut_search_short(search: &Search) -> Option<Edit> {
     let range = search.span.range.clone();
     match search.runs {
         Runs::Every if search.states.is_some() => None,
@@ -129,9 +129,11 @@ fn describe_steps(
 
     let steps = events.iter().zip(&worlds).filter_map(|(event, before)| {
         let is_asked = phrase_for_event(play.rules(), event).is_some_and(|phrase| phrase.is_manual);
-        let is_delivered = play.drive.is_network() && matches!(event.step, Step::Deliver(_));
+        let is_delivered =
+            play.drive.has_manual_delivery() && matches!(event.step, Step::Deliver(_));
         let is_move = is_asked || is_delivered;
-        let unchanged = is_move.then(|| forbid_event(play, event, before, last, goal_registers));
+        let unchanged =
+            is_move.then(|| condition_excluding_event(play, event, before, last, goal_registers));
         Some(PathStep {
             say: describe_event(&play.words, play.rules(), event)?,
             is_move,
@@ -143,7 +145,7 @@ fn describe_steps(
 
 /// Returns a condition about the actor of an event that holds `before` it, but not in the `last`
 /// world of the run.
-fn forbid_event(
+fn condition_excluding_event(
     play: &Play,
     event: &Event,
     before: &World,

@@ -7,8 +7,8 @@ use crate::diagnostic::Source;
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::Change;
-use crate::table::toml_patch::{KeyValue, TableCopy, append_table_copy_edit, find_strings};
-use crate::workspace::edit::{Edit, Outcome};
+use crate::table::toml_patch::{KeyValue, TableCopy, edit_to_append_table_copy, find_toml_strings};
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, SlideTable};
 use crate::workspace::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
@@ -139,7 +139,7 @@ impl Edit for SlideEdit {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let stale = || EditError::from_message("the slides have changed; reload the page");
         let ChangeSlideRequest { row, name, action } = &self.request;
         let row = *row;
@@ -149,30 +149,32 @@ impl Edit for SlideEdit {
         let index = index.ok_or_else(stale)?;
 
         let changes = match action {
-            SlideAction::Move(to) => plan_move(table, index, *to),
-            SlideAction::Hide(true) => vec![set_hidden_cell(row, "1")],
-            SlideAction::Hide(false) => vec![Change::UnhideRow { row }, set_hidden_cell(row, "")],
+            SlideAction::Move(to) => changes_to_move_slide(table, index, *to),
+            SlideAction::Hide(true) => vec![change_for_hidden_column(row, "1")],
+            SlideAction::Hide(false) => {
+                vec![Change::UnhideRow { row }, change_for_hidden_column(row, "")]
+            }
             SlideAction::Remove => vec![Change::RemoveRow { row }],
             SlideAction::Add => {
                 let title = (SlideColumn::Title.name(), "New slide".to_string());
-                vec![insert_row(row + 1, [title].into())]
+                vec![row_insertion_change(row + 1, [title].into())]
             }
             SlideAction::Copy => {
-                let cells = copy_slide(transaction, deck, &table.rows[index])?;
-                vec![insert_row(row + 1, cells)]
+                let cells = duplicate_slide_with_scene(transaction, deck, &table.rows[index])?;
+                vec![row_insertion_change(row + 1, cells)]
             }
             SlideAction::Take { row: source, .. } => {
                 let (inputs, lesson) = self.lesson.as_ref().ok_or_else(stale)?;
                 let mut rows = lesson.table.iter().flat_map(|table| &table.rows);
                 let source = rows.find(|it| it.row == *source).ok_or_else(stale)?;
-                let cells = import_slide(transaction, inputs, lesson, source)?;
-                vec![insert_row(row + 1, cells)]
+                let cells = import_lesson_slide(transaction, inputs, lesson, source)?;
+                vec![row_insertion_change(row + 1, cells)]
             }
         };
         for change in &changes {
             transaction.change_table(&table.file, COLUMNS, change)?;
         }
-        Ok(Outcome::new(&table.file))
+        Ok(EditOutcome::new(&table.file))
     }
 }
 
@@ -185,7 +187,7 @@ impl Edit for AddCounterexampleRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let source = Source::new(SCENES_FILE, self.scene.as_str());
         let scenes = scene_names_and_ranges(&source.text);
         let (claim, _) =
@@ -194,7 +196,7 @@ impl Edit for AddCounterexampleRequest {
 
         let title = format!("How “{}” breaks", claim.replace('_', " "));
         insert_scene_slide(transaction, deck, &self.page, scene, title)?;
-        Ok(Outcome::new("the next slide"))
+        Ok(EditOutcome::new("the next slide"))
     }
 }
 
@@ -215,7 +217,11 @@ pub(super) fn insert_scene_slide(
         (SlideColumn::Scene.name(), scene),
         (SlideColumn::Title.name(), title),
     ];
-    transaction.change_table(&table.file, COLUMNS, &insert_row(row, cells.into()))
+    transaction.change_table(
+        &table.file,
+        COLUMNS,
+        &row_insertion_change(row, cells.into()),
+    )
 }
 
 /// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
@@ -239,7 +245,7 @@ pub(super) fn append_scene_copy(
         // The slides that the original lists would have two scenes.
         omitted_keys: &[omitted, &[SceneKey::Slides.name()]].concat(),
     };
-    let edit = append_table_copy_edit(&scenes, &table)
+    let edit = edit_to_append_table_copy(&scenes, &table)
         .ok_or_else(|| EditError::from_message(format!("the scene `{name}` cannot be copied")))?;
     transaction.edit_text(SCENES_FILE, &[edit])?;
     Ok(new_name)
@@ -257,7 +263,7 @@ fn non_empty_cell(row: &RawSlide, column: SlideColumn) -> Option<&str> {
     (!text.is_empty()).then_some(text)
 }
 
-fn set_hidden_cell(row: usize, text: &str) -> Change {
+fn change_for_hidden_column(row: usize, text: &str) -> Change {
     Change::SetCell {
         row,
         column: SlideColumn::Hidden.name().to_string(),
@@ -265,7 +271,7 @@ fn set_hidden_cell(row: usize, text: &str) -> Change {
     }
 }
 
-fn insert_row(row: usize, cells: Cells) -> Change {
+fn row_insertion_change(row: usize, cells: Cells) -> Change {
     let cells = cells.into_iter().map(|(it, text)| (it.to_string(), text));
     Change::InsertRow {
         index: row,
@@ -274,7 +280,7 @@ fn insert_row(row: usize, cells: Cells) -> Change {
 }
 
 /// Returns the changes that move the slide at index `from` to index `to`.
-fn plan_move(table: &SlideTable, from: usize, to: usize) -> Vec<Change> {
+fn changes_to_move_slide(table: &SlideTable, from: usize, to: usize) -> Vec<Change> {
     let mut changes = Vec::new();
 
     // If `state` sorts the slides, moving a row has no effect. So the rows are sorted first, and
@@ -301,12 +307,12 @@ fn plan_move(table: &SlideTable, from: usize, to: usize) -> Vec<Change> {
 }
 
 /// Copies the scene of a slide in the same deck. Returns the cells for the copy of the slide.
-fn copy_slide(
+fn duplicate_slide_with_scene(
     transaction: &mut Transaction<'_>,
     deck: &ParsedDeck,
     row: &RawSlide,
 ) -> Result<Cells, EditError> {
-    let mut cells = copy_cells(row);
+    let mut cells = cells_for_duplicate_slide(row);
     if let Some(scene) = find_scene_name(deck, row) {
         let scenes = transaction.read_text(SCENES_FILE)?;
         let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
@@ -317,13 +323,13 @@ fn copy_slide(
 
 /// Copies the scene, the protocol and the images of a lesson's slide. Returns the cells for the
 /// copy of the slide.
-fn import_slide(
+fn import_lesson_slide(
     transaction: &mut Transaction<'_>,
     inputs: &Inputs,
     lesson: &ParsedDeck,
     row: &RawSlide,
 ) -> Result<Cells, EditError> {
-    let mut cells = copy_cells(row);
+    let mut cells = cells_for_duplicate_slide(row);
     for (name, bytes) in &inputs.content.files {
         if has_image_extension(name) && cells.values().any(|text| text.contains(name)) {
             transaction.add_file_if_missing(name, bytes.clone());
@@ -335,9 +341,9 @@ fn import_slide(
     {
         let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
         let key = SceneKey::Protocol.name();
-        let mut strings = find_strings(&scenes).into_iter();
+        let mut strings = find_toml_strings(&scenes).into_iter();
         if let Some(protocol) = strings.find(|it| it.keys == ["scene", scene, key]) {
-            let name = import_protocol(transaction, inputs, &protocol.text.value);
+            let name = import_lesson_protocol(transaction, inputs, &protocol.text.value);
             if name != protocol.text.value {
                 transaction.set_scene_key(&copy, SceneKey::Protocol, &KeyValue::Text(name))?;
             }
@@ -347,7 +353,7 @@ fn import_slide(
     Ok(cells)
 }
 
-fn copy_cells(row: &RawSlide) -> Cells {
+fn cells_for_duplicate_slide(row: &RawSlide) -> Cells {
     let mut cells = row.cells.clone();
     // Two slides cannot have the same number.
     cells.remove(SlideColumn::State.name());
@@ -366,7 +372,11 @@ fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d RawSlide) -> Option<&'d st
 }
 
 /// Copies a lesson's protocol, unless the deck has an identical one. Returns its name in the deck.
-fn import_protocol(transaction: &mut Transaction<'_>, lesson: &Inputs, name: &str) -> String {
+fn import_lesson_protocol(
+    transaction: &mut Transaction<'_>,
+    lesson: &Inputs,
+    name: &str,
+) -> String {
     let path = |name: &str| format!("protocols/{name}.protocol");
     let Some(bytes) = lesson.content.files.get(&path(name)) else {
         return name.to_string();

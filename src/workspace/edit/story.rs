@@ -8,8 +8,8 @@ use crate::scene::schema::SceneKey;
 use crate::simulation::timeline::ClickAction;
 use crate::story::record::{BeatScript, RecordError};
 use crate::story::sentences::describe_event;
-use crate::table::toml_patch::{KeyValue, find_strings};
-use crate::workspace::edit::{Edit, Outcome};
+use crate::table::toml_patch::{KeyValue, find_toml_strings};
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::transaction::Transaction;
@@ -82,7 +82,9 @@ pub fn list_beats(deck: &ParsedDeck, page: &str) -> Vec<StoryBeat> {
     let Ok((scene, play)) = deck.find_playing_scene(page) else {
         return Vec::new();
     };
-    let sentences = story_source::read_sentences(scene).into_iter().enumerate();
+    let sentences = story_source::story_sentences_from_source(scene)
+        .into_iter()
+        .enumerate();
     let beats = sentences.map(|(index, Sentence { say, wording })| StoryBeat {
         say,
         does: wording.does,
@@ -111,7 +113,7 @@ impl Edit for SetStoryRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
         let sentences = self.story.iter().map(|beat| Sentence {
             say: beat.say.clone(),
@@ -120,8 +122,8 @@ impl Edit for SetStoryRequest {
                 until: beat.until.clone(),
             },
         });
-        write_sentences(transaction, scene, &sentences.collect::<Vec<_>>())?;
-        Ok(Outcome::from_scene_name(&scene.name))
+        replace_story_sentences(transaction, scene, &sentences.collect::<Vec<_>>())?;
+        Ok(EditOutcome::from_scene_name(&scene.name))
     }
 }
 
@@ -134,11 +136,11 @@ impl Edit for RecordStoryRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
         let sentences = self.sentences.as_deref();
         write_run_as_story(transaction, scene, play, &self.run, sentences)?;
-        Ok(Outcome::from_scene_name(&scene.name))
+        Ok(EditOutcome::from_scene_name(&scene.name))
     }
 }
 
@@ -151,13 +153,13 @@ impl Edit for SetStartRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
-        let run = record::run_from_address(play, &self.run);
+        let run = record::run_from_url_or_opening(play, &self.run);
         let to_error = |error: RecordError| EditError::from_message(error.reason);
         let world = record::world_at_reader_position(play, &run).map_err(to_error)?;
-        if run.follows_story() {
-            remove_beats_until(transaction, scene, play, run.now)?;
+        if run.only_follows_story() {
+            remove_beats_ended_by(transaction, scene, play, run.now)?;
         }
 
         // Recorded as a single beat, the run yields the actions that lead to the moment.
@@ -166,22 +168,23 @@ impl Edit for SetStartRequest {
             clicks: None,
             say: String::new(),
         };
-        let recording = record::record_story(scene, play, &run, &[stop]).map_err(to_error)?;
+        let recording =
+            record::story_from_recorded_run(scene, play, &run, &[stop]).map_err(to_error)?;
         let new_actions = recording.story.into_iter().flat_map(|it| it.wording.does);
 
         // The run began at the old opening, so the old actions come first.
         let path = ["scene", &scene.name, SceneKey::Start.name()];
-        let old_actions = find_strings(&scene.span.source)
+        let old_actions = find_toml_strings(&scene.span.source)
             .into_iter()
             .filter(|it| it.keys.len() == 4 && it.keys[..3] == path)
             .map(|it| it.text.value);
         let start = KeyValue::List(old_actions.chain(new_actions).collect());
         transaction.set_scene_key(&scene.name, SceneKey::Start, &start)?;
 
-        Ok(Outcome {
+        Ok(EditOutcome {
             scene_to_search: Some(scene.name.clone()),
             expected_opening: Some(world),
-            ..Outcome::from_scene_name(&scene.name)
+            ..EditOutcome::from_scene_name(&scene.name)
         })
     }
 }
@@ -194,7 +197,7 @@ pub(super) fn write_run_as_story(
     fragment: &str,
     sentences: Option<&[RecordedSentence]>,
 ) -> Result<(), EditError> {
-    let mut run = record::run_from_address(play, fragment);
+    let mut run = record::run_from_url_or_opening(play, fragment);
     if run.now == 0 {
         return Err(EditError::from_message("Play something first"));
     }
@@ -211,28 +214,28 @@ pub(super) fn write_run_as_story(
         say: sentence.say.clone(),
     };
     let stops = match sentences {
-        None | Some([]) => record::stops_from_protocol(play, &run).map_err(to_error)?,
+        None | Some([]) => record::auto_narrated_stops(play, &run).map_err(to_error)?,
         Some(sentences) => sentences.iter().map(to_stop).collect(),
     };
-    let recording = record::record_story(scene, play, &run, &stops).map_err(to_error)?;
+    let recording = record::story_from_recorded_run(scene, play, &run, &stops).map_err(to_error)?;
     transaction.edit_spans(recording.to_edits(scene).map_err(EditError::from_message)?)
 }
 
 /// Removes the beats that have ended by `time_ms`.
-fn remove_beats_until(
+fn remove_beats_ended_by(
     transaction: &mut Transaction<'_>,
     scene: &Scene,
     play: &Play,
     time_ms: u32,
 ) -> Result<(), EditError> {
-    let sentences = story_source::read_sentences(scene);
+    let sentences = story_source::story_sentences_from_source(scene);
     if sentences.is_empty() {
         return Ok(());
     }
-    let ends = play.story.times.beat_ends_ms.iter();
+    let ends = play.story.schedule.beat_ends_ms.iter();
     let n_ended = ends.filter(|end| **end <= time_ms).count();
     let rest = sentences.get(n_ended..).unwrap_or_default();
-    write_sentences(transaction, scene, rest)?;
+    replace_story_sentences(transaction, scene, rest)?;
 
     // A scene without a story has nothing to ask about either.
     if rest.is_empty() {
@@ -242,7 +245,7 @@ fn remove_beats_until(
     Ok(())
 }
 
-fn write_sentences(
+fn replace_story_sentences(
     transaction: &mut Transaction<'_>,
     scene: &Scene,
     sentences: &[Sentence],

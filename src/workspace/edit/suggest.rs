@@ -1,7 +1,7 @@
 //! Generates conditions that hold for selected values of a world, each with an English description.
 //!
 //! The same values can be described in several ways: "replica 1 has balance 110", or "two replicas
-//! differ in balance". A condition is a conjunction of [facts](Fact) about one value or about two.
+//! differ in balance". A condition is a conjunction of facts about one value or about two.
 //! It is stated for exactly the selected actors, for some actors, or for all actors of a role.
 
 use crate::diagnostic::with_article;
@@ -67,7 +67,7 @@ pub fn generate_conditions(
         value: &world.actors[*actor].registers[*register],
         initial: &initial.actors[*actor].registers[*register],
     });
-    let selection = Selection {
+    let selection = ValueSelection {
         rules,
         values: values.collect(),
         actors,
@@ -81,7 +81,7 @@ pub fn generate_conditions(
             .filter_map(|facts| selection.existential_condition(facts))
             .collect(),
         specific: combinations()
-            .map(|facts| selection.specific_condition(facts))
+            .map(|facts| selection.condition_for_selected_actors(facts))
             .collect(),
     }
 }
@@ -161,7 +161,7 @@ struct SelectedValue<'w> {
 }
 
 /// The selected values, and their actors in the order of selection.
-struct Selection<'w> {
+struct ValueSelection<'w> {
     rules: Rules<'w>,
     actors: Vec<ActorId>,
     values: Vec<SelectedValue<'w>>,
@@ -253,7 +253,7 @@ impl SelectedValue<'_> {
     }
 }
 
-impl<'w> Selection<'w> {
+impl<'w> ValueSelection<'w> {
     /// Lists the sets of facts that cover each value once, the most likely set first.
     fn list_fact_combinations(&self) -> Vec<Vec<Fact>> {
         let values: Vec<&SelectedValue<'_>> = self.values.iter().collect();
@@ -453,14 +453,15 @@ impl<'w> Selection<'w> {
 
             _ => {
                 let exclusive = [(left, right), (right, left)].into_iter();
-                let exclusive = exclusive.filter_map(|(a, b)| self.exclusive_value_fact(a, b));
+                let exclusive =
+                    exclusive.filter_map(|(a, b)| self.fact_that_only_owner_has_value(a, b));
                 [differ()].into_iter().chain(exclusive).collect()
             }
         }
     }
 
     /// Returns the fact that `owner` has its value, and `other` does not.
-    fn exclusive_value_fact(
+    fn fact_that_only_owner_has_value(
         &self,
         owner: &SelectedValue<'_>,
         other: &SelectedValue<'_>,
@@ -481,19 +482,20 @@ impl<'w> Selection<'w> {
     }
 
     /// States the facts for exactly the selected actors.
-    fn specific_condition(&self, facts: &[Fact]) -> Condition {
+    fn condition_for_selected_actors(&self, facts: &[Fact]) -> Condition {
         let actor = |index: usize| Value::Actor(self.actors[index]);
-        let description = render_statements(facts, |index| self.display_value(&actor(index)));
-        let (expression, negation) = render_conjunction(collect_comparisons(facts), |index| {
-            self.value_to_source(&actor(index)).unwrap_or_default()
-        });
+        let description = facts_to_sentence(facts, |index| self.display_value(&actor(index)));
+        let (expression, negation) =
+            render_conjunction_and_negation(collect_comparisons(facts), |index| {
+                self.value_to_source(&actor(index)).unwrap_or_default()
+            });
         Condition::new(description, expression, negation)
     }
 
     /// States the facts for any actors of the same roles. Returns `None` if there are no others.
     fn existential_condition(&self, facts: &[Fact]) -> Option<Condition> {
         let Rules { program, cluster } = self.rules;
-        let variables = self.list_free_variable_names();
+        let variables = self.list_unused_variable_names();
         let mut by_role: BTreeMap<RoleId, Vec<usize>> = BTreeMap::new();
         for (index, actor) in self.actors.iter().enumerate() {
             by_role
@@ -520,7 +522,8 @@ impl<'w> Selection<'w> {
             }
         }
         let comparisons = distinct.iter().chain(collect_comparisons(facts));
-        let (body, negation) = render_conjunction(comparisons, |index| variables[index].clone());
+        let (body, negation) =
+            render_conjunction_and_negation(comparisons, |index| variables[index].clone());
 
         let bindings = by_role.iter().map(|(role, actors)| {
             let names: Vec<&str> = actors.iter().map(|index| &*variables[*index]).collect();
@@ -528,8 +531,8 @@ impl<'w> Selection<'w> {
         });
         let bindings = bindings.collect::<Vec<_>>().join(", ");
         Some(Condition {
-            description: self.describe_with_roles(facts),
-            say: render_statements(facts, |index| format!("{{{}}}", variables[index])),
+            description: self.describe_facts_using_role_names(facts),
+            say: facts_to_sentence(facts, |index| format!("{{{}}}", variables[index])),
             expression: format!("some {bindings}: {body}"),
             negation: format!("all {bindings}: {negation}"),
         })
@@ -549,10 +552,10 @@ impl<'w> Selection<'w> {
 
     /// Describes facts with roles instead of names: `two servers have state leader`, or `a client
     /// has request x, and a server has request y`.
-    fn describe_with_roles(&self, facts: &[Fact]) -> String {
+    fn describe_facts_using_role_names(&self, facts: &[Fact]) -> String {
         let role = |index: usize| self.rules.role(self.actors[index]);
         let are_peers = self.actors.len() == 2 && role(0).name == role(1).name;
-        let statements = merge_statements(facts);
+        let statements = merge_statements_by_actor(facts);
         let is_shared = |property: &str| {
             let owners = statements.iter().filter_map(Statement::as_property);
             are_peers && owners.filter(|other| *other == property).count() == 2
@@ -579,13 +582,13 @@ impl<'w> Selection<'w> {
             if !sentence.mentions_actors() {
                 mentioned = vec![0, 1];
             }
-            sentences.push(sentence.render(|actor| self.refer_to_actor(actor, &mut mentioned)));
+            sentences.push(sentence.render(|actor| self.actor_noun_phrase(actor, &mut mentioned)));
         }
         sentences.join(", and ")
     }
 
     /// Returns `a server`, `another server` or `the first server`, and adds it to `mentioned`.
-    fn refer_to_actor(&self, actor: usize, mentioned: &mut Vec<usize>) -> String {
+    fn actor_noun_phrase(&self, actor: usize, mentioned: &mut Vec<usize>) -> String {
         let role_name = |index: usize| &self.rules.role(self.actors[index]).name;
         let name = role_name(actor);
         let mut peers = mentioned.clone();
@@ -614,7 +617,7 @@ impl<'w> Selection<'w> {
         if !is_one_role || self.actors.len() < n_actors || n_actors == 1 {
             return Vec::new();
         }
-        let [a, b, ..] = &self.list_free_variable_names()[..] else {
+        let [a, b, ..] = &self.list_unused_variable_names()[..] else {
             return Vec::new();
         };
 
@@ -629,7 +632,7 @@ impl<'w> Selection<'w> {
             ));
         }
 
-        let shared = self.list_shared_facts();
+        let shared = self.facts_true_of_all_actors();
         for rank in 0..RANKS_MAX {
             let facts = shared.iter().map(|it| it.get(rank).or(it.first()).cloned());
             let Some(facts) = facts.collect::<Option<Vec<Fact>>>() else {
@@ -637,7 +640,8 @@ impl<'w> Selection<'w> {
             };
             let properties = facts.iter().filter_map(|fact| fact.statement.as_property());
             let properties = properties.collect::<Vec<_>>().join(" and have ");
-            let (body, negation) = render_conjunction(collect_comparisons(&facts), |_| a.clone());
+            let (body, negation) =
+                render_conjunction_and_negation(collect_comparisons(&facts), |_| a.clone());
             conditions.push(Condition::new(
                 format!("all {plural} have {properties}"),
                 format!("all {a} in {plural}: {body}"),
@@ -650,7 +654,7 @@ impl<'w> Selection<'w> {
     }
 
     /// For each value of the first actor, lists its facts that are true of all other actors, too.
-    fn list_shared_facts(&self) -> Vec<Vec<Fact>> {
+    fn facts_true_of_all_actors(&self) -> Vec<Vec<Fact>> {
         let others = self.values.iter().filter(|value| value.actor != 0);
         let facts = others.flat_map(|value| self.facts_about_value(value));
         let statements: Vec<Statement> = facts.map(|fact| fact.statement).collect();
@@ -692,7 +696,7 @@ impl<'w> Selection<'w> {
     }
 
     /// Lists the letters that the protocol uses neither as a value nor as a limit.
-    fn list_free_variable_names(&self) -> Vec<String> {
+    fn list_unused_variable_names(&self) -> Vec<String> {
         let Rules { program, .. } = self.rules;
         let limits = program.limits.iter().map(|(name, _)| name);
         let used: BTreeSet<&String> = program.words.iter().chain(limits).collect();
@@ -749,7 +753,7 @@ impl ValuePair<'_> {
             predicate: Template::from_text(&format!("{verb} {}", left.register_label())),
         };
         let comparison = Comparison(left.to_operand(), relation, right.to_operand());
-        self.guarded_fact(statement, comparison)
+        self.fact_with_not_none_guards(statement, comparison)
     }
 
     /// Returns the fact that two operands are in this `order`. If they are entries of tables,
@@ -784,7 +788,7 @@ impl ValuePair<'_> {
             Statement::Other(start + &for_key + " than " + &other)
         };
         let [left, right] = operands;
-        self.guarded_fact(statement, Comparison(left, relation, right))
+        self.fact_with_not_none_guards(statement, Comparison(left, relation, right))
     }
 
     /// Returns the fact that the left value is, or is not, in the list on the right.
@@ -806,7 +810,7 @@ impl ValuePair<'_> {
 
     /// Returns a fact that also requires registers that begin as `none` to be set. An actor that
     /// has no value yet does not disagree with anybody.
-    fn guarded_fact(&self, statement: Statement, comparison: Comparison) -> Fact {
+    fn fact_with_not_none_guards(&self, statement: Statement, comparison: Comparison) -> Fact {
         let guards = [self.left, self.right]
             .into_iter()
             .filter(|it| *it.initial == Value::None)
@@ -819,7 +823,7 @@ impl ValuePair<'_> {
 }
 
 /// Joins the properties of each actor, `ACTOR has state leader and term 1`, and puts them first.
-fn merge_statements(facts: &[Fact]) -> Vec<Statement> {
+fn merge_statements_by_actor(facts: &[Fact]) -> Vec<Statement> {
     let mut properties: Vec<(usize, String)> = Vec::new();
     let mut others = Vec::new();
     for Fact { statement, .. } in facts {
@@ -838,8 +842,8 @@ fn merge_statements(facts: &[Fact]) -> Vec<Statement> {
 }
 
 /// Renders facts as one English sentence, with the names that `name_actor` returns.
-fn render_statements(facts: &[Fact], name_actor: impl Fn(usize) -> String) -> String {
-    let statements = merge_statements(facts).into_iter();
+fn facts_to_sentence(facts: &[Fact], name_actor: impl Fn(usize) -> String) -> String {
+    let statements = merge_statements_by_actor(facts).into_iter();
     let sentences = statements.map(|statement| statement.to_template().render(&name_actor));
     sentences.collect::<Vec<_>>().join(", and ")
 }
@@ -849,7 +853,7 @@ fn collect_comparisons(facts: &[Fact]) -> impl Iterator<Item = &Comparison> {
 }
 
 /// Returns the source code of a conjunction, and that of its negation by De Morgan's law.
-fn render_conjunction<'c>(
+fn render_conjunction_and_negation<'c>(
     comparisons: impl Iterator<Item = &'c Comparison>,
     name_actor: impl Fn(usize) -> String,
 ) -> (String, String) {

@@ -5,10 +5,14 @@ use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
 use crate::site::content::{self, TRANSLATIONS_DIR};
 use crate::table::change::Change;
-use crate::table::toml_patch::{self, KeyValue, find_strings, minimal_edit, quote_like};
+use crate::table::toml_patch::{
+    self, KeyValue, find_toml_strings, minimal_edit, quote_in_original_style,
+};
 use crate::table::translation;
-use crate::workspace::edit::fields::{TextField, TextLocation, list_fields, relocate_field};
-use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::edit::fields::{
+    TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
+};
+use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::ide::rename::rename_symbol_at;
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
@@ -48,7 +52,7 @@ impl Edit for SetTextRequest {
         Some(&self.page)
     }
 
-    fn is_translatable(&self) -> bool {
+    fn applies_to_translations(&self) -> bool {
         true
     }
 
@@ -56,18 +60,20 @@ impl Edit for SetTextRequest {
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
-        let fields = list_fields(transaction.inputs(), deck, split_page_path(&self.page).1)?;
-        let field = relocate_field(&fields, &self.location, &self.before).ok_or_else(|| {
-            EditError::from_message("this text is no longer in the deck; reload the page")
-        })?;
+    ) -> Result<EditOutcome, EditError> {
+        let fields =
+            list_editable_fields(transaction.inputs(), deck, split_page_path(&self.page).1)?;
+        let field =
+            find_possibly_moved_field(&fields, &self.location, &self.before).ok_or_else(|| {
+                EditError::from_message("this text is no longer in the deck; reload the page")
+            })?;
         if field.source != self.before {
             let current = field.source.clone();
             return Err(EditError::Conflict { current });
         }
 
-        write_field(transaction, &fields, &field.location, &self.text)?;
-        Ok(Outcome::new(field.location.to_string()))
+        write_text_field(transaction, &fields, &field.location, &self.text)?;
+        Ok(EditOutcome::new(field.location.to_string()))
     }
 }
 
@@ -80,7 +86,7 @@ impl Edit for SaveFileRequest {
         &self,
         transaction: &mut Transaction<'_>,
         _: &ParsedDeck,
-    ) -> Result<Outcome, EditError> {
+    ) -> Result<EditOutcome, EditError> {
         let source = transaction.read_text(&self.file)?;
         if source.text != self.before {
             let current = source.text.clone();
@@ -89,12 +95,12 @@ impl Edit for SaveFileRequest {
 
         // The editor sends line feeds only. Replacing just the difference keeps the other endings.
         transaction.edit_text(&self.file, &[minimal_edit(&self.before, &self.text)])?;
-        Ok(Outcome::new(&self.file))
+        Ok(EditOutcome::new(&self.file))
     }
 }
 
 /// Writes `text` to a location. `fields` are those of its page.
-pub(super) fn write_field(
+pub(super) fn write_text_field(
     transaction: &mut Transaction<'_>,
     fields: &[TextField],
     location: &TextLocation,
@@ -110,7 +116,7 @@ pub(super) fn write_field(
             transaction.change_table(file, COLUMNS, &change)
         }
         TextLocation::String { file, offset } => {
-            let edit = replace_string(&transaction.read_text(file)?, *offset, text);
+            let edit = edit_to_replace_string_literal(&transaction.read_text(file)?, *offset, text);
             transaction.edit_text(file, &[edit])
         }
         TextLocation::Identifier { file, offset } => {
@@ -125,7 +131,7 @@ pub(super) fn write_field(
         }
         TextLocation::Actor { role, number } => {
             let settings = transaction.read_text("deck.toml")?;
-            let mut names = list_actor_names(&settings, fields, role, *number);
+            let mut names = actor_names_padded_to_count(&settings, fields, role, *number);
             names[usize::from(*number) - 1] = text.trim().to_string();
             let names = KeyValue::List(names);
             transaction.set_key("deck.toml", &["role", role, "names"], &names)
@@ -137,7 +143,11 @@ pub(super) fn write_field(
 }
 
 /// Returns the edit that replaces the string at `offset` in a protocol or in a TOML file.
-fn replace_string(source: &Arc<Source>, offset: usize, text: &str) -> toml_patch::Edit {
+fn edit_to_replace_string_literal(
+    source: &Arc<Source>,
+    offset: usize,
+    text: &str,
+) -> toml_patch::Edit {
     if source.path.ends_with(".protocol") {
         let mut ranges = protocol::string_literals(source)
             .into_iter()
@@ -146,23 +156,23 @@ fn replace_string(source: &Arc<Source>, offset: usize, text: &str) -> toml_patch
         let range = range.expect("the field was listed from this text");
         return (range, protocol::sanitize_literal(text));
     }
-    let mut spans = find_strings(source)
+    let mut spans = find_toml_strings(source)
         .into_iter()
         .map(|string| string.text.span);
     let span = spans.find(|span| span.range.start == offset);
     let span = span.expect("the field was listed from this text");
-    (span.range.clone(), quote_like(text, &span))
+    (span.range.clone(), quote_in_original_style(text, &span))
 }
 
 /// Returns the `names` of a role, with at least `count` entries. The list cannot have gaps, so
 /// actors without a name of their own get the one that readers see now.
-fn list_actor_names(
+fn actor_names_padded_to_count(
     settings: &Arc<Source>,
     fields: &[TextField],
     role: &str,
     count: u8,
 ) -> Vec<String> {
-    let mut names: Vec<String> = find_strings(settings)
+    let mut names: Vec<String> = find_toml_strings(settings)
         .into_iter()
         .filter(|string| string.keys.len() == 4 && string.keys[..3] == ["role", role, "names"])
         .map(|string| string.text.value)

@@ -11,7 +11,7 @@ use crate::verify::SearchMode;
 use crate::workspace::ide::TextEdit;
 use crate::workspace::ide::complete::{Completion, completions_at};
 use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
-use crate::workspace::ide::highlight::highlight;
+use crate::workspace::ide::highlight::highlight_protocol;
 use crate::workspace::slice::decode_text_file;
 use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
@@ -122,7 +122,7 @@ pub struct CodeChange {
 
 /// Answers a request as if the deck had the text from the editor. `deck` is unchanged afterwards:
 /// these requests come with every keystroke, so the text is swapped in rather than the deck copied.
-pub fn respond(deck: &mut Inputs, request: &CodeRequest) -> CodeResponse {
+pub fn answer_code_editor_request(deck: &mut Inputs, request: &CodeRequest) -> CodeResponse {
     let searches = mem::replace(&mut deck.searches, SearchMode::CachedOnly);
     let mut transaction = Transaction::new(deck);
     transaction.overwrite_file(&request.file, Some(request.text.clone().into_bytes()));
@@ -137,11 +137,14 @@ fn answer_query(deck: &Inputs, file: &str, query: CodeQuery) -> CodeResponse {
     let offsets = Utf16Offsets::new(&source.text);
 
     match query {
-        CodeQuery::Highlights => CodeResponse::Highlights(code_highlights(&source, &offsets)),
+        CodeQuery::Highlights => {
+            CodeResponse::Highlights(compute_code_highlights(&source, &offsets))
+        }
         CodeQuery::Completions(offset) => {
             let completions =
                 completions_at(deck, file, offsets.to_byte_offset(offset)).into_iter();
-            let completions = completions.map(|completion| code_completion(completion, &offsets));
+            let completions =
+                completions.map(|completion| to_code_completion(completion, &offsets));
             CodeResponse::Completions(completions.collect())
         }
         CodeQuery::Diagnostics => {
@@ -149,36 +152,39 @@ fn answer_query(deck: &Inputs, file: &str, query: CodeQuery) -> CodeResponse {
             site::load_content(deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
             diagnostics.retain(|diagnostic| diagnostic.place.source.path == source.path);
 
-            let mut files = group_by_file(&diagnostics, |found| code_diagnostic(found, &offsets));
+            let mut files =
+                group_by_file(&diagnostics, |found| to_code_diagnostic(found, &offsets));
             CodeResponse::Diagnostics(files.remove(&source.path).unwrap_or_default())
         }
     }
 }
 
-fn code_highlights(source: &Arc<Source>, offsets: &Utf16Offsets) -> Vec<CodeHighlight> {
-    let highlights = highlight(source).into_iter().map(|(range, colour)| {
-        let (from, to) = offsets.to_utf16_range(&range);
-        let class = match colour {
-            Highlight::Keyword => "keyword",
-            Highlight::Text => "string",
-            Highlight::Label => "label",
-            Highlight::Role => "type",
-            Highlight::Comment => "comment",
-        };
-        CodeHighlight { from, to, class }
-    });
+fn compute_code_highlights(source: &Arc<Source>, offsets: &Utf16Offsets) -> Vec<CodeHighlight> {
+    let highlights = highlight_protocol(source)
+        .into_iter()
+        .map(|(range, colour)| {
+            let (from, to) = offsets.to_utf16_range(&range);
+            let class = match colour {
+                Highlight::Keyword => "keyword",
+                Highlight::Text => "string",
+                Highlight::Label => "label",
+                Highlight::Role => "type",
+                Highlight::Comment => "comment",
+            };
+            CodeHighlight { from, to, class }
+        });
     highlights.collect()
 }
 
-fn code_completion(completion: Completion, offsets: &Utf16Offsets) -> CodeCompletion {
+fn to_code_completion(completion: Completion, offsets: &Utf16Offsets) -> CodeCompletion {
     CodeCompletion {
         label: completion.label,
         detail: completion.kind,
-        change: code_change(completion.edit, offsets),
+        change: to_code_change(completion.edit, offsets),
     }
 }
 
-fn code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> CodeDiagnostic {
+fn to_code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> CodeDiagnostic {
     let (from, to) = offsets.to_utf16_range(&diagnostic.span.range);
     let fixes = diagnostic.fixes.into_iter();
     CodeDiagnostic {
@@ -189,11 +195,11 @@ fn code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> Code
             Severity::Warning => CodeSeverity::Warning,
         },
         message: diagnostic.message,
-        fixes: fixes.map(|fix| code_change(fix, offsets)).collect(),
+        fixes: fixes.map(|fix| to_code_change(fix, offsets)).collect(),
     }
 }
 
-fn code_change((span, insert): TextEdit, offsets: &Utf16Offsets) -> CodeChange {
+fn to_code_change((span, insert): TextEdit, offsets: &Utf16Offsets) -> CodeChange {
     let (from, to) = offsets.to_utf16_range(&span.range);
     CodeChange { from, to, insert }
 }

@@ -9,17 +9,17 @@ use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
 use crate::protocol::analysis::uses::NameUse;
 use crate::protocol::ast::STATEMENT_KEYWORDS;
-use crate::protocol::builtin::function_names;
+use crate::protocol::builtin::builtin_names;
 use crate::protocol::highlight::{KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS};
 use crate::protocol::lexer::Token;
-use crate::protocol::parse::item_keywords;
+use crate::protocol::parse::top_level_item_keywords;
 use crate::site::{self, Inputs};
 use crate::table::toml_syntax::{WordContext, word_context};
 use crate::workspace::ide::syntax::{
     EnclosingBlocks, is_in_comment, line_at, previous_token, protocol_word_at, word_at,
 };
 use crate::workspace::ide::{TextEdit, is_protocol};
-use crate::workspace::slice::{decode_text_file, slice_deck_around};
+use crate::workspace::slice::{decode_text_file, reduce_deck_to_offset_context};
 use std::collections::BTreeMap;
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
@@ -39,7 +39,7 @@ pub struct Completion {
 pub fn completions_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Completion> {
     match decode_text_file(deck, file) {
         Some(source) if is_protocol(file) => complete_in_protocol(&source, offset),
-        Some(source) => complete_in_table(deck, file, &source, offset),
+        Some(source) => complete_in_toml_or_table(deck, file, &source, offset),
         None => Vec::new(),
     }
 }
@@ -47,14 +47,14 @@ pub fn completions_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Completio
 /// A name that nobody chooses, and that is not similar to any other, so it is always an error.
 const PLACEHOLDER: &str = "zzzzzzzz";
 
-fn complete_in_table(
+fn complete_in_toml_or_table(
     deck: &Inputs,
     file: &str,
     source: &Arc<Source>,
     offset: usize,
 ) -> Vec<Completion> {
     let range = word_at(&source.text, offset);
-    let mut deck = slice_deck_around(deck, file, offset);
+    let mut deck = reduce_deck_to_offset_context(deck, file, offset);
     let whole = decode_text_file(&deck, file).map_or(String::new(), |source| source.text.clone());
     let (before, after) = (&whole[..range.start], &whole[range.end..]);
 
@@ -127,7 +127,7 @@ fn complete_in_protocol(source: &Arc<Source>, offset: usize) -> Vec<Completion> 
 
     let mut found = match previous_token(source, range.start) {
         None if range.start == line_at(text, offset).start => {
-            candidates_of_kind("keyword", item_keywords())
+            completion_candidates_of_kind("keyword", top_level_item_keywords())
         }
         None => cursor.statement_candidates(),
         _ if text[..range.start].ends_with('@') => cursor.names_of_kinds(&["label"]),
@@ -155,7 +155,7 @@ fn complete_in_protocol(source: &Arc<Source>, offset: usize) -> Vec<Completion> 
 /// Names, each with its kind.
 type Candidates = BTreeMap<String, &'static str>;
 
-fn candidates_of_kind<'a>(
+fn completion_candidates_of_kind<'a>(
     kind: &'static str,
     found: impl IntoIterator<Item = &'a str>,
 ) -> Candidates {
@@ -203,8 +203,8 @@ impl NameLookup<'_> {
         let statements = STATEMENT_KEYWORDS
             .into_iter()
             .chain(["action", "on", "when"]);
-        found.extend(candidates_of_kind("keyword", statements));
-        found.extend(candidates_of_kind("keyword", ["all", "some"]));
+        found.extend(completion_candidates_of_kind("keyword", statements));
+        found.extend(completion_candidates_of_kind("keyword", ["all", "some"]));
         found
     }
 
@@ -222,14 +222,14 @@ impl NameLookup<'_> {
             _ => false,
         });
 
-        found.extend(candidates_of_kind("function", function_names()));
-        found.extend(candidates_of_kind(
+        found.extend(completion_candidates_of_kind("function", builtin_names()));
+        found.extend(completion_candidates_of_kind(
             "keyword",
             KEYWORDS.into_iter().chain(UNCOLOURED_KEYWORDS),
         ));
 
         if !text[line_at(text, self.offset)].starts_with(' ') {
-            found.extend(candidates_of_kind("keyword", TOP_LEVEL_KEYWORDS));
+            found.extend(completion_candidates_of_kind("keyword", TOP_LEVEL_KEYWORDS));
         }
         found
     }

@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 /// Returns the coloured ranges of a protocol, in order. None of them spans several lines.
-pub fn highlight(source: &Arc<Source>) -> Vec<(Range<usize>, Highlight)> {
+pub fn highlight_protocol(source: &Arc<Source>) -> Vec<(Range<usize>, Highlight)> {
     let names = protocol::resolve_names(source);
     let roles: BTreeSet<&str> = names
         .iter()

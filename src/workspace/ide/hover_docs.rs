@@ -43,19 +43,19 @@ pub fn lookup_docs(file: &str, word: &str) -> Option<String> {
         // A value is written in quotes, and a column with its type: `title:string`.
         let is_word = |code: &str| code.trim_matches('"').split(':').next() == Some(word);
         return manual
-            .find_row(is_word)
-            .or_else(|| manual.find_sentence(is_word));
+            .find_table_row_with_code(is_word)
+            .or_else(|| manual.find_sentence_with_code(is_word));
     }
 
     // Code that begins with the word is more likely about it than code that only contains it.
     let begins = |code: &str| split_words(code).next() == Some(word);
     let contains = |code: &str| split_words(code).any(|other| other == word);
     manual
-        .find_row(begins)
-        .or_else(|| manual.find_example(word))
-        .or_else(|| manual.find_row(contains))
-        .or_else(|| manual.find_sentence(begins))
-        .or_else(|| manual.find_sentence(contains))
+        .find_table_row_with_code(begins)
+        .or_else(|| manual.find_commented_example(word))
+        .or_else(|| manual.find_table_row_with_code(contains))
+        .or_else(|| manual.find_sentence_with_code(begins))
+        .or_else(|| manual.find_sentence_with_code(contains))
 }
 
 impl Manual {
@@ -70,8 +70,12 @@ impl Manual {
 
             match tag {
                 Tag::TableHead | Tag::List(_) => content.for_each(drop),
-                Tag::TableRow => manual.rows.push(split_passages(content, false)),
-                Tag::Paragraph => manual.sentences.extend(split_passages(content, true)),
+                Tag::TableRow => manual
+                    .rows
+                    .push(split_into_cells_or_sentences(content, false)),
+                Tag::Paragraph => manual
+                    .sentences
+                    .extend(split_into_cells_or_sentences(content, true)),
                 Tag::CodeBlock(_) => manual.examples.extend(content.filter_map(|event| {
                     let Event::Text(text) = event else {
                         return None;
@@ -85,7 +89,7 @@ impl Manual {
     }
 
     /// Finds a row whose first cell lists matching code. Returns that code and the last cell.
-    fn find_row(&self, is_match: impl Fn(&str) -> bool) -> Option<String> {
+    fn find_table_row_with_code(&self, is_match: impl Fn(&str) -> bool) -> Option<String> {
         self.rows.iter().find_map(|cells| {
             let first = cells
                 .first()
@@ -96,14 +100,14 @@ impl Manual {
     }
 
     /// Finds the first sentence with matching code.
-    fn find_sentence(&self, is_match: impl Fn(&str) -> bool) -> Option<String> {
+    fn find_sentence_with_code(&self, is_match: impl Fn(&str) -> bool) -> Option<String> {
         let mut sentences = self.sentences.iter();
         let found = sentences.find(|text| text.code_spans.iter().any(|code| is_match(code)))?;
         Some(found.markdown.trim().to_string())
     }
 
     /// Finds a commented line of an example that begins with the word.
-    fn find_example(&self, word: &str) -> Option<String> {
+    fn find_commented_example(&self, word: &str) -> Option<String> {
         let mut lines = self.examples.lines().skip_while(|line| {
             let rest = line.strip_prefix(word);
             !rest.is_some_and(|rest| rest.starts_with(' ') && rest.contains("  # "))
@@ -136,7 +140,10 @@ fn language_reference() -> Vec<Event<'static>> {
 }
 
 /// Splits inline content into table cells, and also into sentences if `by_sentence` is set.
-fn split_passages<'a>(events: impl Iterator<Item = Event<'a>>, by_sentence: bool) -> Vec<Passage> {
+fn split_into_cells_or_sentences<'a>(
+    events: impl Iterator<Item = Event<'a>>,
+    by_sentence: bool,
+) -> Vec<Passage> {
     let mut passages = Vec::new();
     let mut passage = Passage::default();
     for event in events {

@@ -13,7 +13,7 @@ use crate::verify::SearchMode;
 use crate::workspace::ide::symbols::{Symbol, symbols_at};
 use crate::workspace::ide::syntax::word_at;
 use crate::workspace::ide::{TextEdit, is_protocol};
-use crate::workspace::slice::{SCENES_FILE, decode_text_file, keep_scenes};
+use crate::workspace::slice::{SCENES_FILE, blank_unselected_scenes, decode_text_file};
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
@@ -66,7 +66,7 @@ pub fn rename_symbol_at(
         .into_iter()
         .next()
         .ok_or("nothing in a protocol has this name")?;
-    let pairs = name_pairs(&symbol, new_name);
+    let pairs = old_and_new_names_with_plurals(&symbol, new_name);
 
     let mut edits: Vec<TextEdit> = Vec::new();
     for span in symbol.references() {
@@ -88,13 +88,13 @@ pub fn rename_symbol_at(
 
     // The kind `name` is local to a rule or a claim.
     if symbol.occurrence.kind != "name" {
-        edits.extend(edits_outside_protocol(deck, &renamed, &pairs));
+        edits.extend(rename_edits_outside_protocol(deck, &renamed, &pairs));
     }
     Ok(edits)
 }
 
 /// Returns the names that change. The plural of a role follows its name.
-fn name_pairs(symbol: &Symbol, new_name: &str) -> Vec<NamePair> {
+fn old_and_new_names_with_plurals(symbol: &Symbol, new_name: &str) -> Vec<NamePair> {
     let old = symbol.name();
     let mut pairs = vec![(old.to_string(), new_name.to_string())];
     if symbol.occurrence.kind == "role" {
@@ -169,13 +169,13 @@ impl RenameDraft {
     /// Returns the text for the next build, and remembers where the names are in it. Scenes without
     /// any of the names cannot change, so they are left out.
     fn text_for_next_build(&mut self) -> String {
-        self.parsed_ranges = self.current_ranges();
+        self.parsed_ranges = self.name_ranges_after_edits();
 
         let text = apply_edits(&self.source, &self.edits()).text.clone();
         if self.file != SCENES_FILE {
             return text;
         }
-        keep_scenes(&text, |scene| {
+        blank_unselected_scenes(&text, |scene| {
             self.parsed_ranges
                 .iter()
                 .any(|name| scene.contains(&name.start))
@@ -183,7 +183,7 @@ impl RenameDraft {
     }
 
     /// Returns the ranges of all names after the replacements so far.
-    fn current_ranges(&self) -> Vec<Range<usize>> {
+    fn name_ranges_after_edits(&self) -> Vec<Range<usize>> {
         let mut bytes_inserted = 0;
         let mut bytes_removed = 0;
         let mut ranges = Vec::new();
@@ -202,7 +202,7 @@ impl RenameDraft {
     }
 
     /// Replaces the names in a range of the text that was parsed last. Returns whether any is new.
-    fn replace_names_in(&mut self, error_range: &Range<usize>) -> bool {
+    fn accept_renames_in_range(&mut self, error_range: &Range<usize>) -> bool {
         let mut has_changed = false;
         for ((.., is_replaced), range) in self.names.iter_mut().zip(&self.parsed_ranges) {
             if !*is_replaced && error_range.start <= range.start && range.end <= error_range.end {
@@ -214,7 +214,11 @@ impl RenameDraft {
 }
 
 /// Returns edits wherever a build with the renamed protocol rejects the old names.
-fn edits_outside_protocol(deck: &Inputs, renamed: &Source, pairs: &[NamePair]) -> Vec<TextEdit> {
+fn rename_edits_outside_protocol(
+    deck: &Inputs,
+    renamed: &Source,
+    pairs: &[NamePair],
+) -> Vec<TextEdit> {
     let mut drafts: Vec<RenameDraft> = FILES_WITH_NAMES
         .iter()
         .filter_map(|file| RenameDraft::new(deck, file, pairs))
@@ -255,7 +259,7 @@ fn edits_outside_protocol(deck: &Inputs, renamed: &Source, pairs: &[NamePair]) -
             let Span { source, range } = &error.place;
             let file = source.path.strip_prefix(&folder).unwrap_or_default();
             let draft = drafts.iter_mut().find(|draft| draft.file == file);
-            has_changed |= draft.is_some_and(|draft| draft.replace_names_in(range));
+            has_changed |= draft.is_some_and(|draft| draft.accept_renames_in_range(range));
         }
 
         if !has_changed {

@@ -5,7 +5,7 @@ use crate::protocol;
 use crate::protocol::analysis::uses::NameUse;
 use crate::protocol::lexer::Token;
 use crate::site::Inputs;
-use crate::table::toml_syntax::string_contents;
+use crate::table::toml_syntax::decode_all_toml_strings;
 use crate::workspace::ide::is_protocol;
 use crate::workspace::ide::syntax::{previous_token, word_at};
 use crate::workspace::slice::{SCENES_FILE, decode_text_file, scene_sections};
@@ -82,7 +82,7 @@ pub fn symbols_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Symbol> {
 
     let mut symbols = Vec::new();
     for path in deck.content.files.keys() {
-        let Some(protocol) = protocol_name(path) else {
+        let Some(protocol) = protocol_name_from_path(path) else {
             continue;
         };
         if named
@@ -118,12 +118,12 @@ fn strings_of_scene_at(text: &str, offset: usize) -> Option<Vec<String>> {
         .iter()
         .find(|section| section.range.contains(&offset))?;
     let parts = sections.iter().filter(|section| section.name == scene.name);
-    let strings = parts.flat_map(|section| string_contents(&text[section.range.clone()]));
+    let strings = parts.flat_map(|section| decode_all_toml_strings(&text[section.range.clone()]));
     Some(strings.collect())
 }
 
 /// Returns the name of the protocol in a file, or `None` for other files.
-fn protocol_name(file: &str) -> Option<&str> {
+fn protocol_name_from_path(file: &str) -> Option<&str> {
     file.strip_prefix("protocols/")?.strip_suffix(".protocol")
 }
 

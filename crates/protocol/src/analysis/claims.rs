@@ -14,9 +14,9 @@ use crate::visit;
 use diagnostic::{Span, suggest};
 
 /// The name of the limit on the number of states in a search, and its former name.
-const STATES: [&str; 2] = ["states", "worlds"];
+const STATE_LIMIT_NAMES: [&str; 2] = ["states", "worlds"];
 /// The name of the maximum number of actions by hand.
-const CLICKS: &str = "clicks";
+const CLICK_LIMIT_NAME: &str = "clicks";
 /// The largest number of clicks, and of messages on a channel, that a search can be given.
 const BOUND_MAX: u16 = 1_000;
 /// The maximum number of random orders or timed runs in one search.
@@ -81,16 +81,18 @@ impl Analyzer {
 
         let body = match node.kind {
             ClaimKind::Never(Never::Decreases) => {
-                self.check_with_type(Type::Number, body, &mut scope)?
+                self.check_expr_has_type(Type::Number, body, &mut scope)?
             }
             ClaimKind::Never(Never::Changes) => {
                 let any = self.types.fresh_variable();
-                self.check_and_unify(any, body, &mut scope)?
+                self.check_storable_value(any, body, &mut scope)?
             }
-            _ => self.check_with_type(Type::Truth, body, &mut scope)?,
+            _ => self.check_expr_has_type(Type::Truth, body, &mut scope)?,
         };
 
-        if matches!(node.kind, ClaimKind::Never(_)) && visit::observed_message_mask(&body) != 0 {
+        if matches!(node.kind, ClaimKind::Never(_))
+            && visit::queried_in_flight_message_mask(&body) != 0
+        {
             let message = "`never` is about registers, not about messages under way";
             let help = "write an `invariant`, or keep what matters in a register";
             self.report_error(self.span(&name.range), message, help);
@@ -218,7 +220,7 @@ impl Analyzer {
             self.bind_loop_variables(names, domain, &mut scope)?;
         }
 
-        let is_about_states = claim.kind.scope() == ClaimScope::States;
+        let is_about_states = claim.kind.evaluation_scope() == ClaimScope::States;
         let mut body = &claim.condition;
         loop {
             body = match &body.kind {
@@ -251,12 +253,12 @@ impl Analyzer {
     ) -> Option<Vec<ClaimLoop>> {
         let mut domains = Vec::new();
         for (names, domain) in bindings {
-            let first = index_to_u8(scope.locals.len())?;
+            let first_local = index_to_u8(scope.locals.len())?;
             let checked = self.bind_loop_variables(names, domain, scope)?;
             let mut depends_on_state = false;
             visit::walk_expressions(&checked, &mut |expr| {
                 let changes = matches!(expr, Expr::RegisterOf(..) | Expr::UnderWay(_));
-                depends_on_state |= changes || expr.reads_crashes();
+                depends_on_state |= changes || expr.queries_alive_status();
             });
             if depends_on_state {
                 let message = "a step may change the values that this loops over";
@@ -265,7 +267,7 @@ impl Analyzer {
                 self.report_error(self.span(&domain.range), message, help);
             }
             let names = names.iter().map(|name| name.text.clone()).collect();
-            domains.push((first, names, checked));
+            domains.push((first_local, names, checked));
         }
         Some(domains)
     }
@@ -504,7 +506,7 @@ impl Analyzer {
         let (mut states, mut clicks) = (None, None);
 
         for (name, number) in &search.limits {
-            if STATES.contains(&name.text.as_str()) {
+            if STATE_LIMIT_NAMES.contains(&name.text.as_str()) {
                 states = u32::try_from(*number).ok().filter(|states| *states > 0);
                 if states.is_none() {
                     let message = format!("a search cannot have {number} states");
@@ -517,10 +519,10 @@ impl Analyzer {
 
             match self.limits.iter().position(|limit| limit.text == name.text) {
                 Some(index) => {
-                    self.record_use("limit", name, &self.limits[index].range);
+                    self.record_name_use("limit", name, &self.limits[index].range);
                     limits[index] = *number;
                 }
-                None if name.text == CLICKS => {
+                None if name.text == CLICK_LIMIT_NAME => {
                     clicks = self.check_search_bound(*number, &self.span(&name.range));
                 }
                 None => {
@@ -530,8 +532,8 @@ impl Analyzer {
                         "duplicates",
                         "losses",
                         "partitions",
-                        STATES[0],
-                        CLICKS,
+                        STATE_LIMIT_NAMES[0],
+                        CLICK_LIMIT_NAME,
                     ]);
                     let help = suggest::unknown_name_help(&name.text, candidates);
                     let message = format!("unknown limit `{}`", name.text);

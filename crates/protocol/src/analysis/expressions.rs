@@ -6,11 +6,11 @@ use crate::analysis::names::{
 };
 use crate::analysis::types::{self, Container, Type, TypeId};
 use crate::ast::{self, ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text};
-use crate::builtin::{BUILTINS, Builtin, Signature, ValueType, find_function};
+use crate::builtin::{BUILTINS, Builtin, Signature, ValueType, find_builtin};
 use crate::program::{BinaryFunction, Expr, Function, MessageId, RegisterId, RoleId, TextPart};
 use crate::value::Value;
 use diagnostic::reader::ErrorReported;
-use diagnostic::{Span, format_count};
+use diagnostic::{Span, format_count_with_noun};
 use std::ops::Range;
 
 /// The names that an expression can use in addition to those of the whole protocol.
@@ -101,7 +101,7 @@ type CheckedExpr = Option<(Expr, TypeId)>;
 
 impl Analyzer {
     /// Checks an expression that must have a known type.
-    pub fn check_with_type(
+    pub fn check_expr_has_type(
         &mut self,
         expected: Type,
         expr: &ExprNode,
@@ -114,7 +114,7 @@ impl Analyzer {
     }
 
     /// Checks a value that is stored or sent, and unifies its type with `expected`.
-    pub fn check_and_unify(
+    pub fn check_storable_value(
         &mut self,
         expected: TypeId,
         expr: &ExprNode,
@@ -138,9 +138,15 @@ impl Analyzer {
         match &expr.kind {
             ExprKind::Number(number) => {
                 let number = Expr::Value(Value::Number(*number));
-                Some((number, self.types.bound_variable(Type::Number, span)))
+                Some((
+                    number,
+                    self.types.new_variable_with_type(Type::Number, span),
+                ))
             }
-            ExprKind::None => Some((Expr::Value(Value::None), self.types.variable_for_none(span))),
+            ExprKind::None => Some((
+                Expr::Value(Value::None),
+                self.types.new_variable_for_none(span),
+            )),
             ExprKind::Name(name) => {
                 let name = Ident {
                     text: name.clone(),
@@ -152,7 +158,7 @@ impl Analyzer {
             ExprKind::Field(owner, name) => self.check_field_access(owner, name, scope),
 
             ExprKind::Conditional(condition, first, other) => {
-                let condition = self.check_with_type(Type::Truth, condition, scope);
+                let condition = self.check_expr_has_type(Type::Truth, condition, scope);
                 let other_span = self.span(&other.range);
                 let first = self.check_expression(first, scope);
                 let other = self.check_expression(other, scope);
@@ -164,30 +170,32 @@ impl Analyzer {
                 Some((conditional, expected))
             }
 
-            ExprKind::Index(container, key) => self.check_index(container, key, &span, scope),
+            ExprKind::Index(container, key) => self.check_index_expr(container, key, &span, scope),
             ExprKind::Set(_) | ExprKind::List(_) | ExprKind::Suffix(..) | ExprKind::Range(..) => {
-                self.check_collection(&expr.kind, span, scope)
+                self.check_collection_expr(&expr.kind, span, scope)
             }
             ExprKind::Call(name, arguments) => self.check_call(name, arguments, span, scope),
 
             ExprKind::Not(inner) => {
-                let inner = Box::new(self.check_with_type(Type::Truth, inner, scope)?);
+                let inner = Box::new(self.check_expr_has_type(Type::Truth, inner, scope)?);
                 Some((
                     Expr::Not(inner),
-                    self.types.bound_variable(Type::Truth, span),
+                    self.types.new_variable_with_type(Type::Truth, span),
                 ))
             }
             ExprKind::Negative(inner) => {
-                let inner = Box::new(self.check_with_type(Type::Number, inner, scope)?);
+                let inner = Box::new(self.check_expr_has_type(Type::Number, inner, scope)?);
                 Some((
                     Expr::Negative(inner),
-                    self.types.bound_variable(Type::Number, span),
+                    self.types.new_variable_with_type(Type::Number, span),
                 ))
             }
 
-            ExprKind::Binary(operator, a, b) => self.check_binary(*operator, a, b, span, scope),
+            ExprKind::Binary(operator, a, b) => {
+                self.check_binary_operator(*operator, a, b, span, scope)
+            }
             ExprKind::Each(each, all, body) => self.check_quantifier(*each, all, body, scope),
-            ExprKind::AnyOf(_) => self.check_any_of(&expr.range, scope),
+            ExprKind::AnyOf(_) => self.check_any_of_choice(&expr.range, scope),
 
             ExprKind::UnderWay(_) => {
                 let message = "messages under way can only be counted or gone through";
@@ -198,7 +206,7 @@ impl Analyzer {
     }
 
     /// Lowers an `any of` to the value that the action has chosen, or reports that it is misplaced.
-    fn check_any_of(&mut self, range: &Range<usize>, scope: &Scope) -> CheckedExpr {
+    fn check_any_of_choice(&mut self, range: &Range<usize>, scope: &Scope) -> CheckedExpr {
         if let Some((_, type_id)) = scope.choice.as_ref().filter(|(choice, _)| choice == range) {
             return Some((Expr::Local(0), *type_id));
         }
@@ -261,17 +269,21 @@ impl Analyzer {
 
         if let Some(names) = carries.as_ref().filter(|names| names.len() != count) {
             let name = &name.text;
-            let count = format_count(count, "value");
+            let count = format_count_with_noun(count, "value");
             let message = format!("`{name}` carries {count}, not {}", names.len());
 
             let help = format!("name all of them, or none: `{name} under way`");
             let first = &self.messages[index].name.range;
-            let conflict = self.report_conflict(range, message, first, "this one", help);
+            let conflict =
+                self.report_error_with_related_range(range, message, first, "this one", help);
             return conflict.into_none();
         }
 
         let messages = Expr::UnderWay(self.intern_message(name, count)?);
-        Some((messages, self.types.bound_variable(Type::Number, span)))
+        Some((
+            messages,
+            self.types.new_variable_with_type(Type::Number, span),
+        ))
     }
 
     /// Binds the names of a pattern to the parts of the message that will be the next local.
@@ -305,7 +317,7 @@ impl Analyzer {
                 add(
                     count + index,
                     name,
-                    self.types.bound_variable(Type::Actor, span),
+                    self.types.new_variable_with_type(Type::Actor, span),
                 )?;
             }
         }
@@ -314,23 +326,28 @@ impl Analyzer {
     }
 
     /// Checks a set or list literal, a suffix of a list, or a range.
-    fn check_collection(&mut self, kind: &ExprKind, span: Span, scope: &mut Scope) -> CheckedExpr {
+    fn check_collection_expr(
+        &mut self,
+        kind: &ExprKind,
+        span: Span,
+        scope: &mut Scope,
+    ) -> CheckedExpr {
         match kind {
             ExprKind::Set(members) => {
                 let mut set = Expr::Value(Value::Set(0));
 
                 for member in members {
-                    let member = self.check_with_type(Type::Actor, member, scope)?;
+                    let member = self.check_expr_has_type(Type::Actor, member, scope)?;
                     set = BinaryFunction::With.call(set, member);
                 }
-                Some((set, self.types.bound_variable(Type::Set, span)))
+                Some((set, self.types.new_variable_with_type(Type::Set, span)))
             }
 
             ExprKind::List(values) => {
                 let element_type = self.types.fresh_variable();
                 let mut list = Expr::Value(Value::List(Vec::new()));
                 for value in values {
-                    let value = self.check_and_unify(element_type, value, scope)?;
+                    let value = self.check_storable_value(element_type, value, scope)?;
                     list = BinaryFunction::Append.call(list, value);
                 }
                 Some((list, self.types.new_list_type(element_type, &span)))
@@ -339,17 +356,19 @@ impl Analyzer {
             ExprKind::Suffix(list, index) => {
                 let element_type = self.types.fresh_variable();
                 let list_type = self.types.new_list_type(element_type, &span);
-                let list = self.check_and_unify(list_type, list, scope);
-                let index = self.check_with_type(Type::Number, index, scope);
+                let list = self.check_storable_value(list_type, list, scope);
+                let index = self.check_expr_has_type(Type::Number, index, scope);
                 let rest = BinaryFunction::From.call(list?, index?);
                 Some((rest, list_type))
             }
 
             ExprKind::Range(low, high) => {
-                let low = self.check_with_type(Type::Number, low, scope);
-                let high = self.check_with_type(Type::Number, high, scope);
+                let low = self.check_expr_has_type(Type::Number, low, scope);
+                let high = self.check_expr_has_type(Type::Number, high, scope);
                 let range = BinaryFunction::Range.call(low?, high?);
-                let number = self.types.bound_variable(Type::Number, span.clone());
+                let number = self
+                    .types
+                    .new_variable_with_type(Type::Number, span.clone());
                 Some((range, self.types.new_list_type(number, &span)))
             }
             _ => unreachable!("all else is one value"),
@@ -362,29 +381,32 @@ impl Analyzer {
 
         if let Some(index) = index_by_name(&scope.locals, &name.text) {
             let local = &scope.locals[index];
-            self.record_use("name", name, &local.name.range);
+            self.record_name_use("name", name, &local.name.range);
             return Some((Expr::Local(index_to_u8(index)?), local.type_id));
         }
 
         if let Some(index) = index_by_name(&scope.pattern_bindings, &name.text) {
             let part = &scope.pattern_bindings[index];
-            self.record_use("name", name, &part.name.range);
+            self.record_name_use("name", name, &part.name.range);
             return Some((part.value.clone(), part.type_id));
         }
 
         if name.text == "self" && !scope.is_claim {
-            return Some((Expr::Me, self.types.bound_variable(Type::Actor, span)));
+            return Some((
+                Expr::Me,
+                self.types.new_variable_with_type(Type::Actor, span),
+            ));
         }
 
         if let (Some(role), "others") = (scope.role, name.text.as_str()) {
             let others = BinaryFunction::Except.call(Expr::Everyone(role), Expr::Me);
-            return Some((others, self.types.bound_variable(Type::Set, span)));
+            return Some((others, self.types.new_variable_with_type(Type::Set, span)));
         }
 
         if let Some(role) = scope.role {
             let registers = &self.roles[role].1;
             if let Some(index) = index_by_name(registers, &name.text) {
-                self.record_use("register", name, &registers[index].name.range);
+                self.record_name_use("register", name, &registers[index].name.range);
                 return Some((
                     Expr::Register(RegisterId(index_to_u8(index)?)),
                     registers[index].type_id,
@@ -395,23 +417,23 @@ impl Analyzer {
         if let Some(role) = self.find_role_by_plural(name) {
             return Some((
                 Expr::Everyone(role),
-                self.types.bound_variable(Type::Set, span),
+                self.types.new_variable_with_type(Type::Set, span),
             ));
         }
 
         if let Some(index) = index_by_name(&self.limits, &name.text) {
-            self.record_use("limit", name, &self.limits[index].range);
+            self.record_name_use("limit", name, &self.limits[index].range);
             let limit = Expr::Limit(index_to_u8(index)?);
-            return Some((limit, self.types.bound_variable(Type::Number, span)));
+            return Some((limit, self.types.new_variable_with_type(Type::Number, span)));
         }
 
         if let Some(index) = index_by_name(&self.words, &name.text) {
-            self.record_use("word", name, &name.range);
+            self.record_name_use("word", name, &name.range);
             let word = Expr::Value(Value::Word(index_to_u8(index)?));
-            return Some((word, self.types.bound_variable(Type::Word, span)));
+            return Some((word, self.types.new_variable_with_type(Type::Word, span)));
         }
 
-        if self.report_if_unwitnessed(name, scope) {
+        if self.report_if_name_has_no_witness(name, scope) {
             return None;
         }
 
@@ -450,7 +472,7 @@ impl Analyzer {
                 range: owner.range.clone(),
             };
 
-            if !self.report_if_unwitnessed(&named, scope) {
+            if !self.report_if_name_has_no_witness(&named, scope) {
                 self.report_inaccessible_actor(name, owner, scope);
             }
             return None;
@@ -515,7 +537,7 @@ impl Analyzer {
         };
         let (declared, type_id) = &known.fields[index];
 
-        self.record_use("field", field, &declared.range);
+        self.record_name_use("field", field, &declared.range);
         let value = Expr::Field(Box::new(record), record_index, index_to_u8(index)?);
         Some((value, *type_id))
     }
@@ -563,7 +585,7 @@ impl Analyzer {
     }
 
     /// Reports a name in the sentence of a claim that may have no witness. Returns whether it did.
-    fn report_if_unwitnessed(&self, name: &Ident, scope: &Scope) -> bool {
+    fn report_if_name_has_no_witness(&self, name: &Ident, scope: &Scope) -> bool {
         let is_unwitnessed = scope.unwitnessed_names.contains(&name.text);
         if is_unwitnessed {
             let message = format!("`{}` may not exist when this sentence is shown", name.text);
@@ -611,7 +633,7 @@ impl Analyzer {
     }
 
     /// Checks `log[2]` or `next[f]`.
-    fn check_index(
+    fn check_index_expr(
         &mut self,
         container: &ExprNode,
         index: &ExprNode,
@@ -670,21 +692,21 @@ impl Analyzer {
         scope: &mut Scope,
     ) -> CheckedExpr {
         if let Some(index) = index_by_name(&self.records, &name.text) {
-            self.record_use("record", name, &self.records[index].name.range);
+            self.record_name_use("record", name, &self.records[index].name.range);
             return self.check_record_constructor(index, arguments, span, scope);
         }
 
         if let Some(role) = index_by_name(&self.roles, &name.text) {
             self.check_arity(&name.text, 1, arguments.len(), &span)?;
             let role = RoleId(index_to_u8(role)?);
-            self.record_use("role", name, &self.roles[role].0.range);
-            let number = self.check_with_type(Type::Number, &arguments[0], scope)?;
-            let actor = self.types.bound_variable(Type::Actor, span);
+            self.record_name_use("role", name, &self.roles[role].0.range);
+            let number = self.check_expr_has_type(Type::Number, &arguments[0], scope)?;
+            let actor = self.types.new_variable_with_type(Type::Actor, span);
             return Some((Expr::Actor(role, Box::new(number)), actor));
         }
 
         let is_allowed = |builtin: &&Builtin| scope.is_claim || !builtin.is_for_claims_only();
-        let Some(builtin) = find_function(&name.text) else {
+        let Some(builtin) = find_builtin(&name.text) else {
             let functions = BUILTINS.iter().filter(is_allowed);
             let candidates = functions
                 .map(|builtin| builtin.name)
@@ -712,7 +734,7 @@ impl Analyzer {
             return Some(());
         }
 
-        let values = format_count(expected, "value");
+        let values = format_count_with_noun(expected, "value");
         let message = format!("`{name}` takes {values} but gets {actual}");
         let help = format!("write `{name}({})`", ["x", "y"][..expected].join(", "));
         self.report_error(span.clone(), message, help).into_none()
@@ -729,7 +751,7 @@ impl Analyzer {
         let RecordSymbol { name, fields } = self.records[record_index].clone();
         if fields.len() != arguments.len() {
             let name = &name.text;
-            let field_count = format_count(fields.len(), "field");
+            let field_count = format_count_with_noun(fields.len(), "field");
             let message = format!("`{name}` has {field_count} but gets {}", arguments.len());
             let help = format!("write `{name}({})`", owned_names(&fields).join(", "));
             return self.report_error(span, message, help).into_none();
@@ -737,15 +759,17 @@ impl Analyzer {
 
         let mut values = Vec::new();
         for (argument, (_, field_type)) in arguments.iter().zip(&fields) {
-            let value = self.check_and_unify(*field_type, argument, scope);
+            let value = self.check_storable_value(*field_type, argument, scope);
             let span = self.span(&argument.range);
             self.types
-                .require_element_of(Container::Record, *field_type, span);
+                .require_valid_element_type(Container::Record, *field_type, span);
             values.extend(value);
         }
 
         let record_index = index_to_u8(record_index)?;
-        let record = self.types.bound_variable(Type::Record(record_index), span);
+        let record = self
+            .types
+            .new_variable_with_type(Type::Record(record_index), span);
         (values.len() == fields.len()).then_some((Expr::Record(record_index, values), record))
     }
 
@@ -763,9 +787,9 @@ impl Analyzer {
         let mut check_argument = |index: usize, expected: ValueType| {
             if expected == ValueType::List {
                 let list = *list.get_or_insert_with(|| self.types.new_list_type(element, &span));
-                self.check_and_unify(list, &arguments[index], scope)
+                self.check_storable_value(list, &arguments[index], scope)
             } else {
-                self.check_with_type(
+                self.check_expr_has_type(
                     instantiate_type(expected, element),
                     &arguments[index],
                     scope,
@@ -781,19 +805,24 @@ impl Analyzer {
                 let left = check_argument(0, left)?;
                 (function.call(left, check_argument(1, right)?), result)
             }
-            Signature::Count => return self.check_count(&arguments[0], span, scope),
+            Signature::Count => return self.check_count_call(&arguments[0], span, scope),
             Signature::Select(function, each) => {
-                return self.check_first_or_last(function, each, &arguments[0], span, scope);
+                return self.check_first_or_last_call(function, each, &arguments[0], span, scope);
             }
             Signature::Sum => unreachable!("the parser turns every `sum(` into a loop"),
         };
 
         let result = instantiate_type(result, element);
-        Some((call, self.types.bound_variable(result, span)))
+        Some((call, self.types.new_variable_with_type(result, span)))
     }
 
     /// Checks `count(votes)`, which also counts messages in flight.
-    fn check_count(&mut self, argument: &ExprNode, span: Span, scope: &mut Scope) -> CheckedExpr {
+    fn check_count_call(
+        &mut self,
+        argument: &ExprNode,
+        span: Span,
+        scope: &mut Scope,
+    ) -> CheckedExpr {
         if let ExprKind::UnderWay(message) = &argument.kind {
             let (argument, number) = self.check_message_pattern(message, &argument.range, scope)?;
             return Some((Function::Count.call(argument), number));
@@ -801,16 +830,16 @@ impl Analyzer {
 
         let (counted, type_id) = self.check_expression(argument, scope)?;
         self.types
-            .require_countable(type_id, self.span(&argument.range));
-        let number = self.types.bound_variable(Type::Number, span);
+            .require_set_or_list(type_id, self.span(&argument.range));
+        let number = self.types.new_variable_with_type(Type::Number, span);
         Some((Function::Count.call(counted), number))
     }
 
     /// Checks `first(x)` or `last(x)`, of a list or of a set.
-    fn check_first_or_last(
+    fn check_first_or_last_call(
         &mut self,
         function: Function,
-        each: Quantifier,
+        quantifier: Quantifier,
         argument: &ExprNode,
         span: Span,
         scope: &mut Scope,
@@ -823,8 +852,11 @@ impl Analyzer {
             let local = index_to_u8(scope.locals.len())?;
             let constant_key = Box::new(Expr::Value(Value::Number(0)));
             let names = vec!["a".to_string()];
-            let selected = Expr::Each(each, local, names, Box::new(collection), constant_key);
-            return Some((selected, self.types.bound_variable(Type::Actor, span)));
+            let selected = Expr::Each(quantifier, local, names, Box::new(collection), constant_key);
+            return Some((
+                selected,
+                self.types.new_variable_with_type(Type::Actor, span),
+            ));
         }
 
         let element_type = self.types.fresh_variable();
@@ -834,7 +866,7 @@ impl Analyzer {
         Some((function.call(collection), element_type))
     }
 
-    fn check_binary(
+    fn check_binary_operator(
         &mut self,
         operator: Operator,
         a: &ExprNode,
@@ -864,8 +896,8 @@ impl Analyzer {
                     _ => Type::Number,
                 };
 
-                let left = self.check_with_type(operand_type, a, scope);
-                let right = self.check_with_type(operand_type, b, scope);
+                let left = self.check_expr_has_type(operand_type, a, scope);
+                let right = self.check_expr_has_type(operand_type, b, scope);
                 (left?, right?)
             }
         };
@@ -876,7 +908,10 @@ impl Analyzer {
         };
 
         let checked = Expr::Binary(operator, Box::new(a), Box::new(b));
-        Some((checked, self.types.bound_variable(result_type, span)))
+        Some((
+            checked,
+            self.types.new_variable_with_type(result_type, span),
+        ))
     }
 
     /// Checks the operators that are overloaded for sets, lists and numbers: `a in acceptors`,
@@ -906,12 +941,12 @@ impl Analyzer {
         let (function, result_type) = match (operator, known) {
             (Operator::In, (_, Some(Type::List(element_type)))) => {
                 self.types.unify(element_type, left_type, &left_span);
-                (IsIn, self.types.bound_variable(Type::Truth, span))
+                (IsIn, self.types.new_variable_with_type(Type::Truth, span))
             }
             // The first pass must not constrain types that it does not know yet. Its expressions
             // are thrown away, so any function will do.
             (Operator::In, (_, None)) if !self.is_second_pass => {
-                (IsIn, self.types.bound_variable(Type::Truth, span))
+                (IsIn, self.types.new_variable_with_type(Type::Truth, span))
             }
             (_, (None, None)) if !self.is_second_pass => (Join, self.types.fresh_variable()),
 
@@ -938,7 +973,10 @@ impl Analyzer {
                 self.types.expect_type(first, left_type, &left_span);
                 self.types.expect_type(second, right_type, &right_span);
                 let checked = Expr::Binary(operator, Box::new(left), Box::new(right));
-                return Some((checked, self.types.bound_variable(result_type, span)));
+                return Some((
+                    checked,
+                    self.types.new_variable_with_type(result_type, span),
+                ));
             }
         };
 
@@ -948,7 +986,7 @@ impl Analyzer {
     /// Checks a quantifier, count or sum over one or several sets or lists.
     fn check_quantifier(
         &mut self,
-        each: Quantifier,
+        quantifier: Quantifier,
         bindings: &[(Vec<Ident>, ExprNode)],
         body: &ExprNode,
         scope: &mut Scope,
@@ -959,45 +997,58 @@ impl Analyzer {
 
         let span = self.span(&domain.range);
         let first = scope.locals.len();
-        let carried = scope.pattern_bindings.len();
+        let pattern_binding_count = scope.pattern_bindings.len();
         let depth = scope.depth;
         let domain = self.bind_loop_variables(names, domain, scope)?;
         let names = owned_names(&scope.locals[first..]);
         let member = scope.locals[first].type_id;
 
-        let (each, inner) = if rest.is_empty() {
-            let is_number = matches!(each, Quantifier::Sum | Quantifier::First | Quantifier::Last);
+        let (quantifier, inner) = if rest.is_empty() {
+            let is_number = matches!(
+                quantifier,
+                Quantifier::Sum | Quantifier::First | Quantifier::Last
+            );
             let body_type = if is_number { Type::Number } else { Type::Truth };
-            (each, self.check_with_type(body_type, body, scope))
-        } else if each == Quantifier::Filter {
+            (quantifier, self.check_expr_has_type(body_type, body, scope))
+        } else if quantifier == Quantifier::Filter {
             let message = "a set of the members of several";
             let help = "take one set here, and ask for the rest behind the colon: `some …`";
             self.report_error(self.span(&rest[0].1.range), message, help);
-            (each, None)
+            (quantifier, None)
         } else {
-            let inner = self.check_quantifier(each, rest, body, scope);
+            let inner = self.check_quantifier(quantifier, rest, body, scope);
             // The number of pairs is the sum over the first set of the counts over the others.
-            let outer = if each == Quantifier::Count {
+            let outer = if quantifier == Quantifier::Count {
                 Quantifier::Sum
             } else {
-                each
+                quantifier
             };
             (outer, inner.map(|(inner, _)| inner))
         };
         scope.locals.truncate(first);
-        scope.pattern_bindings.truncate(carried);
+        scope.pattern_bindings.truncate(pattern_binding_count);
         scope.depth = depth;
 
-        let result_type = match each {
-            Quantifier::Count | Quantifier::Sum => self.types.bound_variable(Type::Number, span),
-            Quantifier::All | Quantifier::Some => self.types.bound_variable(Type::Truth, span),
-            Quantifier::Filter => self.types.bound_variable(Type::Set, span),
+        let result_type = match quantifier {
+            Quantifier::Count | Quantifier::Sum => {
+                self.types.new_variable_with_type(Type::Number, span)
+            }
+            Quantifier::All | Quantifier::Some => {
+                self.types.new_variable_with_type(Type::Truth, span)
+            }
+            Quantifier::Filter => self.types.new_variable_with_type(Type::Set, span),
             Quantifier::First | Quantifier::Last => member,
         };
 
         let body = Box::new(inner?);
-        let each = Expr::Each(each, index_to_u8(first)?, names, Box::new(domain), body);
-        Some((each, result_type))
+        let quantifier = Expr::Each(
+            quantifier,
+            index_to_u8(first)?,
+            names,
+            Box::new(domain),
+            body,
+        );
+        Some((quantifier, result_type))
     }
 
     /// Adds loop variables for the members of a set or a list to the scope, and returns that set or
@@ -1008,11 +1059,11 @@ impl Analyzer {
         domain: &ExprNode,
         scope: &mut Scope,
     ) -> Option<Expr> {
-        let Domain {
+        let LoopDomain {
             collection: all,
             member_type,
             role,
-        } = self.check_domain(domain, scope)?;
+        } = self.check_loop_domain(domain, scope)?;
 
         let mut names = names.to_vec();
         if matches!(domain.kind, ExprKind::UnderWay(_)) {
@@ -1047,7 +1098,7 @@ impl Analyzer {
     }
 
     /// Checks the set or list of a loop.
-    fn check_domain(&mut self, domain: &ExprNode, scope: &mut Scope) -> Option<Domain> {
+    fn check_loop_domain(&mut self, domain: &ExprNode, scope: &mut Scope) -> Option<LoopDomain> {
         let span = self.span(&domain.range);
         match &domain.kind {
             ExprKind::Name(name) if !self.is_variable(name, scope) && name != "others" => {
@@ -1056,9 +1107,9 @@ impl Analyzer {
                     range: domain.range.clone(),
                 };
                 let role = self.resolve_role_plural(&name)?;
-                Some(Domain {
+                Some(LoopDomain {
                     collection: Expr::Everyone(role),
-                    member_type: self.types.bound_variable(Type::Actor, span),
+                    member_type: self.types.new_variable_with_type(Type::Actor, span),
                     role: Some(role),
                 })
             }
@@ -1070,7 +1121,7 @@ impl Analyzer {
                     self.bind_message_pattern(message, message_id, scope)?;
                 }
                 let role = None;
-                Some(Domain {
+                Some(LoopDomain {
                     collection: all,
                     member_type,
                     role,
@@ -1084,12 +1135,12 @@ impl Analyzer {
                     None if !self.is_second_pass => self.types.fresh_variable(),
                     _ => {
                         self.types.expect_type(Type::Set, type_id, &span);
-                        self.types.bound_variable(Type::Actor, span)
+                        self.types.new_variable_with_type(Type::Actor, span)
                     }
                 };
 
                 let role = all.role_of_members();
-                Some(Domain {
+                Some(LoopDomain {
                     collection: all,
                     member_type,
                     role,
@@ -1111,7 +1162,7 @@ impl Analyzer {
                 ast::TextPartNode::Words(words) => TextPart::Words(words.clone()),
                 ast::TextPartNode::Value(expr) => {
                     let any = self.types.fresh_variable();
-                    TextPart::Value(self.check_and_unify(any, expr, scope)?)
+                    TextPart::Value(self.check_storable_value(any, expr, scope)?)
                 }
             });
         }
@@ -1121,7 +1172,7 @@ impl Analyzer {
 }
 
 /// The checked set or list of a loop.
-struct Domain {
+struct LoopDomain {
     collection: Expr,
     /// The type of its members.
     member_type: TypeId,

@@ -19,20 +19,18 @@ struct SendSite {
 
 /// Reports unhandled and unsent messages, unreachable rules, unguarded actions and unused words.
 pub fn check_whole_program(program: &Program, analyzer: &Analyzer) {
-    let sendings = collect_send_sites(program);
+    let sites = collect_send_sites(program);
 
     // If a message was probably sent under a wrong name, only that is reported, and not that the
     // right name is never sent.
     let mut misspelled = Vec::new();
-    for sending in &sendings {
-        misspelled.extend(check_message_is_handled(
-            program, sending, &sendings, analyzer,
-        ));
+    for site in &sites {
+        misspelled.extend(check_message_is_handled(program, site, &sites, analyzer));
     }
 
     for role in &program.roles {
         for (index, rule) in role.rules.iter().enumerate() {
-            check_message_is_sent(program, rule, &sendings, &misspelled, analyzer);
+            check_message_is_sent(program, rule, &sites, &misspelled, analyzer);
             check_rule_is_reachable(program, &role.rules[..index], rule, analyzer);
             check_action_is_guarded(program, rule, analyzer);
         }
@@ -67,13 +65,13 @@ fn collect_send_sites(program: &Program) -> Vec<SendSite> {
 fn check_message_is_handled(
     program: &Program,
     site: &SendSite,
-    sendings: &[SendSite],
+    sites: &[SendSite],
     analyzer: &Analyzer,
 ) -> Option<MessageId> {
     let name = &program.messages[site.message];
     let handlers = roles_handling_message(program, site.message);
     let Some(handler) = handlers.first() else {
-        return report_unhandled_message(program, site, sendings, analyzer);
+        return report_unhandled_message(program, site, sites, analyzer);
     };
 
     let to = site.to.map(|to| usize::from(to.0));
@@ -135,7 +133,12 @@ fn report_unhandled_message(
 /// Returns the indices of the roles that have a rule for a message.
 fn roles_handling_message(program: &Program, message: MessageId) -> Vec<usize> {
     (0..program.roles.len())
-        .filter(|role| program.roles[*role].rules_for(message).next().is_some())
+        .filter(|role| {
+            program.roles[*role]
+                .rules_for_message(message)
+                .next()
+                .is_some()
+        })
         .collect()
 }
 
@@ -174,12 +177,13 @@ fn check_rule_is_reachable(
         .collect();
 
     // A scene can leave out a rule with a label.
-    let always_applies = |first: &&&Rule| first.label.is_none() && !is_guarded(program, first);
+    let always_applies =
+        |first: &&&Rule| first.label.is_none() && !has_active_guard(program, first);
     if let Some(first) = same.iter().find(always_applies) {
         let message = "this rule never runs";
         let label = "this rule always comes first";
         let help = "for each message, only the first rule whose guards hold runs";
-        analyzer.report_conflict(&rule.range, message, &first.range, label, help);
+        analyzer.report_error_with_related_range(&rule.range, message, &first.range, label, help);
         return;
     }
 
@@ -187,7 +191,13 @@ fn check_rule_is_reachable(
     if let Some(other) = same.find(|other| other.is_queued() != rule.is_queued()) {
         let message = "some rules for this message are queued, and others are not";
         let help = "write `, queued` on all of them, or on none";
-        analyzer.report_conflict(&rule.range, message, &other.range, "the other", help);
+        analyzer.report_error_with_related_range(
+            &rule.range,
+            message,
+            &other.range,
+            "the other",
+            help,
+        );
     }
 }
 
@@ -201,7 +211,7 @@ fn have_same_event(first: &Trigger, other: &Trigger) -> bool {
 }
 
 /// Returns whether a rule has a guard that is not `off`.
-fn is_guarded(program: &Program, rule: &Rule) -> bool {
+fn has_active_guard(program: &Program, rule: &Rule) -> bool {
     rule.guards.iter().any(|guard| {
         !guard
             .label
@@ -222,7 +232,7 @@ fn check_action_is_guarded(program: &Program, rule: &Rule, analyzer: &Analyzer) 
         return;
     };
 
-    if is_guarded(program, rule) {
+    if has_active_guard(program, rule) {
         return;
     }
 

@@ -34,19 +34,19 @@ pub fn check_protocol(source: &Arc<Source>, tree: &Arc<Ast>) -> Result<Program, 
         ]);
     }
 
-    let mut checker = Analyzer::new(source, tree);
+    let mut analyzer = Analyzer::new(source, tree);
     // Rules cannot be checked against declarations that have errors.
-    if checker.has_errors() {
-        return Err(checker.into_diagnostics());
+    if analyzer.has_errors() {
+        return Err(analyzer.into_diagnostics());
     }
 
-    let program = checker.lower_program(tree);
-    if !checker.has_errors() {
-        messages::check_whole_program(&program, &checker);
+    let program = analyzer.lower_program(tree);
+    if !analyzer.has_errors() {
+        messages::check_whole_program(&program, &analyzer);
     }
 
-    if checker.has_errors() {
-        Err(checker.into_diagnostics())
+    if analyzer.has_errors() {
+        Err(analyzer.into_diagnostics())
     } else {
         Ok(program)
     }
@@ -57,17 +57,17 @@ pub fn collect_name_uses(source: &Arc<Source>, tree: &Arc<Ast>) -> Vec<NameUse> 
     if !(1..=ROLES_MAX).contains(&tree.roles.len()) {
         return Vec::new();
     }
-    let mut checker = Analyzer::new(source, tree);
-    checker.lower_program(tree);
-    checker
+    let mut analyzer = Analyzer::new(source, tree);
+    analyzer.lower_program(tree);
+    analyzer
         .symbol_index
         .take()
-        .into_uses(&source.text, &checker.types)
+        .into_uses(&source.text, &analyzer.types)
 }
 
 impl Analyzer {
     /// Returns the labels marked `off`, whose lines are disabled unless a scene enables them.
-    fn off_labels(&self) -> Vec<LabelId> {
+    fn disabled_label_ids(&self) -> Vec<LabelId> {
         self.labels
             .iter()
             .enumerate()
@@ -140,7 +140,7 @@ impl Analyzer {
             loses_nothing: tree.loses_nothing.is_some(),
             searches,
             labels: owned_names(&self.labels),
-            off_labels: self.off_labels(),
+            off_labels: self.disabled_label_ids(),
         }
     }
 

@@ -3,7 +3,7 @@
 use crate::analysis::types::{TypeId, TypeNames, TypeTable};
 use crate::analysis::uses::SymbolIndex;
 use crate::ast::{Ast, Ident, Label, RecordNode, RegisterNode, RoleNode, STATEMENT_KEYWORDS};
-use crate::builtin::{Signature, find_function};
+use crate::builtin::{Signature, find_builtin};
 use crate::foreign_syntax;
 use crate::program::{LabelId, MessageId, RegisterId, RoleId, index};
 use diagnostic::help::Help;
@@ -199,7 +199,7 @@ impl Analyzer {
         let plural_range =
             |role: &RoleNode| role.plural.as_ref().unwrap_or(&role.name).range.clone();
 
-        let mut checker = Analyzer {
+        let mut analyzer = Analyzer {
             source: source.clone(),
             roles: Vec::new(),
             plurals,
@@ -217,8 +217,8 @@ impl Analyzer {
             symbol_index: RefCell::default(),
         };
 
-        checker.declare_items(tree);
-        checker
+        analyzer.declare_items(tree);
+        analyzer
     }
 
     /// Adds the declarations of an AST, and reports names that cannot be used.
@@ -259,7 +259,7 @@ impl Analyzer {
     }
 
     /// Reports an error that involves a second range, which gets `other_label`.
-    pub fn report_conflict(
+    pub fn report_error_with_related_range(
         &self,
         range: &Range<usize>,
         message: impl Into<String>,
@@ -287,12 +287,12 @@ impl Analyzer {
     }
 
     /// Records that `name` refers to the declaration at `declared`.
-    pub fn record_use(&self, kind: &'static str, name: &Ident, declared: &Range<usize>) {
+    pub fn record_name_use(&self, kind: &'static str, name: &Ident, declared: &Range<usize>) {
         // Hidden names, such as that of the current receiver, do not occur in the source.
         if self.source.text[name.range.clone()] == name.text {
             self.symbol_index
                 .borrow_mut()
-                .record_use(kind, &name.range, declared);
+                .record_name_use(kind, &name.range, declared);
         }
     }
 
@@ -333,12 +333,18 @@ impl Analyzer {
         if let Some(role) = index_by_name(&self.roles, &name.text) {
             let role = &self.roles[role].0.range;
             let message = format!("`{}` is already a role", name.text);
-            self.report_conflict(&name.range, message, role, "this", "rename one of them");
+            self.report_error_with_related_range(
+                &name.range,
+                message,
+                role,
+                "this",
+                "rename one of them",
+            );
         }
 
         // Any other function gives way to a record of the same name, so that a new function never
         // breaks a protocol. `sum(` always begins a loop.
-        if find_function(&name.text).is_some_and(|builtin| builtin.signature == Signature::Sum) {
+        if find_builtin(&name.text).is_some_and(|builtin| builtin.signature == Signature::Sum) {
             let message = format!("`{}` is already a function", name.text);
             self.report_error(self.span(&name.range), message, "rename the record");
         }
@@ -374,7 +380,7 @@ impl Analyzer {
 
         for word in role.registers.iter().flat_map(|register| &register.words) {
             self.check_not_reserved("word", word);
-            self.record_use("word", word, &word.range);
+            self.record_name_use("word", word, &word.range);
             if index_by_name(&self.words, &word.text).is_none() {
                 self.words.push(word.clone());
                 self.check_count_fits_byte("words", self.words.len(), &word.range);
@@ -387,7 +393,7 @@ impl Analyzer {
         for (index, (role, plural)) in roles.iter().zip(&self.plurals).enumerate() {
             if let Some(explicit) = &role.plural {
                 self.check_not_reserved("role", explicit);
-                self.record_use("role", explicit, &explicit.range);
+                self.record_name_use("role", explicit, &explicit.range);
             }
 
             let is_same = |other: &usize| {
@@ -403,7 +409,7 @@ impl Analyzer {
             let message = format!("the plural `{plural}` is already taken");
             let help = format!("choose another plural: `role {}, …`", role.name.text);
             let other = &roles[other].name.range;
-            self.report_conflict(&name.range, message, other, "by this role", help);
+            self.report_error_with_related_range(&name.range, message, other, "by this role", help);
         }
     }
 
@@ -424,17 +430,17 @@ impl Analyzer {
                 .collect();
 
             for word in role.registers.iter().flat_map(|register| &register.words) {
-                self.check_not_defined(word, &others);
+                self.check_no_name_clash(word, &others);
             }
         }
     }
 
     /// Reports a name that is also among `others`.
-    pub fn check_not_defined(&self, name: &Ident, others: &[&Ident]) {
+    pub fn check_no_name_clash(&self, name: &Ident, others: &[&Ident]) {
         if let Some(other) = others.iter().find(|other| other.text == name.text) {
             let message = format!("`{}` is already defined", name.text);
             let help = "rename one of them";
-            self.report_conflict(&name.range, message, &other.range, "this", help);
+            self.report_error_with_related_range(&name.range, message, &other.range, "this", help);
         }
     }
 
@@ -442,7 +448,7 @@ impl Analyzer {
     pub fn check_declarations(&self, kind: &'static str, declared: &[&Ident], max: usize) {
         for (index, name) in declared.iter().enumerate() {
             self.check_not_reserved(kind, name);
-            self.record_use(kind, name, &name.range);
+            self.record_name_use(kind, name, &name.range);
 
             if let Some(first) = declared[..index]
                 .iter()
@@ -451,7 +457,13 @@ impl Analyzer {
                 let message = format!("a second {kind} called `{}`", name.text);
                 let first = &first.range;
                 let help = "rename one of them";
-                self.report_conflict(&name.range, message, first, "first here", help);
+                self.report_error_with_related_range(
+                    &name.range,
+                    message,
+                    first,
+                    "first here",
+                    help,
+                );
             } else if index == max {
                 let message = format!("more than {max} {kind}s");
                 let span = self.span(&name.range);
@@ -475,7 +487,7 @@ impl Analyzer {
                 .report_unknown_name("role", name, name_strs(&self.roles))
                 .into_none();
         };
-        self.record_use("role", name, &self.roles[index].0.range);
+        self.record_name_use("role", name, &self.roles[index].0.range);
         index_to_u8(index).map(RoleId)
     }
 
@@ -509,7 +521,7 @@ impl Analyzer {
                         && *all != legacy_plural(role))
             })
             .or_else(|| all().position(is_legacy))?;
-        self.record_use("role", name, &self.plural_ranges[role]);
+        self.record_name_use("role", name, &self.plural_ranges[role]);
         index_to_u8(role).map(RoleId)
     }
 
@@ -517,7 +529,7 @@ impl Analyzer {
     pub fn resolve_register(&self, role: RoleId, name: &Ident) -> Option<RegisterId> {
         let (role, registers) = &self.roles[role];
         if let Some(index) = index_by_name(registers, &name.text) {
-            self.record_use("register", name, &registers[index].name.range);
+            self.record_name_use("register", name, &registers[index].name.range);
             return index_to_u8(index).map(RegisterId);
         }
 
@@ -553,7 +565,7 @@ impl Analyzer {
             text: text.clone(),
             range: range.start + 1..range.end,
         };
-        self.record_use("label", &name, &name.range);
+        self.record_name_use("label", &name, &name.range);
 
         let Some(index) = index_by_name(&self.labels, text) else {
             self.labels.push(label.clone());
@@ -572,7 +584,7 @@ impl Analyzer {
 
             let message = format!("`@{text}` {has} `off` here, but {other} elsewhere");
             let help = "give the two lines different labels; a scene can name both";
-            self.report_conflict(range, message, &first.name.range, "here", help);
+            self.report_error_with_related_range(range, message, &first.name.range, "here", help);
         }
 
         index_to_u8(index)
@@ -617,10 +629,10 @@ impl Analyzer {
     pub fn report_unknown_value(
         &self,
         name: &Ident,
-        all: &[String],
+        candidates: &[String],
         role: Option<RoleId>,
     ) -> ErrorReported {
-        let all = || all.iter().map(String::as_str);
+        let candidates = || candidates.iter().map(String::as_str);
         let role = role.map(|role| &self.roles[role]);
         let is_register = |near: &str| {
             role.is_some_and(|(_, registers)| index_by_name(registers, near).is_some())
@@ -633,11 +645,13 @@ impl Analyzer {
         let text = if let Some(help) = foreign_syntax::help_for_literal(&name.text) {
             help.to_string()
         } else if name.text == "self" {
-            let all = &self.plurals[0];
-            format!("a claim does not belong to an actor; name the actors: `all a in {all}: …`")
+            let candidates = &self.plurals[0];
+            format!(
+                "a claim does not belong to an actor; name the actors: `all a in {candidates}: …`"
+            )
         } else if let Some(help) = self.help_for_wrong_plural(&name.text) {
             help
-        } else if let Some(near) = suggest::closest_match(&name.text, all()) {
+        } else if let Some(near) = suggest::closest_match(&name.text, candidates()) {
             if is_register(near) {
                 format!("did you mean `{near}`? If not, {declare}")
             } else {
@@ -646,13 +660,13 @@ impl Analyzer {
         } else {
             format!(
                 "{}; to declare a word, list the words that a register can have: `x = {} or …`",
-                suggest::unknown_name_help(&name.text, all()),
+                suggest::unknown_name_help(&name.text, candidates()),
                 name.text
             )
         };
 
         let help = Help {
-            instead: suggest::build_suggestion(&name.text, all()),
+            instead: suggest::build_suggestion(&name.text, candidates()),
             text,
         };
         let message = format!("unknown name `{}`", name.text);

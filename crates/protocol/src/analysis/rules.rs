@@ -16,7 +16,7 @@ use crate::program::{
 };
 use crate::value::Value;
 use crate::visit;
-use diagnostic::{Span, format_count, suggest};
+use diagnostic::{Span, format_count_with_noun, suggest};
 
 /// The maximum wait of an action, in milliseconds.
 const WAIT_MS_MAX: i32 = 60_000;
@@ -62,12 +62,12 @@ impl Analyzer {
             if let Some(action) = actions.iter().find(|action| action.text == *text) {
                 let message = format!("`{text}` is already a first value to choose");
                 let help = "rename the action";
-                self.report_conflict(&action.range, message, range, "here", help);
+                self.report_error_with_related_range(&action.range, message, range, "here", help);
             }
 
             let index = registers.iter().position(|it: &Register| it.name == *text);
             rules.extend(index.and_then(|index| {
-                initial_choice_rule(RegisterId(index_to_u8(index)?), &registers[index])
+                rule_for_choosing_initial_value(RegisterId(index_to_u8(index)?), &registers[index])
             }));
         }
 
@@ -95,7 +95,7 @@ impl Analyzer {
             ..Scope::default()
         };
         let shown = match &register.display {
-            Some(text) => Some(split_register_text(
+            Some(text) => Some(split_into_label_and_value(
                 self.check_interpolated_text(text, &mut scope)?,
             )),
             None => None,
@@ -123,7 +123,7 @@ impl Analyzer {
     ) -> Option<Expr> {
         let (role, values) = match (&register.table_role, &register.any_of) {
             (None, None) => {
-                return self.check_and_unify(
+                return self.check_storable_value(
                     register_type,
                     &register.initial,
                     &mut Scope::default(),
@@ -205,7 +205,7 @@ impl Analyzer {
         let entry_type = self.types.fresh_variable();
         let span = self.span(&node.name.range);
 
-        let first = self.check_and_unify(entry_type, &node.initial, &mut Scope::default());
+        let first = self.check_storable_value(entry_type, &node.initial, &mut Scope::default());
         let table = self.types.new_table_type(role, entry_type, &span);
         self.types.unify(table, register_type, &span);
         Some(Expr::Table(role, Box::new(first?)))
@@ -227,7 +227,7 @@ impl Analyzer {
 
         let mut guards = Vec::new();
         for guard in &rule.guards {
-            let condition = self.check_with_type(Type::Truth, &guard.condition, &mut scope);
+            let condition = self.check_expr_has_type(Type::Truth, &guard.condition, &mut scope);
             let is_on_head_line = rule.range.contains(&guard.range.start);
 
             let label = guard.label.as_ref();
@@ -305,7 +305,7 @@ impl Analyzer {
 
                 if let Some(from) = from {
                     let span = self.span(&from.range);
-                    let actor = self.types.bound_variable(Type::Actor, span);
+                    let actor = self.types.new_variable_with_type(Type::Actor, span);
                     scope.locals.push(Local::new(from, actor));
                 }
                 self.check_shadowing(scope);
@@ -359,13 +359,14 @@ impl Analyzer {
         // An action makes at most one choice: its parameter, or else a value for each receiver, or
         // else a single value.
         let choices = match (parameter, find_per_receiver_choice(body)) {
-            (Some((name, values)), lie) => {
+            (Some((name, values)), per_receiver) => {
                 // The empty range matches no `any of`, so each is reported as a second choice.
-                scope.per_receiver_choice = lie.map(|_| (0..0, self.types.fresh_variable()));
+                scope.per_receiver_choice =
+                    per_receiver.map(|_| (0..0, self.types.fresh_variable()));
                 Some(self.bind_action_parameter(name, values, scope)?)
             }
             (None, Some((any, to))) => self.bind_per_receiver_choice(any, to, scope),
-            (None, None) => self.bind_value_choice(body, scope),
+            (None, None) => self.bind_any_of_as_parameter(body, scope),
         };
 
         if choices.is_some() && !by_hand && after.is_none() {
@@ -417,7 +418,7 @@ impl Analyzer {
                 .report_error(self.span(&name.range), message, remedy)
                 .into_none();
         };
-        self.record_use("limit", name, &self.limits[index].range.clone());
+        self.record_name_use("limit", name, &self.limits[index].range.clone());
         Some(Duration::Limit {
             limit: index_to_u8(index)?,
         })
@@ -445,9 +446,13 @@ impl Analyzer {
     }
 
     /// Turns the first `any of` in a body into a hidden parameter, and returns its values.
-    fn bind_value_choice(&mut self, body: &[StatementNode], scope: &mut Scope) -> Option<Expr> {
+    fn bind_any_of_as_parameter(
+        &mut self,
+        body: &[StatementNode],
+        scope: &mut Scope,
+    ) -> Option<Expr> {
         let mut changed = Vec::new();
-        let any = find_value_choice(body, &mut changed)?;
+        let any = find_first_any_of_choice(body, &mut changed)?;
         let ExprKind::AnyOf(values) = &any.kind else {
             return None;
         };
@@ -545,20 +550,22 @@ impl Analyzer {
         others.extend(self.words.iter().chain(&self.limits));
 
         for local in locals {
-            self.check_not_defined(local, &others);
+            self.check_no_name_clash(local, &others);
         }
     }
 
     /// Returns the ID of a message, and declares it at its first use, which fixes its number of
     /// values.
-    pub fn intern_message(&mut self, name: &Ident, carries: usize) -> Option<MessageId> {
-        self.record_use("message", name, &name.range);
+    pub fn intern_message(&mut self, name: &Ident, value_count: usize) -> Option<MessageId> {
+        self.record_name_use("message", name, &name.range);
 
         let Some(index) = index_by_name(&self.messages, &name.text) else {
-            let carries = (0..carries).map(|_| self.types.fresh_variable()).collect();
+            let value_count = (0..value_count)
+                .map(|_| self.types.fresh_variable())
+                .collect();
             self.messages.push(MessageSymbol {
                 name: name.clone(),
-                value_types: carries,
+                value_types: value_count,
             });
             return index_to_u8(self.messages.len() - 1).map(MessageId);
         };
@@ -569,8 +576,8 @@ impl Analyzer {
         let is_first = first.name.range == name.range;
         let span = || self.span(&name.range);
 
-        if is_first && carries > MESSAGE_VALUES_MAX {
-            let message = format!("`{}` carries {carries} values", name.text);
+        if is_first && value_count > MESSAGE_VALUES_MAX {
+            let message = format!("`{}` carries {value_count} values", name.text);
             let help =
                 format!("a message carries up to {MESSAGE_VALUES_MAX} values; send two messages");
             self.report_error(span(), message, help);
@@ -581,15 +588,16 @@ impl Analyzer {
             self.report_error(span(), message, "make the protocol smaller");
         }
 
-        if first.value_types.len() != carries {
-            let here = format_count(carries, "value");
+        if first.value_types.len() != value_count {
+            let here = format_count_with_noun(value_count, "value");
             let elsewhere = first.value_types.len();
             let text = &name.text;
             let message = format!("`{text}` carries {here} here but {elsewhere} elsewhere");
             let help = "send the same number of values everywhere";
 
             let first = &first.name.range;
-            let conflict = self.report_conflict(&name.range, message, first, "here", help);
+            let conflict =
+                self.report_error_with_related_range(&name.range, message, first, "here", help);
             return conflict.into_none();
         }
 
@@ -617,49 +625,49 @@ impl Analyzer {
 
         match kind {
             StatementKind::Set(target, value) => {
-                let assigned = self.check_target(target, scope);
+                let assigned = self.check_assignment_target(target, scope);
                 let type_id = assigned
                     .as_ref()
                     .map(|(_, type_id)| *type_id)
                     .unwrap_or_else(|| self.types.fresh_variable());
-                let value = self.check_and_unify(type_id, value, scope);
+                let value = self.check_storable_value(type_id, value, scope);
                 Some(assigned?.0.assign(value?))
             }
             StatementKind::Add(value, target) => {
-                let value = self.check_with_type(Type::Actor, value, scope);
-                self.check_set_target(target, scope)?
-                    .update_with(With, value?)
+                let value = self.check_expr_has_type(Type::Actor, value, scope);
+                self.check_target_is_set(target, scope)?
+                    .assign_function_result(With, value?)
             }
             StatementKind::Remove(value, target) => {
-                let value = self.check_with_type(Type::Actor, value, scope);
-                self.check_set_target(target, scope)?
-                    .update_with(Except, value?)
+                let value = self.check_expr_has_type(Type::Actor, value, scope);
+                self.check_target_is_set(target, scope)?
+                    .assign_function_result(Except, value?)
             }
 
             StatementKind::Append(value, target) => {
                 let (value, element_type) = self.check_expression(value, scope)?;
-                self.check_list_target(target, element_type, scope)?
-                    .update_with(Append, value)
+                self.check_target_is_list(target, element_type, scope)?
+                    .assign_function_result(Append, value)
             }
             StatementKind::AppendEach(value, target) => {
                 let element_type = self.types.fresh_variable();
                 let list = self
                     .types
                     .new_list_type(element_type, &self.target_span(target));
-                let value = self.check_and_unify(list, value, scope);
-                self.check_list_target(target, element_type, scope)?
-                    .update_with(Join, value?)
+                let value = self.check_storable_value(list, value, scope);
+                self.check_target_is_list(target, element_type, scope)?
+                    .assign_function_result(Join, value?)
             }
             StatementKind::Cut(target, value) => {
-                let value = self.check_with_type(Type::Number, value, scope);
+                let value = self.check_expr_has_type(Type::Number, value, scope);
                 let element_type = self.types.fresh_variable();
-                self.check_list_target(target, element_type, scope)?
-                    .update_with(Cut, value?)
+                self.check_target_is_list(target, element_type, scope)?
+                    .assign_function_result(Cut, value?)
             }
 
             StatementKind::DropFirst(target) => {
                 let element_type = self.types.fresh_variable();
-                let assigned = self.check_list_target(target, element_type, scope)?;
+                let assigned = self.check_target_is_list(target, element_type, scope)?;
                 let rest = Function::Rest.call(assigned.current_value());
                 Some(assigned.assign(rest))
             }
@@ -669,7 +677,7 @@ impl Analyzer {
             }
 
             StatementKind::If(condition, then, otherwise) => {
-                let condition = self.check_with_type(Type::Truth, condition, scope);
+                let condition = self.check_expr_has_type(Type::Truth, condition, scope);
                 let then = self.check_block(then, scope);
                 let otherwise = self.check_block(otherwise, scope);
                 Some(Instruction::If(condition?, then, otherwise))
@@ -685,7 +693,7 @@ impl Analyzer {
                 let local = index_to_u8(local_count)?;
                 Some(Instruction::For(local, name.text.clone(), domain, block))
             }
-            StatementKind::Reset(name) => self.check_reset(name, scope),
+            StatementKind::Reset(name) => self.check_timer_reset(name, scope),
             StatementKind::Say(text) => {
                 Some(Instruction::Say(self.check_interpolated_text(text, scope)?))
             }
@@ -696,35 +704,36 @@ impl Analyzer {
     fn check_send(
         &mut self,
         name: &Ident,
-        carried: &[ExprNode],
-        to: &ExprNode,
+        arguments: &[ExprNode],
+        receivers_node: &ExprNode,
         texts: &[(Option<ExprNode>, ast::Text)],
         scope: &mut Scope,
     ) -> Option<Instruction> {
-        if !carried.iter().any(is_any_of) {
-            return self.check_plain_send(name, carried, to, texts, scope);
+        if !arguments.iter().any(is_any_of) {
+            return self.check_send_without_choice(name, arguments, receivers_node, texts, scope);
         }
 
         let local = scope.locals.len();
         let receiver = Ident {
             text: RECEIVER.to_string(),
-            range: to.range.clone(),
+            range: receivers_node.range.clone(),
         };
-        let receivers = self.bind_loop_variables(std::slice::from_ref(&receiver), to, scope)?;
+        let receivers =
+            self.bind_loop_variables(std::slice::from_ref(&receiver), receivers_node, scope)?;
 
         let current = ExprNode {
             kind: ExprKind::Name(receiver.text),
             range: receiver.range,
         };
 
-        let does = self.check_plain_send(name, carried, &current, texts, scope);
+        let does = self.check_send_without_choice(name, arguments, &current, texts, scope);
         scope.depth -= 1;
         scope.locals.truncate(local);
 
         let statement = Statement {
             does: does?,
             label: None,
-            range: name.range.start..to.range.end,
+            range: name.range.start..receivers_node.range.end,
         };
         let member = "receiver".to_string();
         Some(Instruction::For(
@@ -736,10 +745,10 @@ impl Analyzer {
     }
 
     /// Checks `reset timeout`: the name must be an action of the role that has a timer.
-    fn check_reset(&mut self, name: &Ident, scope: &Scope) -> Option<Instruction> {
+    fn check_timer_reset(&mut self, name: &Ident, scope: &Scope) -> Option<Instruction> {
         let known = scope.actions.iter().find(|it| it.name.text == name.text);
         if let Some(known) = known {
-            self.record_use("action", name, &known.name.range);
+            self.record_name_use("action", name, &known.name.range);
             if known.has_timer {
                 return Some(Instruction::Reset(known.rule_index));
             }
@@ -764,7 +773,7 @@ impl Analyzer {
     }
 
     /// Checks the register or entry that a statement changes, and returns it with its type.
-    fn check_target(
+    fn check_assignment_target(
         &mut self,
         target: &Target,
         scope: &mut Scope,
@@ -791,21 +800,21 @@ impl Analyzer {
     }
 
     /// Checks a target that must be a set.
-    fn check_set_target(&mut self, target: &Target, scope: &mut Scope) -> Option<CheckedTarget> {
-        let (changed, type_id) = self.check_target(target, scope)?;
+    fn check_target_is_set(&mut self, target: &Target, scope: &mut Scope) -> Option<CheckedTarget> {
+        let (changed, type_id) = self.check_assignment_target(target, scope)?;
         self.types
             .expect_type(Type::Set, type_id, &self.target_span(target));
         Some(changed)
     }
 
     /// Checks a target that must be a list.
-    fn check_list_target(
+    fn check_target_is_list(
         &mut self,
         target: &Target,
         element_type: TypeId,
         scope: &mut Scope,
     ) -> Option<CheckedTarget> {
-        let (changed, type_id) = self.check_target(target, scope)?;
+        let (changed, type_id) = self.check_assignment_target(target, scope)?;
         let span = self.target_span(target);
         let list = self.types.new_list_type(element_type, &span);
         self.types.unify(list, type_id, &span);
@@ -818,29 +827,29 @@ impl Analyzer {
 
     /// Checks a `send` of the same values to all receivers, and its conditional labels for the
     /// picture.
-    fn check_plain_send(
+    fn check_send_without_choice(
         &mut self,
         name: &Ident,
-        carried: &[ExprNode],
+        arguments: &[ExprNode],
         to: &ExprNode,
-        texts: &[(Option<ExprNode>, ast::Text)],
+        label_nodes: &[(Option<ExprNode>, ast::Text)],
         scope: &mut Scope,
     ) -> Option<Instruction> {
-        let message = self.intern_message(name, carried.len());
+        let message = self.intern_message(name, arguments.len());
         let mut values = Vec::new();
-        for (index, value) in carried.iter().enumerate() {
+        for (index, value) in arguments.iter().enumerate() {
             let type_id = message
                 .and_then(|id| self.messages[id].value_types.get(index).copied())
                 .unwrap_or_else(|| self.types.fresh_variable());
-            values.extend(self.check_and_unify(type_id, value, scope));
+            values.extend(self.check_storable_value(type_id, value, scope));
         }
 
         let receivers = self.check_receivers(to, scope);
 
         let mut labels = Vec::new();
-        for (condition, text) in texts {
+        for (condition, text) in label_nodes {
             let condition = match condition {
-                Some(condition) => self.check_with_type(Type::Truth, condition, scope),
+                Some(condition) => self.check_expr_has_type(Type::Truth, condition, scope),
                 None => Some(Expr::Value(Value::Truth(true))),
             };
 
@@ -850,7 +859,7 @@ impl Analyzer {
             labels.extend(both);
         }
 
-        let is_valid = values.len() == carried.len() && labels.len() == texts.len();
+        let is_valid = values.len() == arguments.len() && labels.len() == label_nodes.len();
         is_valid.then_some(Instruction::Send(message?, values, receivers?, labels))
     }
 
@@ -891,9 +900,9 @@ fn find_per_receiver_choice(block: &[StatementNode]) -> PerReceiverChoice<'_> {
 /// Finds the first choice in a block, `x = any of others` or `send ask() to any of others`, and
 /// collects the registers that are changed before it. Loops are skipped: it would be unclear
 /// whether each iteration chooses again.
-fn find_value_choice<'t>(
+fn find_first_any_of_choice<'t>(
     block: &'t [StatementNode],
-    changed: &mut Vec<&'t String>,
+    changed_registers: &mut Vec<&'t String>,
 ) -> Option<&'t ExprNode> {
     block.iter().find_map(|statement| match &statement.kind {
         StatementKind::Set(_, value) | StatementKind::Send(_, _, value, _) if is_any_of(value) => {
@@ -906,12 +915,11 @@ fn find_value_choice<'t>(
         | StatementKind::DropFirst(target)
         | StatementKind::Remove(_, target)
         | StatementKind::Cut(target, _) => {
-            changed.push(&target.register.text);
+            changed_registers.push(&target.register.text);
             None
         }
-        StatementKind::If(_, then, otherwise) => {
-            find_value_choice(then, changed).or_else(|| find_value_choice(otherwise, changed))
-        }
+        StatementKind::If(_, then, otherwise) => find_first_any_of_choice(then, changed_registers)
+            .or_else(|| find_first_any_of_choice(otherwise, changed_registers)),
         _ => None,
     })
 }
@@ -943,7 +951,7 @@ impl CheckedTarget {
     }
 
     /// Returns the instruction that sets it to `function(current value, value)`.
-    fn update_with(self, function: BinaryFunction, value: Expr) -> Option<Instruction> {
+    fn assign_function_result(self, function: BinaryFunction, value: Expr) -> Option<Instruction> {
         let now = self.current_value();
         Some(self.assign(function.call(now, value)))
     }
@@ -973,7 +981,7 @@ fn action_name(head: &RuleHead) -> Option<&Ident> {
 }
 
 /// Splits the text of a register. The words before the first value are its label in the picture.
-fn split_register_text(mut parts: Vec<TextPart>) -> RegisterText {
+fn split_into_label_and_value(mut parts: Vec<TextPart>) -> RegisterText {
     let name = match parts.first() {
         Some(TextPart::Words(words)) => words.trim().to_string(),
         _ => String::new(),
@@ -986,7 +994,7 @@ fn split_register_text(mut parts: Vec<TextPart>) -> RegisterText {
 }
 
 /// Generates the action with which a reader chooses the initial value of a register.
-fn initial_choice_rule(register: RegisterId, declaration: &Register) -> Option<Rule> {
+fn rule_for_choosing_initial_value(register: RegisterId, declaration: &Register) -> Option<Rule> {
     // `check_initial_choice` has lowered `any of values` to `first(values)`.
     let Expr::Function(_, choices) = &declaration.first else {
         return None;

@@ -93,38 +93,38 @@ impl TypeTable {
     }
 
     /// Creates a variable that is bound to a type. Type errors cite `span` as the reason.
-    pub fn bound_variable(&mut self, ty: Type, span: Span) -> TypeId {
+    pub fn new_variable_with_type(&mut self, ty: Type, span: Span) -> TypeId {
         self.slots.push(Slot::Known(ty, span));
         TypeId(self.slots.len() - 1)
     }
 
     /// Creates a variable for the type of `none`: a number, a word, an actor or a record.
-    pub fn variable_for_none(&mut self, span: Span) -> TypeId {
+    pub fn new_variable_for_none(&mut self, span: Span) -> TypeId {
         let id = self.fresh_variable();
         self.nones.push((id, span));
         id
     }
 
     /// Requires that `id` turns out to be a set or a list.
-    pub fn require_countable(&mut self, id: TypeId, span: Span) {
+    pub fn require_set_or_list(&mut self, id: TypeId, span: Span) {
         self.countables.push((id, span));
     }
 
     /// Requires that `id` turns out to be a type that `container` can contain.
-    pub fn require_element_of(&mut self, container: Container, id: TypeId, span: Span) {
+    pub fn require_valid_element_type(&mut self, container: Container, id: TypeId, span: Span) {
         self.elements.push((container, id, span));
     }
 
     /// Creates the type of a list.
     pub fn new_list_type(&mut self, element: TypeId, span: &Span) -> TypeId {
-        self.require_element_of(Container::List, element, span.clone());
-        self.bound_variable(Type::List(element), span.clone())
+        self.require_valid_element_type(Container::List, element, span.clone());
+        self.new_variable_with_type(Type::List(element), span.clone())
     }
 
     /// Creates the type of a table with an entry for each actor of a role.
     pub fn new_table_type(&mut self, role: RoleId, entry: TypeId, span: &Span) -> TypeId {
-        self.require_element_of(Container::Table, entry, span.clone());
-        self.bound_variable(Type::Table(role, entry), span.clone())
+        self.require_valid_element_type(Container::Table, entry, span.clone());
+        self.new_variable_with_type(Type::Table(role, entry), span.clone())
     }
 
     /// Keeps the inferred types, and discards the errors and the deferred constraints.
@@ -201,7 +201,7 @@ impl TypeTable {
 
     /// Requires that `actual` is the type `expected`.
     pub fn expect_type(&mut self, expected: Type, actual: TypeId, span: &Span) {
-        let expected = self.bound_variable(expected, span.clone());
+        let expected = self.new_variable_with_type(expected, span.clone());
         self.unify(expected, actual, span);
     }
 

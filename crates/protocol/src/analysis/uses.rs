@@ -30,7 +30,7 @@ pub struct SymbolIndex {
 
 impl SymbolIndex {
     /// Records that the name at `range` refers to the declaration at `declared`.
-    pub fn record_use(
+    pub fn record_name_use(
         &mut self,
         kind: &'static str,
         range: &Range<usize>,

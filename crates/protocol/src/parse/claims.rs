@@ -5,7 +5,7 @@ use crate::ast::{Ast, Bindings, ClaimNode, ExprKind, ExprNode, Ident, Text};
 use crate::claim::{ClaimKind, Never};
 use crate::lexer::Token;
 use crate::outline::OutlineNode;
-use crate::parse::cursor::{self, Cursor, reject_indented_lines};
+use crate::parse::cursor::{self, Cursor, report_if_has_indented_lines};
 use crate::parse::expression::{parse_bindings, parse_expression, parse_interpolated_string};
 use diagnostic::reader::{ReadResult, Reader};
 
@@ -66,7 +66,7 @@ pub fn parse_claim(
                 line.expect_end_of_line();
                 let (others, say) = split_off_say_line(line.reader, node, &claim.kind)?;
                 if !others.is_empty() {
-                    reject_indented_lines(line.reader, node);
+                    report_if_has_indented_lines(line.reader, node);
                 }
                 tree.claims.push(ClaimNode { say, ..claim });
                 return Ok(());
@@ -93,7 +93,7 @@ pub fn parse_claim(
             let message = format!("`{}` needs {count} below it", name.text);
             let text = |node: &OutlineNode| line.reader.source.text[node.range.clone()].trim();
             let source_lines: Vec<&str> = lines.iter().map(text).collect();
-            let help = help_for_claim_body(&source_lines, &kind, tree);
+            let help = help_for_wrong_line_count(&source_lines, &kind, tree);
             return Err(line.report_error(name.range, message, help));
         }
     };
@@ -125,7 +125,7 @@ fn parse_when_line(reader: &Reader, node: &OutlineNode) -> ReadResult<ExprNode> 
 }
 
 /// Returns help for a claim that has the wrong number of lines below it.
-fn help_for_claim_body(lines: &[&str], kind: &ClaimKind, tree: &Ast) -> String {
+fn help_for_wrong_line_count(lines: &[&str], kind: &ClaimKind, tree: &Ast) -> String {
     let has_early_say = lines.iter().any(|line| line.starts_with("say "));
     if lines.is_empty() || has_early_say {
         return help_for_missing_condition(kind, tree);
@@ -244,7 +244,7 @@ fn split_off_say_line<'n>(
     }
     let say = parse_interpolated_string(&mut line)?;
     line.expect_end_of_line();
-    reject_indented_lines(reader, last);
+    report_if_has_indented_lines(reader, last);
     Ok((lines, Some(say)))
 }
 
@@ -252,7 +252,7 @@ fn split_off_say_line<'n>(
 fn parse_condition_line(line: &mut Cursor<'_>, node: &OutlineNode) -> ReadResult<ExprNode> {
     let condition = parse_expression(line)?;
     line.expect_end_of_line();
-    reject_indented_lines(line.reader, node);
+    report_if_has_indented_lines(line.reader, node);
     Ok(condition)
 }
 

@@ -20,10 +20,10 @@ pub struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     /// Creates a cursor at the first token of a line that ends at the byte offset `end`.
-    pub fn new(reader: &'a Reader, lexemes: &'a [SpannedToken], end: usize) -> Cursor<'a> {
+    pub fn new(reader: &'a Reader, line_tokens: &'a [SpannedToken], end: usize) -> Cursor<'a> {
         Cursor {
             reader,
-            tokens: lexemes,
+            tokens: line_tokens,
             index: 0,
             end,
         }
@@ -200,7 +200,12 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports a line that begins with the unknown word `word`.
-    pub fn report_unknown_line(&self, word: &Ident, message: String, help: Help) -> ErrorReported {
+    pub fn report_unknown_first_word(
+        &self,
+        word: &Ident,
+        message: String,
+        help: Help,
+    ) -> ErrorReported {
         let next = match self.peek() {
             Some(Token::Invalid(_)) => return ErrorReported,
             Some(Token::Name(next)) => Some(next.as_str()),
@@ -257,7 +262,7 @@ pub fn line_cursor<'a>(reader: &'a Reader, node: &'a OutlineNode) -> Cursor<'a> 
 }
 
 /// Reports lines that are indented below a line that cannot have any.
-pub fn reject_indented_lines(reader: &Reader, node: &OutlineNode) {
+pub fn report_if_has_indented_lines(reader: &Reader, node: &OutlineNode) {
     if let Some(child) = node.children.first() {
         let span = reader.span(child.range.clone());
         let message = "the line above cannot have indented lines below it";

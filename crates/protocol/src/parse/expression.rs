@@ -3,7 +3,7 @@
 use crate::ast::{
     ExprKind, ExprNode, Ident, MessagePattern, Operator, Quantifier, Text, TextPartNode,
 };
-use crate::builtin::{Signature, find_function};
+use crate::builtin::{Signature, find_builtin};
 use crate::lexer::{Token, report_lex_errors, tokenize};
 use crate::parse::cursor::{Cursor, parse_name_list};
 use diagnostic::reader::ReadResult;
@@ -14,7 +14,7 @@ use std::ops::Range;
 pub const NESTING_MAX: usize = 24;
 
 /// Builds an expression that begins at `start` and ends with the previous token.
-fn finish_node(cursor: &Cursor<'_>, start: usize, kind: ExprKind) -> ExprNode {
+fn node_ending_at_cursor(cursor: &Cursor<'_>, start: usize, kind: ExprKind) -> ExprNode {
     ExprNode {
         kind,
         range: cursor.range_since(start),
@@ -34,13 +34,13 @@ fn parse_conditional(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNo
         return Ok(first);
     }
 
-    let depth = increase_depth(cursor, depth)?;
+    let depth = next_depth_within_limit(cursor, depth)?;
     let condition = parse_implication(cursor, depth)?;
     cursor.expect_word("else")?;
     let otherwise = parse_conditional(cursor, depth)?;
 
     let kind = ExprKind::Conditional(Box::new(condition), Box::new(first), Box::new(otherwise));
-    Ok(finish_node(cursor, start, kind))
+    Ok(node_ending_at_cursor(cursor, start, kind))
 }
 
 /// Parses `a implies b`, which associates to the right and is desugared to `not a or b`.
@@ -55,9 +55,9 @@ fn parse_implication(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNo
         range: left.range.clone(),
         kind: ExprKind::Not(Box::new(left)),
     };
-    let right = parse_implication(cursor, increase_depth(cursor, depth)?)?;
+    let right = parse_implication(cursor, next_depth_within_limit(cursor, depth)?)?;
     let kind = ExprKind::Binary(Operator::Or, Box::new(negated), Box::new(right));
-    Ok(finish_node(cursor, start, kind))
+    Ok(node_ending_at_cursor(cursor, start, kind))
 }
 
 /// The operators, from loose to tight.
@@ -101,10 +101,10 @@ fn parse_binary(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Rea
     };
     while let Some((_, operator)) = next(cursor) {
         // A chain is parsed in a loop, but each operator makes the tree one level deeper.
-        chain_depth = increase_depth(cursor, chain_depth)?;
+        chain_depth = next_depth_within_limit(cursor, chain_depth)?;
         let right = parse_operand(cursor, precedence, depth)?;
         let kind = ExprKind::Binary(*operator, Box::new(left), Box::new(right));
-        left = finish_node(cursor, start, kind);
+        left = node_ending_at_cursor(cursor, start, kind);
 
         // `a < b < c` has no meaning.
         if precedence == COMPARISON_LEVEL {
@@ -136,9 +136,13 @@ fn parse_above_precedence(
         return Ok(value);
     }
 
-    let index = parse_binary(cursor, ADDITIVE_LEVEL, increase_depth(cursor, depth)?)?;
+    let index = parse_binary(
+        cursor,
+        ADDITIVE_LEVEL,
+        next_depth_within_limit(cursor, depth)?,
+    )?;
     let kind = ExprKind::Suffix(Box::new(value), Box::new(index));
-    Ok(finish_node(cursor, start, kind))
+    Ok(node_ending_at_cursor(cursor, start, kind))
 }
 
 /// Parses a sum. A `from` after it is left to the statement: `remove a from votes`.
@@ -149,7 +153,7 @@ pub fn parse_additive(cursor: &mut Cursor<'_>) -> ReadResult<ExprNode> {
 /// Parses the set or list of a loop or a quantifier: `servers`, `log`, `1 to count(log)`.
 pub fn parse_domain(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
     let start = cursor.next_range().start;
-    let depth = increase_depth(cursor, depth)?;
+    let depth = next_depth_within_limit(cursor, depth)?;
     let first = parse_above_precedence(cursor, COMPARISON_LEVEL, depth)?;
     if !cursor.eat_word("to") {
         return Ok(first);
@@ -157,7 +161,7 @@ pub fn parse_domain(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNod
 
     let last = parse_above_precedence(cursor, COMPARISON_LEVEL, depth)?;
     let kind = ExprKind::Range(Box::new(first), Box::new(last));
-    Ok(finish_node(cursor, start, kind))
+    Ok(node_ending_at_cursor(cursor, start, kind))
 }
 
 /// Parses the values after `any of`: `yes or no`, `0 to 2`, `others`.
@@ -172,7 +176,11 @@ pub fn parse_any_of_values(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<
     while cursor.eat_word("or") {
         alternatives.push(parse_binary(cursor, ADDITIVE_LEVEL, depth)?);
     }
-    Ok(finish_node(cursor, start, ExprKind::List(alternatives)))
+    Ok(node_ending_at_cursor(
+        cursor,
+        start,
+        ExprKind::List(alternatives),
+    ))
 }
 
 /// Parses `not …`. It binds more loosely than a comparison: `not a = b` is `not (a = b)`.
@@ -180,18 +188,26 @@ fn parse_not(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
     let start = cursor.next_range().start;
     cursor.eat_word("not");
 
-    let inner = parse_binary(cursor, COMPARISON_LEVEL, increase_depth(cursor, depth)?)?;
-    Ok(finish_node(cursor, start, ExprKind::Not(Box::new(inner))))
+    let inner = parse_binary(
+        cursor,
+        COMPARISON_LEVEL,
+        next_depth_within_limit(cursor, depth)?,
+    )?;
+    Ok(node_ending_at_cursor(
+        cursor,
+        start,
+        ExprKind::Not(Box::new(inner)),
+    ))
 }
 
 /// Parses a negative, an expression in brackets, or a primary with any `[index]` and `.field`.
 fn parse_unary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
     let start = cursor.next_range().start;
-    let depth = increase_depth(cursor, depth)?;
+    let depth = next_depth_within_limit(cursor, depth)?;
 
     if cursor.eat_symbol("-") {
         let inner = parse_unary(cursor, depth)?;
-        return Ok(finish_node(
+        return Ok(node_ending_at_cursor(
             cursor,
             start,
             ExprKind::Negative(Box::new(inner)),
@@ -200,11 +216,11 @@ fn parse_unary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
     if cursor.eat_symbol("(") {
         let inner = parse_conditional(cursor, depth)?;
         cursor.expect_symbol(")")?;
-        return Ok(finish_node(cursor, start, inner.kind));
+        return Ok(node_ending_at_cursor(cursor, start, inner.kind));
     }
 
     let kind = parse_primary(cursor, depth)?;
-    let mut value = finish_node(cursor, start, kind);
+    let mut value = node_ending_at_cursor(cursor, start, kind);
     let mut chain_depth = depth;
     loop {
         let base = Box::new(value);
@@ -220,8 +236,8 @@ fn parse_unary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
         } else {
             return Ok(*base);
         };
-        chain_depth = increase_depth(cursor, chain_depth)?;
-        value = finish_node(cursor, start, kind);
+        chain_depth = next_depth_within_limit(cursor, chain_depth)?;
+        value = node_ending_at_cursor(cursor, start, kind);
     }
 }
 
@@ -254,7 +270,7 @@ fn parse_name_or_call(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprK
             return parse_quantifier(cursor, each, depth);
         }
     }
-    if text_after_message_pattern(cursor).is_some() {
+    if peek_past_message_pattern(cursor).is_some() {
         return parse_message_pattern(cursor);
     }
 
@@ -272,7 +288,7 @@ fn parse_name_or_call(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprK
     }
 
     // `first`, `last` and `count` are also functions of a whole set or list.
-    let each = match find_function(&name.text).map(|builtin| builtin.signature) {
+    let each = match find_builtin(&name.text).map(|builtin| builtin.signature) {
         Some(Signature::Select(_, each)) if is_at_loop_variable(cursor) => {
             return parse_first_or_last_by(cursor, each, depth);
         }
@@ -300,7 +316,7 @@ fn parse_first_or_last_by(
     cursor.expect_word("in")?;
     let collection = parse_domain(cursor, depth)?;
     cursor.expect_word("by")?;
-    let body = parse_conditional(cursor, increase_depth(cursor, depth)?)?;
+    let body = parse_conditional(cursor, next_depth_within_limit(cursor, depth)?)?;
     cursor.expect_symbol(")")?;
 
     let members = vec![(vec![member], collection)];
@@ -308,7 +324,7 @@ fn parse_first_or_last_by(
 }
 
 /// Looks ahead for a pattern like `vote(v) from a under way`, and returns the text after it.
-fn text_after_message_pattern<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
+fn peek_past_message_pattern<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
     let (message, rest) = rest_of_line(cursor).split_once(" under way")?;
     // Until `under way`, a pattern looks like a call, and the words may also belong to a pattern
     // further right. So everything before them must fit into one pattern.
@@ -346,7 +362,7 @@ fn parse_message_pattern(cursor: &mut Cursor<'_>) -> ReadResult<ExprKind> {
 /// Looks ahead for a quantified form: `count(a in acceptors: …)` has a `:`, and `count(votes)` has
 /// none.
 fn is_at_quantifier(cursor: &Cursor<'_>, close: &str) -> bool {
-    if let Some(rest) = text_after_message_pattern(cursor) {
+    if let Some(rest) = peek_past_message_pattern(cursor) {
         return rest.starts_with([':', ',']);
     }
 
@@ -374,7 +390,7 @@ fn parse_quantifier(
 ) -> ReadResult<ExprKind> {
     let bindings = parse_bindings(cursor, depth)?;
     cursor.expect_symbol(":")?;
-    let body = parse_conditional(cursor, increase_depth(cursor, depth)?)?;
+    let body = parse_conditional(cursor, next_depth_within_limit(cursor, depth)?)?;
     Ok(ExprKind::Each(quantifier, bindings, Box::new(body)))
 }
 
@@ -387,7 +403,7 @@ pub fn parse_bindings(
     let mut bindings = Vec::new();
     loop {
         let mut names = Vec::new();
-        if text_after_message_pattern(cursor).is_none() {
+        if peek_past_message_pattern(cursor).is_none() {
             names.push(cursor.expect_name("a name for each of them")?);
             while cursor.eat_symbol(",") {
                 names.push(cursor.expect_name("a name for each of them")?);
@@ -413,7 +429,7 @@ pub fn parse_expression_list(
 }
 
 /// Returns `depth + 1`, or reports that the expression is nested too deeply.
-fn increase_depth(cursor: &Cursor<'_>, depth: usize) -> ReadResult<usize> {
+fn next_depth_within_limit(cursor: &Cursor<'_>, depth: usize) -> ReadResult<usize> {
     if depth < NESTING_MAX {
         return Ok(depth + 1);
     }

@@ -11,7 +11,7 @@ use crate::ast::{
 };
 use crate::lexer::Token;
 use crate::outline::{OutlineNode, parse_outline};
-use crate::parse::cursor::{Cursor, parse_name_list, reject_indented_lines};
+use crate::parse::cursor::{Cursor, parse_name_list, report_if_has_indented_lines};
 use crate::parse::expression::{parse_any_of_values, parse_expression, parse_interpolated_string};
 use diagnostic::reader::{ErrorReported, ReadResult, Reader};
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
@@ -57,20 +57,20 @@ fn parse_items_into(source: &Arc<Source>, start: usize, tree: &mut Ast) -> Diagn
     let reader = Reader::new(source);
     for node in parse_outline(&reader, start) {
         // The error has been reported already.
-        let _ = parse_item(&reader, &node, tree);
+        let _ = parse_top_level_item(&reader, &node, tree);
     }
     reader.into_diagnostics()
 }
 
 /// Returns the keywords that begin top-level lines.
-pub fn item_keywords() -> impl Iterator<Item = &'static str> + Clone {
+pub fn top_level_item_keywords() -> impl Iterator<Item = &'static str> + Clone {
     let all = ["role", "record", "limit"]
         .into_iter()
         .chain(claims::CLAIM_KEYWORDS);
     all.chain(["outcome", "channels", "search"])
 }
 
-fn parse_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> ReadResult<()> {
+fn parse_top_level_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> ReadResult<()> {
     let mut line = cursor::line_cursor(reader, node);
     let keyword_range = line.next_range();
     let word = match line.next_token().map(|lexeme| &lexeme.token) {
@@ -116,7 +116,7 @@ fn parse_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> ReadResult
             return claims::parse_claim(word, line, node, tree);
         }
         "outcome" => parse_outcome(&mut line, keyword_range, tree)?,
-        "channels" => parse_channels(&mut line, keyword_range, tree)?,
+        "channels" => parse_channel_guarantee(&mut line, keyword_range, tree)?,
         "search" => tree.searches.push(parse_search(&mut line)?),
 
         _ => {
@@ -126,13 +126,13 @@ fn parse_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> ReadResult
             };
 
             let message = format!("a line cannot start with `{}` here", first_word.text);
-            let help = suggest::unknown_name_help(&first_word.text, item_keywords());
-            return Err(line.report_unknown_line(&first_word, message, help));
+            let help = suggest::unknown_name_help(&first_word.text, top_level_item_keywords());
+            return Err(line.report_unknown_first_word(&first_word, message, help));
         }
     }
 
     line.expect_end_of_line();
-    reject_indented_lines(reader, node);
+    report_if_has_indented_lines(reader, node);
     Ok(())
 }
 
@@ -167,7 +167,7 @@ fn report_duplicate(reader: &Reader, error: Diagnostic, first: Range<usize>, hel
 }
 
 /// Parses `channels keep order @label` or `channels lose nothing`, after the keyword.
-fn parse_channels(
+fn parse_channel_guarantee(
     line: &mut Cursor<'_>,
     keyword_range: Range<usize>,
     tree: &mut Ast,
@@ -214,7 +214,7 @@ fn parse_role_body(reader: &Reader, nodes: &[OutlineNode]) -> (Vec<RegisterNode>
             rules.extend(rule::parse_rule(line, node));
         } else if let Ok(register) = parse_register(&mut line) {
             line.expect_end_of_line();
-            reject_indented_lines(reader, node);
+            report_if_has_indented_lines(reader, node);
             registers.push(register);
         }
     }
@@ -271,7 +271,7 @@ fn report_missing_initial_value(line: &Cursor<'_>, name: &Ident) -> ErrorReporte
     };
 
     let message = format!("`{}` has no first value", name.text);
-    line.report_unknown_line(name, message, help)
+    line.report_unknown_first_word(name, message, help)
 }
 
 /// The part of a register's declaration after the `=`.
@@ -338,7 +338,7 @@ const MESSAGES: [&str; 2] = ["message", "messages"];
 /// Parses `search every order of 2 proposers, tries 1, crashes`, after the keyword.
 fn parse_search(line: &mut Cursor<'_>) -> ReadResult<SearchNode> {
     let start = line.previous_range().start;
-    let runs = parse_run_count(line)?;
+    let runs = parse_search_runs(line)?;
     line.expect_word("of")?;
 
     let mut search = SearchNode {
@@ -364,7 +364,7 @@ fn parse_search(line: &mut Cursor<'_>) -> ReadResult<SearchNode> {
 }
 
 /// Parses `every order`, `1000 orders` or `100 runs`.
-fn parse_run_count(line: &mut Cursor<'_>) -> ReadResult<Runs<i32>> {
+fn parse_search_runs(line: &mut Cursor<'_>) -> ReadResult<Runs<i32>> {
     let count = if line.eat_word("every") {
         None
     } else {

@@ -6,7 +6,7 @@ use crate::ast::{
 };
 use crate::lexer::Token;
 use crate::outline::OutlineNode;
-use crate::parse::cursor::{self, Cursor, parse_name_list, reject_indented_lines};
+use crate::parse::cursor::{self, Cursor, parse_name_list, report_if_has_indented_lines};
 use crate::parse::expression::{
     parse_additive, parse_domain, parse_expression, parse_expression_list,
     parse_interpolated_string,
@@ -32,7 +32,7 @@ pub fn parse_rule(mut line: Cursor<'_>, node: &OutlineNode) -> Option<RuleNode> 
             line.expect_end_of_line();
             guards.push(guard);
         }
-        reject_indented_lines(line.reader, child);
+        report_if_has_indented_lines(line.reader, child);
     }
 
     let body = parse_block(&line, &node.children[guard_lines..]);
@@ -216,7 +216,7 @@ fn parse_statement(mut line: Cursor<'_>, node: &OutlineNode) -> ReadResult<State
         StatementKind::If(_, body, _) | StatementKind::For(_, _, body) => {
             *body = parse_block(&line, &node.children);
         }
-        _ => reject_indented_lines(line.reader, node),
+        _ => report_if_has_indented_lines(line.reader, node),
     }
     Ok(StatementNode { kind, label, range })
 }
@@ -343,5 +343,5 @@ fn report_unknown_statement(line: &Cursor<'_>, name: &Ident) -> ErrorReported {
     };
 
     let message = format!("`{}` is not a statement", name.text);
-    line.report_unknown_line(name, message, help)
+    line.report_unknown_first_word(name, message, help)
 }

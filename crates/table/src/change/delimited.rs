@@ -45,7 +45,7 @@ pub fn write_change(task: &WriteTask<'_>) -> Option<Vec<u8>> {
                 quotes,
                 extra_cells,
             };
-            let new_bytes = writer.write_table()?;
+            let new_bytes = writer.changed_file_bytes()?;
             if task.has_expected_content(&new_bytes) {
                 return Some(new_bytes);
             }
@@ -59,7 +59,7 @@ pub fn is_hand_typed(table: &Table) -> bool {
     let mut rows = table.rows.iter();
     table.separator == '\t'
         && rows.all(|row| {
-            let cells = table.raw_cells_at(row.start);
+            let cells = table.raw_cells_of_row_at(row.start);
             !cells.iter().any(|cell| is_quoted(table, cell))
         })
 }
@@ -78,7 +78,7 @@ struct Writer<'t> {
 }
 
 impl Writer<'_> {
-    fn write_table(&self) -> Option<Vec<u8>> {
+    fn changed_file_bytes(&self) -> Option<Vec<u8>> {
         match self.task.change {
             Change::MoveRow { row, to } => self.move_row(*row, *to),
             Change::RemoveRow { row } => Source::apply_edits(
@@ -86,13 +86,13 @@ impl Writer<'_> {
                 &[(self.row_range_with_line_ending(*row), "")],
             ),
             Change::SetCell { row, .. } => {
-                self.apply_with_column_edits(self.set_cell_edits(*row), Some(*row))
+                self.apply_edits_and_update_columns(self.edits_for_changed_cell(*row), Some(*row))
             }
             Change::InsertRow { index: new_row, .. } => {
-                self.apply_with_column_edits(vec![self.insert_row_edit(*new_row)], None)
+                self.apply_edits_and_update_columns(vec![self.edit_to_insert_row(*new_row)], None)
             }
             Change::UnhideRow { .. } | Change::RenameColumn { .. } => {
-                self.apply_with_column_edits(Vec::new(), None)
+                self.apply_edits_and_update_columns(Vec::new(), None)
             }
         }
     }
@@ -100,7 +100,7 @@ impl Writer<'_> {
     /// Returns the range of a row, without its line ending.
     fn row_range(&self, row: usize) -> Range<usize> {
         let start = self.task.table.rows[row].start;
-        start..row_end(&self.task.table.raw_cells_at(start))
+        start..row_end_offset(&self.task.table.raw_cells_of_row_at(start))
     }
 
     /// Returns the range of a row with its line ending. If it is the last line and has none, the
@@ -143,25 +143,25 @@ impl Writer<'_> {
     }
 
     /// Returns the edits that write the changed cell into `row`.
-    fn set_cell_edits(&self, row: usize) -> Vec<(Range<usize>, String)> {
+    fn edits_for_changed_cell(&self, row: usize) -> Vec<(Range<usize>, String)> {
         let WriteTask { table, .. } = self.task;
         let start = table.rows[row].start;
         let mut cells = self.task.changed_row_cells();
 
         if self.extra_cells == ExtraCells::Row {
-            for (column_index, cell) in table.raw_cells_at(start).iter().enumerate() {
+            for (column_index, cell) in table.raw_cells_of_row_at(start).iter().enumerate() {
                 if cells.iter().all(|changed| changed.0 != column_index) {
                     cells.push((column_index, cell.text(&table.source.text).to_string()));
                 }
             }
             cells.sort();
         }
-        self.row_edits(start, &cells)
+        self.edits_to_write_cells(start, &cells)
     }
 
     /// Applies `edits`, plus those that a new or renamed column needs in the header and in rows
     /// other than `edited_row`.
-    fn apply_with_column_edits(
+    fn apply_edits_and_update_columns(
         &self,
         mut edits: Vec<(Range<usize>, String)>,
         edited_row: Option<usize>,
@@ -172,13 +172,16 @@ impl Writer<'_> {
             after,
             ..
         } = self.task;
-        edits.extend(self.row_edits(table.header_start, &self.task.changed_header_cells()));
+        edits.extend(
+            self.edits_to_write_cells(table.header_start, &self.task.changed_header_cells()),
+        );
 
         if self.extra_cells == ExtraCells::Column && after.columns.len() > before.columns.len() {
             let last = after.columns.len() - 1;
             for (index, other) in table.rows.iter().enumerate() {
-                if Some(index) != edited_row && table.raw_cells_at(other.start).len() <= last {
-                    edits.extend(self.row_edits(other.start, &[(last, String::new())]));
+                if Some(index) != edited_row && table.raw_cells_of_row_at(other.start).len() <= last
+                {
+                    edits.extend(self.edits_to_write_cells(other.start, &[(last, String::new())]));
                 }
             }
         }
@@ -193,13 +196,13 @@ impl Writer<'_> {
 
     /// Returns the edits that write `texts`, sorted by column, into the row or header at offset
     /// `row_start`.
-    fn row_edits(
+    fn edits_to_write_cells(
         &self,
         row_start: usize,
         texts: &[(usize, String)],
     ) -> Vec<(Range<usize>, String)> {
         let WriteTask { table, .. } = self.task;
-        let cells = table.raw_cells_at(row_start);
+        let cells = table.raw_cells_of_row_at(row_start);
 
         let mut edits = Vec::new();
         let mut added = String::new();
@@ -226,13 +229,13 @@ impl Writer<'_> {
         }
 
         if !added.is_empty() {
-            edits.push((row_end(&cells)..row_end(&cells), added));
+            edits.push((row_end_offset(&cells)..row_end_offset(&cells), added));
         }
         edits
     }
 
     /// Returns the edit that inserts the new row at `row_index`.
-    fn insert_row_edit(&self, row_index: usize) -> (Range<usize>, String) {
+    fn edit_to_insert_row(&self, row_index: usize) -> (Range<usize>, String) {
         let WriteTask { table, after, .. } = self.task;
         let texts = self.task.changed_row_cells();
 
@@ -261,7 +264,7 @@ impl Writer<'_> {
         }
         let last = match row_index.checked_sub(1) {
             Some(last) => self.row_range(last).end,
-            None => row_end(&table.raw_cells_at(table.header_start)),
+            None => row_end_offset(&table.raw_cells_of_row_at(table.header_start)),
         };
         (last..last, format!("\n{row}"))
     }
@@ -306,12 +309,12 @@ impl Writer<'_> {
 
     /// Returns whether a cell is quoted although it need not be. If it is empty or needs its
     /// quotes, the first other cell in its column decides.
-    fn is_quoted_by_convention(&self, start: Option<usize>, column_index: usize) -> bool {
+    fn is_quoted_by_convention(&self, row_start: Option<usize>, column_index: usize) -> bool {
         let WriteTask { table, .. } = self.task;
         let others = table.rows.iter().map(|row| row.start);
 
-        for start in start.into_iter().chain(others) {
-            let cells = table.raw_cells_at(start);
+        for row_start in row_start.into_iter().chain(others) {
+            let cells = table.raw_cells_of_row_at(row_start);
             let Some(cell) = cells.get(column_index) else {
                 continue;
             };
@@ -325,7 +328,7 @@ impl Writer<'_> {
 }
 
 /// Returns the offset at which a row ends.
-fn row_end(cells: &[RawCell]) -> usize {
+fn row_end_offset(cells: &[RawCell]) -> usize {
     cells.last().map_or(0, |cell| cell.range.end)
 }
 

@@ -144,10 +144,11 @@ fn read_formulas(
             for reference in &mut references {
                 if let Reference::Cells { area, .. } = reference {
                     let distance = |to, from| i64::from(to) - i64::from(from);
-                    *area = area.offset_relative(distance(row, top), distance(column, left));
+                    *area =
+                        area.shift_relative_coordinates(distance(row, top), distance(column, left));
                 }
             }
-            let results = result_range(
+            let results = formula_result_range(
                 node,
                 SheetRange::new(sheet, row..=row, column + 1..=column + 1),
             );
@@ -163,7 +164,7 @@ fn read_formulas(
 
 /// Returns the cells that the formula in `own_cell` fills. For an array formula, `ref` is that
 /// range. For a shared formula, it only says which cells share it.
-fn result_range(formula: Node<'_, '_>, own_cell: SheetRange) -> SheetRange {
+fn formula_result_range(formula: Node<'_, '_>, own_cell: SheetRange) -> SheetRange {
     let area = formula.attribute("ref").and_then(CellRange::parse);
     match area.filter(|_| formula.attribute("t") != Some("shared")) {
         Some(area) => SheetRange::new(&own_cell.sheet, area.rows(), area.columns()),

@@ -2,7 +2,7 @@
 
 use super::formula::CellRange;
 use super::shift;
-use super::xml::{Edits, apply_edits, children_named, escape_xml, replace_attribute};
+use super::xml::{Edits, apply_edits, children_named, edit_to_replace_attribute, escape_xml};
 use roxmltree::Document;
 
 /// Renames a column in the XML of a table part, which repeats the names in the header cells.
@@ -13,7 +13,7 @@ pub fn rename_column(table_xml: &str, old_name: &str, new_name: &str) -> String 
     let columns = document.descendants().filter(|node| {
         node.tag_name().name() == "tableColumn" && node.attribute("name") == Some(old_name)
     });
-    let edits = columns.filter_map(|column| replace_attribute(column, "name", new_name));
+    let edits = columns.filter_map(|column| edit_to_replace_attribute(column, "name", new_name));
     apply_edits(table_xml, 0..table_xml.len(), edits.collect())
 }
 
@@ -40,7 +40,7 @@ pub fn add_column(xml: &str, header_row: u32, column: u32, name: &str) -> String
         if let Some(last) = &mut area.last.column {
             last.number = column;
         }
-        edits.extend(replace_attribute(node, "ref", &area.to_string()));
+        edits.extend(edit_to_replace_attribute(node, "ref", &area.to_string()));
 
         for list in children_named(node, "tableColumns") {
             let columns: Vec<_> = children_named(list, "tableColumn").collect();
@@ -53,7 +53,7 @@ pub fn add_column(xml: &str, header_row: u32, column: u32, name: &str) -> String
             let (tag, end) = (shift::qualified_tag_name(xml, *last), last.range().end);
             let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escape_xml(name));
             edits.push((end..end, new));
-            edits.extend(replace_attribute(
+            edits.extend(edit_to_replace_attribute(
                 list,
                 "count",
                 &(columns.len() + 1).to_string(),

@@ -72,14 +72,14 @@ impl CellRange {
     }
 
     /// Returns the range that this one becomes when its formula is copied by this offset.
-    pub fn offset_relative(mut self, row_offset: i64, column_offset: i64) -> CellRange {
+    pub fn shift_relative_coordinates(mut self, row_offset: i64, column_offset: i64) -> CellRange {
         for corner in [&mut self.first, &mut self.last] {
             corner.row = corner
                 .row
-                .map(|row| row.offset_relative(row_offset, ROWS_MAX));
+                .map(|row| row.shift_unless_absolute(row_offset, ROWS_MAX));
             corner.column = corner
                 .column
-                .map(|column| column.offset_relative(column_offset, COLUMNS_MAX));
+                .map(|column| column.shift_unless_absolute(column_offset, COLUMNS_MAX));
         }
         self
     }
@@ -157,7 +157,7 @@ impl Coordinate {
 
     /// Moves a relative coordinate by `distance`. As in Excel, it wraps around at the edges of the
     /// sheet.
-    pub fn offset_relative(self, distance: i64, max: u32) -> Coordinate {
+    pub fn shift_unless_absolute(self, distance: i64, max: u32) -> Coordinate {
         let distance = if self.is_absolute { 0 } else { distance };
         let number = (i64::from(self.number) - 1 + distance).rem_euclid(i64::from(max)) + 1;
         Coordinate {
@@ -184,7 +184,7 @@ pub fn find_references(formula: &str) -> Vec<Reference> {
     let mut offset = 0;
 
     while offset < formula.len() {
-        let span = offset..offset + token_length(&formula[offset..]);
+        let span = offset..offset + first_token_length(&formula[offset..]);
         let (token, after) = (&formula[span.clone()], &formula[span.end..]);
         offset = span.end;
 
@@ -229,7 +229,7 @@ fn parse_reference(
         return Some(Reference::Unknown);
     }
 
-    let part = &after[..token_length(after)];
+    let part = &after[..first_token_length(after)];
     (!word.starts_with(|ch: char| ch.is_ascii_digit())).then(|| Reference::Name {
         name: word.to_lowercase(),
         is_own_row: part.starts_with("[[#This Row]") || part.starts_with("[@"),
@@ -242,7 +242,7 @@ fn is_word_char(ch: char) -> bool {
 
 /// Returns the length of the first token: a quoted string, a bracketed group, a word, or a single
 /// character.
-fn token_length(text: &str) -> usize {
+fn first_token_length(text: &str) -> usize {
     let Some(first) = text.chars().next() else {
         return 0;
     };

@@ -91,11 +91,11 @@ pub fn apply_change(
     };
     let before = TableContent::from_table(&table);
 
-    for change in change_variants(change, &table) {
+    for change in line_break_variants_of_change(change, &table) {
         let after = before
             .with_change(&change)
             .ok_or_else(|| missing_row_or_column_message(path))?;
-        validate_content(&before, &after)?;
+        check_rows_and_column_names(&before, &after)?;
         if after == before {
             return Ok(bytes.to_vec());
         }
@@ -151,7 +151,7 @@ impl WriteTask<'_> {
     /// Returns the position and new text of each header cell that changes.
     fn changed_header_cells(&self) -> Vec<(usize, String)> {
         let source = &self.table.source;
-        let cells = self.table.raw_cells_at(self.table.header_start);
+        let cells = self.table.raw_cells_of_row_at(self.table.header_start);
         let has_types = self.table.columns.iter().any(|name| name.contains(':'));
 
         let mut changed = Vec::new();
@@ -213,7 +213,7 @@ impl TableContent {
 
         let mut rows = Vec::new();
         for row in &table.rows {
-            let cells = table.raw_cells_at(row.start);
+            let cells = table.raw_cells_of_row_at(row.start);
             let mut texts: Vec<String> = cells
                 .iter()
                 .map(|cell| cell.text(source_text).to_string())
@@ -335,7 +335,7 @@ fn missing_row_or_column_message(path: &str) -> String {
 }
 
 /// Rejects a change that leaves no rows, a blank row, or two columns with the same name.
-fn validate_content(before: &TableContent, after: &TableContent) -> Result<(), String> {
+fn check_rows_and_column_names(before: &TableContent, after: &TableContent) -> Result<(), String> {
     if after.rows.is_empty() && !before.rows.is_empty() {
         return Err(
             "this is the only row, and a table needs one: change its texts instead".to_string(),
@@ -367,10 +367,10 @@ fn validate_content(before: &TableContent, after: &TableContent) -> Result<(), S
 
 /// Returns the variants of a change to try, best first: with its line breaks and tabs, or with
 /// `<br>` and spaces instead.
-fn change_variants(change: &Change, table: &Table) -> Vec<Change> {
+fn line_break_variants_of_change(change: &Change, table: &Table) -> Vec<Change> {
     let is_text = table.source.cells.is_empty();
     // Normalize as the parser does, or the text could never be read back unchanged.
-    let exact = map_texts(change, |text| {
+    let exact = map_cell_texts(change, |text| {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let text = cells::normalize_no_break_spaces(&text).into_owned();
         if table.separator == '|' {
@@ -381,13 +381,14 @@ fn change_variants(change: &Change, table: &Table) -> Vec<Change> {
     });
 
     // A text with both line breaks and `<br>` needs them to stay distinct, as in a Markdown table.
-    let is_mixed = new_texts(&exact).any(|text| text.contains('\n') && text.contains("<br"));
-    let is_one_line = !new_texts(&exact).any(|text| text.contains(['\n', '\t']));
+    let is_mixed =
+        written_cell_texts(&exact).any(|text| text.contains('\n') && text.contains("<br"));
+    let is_one_line = !written_cell_texts(&exact).any(|text| text.contains(['\n', '\t']));
     if !is_text || is_mixed || is_one_line {
         return vec![exact];
     }
 
-    let single_line = map_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
+    let single_line = map_cell_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
     if delimited::is_hand_typed(table) {
         vec![single_line, exact]
     } else {
@@ -396,7 +397,7 @@ fn change_variants(change: &Change, table: &Table) -> Vec<Change> {
 }
 
 /// Returns the cell texts that a change writes.
-fn new_texts(change: &Change) -> impl Iterator<Item = &String> {
+fn written_cell_texts(change: &Change) -> impl Iterator<Item = &String> {
     let (cell, cells) = match change {
         Change::SetCell { text, .. } => (Some(text), &[][..]),
         Change::InsertRow { cells, .. } => (None, &cells[..]),
@@ -409,7 +410,7 @@ fn new_texts(change: &Change) -> impl Iterator<Item = &String> {
 }
 
 /// Returns a copy of `change` with `transform` applied to its cell texts.
-fn map_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change {
+fn map_cell_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change {
     let mut change = change.clone();
     match &mut change {
         Change::SetCell { text, .. } => *text = transform(text),

@@ -4,7 +4,7 @@
 //! links, comments, tables, conditional formats, names and charts.
 
 use super::formula::{self, CellRange, ROWS_MAX, Reference};
-use super::xml::{self, Edits, apply_edits, children_named, escape_xml, replace_attribute};
+use super::xml::{self, Edits, apply_edits, children_named, edit_to_replace_attribute, escape_xml};
 use crate::excel::row_elements;
 use roxmltree::{Document, Node};
 use std::ops::Range;
@@ -27,7 +27,7 @@ const FORMULA_ELEMENTS: [&str; 5] = ["formula", "formula1", "formula2", "f", "de
 
 impl RowShift {
     /// Returns the new number of a row, or `None` if it is removed.
-    fn map_row(self, row: u32) -> Option<u32> {
+    fn new_row_number(self, row: u32) -> Option<u32> {
         match self {
             RowShift::Remove(removed) if row == removed => None,
             RowShift::Move { from, to } if row == from => Some(to),
@@ -40,9 +40,9 @@ impl RowShift {
     }
 
     /// Returns the new bounds of a range of rows. A move does not affect a range of several rows.
-    fn map_row_range(self, first: u32, last: u32) -> Option<(u32, u32)> {
+    fn new_row_bounds(self, first: u32, last: u32) -> Option<(u32, u32)> {
         if first == last {
-            let row = self.map_row(first)?;
+            let row = self.new_row_number(first)?;
             return Some((row, row));
         }
         Some(match self {
@@ -67,7 +67,7 @@ impl RowShift {
         let (top, bottom) = area.rows().into_inner();
         // A range of whole columns has either no row numbers or runs to the last row. Both stay so.
         if let (Some(first), Some(last)) = (&mut area.first.row, &mut area.last.row) {
-            let (top, end) = self.map_row_range(top, bottom)?;
+            let (top, end) = self.new_row_bounds(top, bottom)?;
             first.number = top.min(ROWS_MAX);
             last.number = if bottom == ROWS_MAX { bottom } else { end };
         }
@@ -76,16 +76,23 @@ impl RowShift {
 
     /// Maps a range in the formula of a rule that applies to several cells, the first of which
     /// moves by `row_offset`. A row without `$` is relative to that cell, so it keeps its distance.
-    fn map_range_in_rule(self, area: CellRange, row_offset: i64) -> Option<CellRange> {
+    fn map_range_in_multi_cell_formula(
+        self,
+        area: CellRange,
+        row_offset: i64,
+    ) -> Option<CellRange> {
         let rows = [area.first.row, area.last.row];
         if rows.iter().flatten().all(|row| row.is_absolute) {
             return self.map_cell_range(area);
         }
 
-        let mut area = area.offset_relative(row_offset, 0);
+        let mut area = area.shift_relative_coordinates(row_offset, 0);
         let rows = [&mut area.first.row, &mut area.last.row];
         for row in rows.into_iter().flatten().filter(|row| row.is_absolute) {
-            row.number = self.map_row(row.number).unwrap_or(row.number).min(ROWS_MAX);
+            row.number = self
+                .new_row_number(row.number)
+                .unwrap_or(row.number)
+                .min(ROWS_MAX);
         }
         Some(area)
     }
@@ -155,8 +162,8 @@ pub fn shift_sheet_rows(
 
     let mut moved = Vec::new();
     for (number, row) in &rows {
-        if let Some(to) = shift.map_row(*number) {
-            let mut edits: Edits = replace_attribute(*row, "r", &to.to_string())
+        if let Some(to) = shift.new_row_number(*number) {
+            let mut edits: Edits = edit_to_replace_attribute(*row, "r", &to.to_string())
                 .into_iter()
                 .collect();
             for cell in children_named(*row, "c") {
@@ -164,11 +171,9 @@ pub fn shift_sheet_rows(
                     .attribute("r")
                     .and_then(split_cell_address)
                     .map(|address| address.0);
-                edits.extend(
-                    column.and_then(|letters| {
-                        replace_attribute(cell, "r", &format!("{letters}{to}"))
-                    }),
-                );
+                edits.extend(column.and_then(|letters| {
+                    edit_to_replace_attribute(cell, "r", &format!("{letters}{to}"))
+                }));
             }
             moved.push((to, apply_edits(sheet_xml, row.range(), edits)));
         }
@@ -179,7 +184,7 @@ pub fn shift_sheet_rows(
     }
     moved.sort_by_key(|row| row.0);
 
-    let mut edits = reference_edits(&document, sheet_name, shift);
+    let mut edits = edits_to_shift_references(&document, sheet_name, shift);
     // The rows are replaced as a whole, and edits must not overlap.
     edits.retain(|(range, _)| !data.contains(&range.start));
     edits.push((data, moved.into_iter().map(|row| row.1).collect()));
@@ -221,7 +226,7 @@ pub fn shift_related_part(part_xml: &str, sheet_name: &str, shift: RowShift) -> 
     apply_edits(
         part_xml,
         0..part_xml.len(),
-        reference_edits(&document, sheet_name, shift),
+        edits_to_shift_references(&document, sheet_name, shift),
     )
 }
 
@@ -234,7 +239,7 @@ pub fn shift_external_references(part_xml: &str, sheet_name: &str, shift: RowShi
     let edits = document.descendants().filter_map(|node| {
         rewrite_formula_ranges(node, |name, area| {
             if name.is_some_and(|name| name.to_lowercase() == sheet_name.to_lowercase()) {
-                shift.map_range_in_rule(area, 0)
+                shift.map_range_in_multi_cell_formula(area, 0)
             } else {
                 Some(area)
             }
@@ -245,13 +250,13 @@ pub fn shift_external_references(part_xml: &str, sheet_name: &str, shift: RowShi
 
 /// Returns the edits that update all references in the sheet or a related part. Elements that only
 /// refer to a removed row are removed too.
-fn reference_edits(document: &Document<'_>, sheet_name: &str, shift: RowShift) -> Edits {
+fn edits_to_shift_references(document: &Document<'_>, sheet_name: &str, shift: RowShift) -> Edits {
     let mut edits = Edits::new();
     let mut removed = Vec::new();
     for node in document.descendants() {
-        edits.extend(rule_formula_edit(node, sheet_name, shift));
+        edits.extend(edit_to_shift_rule_formula(node, sheet_name, shift));
 
-        let Some((range, old)) = target_references(node) else {
+        let Some((range, old)) = find_ref_or_sqref(node) else {
             continue;
         };
         let is_table = node
@@ -279,7 +284,7 @@ fn reference_edits(document: &Document<'_>, sheet_name: &str, shift: RowShift) -
         }
     }
 
-    let removals = xml::remove_elements(&removed);
+    let removals = xml::edits_to_remove_elements(&removed);
     edits.retain(|(range, _)| {
         !removals
             .iter()
@@ -291,7 +296,7 @@ fn reference_edits(document: &Document<'_>, sheet_name: &str, shift: RowShift) -
 
 /// Returns the range and the text of the references that an element applies to: `ref` for one,
 /// `sqref` for a list.
-fn target_references<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
+fn find_ref_or_sqref<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
     if let Some(attribute_node) = node.attribute_node("ref").or(node.attribute_node("sqref")) {
         return Some((attribute_node.range_value(), attribute_node.value()));
     }
@@ -308,7 +313,7 @@ fn is_only_data_row(table_range: &str, row: u32) -> bool {
 
 /// Returns the edit that updates the formula of a conditional format or a validation, if `node` is
 /// one.
-fn rule_formula_edit(
+fn edit_to_shift_rule_formula(
     node: Node<'_, '_>,
     sheet_name: &str,
     shift: RowShift,
@@ -322,7 +327,7 @@ fn rule_formula_edit(
     rewrite_formula_ranges(node, |name, area| {
         let cells = node
             .ancestors()
-            .find_map(target_references)
+            .find_map(find_ref_or_sqref)
             .map_or("", |it| it.1);
         let moved = shift.map_reference_list(cells).unwrap_or_default();
         let Some(((top, bottom), (new_top, _))) = rows(cells).zip(rows(&moved)) else {
@@ -334,7 +339,7 @@ fn rule_formula_edit(
         } else if top == bottom {
             shift.map_cell_range(area)
         } else {
-            shift.map_range_in_rule(area, i64::from(new_top) - i64::from(top))
+            shift.map_range_in_multi_cell_formula(area, i64::from(new_top) - i64::from(top))
         }
     })
 }
@@ -384,12 +389,12 @@ pub fn shift_comment_boxes(vml: &str, shift: RowShift) -> String {
         else {
             continue;
         };
-        match shift.map_row(number + 1) {
+        match shift.new_row_number(number + 1) {
             Some(moved) => edits.push((row.range(), (moved - 1).to_string())),
             // Remove the whole shape, which is the parent of the `<ClientData>` around this row.
             None => removed.extend(node.ancestors().nth(2)),
         }
     }
-    edits.extend(xml::remove_elements(&removed));
+    edits.extend(xml::edits_to_remove_elements(&removed));
     apply_edits(vml, 0..vml.len(), edits)
 }

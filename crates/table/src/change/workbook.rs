@@ -8,8 +8,8 @@ use super::dependents::{self, Formula, SheetRange};
 use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_address};
 use super::shift::{self, RowShift};
 use super::xml::{
-    Edits, apply_edits, children_named, escape_cell_text, escape_xml, remove_attribute,
-    remove_elements, replace_attribute,
+    Edits, apply_edits, children_named, edit_to_remove_attribute, edit_to_replace_attribute,
+    edits_to_remove_elements, escape_cell_text, escape_xml,
 };
 use super::{Change, WriteTask, excel_table};
 use crate::package::{Package, is_forbidden_in_xml};
@@ -79,7 +79,7 @@ pub fn write_change(task: &WriteTask<'_>) -> Result<Option<Vec<u8>>, String> {
         if stale.is_empty() {
             return Ok(Some(new_bytes));
         }
-        check_stale_formulas(task, &book.sheet_name, &stale)?;
+        reject_stale_setting_formulas(task, &book.sheet_name, &stale)?;
         book.clear_cached_results(&stale);
         return Ok(book.write_archive().ok());
     }
@@ -95,7 +95,7 @@ fn validate_cell_text(text: &str) -> Result<(), String> {
         ));
     }
 
-    let length = stored_cell_text(text).encode_utf16().count();
+    let length = escape_leading_apostrophe(text).encode_utf16().count();
     if length > CELL_LENGTH_MAX {
         let [length, max] = [length, CELL_LENGTH_MAX].map(|it| format_thousands(it as u64));
         return Err(format!(
@@ -108,7 +108,7 @@ fn validate_cell_text(text: &str) -> Result<(), String> {
 
 /// Returns the text to store in a cell. A string cell is never taken for a formula, so an
 /// apostrophe is only added if our parser would otherwise strip the text's own.
-fn stored_cell_text(text: &str) -> std::borrow::Cow<'_, str> {
+fn escape_leading_apostrophe(text: &str) -> std::borrow::Cow<'_, str> {
     if text.starts_with('\'') {
         apostrophe::escape_formula(text)
     } else {
@@ -119,7 +119,7 @@ fn stored_cell_text(text: &str) -> std::borrow::Cow<'_, str> {
 /// Fails if a stale formula computes a numeric setting or a column name, because we cannot
 /// recalculate it. A text without a result only gets a warning, but an empty `hidden` would publish
 /// a slide.
-fn check_stale_formulas(
+fn reject_stale_setting_formulas(
     task: &WriteTask<'_>,
     sheet: &str,
     stale: &[Formula],
@@ -207,10 +207,10 @@ impl<'b> WorkbookEditor<'b> {
     }
 
     /// Parses a part and applies the edits that `make_edits` returns for it.
-    fn edit_part_elements(&mut self, path: &str, edits: impl FnOnce(&Document<'_>) -> Edits) {
+    fn edit_part_elements(&mut self, path: &str, make_edits: impl FnOnce(&Document<'_>) -> Edits) {
         self.edit_part(path, |text| {
-            let edits = Document::parse(text).map(|document| edits(&document));
-            apply_edits(text, 0..text.len(), edits.unwrap_or_default())
+            let make_edits = Document::parse(text).map(|document| make_edits(&document));
+            apply_edits(text, 0..text.len(), make_edits.unwrap_or_default())
         });
     }
 
@@ -273,7 +273,7 @@ impl<'b> WorkbookEditor<'b> {
         let mut cells = Vec::new();
         for (index, text) in task.changed_header_cells() {
             let cell = new_cell(header.row + 1, header, index, text, false);
-            self.sync_table_column(task, index, &cell);
+            self.update_tables_for_header_cell(task, index, &cell);
             cells.push(cell);
         }
         for (index, text) in task.changed_row_cells() {
@@ -302,10 +302,10 @@ impl<'b> WorkbookEditor<'b> {
                 .iter()
                 .filter(|it| it.0 == row_number)
             {
-                edits.extend(remove_attribute(*row, "hidden"));
+                edits.extend(edit_to_remove_attribute(*row, "hidden"));
                 if row.attribute("ht").and_then(|it| it.parse().ok()) == Some(0.0) {
-                    edits.extend(remove_attribute(*row, "ht"));
-                    edits.extend(remove_attribute(*row, "customHeight"));
+                    edits.extend(edit_to_remove_attribute(*row, "ht"));
+                    edits.extend(edit_to_remove_attribute(*row, "customHeight"));
                 }
             }
             edits
@@ -360,8 +360,13 @@ impl<'b> WorkbookEditor<'b> {
     }
 
     /// Updates Excel's tables and filters after the header cell at `index` was renamed or added.
-    fn sync_table_column(&mut self, task: &WriteTask<'_>, index: usize, header_cell: &NewCell) {
-        let cells = task.table.raw_cells_at(task.table.header_start);
+    fn update_tables_for_header_cell(
+        &mut self,
+        task: &WriteTask<'_>,
+        index: usize,
+        header_cell: &NewCell,
+    ) {
+        let cells = task.table.raw_cells_of_row_at(task.table.header_start);
         let mut paths = self.related_part_paths(&["table"]);
         if let Some(old) = cells
             .get(index)
@@ -407,7 +412,7 @@ impl<'b> WorkbookEditor<'b> {
                         edits.extend(
                             children_named(cell, "v").map(|it| (it.range(), String::new())),
                         );
-                        edits.extend(remove_attribute(cell, "t"));
+                        edits.extend(edit_to_remove_attribute(cell, "t"));
                     }
                 }
                 edits
@@ -416,7 +421,7 @@ impl<'b> WorkbookEditor<'b> {
 
         if let Ok(path) = self.package.workbook_path() {
             self.edit_part_elements(&path, |book| {
-                recalculate_on_load_edit(book).into_iter().collect()
+                edit_to_recalculate_on_load(book).into_iter().collect()
             });
         }
     }
@@ -458,7 +463,7 @@ impl<'b> WorkbookEditor<'b> {
                 }
                 has_formula = true;
             }
-            edits.extend(sheet.write_cell_edit(cell, encoding));
+            edits.extend(sheet.edit_to_write_cell(cell, encoding));
         }
 
         self.set_part(
@@ -480,7 +485,7 @@ impl<'b> WorkbookEditor<'b> {
                     let mut attributes = node.attributes();
                     attributes.any(|attribute| attribute.value().ends_with(CALC_CHAIN))
                 });
-                remove_elements(&elements.collect::<Vec<_>>())
+                edits_to_remove_elements(&elements.collect::<Vec<_>>())
             });
         }
     }
@@ -514,12 +519,14 @@ fn has_formulas(sheet_xml: &str) -> bool {
 }
 
 /// Returns the edit that makes Excel recalculate all formulas when it opens the workbook.
-fn recalculate_on_load_edit(workbook: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
+fn edit_to_recalculate_on_load(
+    workbook: &Document<'_>,
+) -> Option<(std::ops::Range<usize>, String)> {
     let (text, root) = (workbook.input_text(), workbook.root_element());
     if let Some(settings) = children_named(root, "calcPr").next() {
         let end = settings.range().start + 1 + shift::qualified_tag_name(text, settings).len();
         let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
-        return replace_attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
+        return edit_to_replace_attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
     }
 
     let mut parts = root.children();
@@ -578,7 +585,7 @@ impl<'a, 'i> SheetXml<'a, 'i> {
     }
 
     /// Returns the edit that replaces the cell's element, or inserts one in column order.
-    fn write_cell_edit(
+    fn edit_to_write_cell(
         &self,
         cell: &NewCell,
         encoding: CellEncoding,
@@ -605,12 +612,12 @@ impl<'a, 'i> SheetXml<'a, 'i> {
             .unwrap_or_default();
         let address = cell_address(cell.row, cell.column + 1);
         let style = self
-            .style_index(cell)
+            .own_or_inherited_style(cell)
             .filter(|_| encoding != CellEncoding::UnstyledText);
         let style = style.map_or(String::new(), |style| format!(" s=\"{style}\""));
 
         let start = format!("<{prefix}c r=\"{address}\"{style}");
-        let text = escape_cell_text(&stored_cell_text(&cell.text));
+        let text = escape_cell_text(&escape_leading_apostrophe(&cell.text));
         if text.is_empty() {
             format!("{start}/>")
         } else if cell.is_number {
@@ -625,7 +632,7 @@ impl<'a, 'i> SheetXml<'a, 'i> {
 
     /// Returns the style index of a cell. A new cell copies it from another row of its column, or
     /// else from its left neighbour.
-    fn style_index(&self, cell: &NewCell) -> Option<&'a str> {
+    fn own_or_inherited_style(&self, cell: &NewCell) -> Option<&'a str> {
         if let Some(own) = self.cell_element(cell.row, cell.column) {
             return own.attribute("s");
         }

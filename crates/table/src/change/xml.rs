@@ -50,12 +50,12 @@ pub fn escape_cell_text(text: &str) -> String {
 }
 
 /// Returns the edit that removes an attribute, or `None` if the element lacks it.
-pub fn remove_attribute(node: Node<'_, '_>, name: &str) -> Option<(Range<usize>, String)> {
+pub fn edit_to_remove_attribute(node: Node<'_, '_>, name: &str) -> Option<(Range<usize>, String)> {
     Some((node.attribute_node(name)?.range(), String::new()))
 }
 
 /// Returns the edit that changes an attribute's value, or `None` if the element lacks it.
-pub fn replace_attribute(
+pub fn edit_to_replace_attribute(
     node: Node<'_, '_>,
     name: &str,
     value: &str,
@@ -77,7 +77,7 @@ pub fn children_named<'a, 'i>(
 
 /// Returns the edits that remove `elements`, and any parent that would become empty. Excel rejects
 /// empty list elements, except for `commentList`, which it requires.
-pub fn remove_elements(elements: &[Node<'_, '_>]) -> Edits {
+pub fn edits_to_remove_elements(elements: &[Node<'_, '_>]) -> Edits {
     let mut ranges = Vec::new();
     for element in elements {
         let parent = element.parent_element();
