@@ -1,6 +1,8 @@
 //! Turns snapshots into the files of a deck: one slide and one scene for each.
 
+use crate::deck::columns::SlideColumn;
 use crate::protocol::format::replace_none_with_dash;
+use crate::scene::schema::SceneKey;
 use crate::table::apostrophe;
 use crate::trace::message::Message;
 use crate::trace::names::replace_control_chars;
@@ -10,6 +12,16 @@ use crate::trace::raw::{TraceEnd, TraceVerdict};
 use crate::trace::settings::TraceSettings;
 use crate::trace::snapshot::Snapshot;
 use std::collections::BTreeMap;
+
+// The keys of scenes, as constants that format strings can name.
+const AFTER: &str = SceneKey::After.name();
+const CAST: &str = SceneKey::Cast.name();
+const CHANNELS: &str = SceneKey::Channels.name();
+const CLUSTER: &str = SceneKey::Cluster.name();
+const DEAD: &str = SceneKey::Dead.name();
+const MESSAGES: &str = SceneKey::Messages.name();
+const NAMES: &str = SceneKey::Names.name();
+const REGISTERS: &str = SceneKey::Registers.name();
 
 /// The role of the only card, if there are no actors.
 const STATE_ROLE: &str = "state";
@@ -117,7 +129,7 @@ impl DeckGenerator<'_> {
         // values.
         if self.needs_verdict_slide() {
             let last = self.scene_name(self.snapshots.len() - 1);
-            text.push_str(&format!("\n[scene.end]\nafter = \"{last}\"\n"));
+            text.push_str(&format!("\n[scene.end]\n{AFTER} = \"{last}\"\n"));
         }
         text
     }
@@ -135,11 +147,11 @@ impl DeckGenerator<'_> {
         if actors.is_empty() {
             let registers = format_register_table(shared, &snapshot.shared, None);
             return format!(
-                "cast = {{ {STATE_ROLE} = 1 }}\nregisters = {{ {STATE_ROLE} = {registers} }}\n"
+                "{CAST} = {{ {STATE_ROLE} = 1 }}\n{REGISTERS} = {{ {STATE_ROLE} = {registers} }}\n"
             );
         }
 
-        let mut text = format!("cast = {{ {role} = {} }}\n", actors.len());
+        let mut text = format!("{CAST} = {{ {role} = {} }}\n", actors.len());
 
         let names = actors
             .iter()
@@ -153,11 +165,11 @@ impl DeckGenerator<'_> {
             })
             .collect::<Vec<_>>()
             .join(", ");
-        text.push_str(&format!("names = {{ {names} }}\n"));
+        text.push_str(&format!("{NAMES} = {{ {names} }}\n"));
 
         let mut snapshots = self.snapshots.iter();
         if actors.len() > 1 && snapshots.any(|snapshot| !snapshot.messages.is_empty()) {
-            text.push_str(&format!("channels = [\"{role} {role}\"]\n"));
+            text.push_str(&format!("{CHANNELS} = [\"{role} {role}\"]\n"));
         }
 
         text.push_str(&self.global_values_toml(snapshot));
@@ -167,7 +179,7 @@ impl DeckGenerator<'_> {
             return text;
         }
 
-        text.push_str(&format!("\n[scene.{}.registers]\n", self.scene_name(0)));
+        text.push_str(&format!("\n[scene.{}.{REGISTERS}]\n", self.scene_name(0)));
         for (index, values) in snapshot.per_actor.iter().enumerate() {
             let registers = format_register_table(own, values, None);
             text.push_str(&format!(
@@ -181,12 +193,12 @@ impl DeckGenerator<'_> {
     fn later_scene_toml(&self, index: usize) -> String {
         let previous = &self.snapshots[index - 1];
         let current = &self.snapshots[index];
-        let mut text = format!("after = \"{}\"\n", self.scene_name(index - 1));
+        let mut text = format!("{AFTER} = \"{}\"\n", self.scene_name(index - 1));
 
         if self.plan.actors.is_empty() {
             let registers =
                 format_register_table(&self.plan.shared, &current.shared, Some(&previous.shared));
-            return text + &format!("registers = {{ {STATE_ROLE} = {registers} }}\n");
+            return text + &format!("{REGISTERS} = {{ {STATE_ROLE} = {registers} }}\n");
         }
 
         if previous.shared != current.shared {
@@ -214,7 +226,7 @@ impl DeckGenerator<'_> {
         }
 
         if !registers.is_empty() {
-            text.push_str(&format!("registers = {{ {} }}\n", registers.join(", ")));
+            text.push_str(&format!("{REGISTERS} = {{ {} }}\n", registers.join(", ")));
         }
         text
     }
@@ -233,7 +245,7 @@ impl DeckGenerator<'_> {
                 self.format_global_values(snapshot, |shown| &shown.path[shown.path.len() - 1]);
             title = truncate_label(&short);
         }
-        format!("cluster = {{ title = {} }}\n", quote_toml_string(&title))
+        format!("{CLUSTER} = {{ title = {} }}\n", quote_toml_string(&title))
     }
 
     /// Formats all shared values as `name: value`, separated by dots.
@@ -270,7 +282,7 @@ impl DeckGenerator<'_> {
         if is_first && dead.is_empty() {
             return String::new();
         }
-        format!("dead = [{}]\n", dead.join(", "))
+        format!("{DEAD} = [{}]\n", dead.join(", "))
     }
 
     /// Returns the `messages` line for the messages in flight, of which the last `n_new` are new.
@@ -292,7 +304,7 @@ impl DeckGenerator<'_> {
                 .collect();
 
             if lines.iter().sum::<usize>() <= count_max && !all.is_empty() {
-                return format!("messages = [{}]\n", all.join(", "));
+                return format!("{MESSAGES} = [{}]\n", all.join(", "));
             }
         }
         String::new()
@@ -337,7 +349,14 @@ impl DeckGenerator<'_> {
             rows.push(self.verdict_slide_row());
         }
 
-        let header = ["scene", "title", "headline", "subtitle", "more"].map(str::to_string);
+        let header = [
+            SlideColumn::Scene,
+            SlideColumn::Title,
+            SlideColumn::Headline,
+            SlideColumn::Subtitle,
+            SlideColumn::More,
+        ];
+        let header = header.map(|column| column.name().to_string());
         let mut table = vec![header];
 
         for row in &rows {

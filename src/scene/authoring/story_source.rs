@@ -3,6 +3,7 @@
 
 use crate::diagnostic::{Diagnostics, Span};
 use crate::scene::Scene;
+use crate::scene::schema::SceneKey;
 use crate::story::record::BeatScript;
 use crate::table::toml_reader::{self, TableReader, to_toml_string_literal};
 use std::ops::Range;
@@ -56,7 +57,7 @@ fn parse_scene_source(scene: &Scene) -> SceneSource {
         Some(SceneSource {
             keys: keys.unread_entry_spans(),
             story: keys
-                .take_tables("story")
+                .take_tables(SceneKey::Story.name())
                 .into_iter()
                 .filter_map(parse_source_sentence)
                 .collect(),
@@ -111,7 +112,7 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
     let scene_source = parse_scene_source(scene);
     let source = &scene.span.source;
 
-    if let Some((place, start)) = scene_source.key_span_and_list_offset("story") {
+    if let Some((place, start)) = scene_source.key_span_and_list_offset(SceneKey::Story.name()) {
         let text = rewrite_sentence_list(
             &source.text,
             start..place.range.end,
@@ -127,8 +128,8 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
 
     // The story replaces the demo, or the run that a search has found.
     if let Some(old_key) = scene_source
-        .key_span("demo")
-        .or(scene_source.key_span("find"))
+        .key_span(SceneKey::Demo.name())
+        .or(scene_source.key_span(SceneKey::Find.name()))
     {
         return Ok((old_key.clone(), format_story_as_toml(story)));
     }
@@ -137,7 +138,8 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
 
 /// Formats the key `story` with these sentences.
 pub fn format_story_as_toml(story: &[Sentence]) -> String {
-    format!("story = {}", rewrite_sentence_list("", 0..0, &[], story))
+    let list = rewrite_sentence_list("", 0..0, &[], story);
+    format!("{} = {list}", SceneKey::Story.name())
 }
 
 /// Returns the edit that sets `without` or `with` to these labels, or `None` if there is nothing to

@@ -6,7 +6,7 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostic, Span, suggest};
 use crate::protocol::claim::{ClaimKind, ClaimScope};
 use crate::protocol::program::{ClaimId, Program, Role};
-use crate::scene::schema::RawScene;
+use crate::scene::schema::{RawScene, SceneKey};
 use crate::simulation::fault::{FAULTS, Fault, FaultSet};
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
@@ -303,7 +303,12 @@ pub(crate) fn resolve_find_or_dare(
         .filter(|_| is_dare);
 
     if let Some(click) = raw.demo.first().map(|click| &click.span).or(story_span) {
-        let key = if is_dare { "dare" } else { "find" };
+        let key = if is_dare {
+            SceneKey::Dare
+        } else {
+            SceneKey::Find
+        };
+        let key = key.name();
         let message = format!("a scene cannot have both `{key}` and a run of its own");
         let error = Diagnostic::error(click.clone(), message)
             .with_related_span(name.span.clone(), "asked for here");
