@@ -52,8 +52,8 @@ pub enum FileKind {
     /// A file that was probably meant to be a table of the deck, such as `slides (1).csv`. A build
     /// only needs its name, for a hint.
     Misnamed,
-    /// A TOML file or a protocol in a place where no build reads it. It is still the author's work,
-    /// so the studio keeps it in saved copies.
+    /// A TOML file, a table or a protocol in a place where no build reads it. It is still the
+    /// author's work, so the studio keeps it in saved copies.
     Unused,
 }
 
@@ -62,6 +62,7 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
     let (folder, name) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
     let depth = folder.matches('/').count();
     let is_protocol = has_extension(name, &["protocol"]);
+    let is_table = has_extension(name, &TABLE_EXTENSIONS);
 
     Some(match folder {
         "" if name == SEARCH_CACHE_FILE => FileKind::SearchCache,
@@ -69,11 +70,14 @@ pub fn classify_file(path: &str) -> Option<FileKind> {
         _ if depth <= image::DEPTH_MAX && has_extension(name, &image::EXTENSIONS) => {
             FileKind::Image
         }
+        // Excel's lock files have the extension of their table.
+        _ if is_table && name.starts_with("~$") => return None,
         "" if MAIN_FILES.contains(&name) => FileKind::Main,
         PROTOCOLS_FOLDER if is_protocol => FileKind::Protocol,
-        TRANSLATIONS_DIR if has_extension(name, &TABLE_EXTENSIONS) => FileKind::Translation,
+        TRANSLATIONS_DIR if is_table => FileKind::Translation,
         "" | TRANSLATIONS_DIR if looks_like_table(name) => FileKind::Misnamed,
-        "" if has_extension(name, &["toml"]) => FileKind::Unused,
+        "" if is_table || has_extension(name, &["toml", "txt"]) => FileKind::Unused,
+        _ if is_table && folder.starts_with(TRANSLATIONS_DIR) => FileKind::Unused,
         _ if depth == 1 && is_protocol => FileKind::Unused,
         _ => return None,
     })
@@ -141,6 +145,9 @@ mod tests {
             ("slides (1).csv", Some(FileKind::Misnamed)),
             ("translations/de.xls", Some(FileKind::Misnamed)),
             ("old/a.protocol", Some(FileKind::Unused)),
+            ("translations/old/de.tsv", Some(FileKind::Unused)),
+            ("~old.tsv", Some(FileKind::Unused)),
+            ("translations/old/~$de.xlsx", None),
             ("~$slides.xlsx", None),
             ("protocols/._a.protocol", None),
             ("node_modules/a.png", None),
