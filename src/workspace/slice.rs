@@ -2,8 +2,10 @@
 //! again while somebody types.
 
 use crate::deck::columns::{Presence, SlideColumn};
+use crate::deck::image::has_image_extension;
 use crate::diagnostic::Source;
-use crate::site::Inputs;
+use crate::scene::schema::SceneKey;
+use crate::site::{Folder, Inputs};
 use crate::table::toml_reader::to_toml_string_literal;
 use crate::table::toml_syntax::{Section, find_subtable_sections};
 use crate::verify::SearchMode;
@@ -22,11 +24,22 @@ pub fn decode_text_file(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
 }
 
 /// Returns the deck without the stories and slides that do not affect the text at an offset in
-/// `file`. Offsets in `file` stay valid.
+/// `file`. Offsets in `file` stay valid. Images keep only their names.
 pub fn reduce_deck_to_offset_context(deck: &Inputs, file: &str, offset: usize) -> Inputs {
+    let files = deck.content.files.iter().map(|(name, bytes)| {
+        let bytes = (!has_image_extension(name)).then(|| bytes.clone());
+        (name.clone(), bytes.unwrap_or_default())
+    });
     let mut slice = Inputs {
+        content: Folder {
+            name: deck.content.name.clone(),
+            files: files.collect(),
+        },
+        templates: deck.templates.clone(),
+        checks: deck.checks.clone(),
+        extras: deck.extras,
         searches: SearchMode::CachedOnly,
-        ..deck.clone()
+        series: deck.series.clone(),
     };
     let scenes =
         decode_text_file(deck, SCENES_FILE).map_or(String::new(), |source| source.text.clone());
@@ -35,16 +48,40 @@ pub fn reduce_deck_to_offset_context(deck: &Inputs, file: &str, offset: usize) -
     let scenes = if file == SCENES_FILE {
         files.retain(|name, _| !name.starts_with("slides."));
         files.insert("slides.tsv".to_string(), minimal_slides_tsv().into_bytes());
-        // The cursor may be at the very end of its scene.
-        blank_unselected_scenes(&scenes, |range| {
-            range.start <= offset && offset <= range.end
-        })
+        blank_scenes_unrelated_to_offset(&scenes, offset)
     } else {
         // Slides may name any scene, but what happens in it makes no difference to them.
         reduce_scenes_to_stubs(&scenes)
     };
     files.insert(SCENES_FILE.to_string(), scenes.into_bytes());
     slice
+}
+
+/// Replaces scenes by spaces, except the one at `offset`. If that continues another, the still
+/// pictures before it stay, too: it may name any of them, and inherits their actors.
+fn blank_scenes_unrelated_to_offset(text: &str, offset: usize) -> String {
+    let sections = scene_sections(text);
+    // The text need not be valid TOML while somebody types.
+    let scenes_with_key = |key: SceneKey| -> BTreeSet<&str> {
+        let sets_key = |line: &str| line.split('=').next().map(str::trim) == Some(key.name());
+        (sections.iter())
+            .filter(|section| text[section.range.clone()].lines().any(sets_key))
+            .map(|section| section.name.as_str())
+            .collect()
+    };
+    let [continuing, playing] = [SceneKey::After, SceneKey::Protocol].map(scenes_with_key);
+
+    // The cursor may be at the very end of its scene.
+    let has_cursor = |range: &Range<usize>| range.start <= offset && offset <= range.end;
+    let mut current = sections.iter().filter(|it| has_cursor(&it.range));
+    let continues = current.any(|it| continuing.contains(it.name.as_str()));
+    let earlier_pictures: BTreeSet<usize> = (sections.iter())
+        .filter(|it| continues && it.range.start < offset && !playing.contains(it.name.as_str()))
+        .map(|it| it.range.start)
+        .collect();
+    blank_unselected_scenes(text, |range| {
+        has_cursor(range) || earlier_pictures.contains(&range.start)
+    })
 }
 
 /// Replaces scenes by spaces, except those that have a section whose range is selected. Offsets and

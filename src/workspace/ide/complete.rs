@@ -234,3 +234,40 @@ impl NameLookup<'_> {
         found
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::completions_at;
+    use crate::site::Inputs;
+
+    /// Returns the labels of the completions at the `|` in `text`.
+    fn complete(file: &str, text: &str) -> Vec<String> {
+        let mut deck = Inputs::default();
+        let files = [
+            ("deck.toml", "title = \"A\"\n"),
+            ("photo.svg", "<svg viewBox='0 0 9 9'/>"),
+            (file, &text.replace('|', "")),
+        ];
+        deck.content.files = files.map(|(name, text)| (name.into(), text.into())).into();
+        let completions = completions_at(&deck, file, text.find('|').expect("it has a cursor"));
+        completions.into_iter().map(|it| it.label).collect()
+    }
+
+    #[test]
+    fn a_scene_that_continues_another_knows_the_earlier_ones() {
+        let start = "[scene.one]\ncast = { client = 1 }\n[scene.two]\n";
+        let complete = |rest: &str| complete("scenes.toml", &format!("{start}{rest}\n"));
+        assert_eq!(complete("after = \"|\""), ["one"]);
+        let actors = complete("after = \"one\"\nlit = [\"|\"]");
+        assert!(
+            actors.iter().any(|it| it.starts_with("client")),
+            "{actors:?}"
+        );
+    }
+
+    #[test]
+    fn images_are_offered_by_their_names() {
+        let labels = complete("slides.tsv", "title\tsubtitle\nA\t![B](|.svg)\n");
+        assert_eq!(labels, ["photo.svg"]);
+    }
+}
