@@ -192,8 +192,8 @@ impl Watch<'_> {
     }
 
     fn handle_editor_request(&mut self, EditorRequest { body, reply }: EditorRequest) {
-        // Another program may have saved a file since the last event.
-        let (response, has_changed) = match self.read_inputs() {
+        // Another program may have saved a file since the last event, or be saving one now.
+        let (response, has_changed) = match self.read_inputs_once_fully_written() {
             Ok(inputs) => {
                 let save = &mut |files: &[_]| save::save_files(self.options, files);
                 self.workspace.set_inputs(inputs);
