@@ -546,15 +546,53 @@ fn a_slide_brings_its_protocol_into_a_deck_that_has_none() {
 }
 
 #[test]
+fn a_request_waits_for_a_file_that_another_program_is_writing() {
+    use std::time::{Duration, Instant};
+
+    let watched = WatchProcess::from_files(&sample_files());
+    let host = format!("Host: 127.0.0.1:{}\r\n", watched.port);
+    let token = watched
+        .fetch_token("index.html", &host)
+        .expect("it can be edited");
+    let headers = format!("{host}X-Synod-Token: {token}\r\n");
+    let request = json!({ "do": "texts", "page": "one.html" }).to_string();
+    let path = watched.content_path("slides.csv");
+    let slides = fs::read(&path).expect("it is there");
+
+    // If a busy machine pauses in the middle of the save, the empty file rightly counts.
+    loop {
+        let started = Instant::now();
+        fs::write(&path, "").expect("it can be written");
+        let (response, duration) = std::thread::scope(|scope| {
+            let writer = scope.spawn(|| {
+                std::thread::sleep(Duration::from_millis(60));
+                fs::write(&path, &slides).expect("it can be written");
+                started.elapsed()
+            });
+            let response = watched.send_http("POST /.edit", &headers, &request);
+            (response, writer.join().expect("it ends"))
+        });
+        if duration < Duration::from_millis(200) {
+            return assert!(response.contains("\"type\":\"texts\""), "{response}");
+        }
+        watched.list_fields("one.html");
+    }
+}
+
+#[test]
 fn the_sentences_of_a_story_can_be_reordered_if_they_stay_true() {
     let watched = WatchProcess::from_files(&sample_files());
     let story = json!([
         { "say": "Client 1 *asks*.", "does": ["client 1"], "until": [] },
         { "say": "So does client 2.", "does": ["client 2"], "until": ["rest"] },
     ]);
-    let request = json!({ "do": "set_story", "page": "one.html", "story": story });
+    let request = json!({
+        "do": "set_story", "page": "one.html", "before": sample_story(), "story": story,
+    });
     let response = watched.send_request(&request);
     assert!(response["saved"].is_string(), "{response}");
+    // The story is no longer the one from which this request started.
+    assert_eq!(watched.send_request(&request)["error"]["kind"], "conflict");
     let scenes = fs::read_to_string(watched.content_path("scenes.toml")).expect("it is there");
     assert!(
         scenes.contains("{ say = 'Client 1 *asks*.', do = \"client 1\" }"),
@@ -565,8 +603,9 @@ fn the_sentences_of_a_story_can_be_reordered_if_they_stay_true() {
     assert_eq!(listed["story"][1]["happens"][0], "Client 2 asks.");
 
     let wrong = json!([{ "say": "Wrong.", "does": [], "until": ["client 1 gets ask"] }]);
-    let response =
-        watched.send_request(&json!({ "do": "set_story", "page": "one.html", "story": wrong }));
+    let response = watched.send_request(
+        &json!({ "do": "set_story", "page": "one.html", "before": story, "story": wrong }),
+    );
     assert!(
         response["error"]["problems"][0]["file"].is_string(),
         "{response}"
@@ -789,7 +828,9 @@ fn a_problem_names_its_file_its_line_and_its_slide() {
             None,
         ),
         (
-            json!({ "do": "set_story", "page": "one.html", "story": story }),
+            json!({
+                "do": "set_story", "page": "one.html", "before": sample_story(), "story": story,
+            }),
             "scenes.toml",
             6,
             None,
@@ -1000,10 +1041,10 @@ fn sample_edit_requests() -> Vec<Value> {
         json!({ "do": "add_counterexample", "scene": scene }),
         json!({ "do": "record_story", "run": run }),
         json!({ "do": "set_start", "run": run }),
-        json!({ "do": "set_story", "story": story }),
+        json!({ "do": "set_story", "before": sample_story(), "story": story }),
         json!({ "do": "add_claim", "condition": reading, "purpose": "goal", "show_run": true }),
-        json!({ "do": "set_key", "role": null, "keys": ["faults"], "value": ["kill"] }),
-        json!({ "do": "set_key", "role": "client", "keys": ["shape"], "value": "disc" }),
+        json!({ "do": "set_key", "key": "faults", "value": ["kill"] }),
+        json!({ "do": "set_key", "key": { "shape": "client" }, "value": "disc" }),
         json!({ "do": "save_file", "file": file, "before": code, "text": format!("# A\n{code}") }),
         json!({
             "do": "set_question", "run": run, "question": "Why?", "answers": ["A", "B"], "right": 1,
@@ -1016,6 +1057,11 @@ fn sample_edit_requests() -> Vec<Value> {
         slide(json!({ "hide": true })),
         slide(json!({ "take": { "lesson": "clocks", "row": 1 } })),
     ]
+}
+
+/// Returns the beats of the story in the sample files.
+fn sample_story() -> Value {
+    json!([{ "say": "Client 1 *asks*.", "does": ["client 1"], "until": [] }])
 }
 
 /// A request that adds a drawing of about this many bytes to the first slide.

@@ -442,3 +442,34 @@ fn the_page_is_quickly_loaded() {
     let size: usize = sizes.iter().sum();
     assert!(size <= 2_000_000, "{size} bytes: {files:?} {sizes:?}");
 }
+
+#[test]
+fn an_edit_that_cannot_be_stored_becomes_a_draft_and_keeps_the_history() {
+    let (mut studio, files) = studio_with_new_lesson();
+    let list = json!({ "do": "texts", "page": "index.html" });
+    let (texts, _) = send_editor_request(&mut studio, &list);
+    let set_text = |index: usize, text: &str| {
+        let field = &texts["texts"][index];
+        json!({
+            "do": "set_text", "page": "index.html",
+            "spot": field["spot"], "before": field["written"], "text": text,
+        })
+    };
+    let (undo, redo) = (json!({ "do": "undo" }), json!({ "do": "redo" }));
+    let revert = json!({ "type": "revertEdit", "message": "full" });
+
+    send_editor_request(&mut studio, &set_text(3, "[Broken](nowhere.html)"));
+    let (_, stored) = send_editor_request(&mut studio, &set_text(0, "Stored"));
+    send_editor_request(&mut studio, &undo);
+    for request in [&set_text(0, "Refused"), &redo] {
+        send_editor_request(&mut studio, request);
+        send_request(&mut studio, &revert, Files::new());
+    }
+
+    let (_, current) = send_request(&mut studio, &json!({ "type": "getFiles" }), Files::new());
+    assert_eq!(current["content/slides.tsv"], files["content/slides.tsv"]);
+    let (response, _) = send_editor_request(&mut studio, &json!({ "do": "drafts" }));
+    let drafts = [0, 1].map(|index| &response["drafts"][index]["text"]);
+    assert_eq!(drafts, ["[Broken](nowhere.html)", "Refused"]);
+    assert_eq!(send_editor_request(&mut studio, &redo).1, stored);
+}

@@ -262,7 +262,7 @@ export type DraftTarget = { "kind": "field",
  */
 page: string,
 /**
- * The name of its slide, which identifies the slide after it has moved to another page.
+ * The name of its slide.
  */
 slide: string | null,
 /**
@@ -460,6 +460,11 @@ is_move: boolean,
 without: Condition | null, };
 
 /**
+ * A key that the settings of a picture can change.
+ */
+export type PictureKey = "faults" | "switches" | { "cast": string } | { "name": string } | { "colour": string } | { "shape": string };
+
+/**
  * The current settings of a picture, and the values to choose from.
  */
 export type PictureSettings = {
@@ -642,13 +647,9 @@ export type SetKeyRequest = {
  */
 page: string,
 /**
- * The role. Without one, the key belongs to the scene.
+ * The key to set.
  */
-role: string | null,
-/**
- * The path of the key within the table of the role or the scene: `["cast", "client"]`.
- */
-keys: Array<string>,
+key: PictureKey,
 /**
  * The new value; `null` removes the key.
  */
@@ -705,6 +706,10 @@ export type SetStoryRequest = {
  * The path of the page.
  */
 page: string,
+/**
+ * The beats as they were listed, by which conflicts are detected.
+ */
+before: Array<StoryBeat>,
 /**
  * The new beats.
  */
@@ -811,7 +816,7 @@ export type StudioRequest = { "type": "loadLessons" } | { "type": "newDeck",
 /**
  * The built-in lesson to copy. Without one, the deck is the small starter deck.
  */
-lesson?: string, } | { "type": "close" } | { "type": "updateFiles",
+lesson?: string, } | { "type": "updateFiles",
 /**
  * The paths of the files that are gone.
  */
@@ -827,7 +832,11 @@ query: string, } | { "type": "edit",
 /**
  * The body of the request, as `synod watch` would get it.
  */
-body: string, } | { "type": "getSearchJob" } | { "type": "runSearchJob",
+body: string, } | { "type": "revertEdit",
+/**
+ * The reason, for the author.
+ */
+message: string, } | { "type": "getSearchJob" } | { "type": "runSearchJob",
 /**
  * The number under which the first worker knows the job.
  */

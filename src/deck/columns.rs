@@ -5,6 +5,7 @@
 
 use crate::deck::Group;
 use crate::table::header::Column;
+use serde::{Deserialize, Serialize};
 
 /// Defines [`SlideColumn`] and [`COLUMNS`] from the same rows, so that neither can miss a column.
 macro_rules! slide_columns {
@@ -12,9 +13,9 @@ macro_rules! slide_columns {
        $variant:ident $name:literal: $cell_type:expr, $presence:ident, $group:ident, $label:literal;
     )+) => {
         /// A column of the slide table.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         pub enum SlideColumn {
-            $($(#[$doc])+ $variant,)+
+            $($(#[$doc])+ #[serde(rename = $name)] $variant,)+
         }
 
         impl SlideColumn {

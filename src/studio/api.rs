@@ -21,8 +21,6 @@ pub enum StudioRequest {
         #[cfg_attr(test, ts(optional))]
         lesson: Option<String>,
     },
-    /// Forgets the deck and its undo history.
-    Close,
     /// Adds the attached files to the deck, or replaces them.
     UpdateFiles {
         /// The paths of the files that are gone.
@@ -41,6 +39,12 @@ pub enum StudioRequest {
     Edit {
         /// The body of the request, as `synod watch` would get it.
         body: String,
+    },
+    /// Reverts the last edit, whose files could not be saved. Its text becomes a draft. The
+    /// response is of the type `edit`, and replaces the first one.
+    RevertEdit {
+        /// The reason, for the author.
+        message: String,
     },
     /// Returns the current search job with its files, for a second worker.
     GetSearchJob,

@@ -23,6 +23,8 @@ use crate::workspace::deck_files::{
     CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template_path,
     to_project_files,
 };
+use crate::workspace::error::EditError;
+use crate::workspace::history::History;
 use crate::workspace::live::LiveDeck;
 use crate::workspace::rebuild::{Build, SearchJob};
 use crate::workspace::starter::{self, Lesson};
@@ -42,30 +44,36 @@ pub struct Studio {
     /// exports get them.
     withheld: Files,
     live_deck: LiveDeck,
+    last_edit: Option<RevertibleEdit>,
+}
+
+/// A request from the editor, with the state to go back to if the page cannot save its changes.
+struct RevertibleEdit {
+    body: String,
+    history: History,
+    /// The names and old contents of the changed files.
+    old_files: Vec<(String, Option<Vec<u8>>)>,
 }
 
 impl Default for Studio {
     fn default() -> Studio {
-        Studio::new(Vec::new())
-    }
-}
-
-impl Studio {
-    fn new(lessons: Vec<Lesson>) -> Studio {
-        let mut workspace = Workspace::new(&lessons);
+        let mut workspace = Workspace::default();
         workspace.update_inputs(|inputs| {
             inputs.extras.advice = true;
             inputs.content.name = CONTENT_FOLDER.trim_end_matches('/').to_string();
             inputs.templates.name = TEMPLATES_FOLDER.trim_end_matches('/').to_string();
         });
         Studio {
-            lessons,
+            lessons: Vec::new(),
             workspace,
             withheld: Files::new(),
             live_deck: LiveDeck::default(),
+            last_edit: None,
         }
     }
+}
 
+impl Studio {
     /// Handles a request with its attached files. Returns the response with its attached files.
     pub fn handle_request(
         &mut self,
@@ -83,10 +91,7 @@ impl Studio {
 
         let response = match request {
             StudioRequest::LoadLessons => self.load_lessons(files),
-            StudioRequest::Close => {
-                *self = Studio::new(std::mem::take(&mut self.lessons));
-                StudioResponse::Done
-            }
+            StudioRequest::RevertEdit { message } => self.revert_last_edit(&message),
             StudioRequest::UpdateFiles { removed } => {
                 self.update_files(files, &removed);
                 StudioResponse::Done
@@ -110,7 +115,7 @@ impl Studio {
                 return self.respond_with_new_deck_files(lesson.as_deref());
             }
             StudioRequest::Build => return self.rebuild(),
-            StudioRequest::Edit { body } => return self.handle_editor_request(&body),
+            StudioRequest::Edit { body } => return self.handle_editor_request(body),
             StudioRequest::GetSearchJob => return self.respond_with_search_job(),
             StudioRequest::GetFiles => {
                 let inputs = self.workspace.inputs_with_cached_results();
@@ -197,12 +202,19 @@ impl Studio {
         (response, files)
     }
 
-    /// Handles a request from the editor. The page saves the changed files afterwards, and reloads
-    /// the deck if that fails.
-    fn handle_editor_request(&mut self, body: &str) -> (StudioResponse, Files) {
+    /// Handles a request from the editor. The page saves the changed files afterwards, and reverts
+    /// the edit if that fails.
+    fn handle_editor_request(&mut self, body: String) -> (StudioResponse, Files) {
         let (mut files, mut removed) = (Files::new(), Vec::new());
+        let (history, mut old_files) = (self.workspace.history().clone(), Vec::new());
         let collect_changes = &mut |changes: &[FileChange]| {
-            for FileChange { name, after, .. } in changes {
+            for FileChange {
+                name,
+                before,
+                after,
+            } in changes
+            {
+                old_files.push((name.clone(), before.clone()));
                 let path = format!("{CONTENT_FOLDER}{name}");
                 match after {
                     Some(bytes) => drop(files.insert(path, bytes.clone())),
@@ -214,8 +226,35 @@ impl Studio {
 
         let workspace = &mut self.workspace;
         let (response, _) = workspace.handle_request(body.as_bytes(), collect_changes);
+        self.last_edit = Some(RevertibleEdit {
+            body,
+            history,
+            old_files,
+        });
         let body = serde_json::to_string(&response).expect("all keys are strings");
         (StudioResponse::Edit { body, removed }, files)
+    }
+
+    fn revert_last_edit(&mut self, message: &str) -> StudioResponse {
+        let Some(edit) = self.last_edit.take() else {
+            let message = message.to_string();
+            return StudioResponse::Error { message };
+        };
+        self.workspace.restore_history(edit.history);
+        self.workspace.update_inputs(|inputs| {
+            for (name, bytes) in edit.old_files {
+                insert_or_remove_file(&mut inputs.content.files, &name, bytes);
+            }
+        });
+
+        // Repeated with a failing write, the request ends as it does in `synod watch`.
+        let refuse = &mut |_: &[FileChange]| Err(EditError::from_message(message));
+        let (response, _) = self.workspace.handle_request(edit.body.as_bytes(), refuse);
+        let body = serde_json::to_string(&response).expect("all keys are strings");
+        StudioResponse::Edit {
+            body,
+            removed: Vec::new(),
+        }
     }
 
     fn respond_with_search_job(&self) -> (StudioResponse, Files) {

@@ -3,12 +3,14 @@
 //! A draft lasts until its text is saved or its author discards it. In the meantime other edits
 //! can move its field, so the field is looked up again in each version of the deck.
 
+use crate::deck::Group;
 use crate::site::Inputs;
 use crate::workspace::edit::fields::{
     TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
 };
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
+use crate::workspace::slide_anchor::SlideAnchor;
 use serde::Serialize;
 
 /// A text that could not be saved.
@@ -36,8 +38,11 @@ pub enum DraftTarget {
     Field {
         /// The path of the page.
         page: String,
-        /// The name of its slide, which identifies the slide after it has moved to another page.
+        /// The name of its slide.
         slide: Option<String>,
+        /// Identifies the slide in later versions of the deck.
+        #[serde(skip)]
+        anchor: Option<SlideAnchor>,
         /// The location of the field.
         location: TextLocation,
     },
@@ -96,6 +101,19 @@ impl Drafts {
         self.drafts.retain(|draft| draft.id != id);
     }
 
+    /// Looks up the slides of all drafts in the current version of the deck, in its own language.
+    pub fn update_anchors(&mut self, deck: &ParsedDeck) {
+        for draft in &mut self.drafts {
+            if let DraftTarget::Field {
+                anchor: Some(anchor),
+                ..
+            } = &mut draft.target
+            {
+                anchor.update(deck);
+            }
+        }
+    }
+
     /// Finds the draft of a whole file.
     pub fn find_for_file(&self, path: &str) -> Option<&Draft> {
         let mut drafts = self.drafts.iter();
@@ -149,12 +167,13 @@ impl Drafts {
 }
 
 impl DraftTarget {
-    /// Creates the target for a field on a page of `deck`.
+    /// Creates the target for a field on a page. `deck` is in its own language.
     pub fn from_field(deck: &ParsedDeck, page: &str, location: &TextLocation) -> DraftTarget {
         let slide = deck.find_slide(split_page_path(page).1);
         DraftTarget::Field {
             page: page.to_string(),
             slide: slide.map(|slide| slide.heading_text().to_string()),
+            anchor: SlideAnchor::from_page(deck, split_page_path(page).1),
             location: location.clone(),
         }
     }
@@ -168,8 +187,9 @@ impl DraftTarget {
     ) -> Option<TextLocation> {
         let DraftTarget::Field {
             page,
-            slide,
+            anchor,
             location,
+            ..
         } = self
         else {
             return None;
@@ -179,13 +199,15 @@ impl DraftTarget {
             return None;
         }
 
-        // Moving a slide can change its page, and editing its title changes its name. Several
-        // slides may have the same name, so the one that also has the page wins.
-        let slides = deck.find_slide(page).into_iter().chain(deck.slides());
-        let mut named = slides.filter(|it| Some(it.heading_text()) == slide.as_deref());
-        let page = named.next().map_or(page, |slide| &slide.page);
+        let slide = match anchor {
+            Some(anchor) => anchor.find_slide(deck),
+            None => deck.find_slide(page),
+        };
+        let page = &slide.or(deck.slides().first())?.page;
+        let mut fields = list_editable_fields(inputs, deck, page).ok()?;
+        // Only the texts that all slides share outlive the slide on which they were typed.
+        fields.retain(|field| slide.is_some() || field.group == Group::Deck);
 
-        let fields = list_editable_fields(inputs, deck, page).ok()?;
         let field = match location.column() {
             // The row is stale as soon as a slide is inserted above it.
             Some(column) => fields
@@ -298,6 +320,34 @@ mod tests {
         assert!(field(&mut workspace, "1.html", "text")["draft"].is_null());
         type_text(&mut workspace, "index.html", "text", "No link");
         assert!(draft_texts(&mut workspace).is_empty());
+    }
+
+    #[test]
+    fn a_draft_follows_a_new_title_and_is_detached_while_its_slide_is_gone() {
+        for next_title in ["Three", "New"] {
+            let mut workspace = workspace();
+            let slides = format!("title\tsubtitle\nOne\t\nTwo\t\n{next_title}\t\n");
+            workspace.update_inputs(|it| {
+                it.content.files.insert("slides.tsv".into(), slides.into());
+            });
+            let page = workspace.parsed_deck().slides()[1].page.clone();
+            let has_draft = |it: &mut Workspace| field(it, &page, "text")["draft"].is_object();
+            type_text(&mut workspace, &page, "text", BROKEN);
+            type_text(&mut workspace, &page, "title", "New");
+            assert!(has_draft(&mut workspace));
+
+            let remove =
+                json!({ "do": "change_slide", "row": 1, "name": "New", "action": "remove" });
+            assert!(send(&mut workspace, &remove)["saved"].is_string());
+            assert!(!has_draft(&mut workspace));
+            type_text(&mut workspace, &page, "text", "Of the next slide");
+            assert_eq!(draft_texts(&mut workspace), [BROKEN]);
+
+            for expected in [false, true, true] {
+                send(&mut workspace, &json!({ "do": "undo" }));
+                assert_eq!(has_draft(&mut workspace), expected, "{next_title}");
+            }
+        }
     }
 
     #[test]

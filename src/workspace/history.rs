@@ -8,6 +8,7 @@ use crate::site::Inputs;
 use crate::workspace::error::EditError;
 use crate::workspace::transaction::{FileChange, SaveChanges, Transaction};
 use serde::Serialize;
+use std::sync::Arc;
 
 /// The maximum number of edits that can be undone.
 const ENTRIES_MAX: usize = 500;
@@ -15,10 +16,10 @@ const ENTRIES_MAX: usize = 500;
 const CONTEXT_BYTES: usize = 16;
 
 /// The edits that can be undone and redone, each with the newest one last.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct History {
-    undo_stack: Vec<Entry>,
-    redo_stack: Vec<Entry>,
+    undo_stack: Vec<Arc<Entry>>,
+    redo_stack: Vec<Arc<Entry>>,
 }
 
 /// Describes the edits that undo and redo would affect next.
@@ -46,13 +47,13 @@ impl History {
         if self.undo_stack.len() == ENTRIES_MAX {
             self.undo_stack.remove(0);
         }
-        self.undo_stack.push(Entry { label, changes });
+        self.undo_stack.push(Arc::new(Entry { label, changes }));
         self.redo_stack.clear();
     }
 
     /// Returns the labels of the edits that can be undone and redone next.
     pub fn status(&self) -> HistoryStatus {
-        let top_label = |stack: &[Entry]| stack.last().map(|entry| entry.label.clone());
+        let top_label = |stack: &[Arc<Entry>]| stack.last().map(|entry| entry.label.clone());
         HistoryStatus {
             undo: top_label(&self.undo_stack),
             redo: top_label(&self.redo_stack),
@@ -72,8 +73,13 @@ impl History {
         let entry = self.undo_stack.last();
         let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to undo"))?;
         let inverse = revert_entry(entry, deck, write)?;
-        self.redo_stack.push(inverse);
-        Ok(self.undo_stack.pop().expect("it was just read").label)
+        self.redo_stack.push(Arc::new(inverse));
+        Ok(self
+            .undo_stack
+            .pop()
+            .expect("it was just read")
+            .label
+            .clone())
     }
 
     /// Applies the last undone edit again, and returns its label.
@@ -89,8 +95,13 @@ impl History {
         let entry = self.redo_stack.last();
         let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to redo"))?;
         let inverse = revert_entry(entry, deck, write)?;
-        self.undo_stack.push(inverse);
-        Ok(self.redo_stack.pop().expect("it was just read").label)
+        self.undo_stack.push(Arc::new(inverse));
+        Ok(self
+            .redo_stack
+            .pop()
+            .expect("it was just read")
+            .label
+            .clone())
     }
 }
 

@@ -15,6 +15,7 @@ pub mod parsed;
 pub mod rebuild;
 mod requests;
 pub mod slice;
+pub mod slide_anchor;
 pub mod starter;
 pub mod transaction;
 mod validate;
@@ -82,6 +83,16 @@ impl Workspace {
             self.parsed.clear();
         }
         self.inputs = inputs;
+    }
+
+    /// Returns the undo history, of which a host can cheaply keep a copy.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// Goes back to an earlier undo history, after the host has put back the files of that time.
+    pub fn restore_history(&mut self, history: History) {
+        self.history = history;
     }
 
     /// Changes the files in place.

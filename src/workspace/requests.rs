@@ -19,6 +19,7 @@ impl Workspace {
     /// Handles a request from the editor, given as JSON. If it changes files, `write` saves them
     /// first, and can refuse. Returns the response, and whether files have changed.
     pub fn handle_request(&mut self, json: &[u8], write: &mut SaveChanges<'_>) -> (Response, bool) {
+        self.update_draft_anchors();
         let mut has_changed = false;
         let write = &mut |changes: &[FileChange]| write(changes).map(|()| has_changed = true);
         let response = serde_json::from_slice(json)
@@ -111,6 +112,7 @@ impl Workspace {
         if let Some(after) = after {
             self.parsed.reset_to(after);
         }
+        self.update_draft_anchors();
         self.history.record_edit(outcome.label.clone(), changes);
         let texts = edit.page().map(|page| self.list_page_fields(page));
         Ok(Response::Saved {
@@ -126,8 +128,8 @@ impl Workspace {
         write: &mut SaveChanges<'_>,
     ) -> Response {
         let (language, _) = split_page_path(&request.page);
+        let target = DraftTarget::from_field(self.parsed_deck(), &request.page, &request.location);
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
-        let target = DraftTarget::from_field(deck, &request.page, &request.location);
         // Either the save or a new draft replaces them.
         (self.drafts).discard_superseded(&target, &request.before, &self.inputs, deck);
 
@@ -178,8 +180,15 @@ impl Workspace {
         Ok(Response::Redo { redone, history })
     }
 
+    fn update_draft_anchors(&mut self) {
+        if !self.drafts.list().is_empty() {
+            let deck = self.parsed.get_or_parse(&mut self.inputs, None);
+            self.drafts.update_anchors(deck);
+        }
+    }
+
     /// Returns the deck in its own language.
-    fn parsed_deck(&mut self) -> &ParsedDeck {
+    pub(super) fn parsed_deck(&mut self) -> &ParsedDeck {
         self.parsed.get_or_parse(&mut self.inputs, None)
     }
 

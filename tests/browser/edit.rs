@@ -387,3 +387,54 @@ pub async fn protocol_draft(browser: &mut Browser) {
     assert_eq!(fs::read(&path).ok(), Some(saved));
     leave_watched_deck(browser).await;
 }
+
+/// In the list of all texts, a draft replaces somebody else's version only if its author says so,
+/// and Enter tries an unchanged draft again.
+pub async fn conflicting_draft_in_list(browser: &mut Browser) {
+    let watched = watch_sample_deck();
+    let read_slides = || fs::read_to_string(watched.content_path("slides.tsv")).expect("it exists");
+    let field = format!("{DESK}?.querySelector('.list textarea')");
+    let note = format!("{DESK}?.querySelector('.list .note:not([hidden])')");
+    let wait_for_note = async |words: &str| {
+        browser
+            .wait_for(&format!("!!{note}?.textContent.includes('{words}')"))
+            .await;
+    };
+    let reload_and_focus = async || {
+        // Removing the field lets the page go without a question.
+        browser.eval(&format!("({field}.remove(), true)")).await;
+        browser.open(&watched.page_url("one.html")).await;
+        browser.open(&watched.page_url("index.html")).await;
+        browser.wait_for(&format!("!!{note}")).await;
+        browser.eval(&format!("({field}.focus(), true)")).await;
+    };
+    browser.open(&watched.page_url("index.html")).await;
+    start_editing(browser).await;
+    browser.eval(&press("All texts")).await;
+    browser
+        .eval(&format!("({field}.focus(), {field}.select(), true)"))
+        .await;
+    browser.press_keys("Mine").await;
+    watched.save_file("slides.tsv", &read_slides().replace("First", "Theirs"));
+    browser.press_keys("\u{e007}").await;
+    wait_for_note("Theirs").await;
+
+    reload_and_focus().await;
+    browser
+        .eval(&format!("({note}.replaceChildren(), true)"))
+        .await;
+    // The key End, one more character, and Enter.
+    browser.press_keys("\u{e010}!\u{e007}").await;
+    wait_for_note("Theirs").await;
+    assert!(read_slides().contains("Theirs"));
+
+    let lock = watched.content_path(".~lock.slides.tsv#");
+    fs::write(&lock, "").expect("it can be written");
+    browser.eval(&press("Keep mine")).await;
+    wait_for_note("LibreOffice").await;
+    reload_and_focus().await;
+    fs::remove_file(lock).expect("it exists");
+    browser.press_keys("\u{e007}").await;
+    watched.wait_until("the draft is saved", |_| read_slides().contains("Mine!"));
+    leave_watched_deck(browser).await;
+}

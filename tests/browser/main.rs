@@ -135,6 +135,7 @@ in_every_engine! {
     edit::open_block_texts,
     edit::add_large_image,
     edit::text_draft,
+    edit::conflicting_draft_in_list,
     edit::protocol_draft,
     edit::record_story,
     edit::add_goal,
@@ -213,6 +214,10 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     studio::saves_typed_text_or_asks,
     #[ignore = "slow: tests/run full"]
     studio::keeps_a_refused_text,
+    #[ignore = "slow: tests/run full"]
+    studio::warns_of_drafts_on_other_slides,
+    #[ignore = "slow: tests/run full"]
+    studio::survives_a_deployment,
     #[ignore = "slow: tests/run full"]
     studio::slide_keeps_keyboard_focus,
     #[ignore = "slow: tests/run full"]

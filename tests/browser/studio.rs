@@ -591,3 +591,53 @@ pub async fn reports_files_left_out_of_a_copy(browser: &mut Browser) {
     browser.wait_for(&says("Check your network")).await;
     discard_network_errors(browser).await;
 }
+
+/// A download and "All lessons" name the slide of a draft, although another slide is open.
+pub async fn warns_of_drafts_on_other_slides(browser: &mut Browser) {
+    let _host = open_new_lesson(browser).await;
+    let fill = "(IDBObjectStore.prototype.put = () => {
+        throw new DOMException('', 'QuotaExceededError');
+    }, window.confirm = (question) => !(window.question = question), true)";
+    browser.eval(fill).await;
+    type_headline(browser, "Too much").await;
+    let note = format!("!!{}.querySelector('.note:not([hidden])')", edit::DESK);
+    browser.wait_for(&in_slide_frame(&note)).await;
+    // Removing the editor lets the page go without a question.
+    let leave = "(document.querySelector('#synod-edit').remove(), \
+                 document.location.assign(new URL('lock.html', document.baseURI)), true)";
+    browser.eval(&in_slide_frame(leave)).await;
+    browser
+        .wait_for("location.hash.includes('lock.html')")
+        .await;
+
+    download_archive(browser, "#save").await;
+    let message = browser.text_content("#said").await;
+    assert!(message.contains("your drafts in the slide"), "{message}");
+    browser.click("#back").await;
+    browser
+        .wait_for("!!window.question?.includes('drafts in the slide')")
+        .await;
+    browser.eval("(window.confirm = () => true, true)").await;
+    browser.click("#back").await;
+    browser.wait_for("!document.body.className").await;
+}
+
+/// An open tab goes on with its own scripts after the website has got another version.
+pub async fn survives_a_deployment(browser: &mut Browser) {
+    let host = open_new_lesson(browser).await;
+    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    // Without a network, the cache stands for the website.
+    host.has_network.store(false, Ordering::Relaxed);
+    let deploy = "caches.open('synod-studio').then((cache) => Promise.all(
+        ['worker.js', 'edit.js'].map((name) => cache.put(name, new Response(
+            'throw new Error(`another version`)',
+            { headers: { 'content-type': 'text/javascript' } }))))).then(() => true)";
+    browser.eval(deploy).await;
+
+    browser.eval(&format!("({SLIDE}.isOld = true)")).await;
+    change_headline(browser, "Still mine").await;
+    browser.wait_for(&format!("!{SLIDE}.isOld")).await;
+    wait_for_headline(browser, "Still mine").await;
+    assert!(!download_archive(browser, "#zip").await.is_empty());
+    discard_network_errors(browser).await;
+}

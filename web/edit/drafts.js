@@ -20,17 +20,18 @@ export function trackDraft(element, draft) {
 export const hasUnsavedText = () => current().some((draft) => draft.isUnsaved());
 
 /**
- * Saves the text of a field whenever the author leaves it. Returns a function that does so at once.
+ * Saves the text of a field whenever the author leaves it. Returns a function that does so at once;
+ * with `true`, it does so even if the text is unchanged.
  * @type {(field: HTMLTextAreaElement, write: (typed: string) => Promise<boolean>)
- *   => () => Promise<void>}
+ *   => (isForced?: boolean) => Promise<void>}
  */
 export function saveOnChange(field, write) {
   /** The text that is saved, and the one that is saved or on its way. */
   let [saved, sent] = [field.value, field.value];
   let saving = Promise.resolve();
-  const save = () => {
+  const save = (isForced = false) => {
     const typed = field.value;
-    if (typed === sent) return saving;
+    if (typed === sent && !isForced) return saving;
     sent = typed;
     saving = saving.then(async () => {
       if (await write(typed)) saved = typed;
@@ -38,7 +39,7 @@ export function saveOnChange(field, write) {
     });
     return saving;
   };
-  field.addEventListener("change", save);
+  field.addEventListener("change", () => save());
   trackDraft(field, { isUnsaved: () => field.value !== sent, save });
   return save;
 }

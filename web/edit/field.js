@@ -53,6 +53,33 @@ export function placeIn(written, shown, letters) {
   return at;
 }
 
+/**
+ * Returns the contents of a note that says why a text has not been saved, and offers what to do.
+ * @param {EditError} error
+ * @param {HTMLTextAreaElement} field
+ * @param {(before?: string) => void} retry saves again, over the version `before` if there is one
+ * @param {(theirs: string) => void} takeTheirs gives up the text after a conflict
+ */
+export function explainError(error, field, retry, takeTheirs) {
+  const problems = error.kind === "rejected" ? error.problems : [];
+  const lines = problems.map(describeProblem);
+  const fixes = problems.flatMap(({ replacement }) => replacement ?? []);
+  const offers = fixes.flatMap(({ word, candidates }) => candidates.map((candidate) =>
+    button(`Write “${candidate}”`, () => {
+      field.value = field.value.replace(word, candidate);
+      retry();
+    })));
+  if (error.kind === "conflict") {
+    const { current } = error;
+    lines.push(`In the meantime, this text has been changed elsewhere. It is now:\n${current}`);
+    offers.push(button("Keep mine", () => retry(current)),
+      button("Take the other one", () => takeTheirs(current)));
+  }
+  // A problem outside of the deck, such as a locked file, may go away by itself.
+  if (problems.some(({ file }) => !file)) offers.push(button("Try again", () => retry()));
+  return [...lines.map((line) => make("p", {}, line)), make("div", {}, ...offers)];
+}
+
 export class Field {
   isOpen = true;
   /** The last request to save the text. @type {Promise<Answer<"set_text">> | undefined} */
@@ -152,28 +179,10 @@ export class Field {
 
   /** Says why the text has not been saved, and offers what to do. @param {EditError} error */
   tell(error) {
-    const problems = error.kind === "rejected" ? error.problems : [];
-    const lines = problems.map(describeProblem);
-    const fixes = problems.flatMap(({ replacement }) => replacement ?? []);
-    const offers = fixes.flatMap(({ word, candidates }) => candidates.map((candidate) =>
-      button(`Write “${candidate}”`, () => {
-        this.field.value = this.field.value.replace(word, candidate);
-        this.keep();
-      })));
-    if (error.kind === "conflict") {
-      const now = error.current;
-      lines.push(`In the meantime, this text has been changed elsewhere. It is now:\n${now}`);
-      offers.push(button("Keep mine", () => {
-        this.before = now;
-        this.keep();
-      }), button("Take the other one", () => this.close()));
-    }
-    // A problem outside of the deck, such as a locked file, may go away by itself.
-    if (problems.some(({ file }) => !file)) {
-      offers.push(button("Try again", () => this.keep()));
-    }
-    const words = lines.map((line) => make("p", {}, line));
-    this.note.replaceChildren(...words, make("div", {}, ...offers));
+    this.note.replaceChildren(...explainError(error, this.field, (before = this.before) => {
+      this.before = before;
+      this.keep();
+    }, () => this.close()));
     this.note.hidden = false;
     this.grow();
     this.field.focus();

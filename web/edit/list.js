@@ -2,12 +2,13 @@
  * The list of all texts of a slide, including those that the page does not show: notes, and
  * everything that is still empty.
  *
- * @import { FieldWithDraft as Text, Group } from "../api.js"
+ * @import { EditError, FieldWithDraft as Text, Group } from "../api.js"
  * @import { Answer } from "./types.js"
- * @typedef {(text: Text, typed: string) => Promise<Answer<"set_text">>} Save
+ * @typedef {(text: Text, before: string, typed: string) => Promise<Answer<"set_text">>} Save
  */
 import { make } from "../make.js";
 import { saveOnChange } from "./drafts.js";
+import { explainError } from "./field.js";
 
 /** The heading of each part of the list, in their order. @type {Record<Group, string>} */
 const HEADINGS = {
@@ -29,7 +30,7 @@ export function listOf(texts, save) {
     const these = texts.filter((text) => text.group === group);
     if (!these.length) continue;
     const part = make("details", {}, make("summary", {}, name));
-    part.open = group === "slide";
+    part.open = group === "slide" || these.some((text) => text.draft);
     part.append(...these.map((text) => row(text, save)));
     list.append(part);
   }
@@ -40,15 +41,40 @@ export function listOf(texts, save) {
 function row(text, save) {
   const field = make("textarea", { rows: "1" });
   field.value = text.draft?.text ?? text.written;
+  // A draft was typed over an older version, and must not silently replace a newer one.
+  let before = text.draft?.before ?? text.written;
+  const note = make("div", { class: "note", role: "alert" });
+
   const keep = saveOnChange(field, async (typed) => {
-    const isSaved = !(await save(text, typed)).error;
-    if (isSaved) text.written = typed;
-    return isSaved;
+    const { error } = await save(text, before, typed);
+    if (!error) text.written = before = typed;
+    showError(error);
+    return !error;
   });
+  const retry = (version = before) => {
+    before = version;
+    keep(true);
+  };
+  /** Saving the other version changes no file, and ends the draft. @param {string} theirs */
+  const takeTheirs = (theirs) => {
+    field.value = theirs;
+    retry(theirs);
+  };
+  /** @param {EditError} [error] */
+  const showError = (error) => {
+    note.hidden = !error;
+    note.replaceChildren(...error ? explainError(error, field, retry, takeTheirs) : []);
+  };
+  showError(text.draft?.error);
+  // Leaving the field would save it again, and replace the button in the middle of the click.
+  note.addEventListener("mousedown", (event) => {
+    if (event.target instanceof HTMLButtonElement) event.preventDefault();
+  });
+
   field.addEventListener("keydown", (event) => {
     if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
     event.preventDefault();
-    keep();
+    keep(!note.hidden);
   });
-  return make("label", {}, text.called, text.draft ? " (draft, not saved)" : "", field);
+  return make("div", {}, make("label", {}, text.called, field), note);
 }

@@ -3,10 +3,9 @@
  * what readers may do.
  *
  * @import { Desk } from "./desk.js"
- * @import { PictureSettings, SetKeyRequest } from "../api.js"
+ * @import { PictureKey, PictureSettings, SetKeyRequest } from "../api.js"
  * @import { Live } from "./types.js"
- * @typedef {(role: string | null, keys: string[], value: SetKeyRequest["value"])
- *   => Promise<void>} Decide
+ * @typedef {(key: PictureKey, value: SetKeyRequest["value"]) => Promise<void>} Decide
  */
 import { make } from "../make.js";
 import { putBeside } from "./beside.js";
@@ -28,8 +27,8 @@ const FAULTS = {
 export async function openPicture({ page }, desk) {
   const { picture } = await desk.ask({ do: "picture", page });
   /** @type {Decide} */
-  const decide = async (role, keys, value) =>
-    desk.take(await desk.ask({ do: "set_key", page, role, keys, value }));
+  const decide = async (key, value) =>
+    desk.take(await desk.ask({ do: "set_key", page, key, value }));
 
   const about = { class: "list records picture", role: "region", "aria-label": "Picture" };
   const panel = make("div", about, ...(picture ? partsOf(picture, decide) : []));
@@ -46,24 +45,24 @@ function partsOf({ roles, faults, switches, colours, shapes }, decide) {
   const rows = roles.map(({ name, label: called, count: number, colour, shape }) => {
     const field = make("input", { type: "text", "aria-label": `Name of a ${name}` });
     field.value = called;
-    field.addEventListener("change", () => decide(name, ["name"], field.value.trim() || null));
+    field.addEventListener("change", () => decide({ name }, field.value.trim() || null));
     const [fewer, more] = [number - 1, number + 1].map((to) =>
-      button(to < number ? "−" : "+", () => decide(null, ["cast", name], to),
+      button(to < number ? "−" : "+", () => decide({ cast: name }, to),
         to < number ? `One ${name} fewer` : `One more ${name}`));
     fewer.disabled = number === 1;
     return make("div", { class: "role" }, field, fewer, `${number}`, more,
-      choice("Colour", colours, colour, (value) => decide(name, ["colour"], value)),
-      choice("Shape", shapes, shape, (value) => decide(name, ["shape"], value)));
+      choice("Colour", colours, colour, (value) => decide({ colour: name }, value)),
+      choice("Shape", shapes, shape, (value) => decide({ shape: name }, value)));
   });
 
-  /** @type {(key: string, all: typeof faults, words: (name: string) => string) => Node[]} */
+  /** @type {(key: PictureKey, all: typeof faults, words: (name: string) => string) => Node[]} */
   const listOf = (key, all, words) => all.map((one) => {
     const input = make("input", { type: "checkbox" });
     input.checked = one.is_on;
     input.addEventListener("change", () => {
       one.is_on = input.checked;
       const names = all.filter((it) => it.is_on).map((it) => it.name);
-      decide(null, [key], names.length ? names : null);
+      decide(key, names.length ? names : null);
     });
     return make("label", {}, input, " ", words(one.name));
   });

@@ -37,14 +37,14 @@ export function rowOf(say, happens, correct, ...tools) {
  * Opens the list. `correct` writes another text of the sentence with this number.
  * @param {Live} live
  * @param {Desk} desk
- * @param {(nth: number, typed: string) => Promise<boolean>} correct
+ * @param {(nth: number, before: string, typed: string) => Promise<boolean>} correct
  */
 export async function openStory({ page }, desk, correct) {
   const { story = [] } = await desk.ask({ do: "story", page });
 
   /** @param {StoryBeat[]} sentences */
   const arrange = async (sentences) =>
-    desk.take(await desk.ask({ do: "set_story", page, story: sentences }));
+    desk.take(await desk.ask({ do: "set_story", page, before: story, story: sentences }));
   /** Moves a sentence. @type {(nth: number, to: number) => Promise<void>} */
   const move = (nth, to) => {
     const others = story.filter((_, at) => at !== nth);
@@ -60,7 +60,11 @@ export async function openStory({ page }, desk, correct) {
     const added = { say: "Something else", does: [], until: [], happens: [] };
     const add = () => arrange([...story.slice(0, nth + 1), added, ...story.slice(nth + 1)]);
     /** @param {string} typed */
-    const write = (typed) => correct(nth + 1, typed);
+    const write = async (typed) => {
+      const isSaved = await correct(nth + 1, sentence.say, typed);
+      if (isSaved) sentence.say = typed;
+      return isSaved;
+    };
     return rowOf(sentence.say, sentence.happens, write, up, down,
       button("✕", remove, "Remove this sentence"),
       button("+", add, "New sentence after this one"));

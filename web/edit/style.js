@@ -59,6 +59,7 @@ button.main { border-color: var(--client); background: var(--client); color: var
 .list textarea { display: block; width: 100%; margin-top: 3px; padding: 7px 9px; resize: vertical;
   border: 1px solid var(--line); border-radius: 8px; background: var(--paper); color: var(--ink);
   font-size: 15px; field-sizing: content; min-height: 36px; }
+.list .note { position: static; margin-bottom: 12px; box-shadow: none; }
 .list ul { margin: 0; padding: 0; list-style: none; }
 .list li button { width: 100%; min-height: 0; padding: 7px 9px; border: 0; text-align: start; }
 .records { padding: 12px 16px; border: 1px solid var(--line); border-radius: 12px; }

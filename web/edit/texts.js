@@ -149,9 +149,9 @@ export class TextEditor {
     this.story = undefined;
     stored(STORY, isOpen ? "" : "1");
     if (isOpen) return;
-    this.story = await openStory(this.live, this.desk, async (nth, typed) => {
+    this.story = await openStory(this.live, this.desk, async (nth, before, typed) => {
       const text = this.texts.find(({ beat }) => beat === nth);
-      return !!text && !(await this.save(text, text.written, typed)).error;
+      return !!text && !(await this.save(text, before, typed)).error;
     });
   }
 
@@ -160,7 +160,7 @@ export class TextEditor {
       this.list.remove();
       this.list = undefined;
     } else {
-      this.list = listOf(this.texts, (text, typed) => this.save(text, text.written, typed));
+      this.list = listOf(this.texts, (text, before, typed) => this.save(text, before, typed));
       this.desk.root.append(this.list);
     }
     stored(LISTS, this.list ? "1" : "");

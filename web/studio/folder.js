@@ -72,7 +72,8 @@ export class FolderStore {
   }
 
   forget() {
-    this.seen.clear();
+    // The paths stay, so that the next read still reports the files that are gone.
+    for (const path of this.seen.keys()) this.seen.set(path, NaN);
   }
 
   /** The files of the deck, by the paths that the program uses. @param {string} prefix */

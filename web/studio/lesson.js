@@ -2,7 +2,7 @@
  * A lesson that somebody is writing: takes its files from where they are, lets the program build
  * them, and answers the pages on which it is edited.
  *
- * @import { ExportFormat, LiveStatus } from "../api.js"
+ * @import { Draft, ExportFormat, LiveStatus } from "../api.js"
  * @import { Store } from "./types.js"
  */
 import { rejection } from "../errors.js";
@@ -71,10 +71,12 @@ export class Lesson {
   making;
   /** Whatever reads or writes files waits for its turn. @type {Promise<unknown>} */
   turn = Promise.resolve();
-  /** Settles when all edits so far have been stored or refused. @type {Promise<unknown>} */
-  edited = Promise.resolve();
+  /** Settles when all edits so far have been stored or refused. @type {Promise<string>} */
+  edited = Promise.resolve("");
   /** Whether the last change could not be stored. */
   isRefused = false;
+  /** The texts that could not be saved. They end with the program. @type {Draft[]} */
+  drafts = [];
 
   /**
    * @param {WebAssembly.Module} module
@@ -186,7 +188,7 @@ export class Lesson {
    */
   async answer({ path, query, body }) {
     if (body !== undefined) {
-      this.edited = this.inTurn(() => this.edit(body))
+      this.edited = this.inTurn(() => this.edit(body).finally(() => this.updateDrafts()))
         .catch((error) => refusal(`This does not work now: ${reason(error)}.`));
       return { status: 200, type: "application/json", text: await this.edited };
     }
@@ -206,8 +208,12 @@ export class Lesson {
       this.isRefused = false;
     } catch (error) {
       this.isRefused = true;
-      await this.takeBack().catch(() => {});
-      return refusal(`This change could not be stored: ${reason(error)}.`);
+      const message = `This change could not be stored: ${reason(error)}.`;
+      const reverted = await this.program.ask({ type: "revertEdit", message });
+      // Some of the files may have been written.
+      this.store.forget();
+      this.inTurn(() => this.look());
+      return reverted.body;
     } finally {
       this.onRead();
     }
@@ -215,14 +221,10 @@ export class Lesson {
     return body;
   }
 
-  /** Goes back to what is saved. If that is gone, the program has the only copy, and keeps it. */
-  async takeBack() {
-    this.store.forget();
-    const { files } = await this.store.read();
-    this.stop();
-    await this.program.ask({ type: "close" });
-    await this.program.ask({ type: "updateFiles", removed: [] }, files);
-    this.inTurn(() => this.build());
+  /** Asks the program for its drafts. If it has stopped, there are none. */
+  async updateDrafts() {
+    const request = this.program.ask({ type: "edit", body: JSON.stringify({ do: "drafts" }) });
+    this.drafts = await request.then(({ body }) => JSON.parse(body).drafts, () => []);
   }
 
   /** Runs the searches that are left, if any, while everything else goes on. */

@@ -11,6 +11,7 @@ import { FolderStore, hasDeck, isEmpty } from "./folder.js";
 import { Lesson, reason, saveCopy } from "./lesson.js";
 import { fillCache, startService } from "./offline.js";
 import { Program, load, loadLessons } from "./program.js";
+import { VISIT_ID, pinScript, respondWithScript } from "./scripts.js";
 import { BrowserStore, add, entries, remove } from "./shelf.js";
 
 /** Only Chromium has `showDirectoryPicker`. */
@@ -18,6 +19,8 @@ const browser = /** @type {any} */ (globalThis);
 const frame = find("#lesson");
 
 const loading = load();
+pinScript("worker.js");
+pinScript("edit.js");
 /** Answers questions that concern no open lesson. */
 const loaded = loading.then((module) => new Program(module));
 const lessons = loading.then(loadLessons);
@@ -70,7 +73,9 @@ function showWithheld(names) {
 
 navigator.serviceWorker?.addEventListener("message", async ({ data, ports: [port] }) => {
   const isOurs = open?.store.entry.id === data.id;
-  port.postMessage(isOurs ? await open?.answer(data).catch(() => undefined) : undefined);
+  let response = isOurs || data.id === VISIT_ID ? await respondWithScript(data.path) : undefined;
+  if (isOurs) response ??= await open?.answer(data).catch(() => undefined);
+  port.postMessage(response);
 });
 
 /** Opens a lesson. @type {(entry: Entry, page?: string) => Promise<void>} */
@@ -136,18 +141,35 @@ async function saveDrafts() {
   return frame.contentWindow?.dispatchEvent(leaving) ?? true;
 }
 
+/** Names the slides and files of the open lesson that have drafts. Empty if there are none. */
+function describeDrafts() {
+  const names = (open?.drafts ?? []).map(({ target }) =>
+    target.kind === "file" ? target.file : `the slide “${target.slide || target.page}”`);
+  return abbreviate([...new Set(names)], 5);
+}
+
 /** Downloads files of the open lesson. @param {(lesson: Lesson) => Promise<Files>} pack */
 async function downloadLesson(pack) {
   const isComplete = await saveDrafts();
   if (open) download(await pack(open));
-  if (isComplete) return;
-  say("The download lacks the text that you are editing, because it is not stored. " +
-    "Copy that text to another place before you leave the slide.");
+  const drafts = describeDrafts();
+  const warnings = [
+    !isComplete && "The download lacks the text that you are editing, because it is not stored. " +
+      "Copy that text to another place before you leave the slide.",
+    drafts && `The download lacks your drafts in ${drafts}, because they could not be saved.`,
+  ];
+  if (!isComplete || drafts) say(warnings.filter(Boolean).join(" "));
 }
 
 async function close() {
-  const question = "The text that you are editing is not stored. Leave the lesson and lose it?";
-  if (!await saveDrafts() && !confirm(question)) return;
+  const isComplete = await saveDrafts();
+  const drafts = describeDrafts();
+  const warnings = [
+    !isComplete && "The text that you are editing is not stored.",
+    drafts && `Your drafts in ${drafts} are not stored.`,
+  ].filter(Boolean);
+  const question = `${warnings.join(" ")} Leave the lesson and lose ${drafts ? "them" : "it"}?`;
+  if (warnings.length && !confirm(question)) return;
 
   // If the frame navigated instead, its page would ask again.
   frame.remove();
@@ -329,10 +351,10 @@ archive.addEventListener("change", () => busy(async () => {
 
 find("#folder").hidden = !browser.showDirectoryPicker;
 
-// Everything is saved except what somebody is typing.
+// Everything is saved except drafts and what somebody is typing.
 addEventListener("beforeunload", (event) => {
   const desk = frame.contentDocument?.querySelector("#synod-edit")?.shadowRoot;
-  if (desk?.querySelector("textarea.field")) event.preventDefault();
+  if (open?.drafts.length || desk?.querySelector("textarea.field")) event.preventDefault();
 });
 
 /** Opens the lesson that the address of this page names, if any. */
@@ -347,4 +369,8 @@ async function openFromAddress() {
 busy(async () => {
   await list().then(openFromAddress).finally(listExamples);
   await served;
-}).then(fillCache);
+}).then(async () => {
+  await fillCache();
+  // It is large, and the first slide does not need it.
+  pinScript("code.js");
+});

@@ -1,9 +1,9 @@
 /** Starts the service worker, and fills its cache so that the studio works without a network. */
 
 /** The files that the page loads. The service worker caches whatever comes from the network. */
-const FILES = ["main.js", "loader.js", "worker.js", "synod.wasm.xz", "lessons.tar.xz"];
-/** The files that only slides load, when somebody changes them. */
-const SCRIPTS = ["edit.js", "code.js"];
+const FILES = [
+  "main.js", "loader.js", "worker.js", "synod.wasm.xz", "lessons.tar.xz", "edit.js", "code.js",
+];
 
 const workers = navigator.serviceWorker;
 /** False on the first visit and after a forced reload: the files then bypass the cache. */
@@ -44,9 +44,8 @@ function takeControl({ active, waiting, installing }) {
 /** Loads the files that the cache lacks. The next visit tries again for those that fail. */
 export async function fillCache() {
   if (!workers?.controller) return;
-  for (const name of [location.pathname, ...FILES, ...SCRIPTS]) {
-    const isCurrent = wasControlled && !SCRIPTS.includes(name) &&
-      await caches.match(name).catch(() => undefined);
+  for (const name of [location.pathname, ...FILES]) {
+    const isCurrent = wasControlled && await caches.match(name).catch(() => undefined);
     if (!isCurrent) await fetch(name).catch(() => {});
   }
 }

@@ -4,12 +4,14 @@
  * @import { StudioEvent, StudioRequest, StudioResponse } from "../api.js"
  * @import { Files } from "./types.js"
  */
+import { workerAddress } from "./scripts.js";
 
 /**
  * The response to a request of this type, with its files.
  * @template {StudioRequest["type"]} Type
  * @typedef {{ files: Files } & (Type extends StudioResponse["type"]
- *   ? Extract<StudioResponse, { type: Type }> : {})} ResponseTo
+ *   ? Extract<StudioResponse, { type: Type }>
+ *   : Type extends "revertEdit" ? Extract<StudioResponse, { type: "edit" }> : {})} ResponseTo
  */
 
 /** Gets a packed file that is beside this page. @param {string} name */
@@ -45,7 +47,7 @@ export class Program {
    * @param {(subject: string, states: number) => void} onProgress
    */
   constructor(module, onProgress = () => {}) {
-    const worker = new Worker("worker.js", { type: "module" });
+    const worker = new Worker(workerAddress(), { type: "module" });
     this.worker = worker;
     worker.addEventListener("message", ({ data }) => {
       // The program posts its events itself, as JSON.

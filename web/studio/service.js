@@ -18,10 +18,7 @@ addEventListener("fetch", (event) => {
   if (name === undefined) return;
 
   const [, id, path] = name.match(/^deck\/([^/]*)\/(.*)/) ?? [];
-  // The scripts with which pages are edited are beside the studio.
-  const [, script] = path?.match(/^\.(\w+\.js)$/) ?? [];
-  if (script) event.respondWith(newest(new Request(registration.scope + script)));
-  else if (id) event.respondWith(ask(id, path, event.request));
+  if (id) event.respondWith(ask(id, path, event.request));
   else if (event.request.method === "GET") event.respondWith(newest(event.request));
 });
 
@@ -75,7 +72,12 @@ async function ask(id, path, request) {
     tab.postMessage(question, [port2]);
   }));
 
-  const { status, type, text } = await Promise.any(answers).catch(() => closed(id, isQuestion));
+  const answer = await Promise.any(answers).catch(() => undefined);
+  // A tab has the scripts that fit its program. If it could not get them, the studio's have to do.
+  const [, script] = path.match(/^\.(\w+\.js)$/) ?? [];
+  if (script && answer?.status !== 200) return newest(new Request(registration.scope + script));
+
+  const { status, type, text } = answer ?? closed(id, isQuestion);
   const headers = { "content-type": `${type}; charset=utf-8`, "cache-control": "no-store" };
   return new Response(text, { status, headers });
 }

@@ -58,7 +58,8 @@ pub enum TextLocation {
     Cell {
         file: String,
         row: usize,
-        column: String,
+        #[cfg_attr(test, ts(type = "string"))]
+        column: SlideColumn,
     },
     /// A string in a TOML file or in a protocol.
     String { file: String, offset: usize },
@@ -77,7 +78,7 @@ impl fmt::Display for TextLocation {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         use TextLocation::{Actor, Cell, Identifier, Role, String, Translation};
         match self {
-            Cell { file, column, .. } => write!(out, "{file}, column {column}"),
+            Cell { file, column, .. } => write!(out, "{file}, column {}", column.name()),
             String { file, .. } | Identifier { file, .. } => out.write_str(file),
             Role { role } | Actor { role, .. } => write!(out, "deck.toml, role.{role}"),
             Translation { language, .. } => write!(out, "the translation into {language}"),
@@ -103,7 +104,7 @@ impl TextLocation {
     /// Returns its column, if it is a cell.
     pub fn column(&self) -> Option<SlideColumn> {
         match self {
-            TextLocation::Cell { column, .. } => SlideColumn::from_name(column),
+            TextLocation::Cell { column, .. } => Some(*column),
             _ => None,
         }
     }
@@ -185,7 +186,7 @@ fn text_field_for_cell(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) ->
         location: TextLocation::Cell {
             file: deck.table.as_ref()?.file.clone(),
             row: row.row,
-            column: spec.name.to_string(),
+            column,
         },
         group: spec.group,
         label: spec.label.to_string(),

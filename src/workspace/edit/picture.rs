@@ -1,9 +1,11 @@
 //! Lists and changes the settings of a picture: its cast, their looks, and what readers may do.
 
 use crate::draw::look;
+use crate::scene::schema::SceneKey;
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
 use crate::table::toml_patch::{KeyValue, find_toml_strings};
+use crate::workspace::deck_files::SETTINGS_FILE;
 use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
@@ -17,13 +19,30 @@ use serde::{Deserialize, Serialize};
 pub struct SetKeyRequest {
     /// The path of the page.
     pub page: String,
-    /// The role. Without one, the key belongs to the scene.
-    pub role: Option<String>,
-    /// The path of the key within the table of the role or the scene: `["cast", "client"]`.
-    pub keys: Vec<String>,
+    /// The key to set.
+    pub key: PictureKey,
     /// The new value; `null` removes the key.
     #[cfg_attr(test, ts(type = "boolean | number | string | string[] | null"))]
     pub value: KeyValue,
+}
+
+/// A key that the settings of a picture can change.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum PictureKey {
+    /// The faults that readers may cause.
+    Faults,
+    /// The lines that readers may strike out.
+    Switches,
+    /// The number of actors of this role.
+    Cast(String),
+    /// The display name of this role.
+    Name(String),
+    /// The colour of this role.
+    Colour(String),
+    /// The shape of this role.
+    Shape(String),
 }
 
 /// The current settings of a picture, and the values to choose from.
@@ -128,17 +147,23 @@ impl Edit for SetKeyRequest {
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
-        let (file, table) = match &self.role {
-            None => (SCENES_FILE, ["scene", &scene.name]),
-            Some(role) => ("deck.toml", ["role", role]),
+        let scene_path = |key: SceneKey| vec!["scene", scene.name.as_str(), key.name()];
+        let (file, path) = match &self.key {
+            PictureKey::Faults => (SCENES_FILE, scene_path(SceneKey::Faults)),
+            PictureKey::Switches => (SCENES_FILE, scene_path(SceneKey::Switches)),
+            PictureKey::Cast(role) => (
+                SCENES_FILE,
+                [scene_path(SceneKey::Cast), vec![role.as_str()]].concat(),
+            ),
+            PictureKey::Name(role) => (SETTINGS_FILE, vec!["role", role, "name"]),
+            PictureKey::Colour(role) => (SETTINGS_FILE, vec!["role", role, "colour"]),
+            PictureKey::Shape(role) => (SETTINGS_FILE, vec!["role", role, "shape"]),
         };
-        let keys = self.keys.iter().map(String::as_str);
-        let path: Vec<&str> = table.into_iter().chain(keys).collect();
         transaction.set_key(file, &path, &self.value)?;
 
         Ok(EditOutcome {
             // The look of a role changes no run.
-            scene_to_search: self.role.is_none().then(|| scene.name.clone()),
+            scene_to_search: (file == SCENES_FILE).then(|| scene.name.clone()),
             ..EditOutcome::new(format!("{file}, {}", path.join(".")))
         })
     }

@@ -21,6 +21,8 @@ use serde::{Deserialize, Serialize};
 pub struct SetStoryRequest {
     /// The path of the page.
     pub page: String,
+    /// The beats as they were listed, by which conflicts are detected.
+    pub before: Vec<StoryBeat>,
     /// The new beats.
     pub story: Vec<StoryBeat>,
 }
@@ -104,6 +106,17 @@ fn describe_beat_events(play: &Play, beat: usize) -> Vec<String> {
     sentences.collect()
 }
 
+fn beats_to_sentences(beats: &[StoryBeat]) -> Vec<Sentence> {
+    let sentences = beats.iter().map(|beat| Sentence {
+        say: beat.say.clone(),
+        wording: BeatScript {
+            does: beat.does.clone(),
+            until: beat.until.clone(),
+        },
+    });
+    sentences.collect()
+}
+
 impl Edit for SetStoryRequest {
     fn page(&self) -> Option<&str> {
         Some(&self.page)
@@ -115,14 +128,14 @@ impl Edit for SetStoryRequest {
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
         let (scene, _) = deck.find_playing_scene(&self.page)?;
-        let sentences = self.story.iter().map(|beat| Sentence {
-            say: beat.say.clone(),
-            wording: BeatScript {
-                does: beat.does.clone(),
-                until: beat.until.clone(),
-            },
-        });
-        replace_story_sentences(transaction, scene, &sentences.collect::<Vec<_>>())?;
+        let current = story_source::story_sentences_from_source(scene);
+        if current != beats_to_sentences(&self.before) {
+            let lines: Vec<String> = current.into_iter().map(|it| it.say).collect();
+            let current = lines.join("\n");
+            return Err(EditError::Conflict { current });
+        }
+
+        replace_story_sentences(transaction, scene, &beats_to_sentences(&self.story))?;
         Ok(EditOutcome::from_scene_name(&scene.name))
     }
 }

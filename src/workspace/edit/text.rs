@@ -110,7 +110,7 @@ pub(super) fn write_text_field(
         TextLocation::Cell { file, row, column } => {
             let change = Change::SetCell {
                 row: *row,
-                column: column.clone(),
+                column: column.name().to_string(),
                 text: text.to_string(),
             };
             transaction.change_table(file, COLUMNS, &change)
