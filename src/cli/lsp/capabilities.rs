@@ -3,6 +3,8 @@
 use crate::cli::lsp::to_lsp::TOKEN_TYPES;
 use gen_lsp_types::{self as lsp, Notification as _, Request as _};
 use lsp_server::Request;
+use serde::Deserialize;
+use serde_json::Value;
 
 /// The files that a deck may consist of.
 const DECK_FILES_GLOB: &str =
@@ -53,10 +55,12 @@ pub fn server_capabilities() -> lsp::ServerCapabilities {
 }
 
 /// Returns whether the editor can be asked to report changes on the disk.
-pub fn can_watch_files(editor: &lsp::ClientCapabilities) -> bool {
-    let workspace = editor.workspace.as_ref();
-    let watching = workspace.and_then(|workspace| workspace.did_change_watched_files.as_ref());
-    watching.is_some_and(|watching| watching.dynamic_registration == Some(true))
+pub fn can_watch_files(initialize_params: &Value) -> bool {
+    // Deserializing all of `InitializeParams` would add seconds to every compilation, and fail on
+    // any capability that an editor gets wrong.
+    let watching = &initialize_params["capabilities"]["workspace"]["didChangeWatchedFiles"];
+    lsp::DidChangeWatchedFilesClientCapabilities::deserialize(watching)
+        .is_ok_and(|watching| watching.dynamic_registration == Some(true))
 }
 
 /// Returns the request that makes an editor report changes of the files of a deck.

@@ -16,7 +16,7 @@ use crate::cli::lsp::capabilities::{can_watch_files, server_capabilities, watch_
 use crate::cli::lsp::check::DiagnosticsThread;
 use crate::cli::lsp::handlers::ServerSnapshot;
 use crate::cli::lsp::open_files::OpenFiles;
-use gen_lsp_types::{InitializeParams, LspRequestMethod};
+use gen_lsp_types::LspRequestMethod;
 use lsp_server::{Connection, Message, Request};
 
 /// Serves an editor on standard input and output until it shuts the server down.
@@ -29,8 +29,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
 
     // Editors only report what changes on the disk, such as a table that a spreadsheet saves, if
     // the server asks for it.
-    let params = serde_json::from_value::<InitializeParams>(params);
-    let editor_watches_files = params.is_ok_and(|params| can_watch_files(&params.capabilities));
+    let editor_watches_files = can_watch_files(&params);
     if editor_watches_files {
         let _ = client.sender.send(watch_files_request().into());
     }
