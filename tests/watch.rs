@@ -302,15 +302,18 @@ fn an_open_slide_does_not_wait_for_the_whole_build() {
     });
     assert!(!watched.fetch_page("/overview.html").contains("Saved."));
 
-    let early = watched.fetch_page("/1.html");
+    // The headers contain the time.
+    let fetch_body = || {
+        let response = watched.fetch_page("/1.html");
+        let (_, body) = response.split_once("\r\n\r\n").expect("it has a body");
+        body.to_string()
+    };
+    let early = fetch_body();
     drop(lock);
     watched.wait_until("the rest", |it| {
         it.fetch_page("/overview.html").contains("Saved.")
     });
-    assert!(
-        watched.fetch_page("/1.html") == early,
-        "it would be loaded again"
-    );
+    assert!(fetch_body() == early, "it would be loaded again");
     assert!(fs::read_to_string(dist.join("1.html")).is_ok_and(|it| it.contains("Saved.")));
 }
 
