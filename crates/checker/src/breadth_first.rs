@@ -129,6 +129,7 @@ impl<'a> BreadthFirstSearch<'a> {
     fn run(&mut self, limits: ResourceLimits, on_progress: &mut OnProgress<'_>) -> Finding {
         let mut result = self.explore_levels(limits, on_progress);
 
+        // `possible` claims depend on the successors of states, so they are checked afterwards.
         let mut undecided = Vec::new();
         if result.is_ok() && self.space.model.spec.possibles {
             match possible::check_possible_claims(
@@ -167,6 +168,8 @@ impl<'a> BreadthFirstSearch<'a> {
         match result {
             Ok(true) => {}
             Ok(false) => {
+                // The search was cut short, so collect what helps to explain why there are so many
+                // states.
                 finding.growth = Some(growth::count_distinct_values(&self.space.model.table));
                 finding.unbounded = self.unbounded.take();
             }
@@ -189,6 +192,7 @@ impl<'a> BreadthFirstSearch<'a> {
         }
 
         loop {
+            // Shards only grow, so their lengths now separate this level from the next.
             let level_end = self.space.shard_lengths();
             let level = self
                 .space
@@ -207,6 +211,7 @@ impl<'a> BreadthFirstSearch<'a> {
                 }
             }
 
+            // A level that adds no state is the last one.
             if self.space.shard_lengths() == level_end {
                 return Ok(true);
             }
@@ -308,6 +313,7 @@ impl<'a> BreadthFirstSearch<'a> {
             size = batch.len();
         }
 
+        // First, expand in parallel all states whose transitions are cached.
         let model = &self.space.model;
         let shards = &self.space.shards;
         let chunks = Mutex::new(batch.chunks(size).enumerate());
@@ -328,6 +334,8 @@ impl<'a> BreadthFirstSearch<'a> {
         });
         self.store_successors(batch, threads)?;
 
+        // Then expand the others on one thread. Sorting makes them intern in the same order,
+        // whichever thread deferred them.
         let mut deferred = Vec::new();
         for worker in &mut self.workers {
             deferred.append(&mut worker.deferred);
@@ -376,6 +384,8 @@ impl<'a> BreadthFirstSearch<'a> {
         batch: &[StateId],
         threads: usize,
     ) -> Result<(), Counterexample> {
+        // Each thread reads the batches of all workers while it changes its own worker, so the
+        // batches are moved out for now.
         let workers = &mut self.workers[..threads];
         let found: Vec<_> = workers
             .iter_mut()
@@ -393,6 +403,8 @@ impl<'a> BreadthFirstSearch<'a> {
                     &mut shard.rows,
                     &mut |step, stored, row| {
                         shard.parents.push(batch[step.order.0 as usize]);
+                        // If the step changes nothing that claims read, they are as true as in its
+                        // source state.
                         if step.affected_groups != 0 {
                             worker.check_claims_in_new_state(
                                 model,
@@ -428,6 +440,7 @@ impl<'a> BreadthFirstSearch<'a> {
                 *earliest = witness.min(*earliest);
             }
         }
+        // A witness from an earlier batch stays, because its run is at least as short.
         for (goal, (_, state)) in goals {
             self.goals.entry(goal).or_insert(state);
         }
@@ -494,6 +507,8 @@ impl Worker {
             let transition = model.table.transition(model.actor_and_transition(*edge).1);
             let order = (position, edge_index);
 
+            // Most steps need no check of their own. A worker takes its states in order, so its
+            // first violation is also its earliest.
             let needs_no_check = transition.violated_claim.is_none()
                 && transition.intermediates.is_empty()
                 && !transition.affects_step_invariants;
@@ -569,6 +584,7 @@ fn find_violation_in_transition(
     let mut row = source.to_vec();
     model.consume_message(&mut row, edge);
 
+    // Replay the transition rule by rule, with only the messages sent up to each point.
     let mut sent = 0;
     let last = (transition.local, transition.sends.len());
     for (index, (local, sends)) in transition.intermediates.iter().chain([&last]).enumerate() {
@@ -605,6 +621,7 @@ fn find_violation_with_deliveries(
 ) -> Option<Violation> {
     let Model { table, layout, .. } = model;
     let (actor, id) = model.actor_and_transition(edge);
+    // Nothing is sent, so no deliveries follow. The resulting state is checked when it is stored.
     if id == NO_EFFECT {
         return None;
     }
@@ -626,6 +643,7 @@ fn find_violation_with_deliveries(
         });
     };
 
+    // Check the actor's own rules first, then each delivery that they cause.
     let transition = table.transition(id);
     let last = (transition.local, transition.sends.len());
     for (local, sends) in transition.intermediates.iter().chain([&last]) {

@@ -131,6 +131,7 @@ pub fn search(
     limits: ResourceLimits,
     on_progress: &mut OnProgress<'_>,
 ) -> Finding {
+    // The last progress report has the totals, however the search ends.
     let mut states = 0;
     let mut transitions = 0;
     let mut record_progress = |visited: u64, steps: u64| {
@@ -177,6 +178,7 @@ fn check_eventually_claims(
         ..spec.rules.program.clone()
     };
 
+    // No reduction is sound under fairness: see the top of this file.
     let spec = SearchSpec {
         rules: Rules {
             program: &program,
@@ -242,6 +244,7 @@ pub fn check_possible_claims_on_graph(
         return Ok(claims().map(|(id, _)| id).collect());
     }
 
+    // Search backwards from the goal. A state that this misses can no longer reach it.
     for (id, claim) in claims() {
         let targets = graph
             .evaluate_in_every_state(&claim.condition)?
@@ -256,6 +259,7 @@ pub fn check_possible_claims_on_graph(
         };
         let is_demanded = |state: usize| demanded.as_ref().is_none_or(|demanded| demanded[state]);
 
+        // States are in breadth-first order, so the first match has a shortest run.
         if let Some(stuck) =
             (0..reaches_goal.len()).find(|state| !reaches_goal[*state] && is_demanded(*state))
         {
@@ -304,6 +308,7 @@ impl<'a> StateGraph<'a> {
             let (state, is_new) = self.rows.insert(&row);
             if is_new {
                 self.initial_moves.push(moves);
+                // Being its own parent marks a state as the root of a path.
                 self.parents.push(index_to_u32(state));
                 self.depths.push(0);
             }
@@ -324,6 +329,7 @@ impl<'a> StateGraph<'a> {
         let mut successors = Successors::default();
         let mut current = 0;
 
+        // States are numbered as they are found, so `rows` doubles as the queue.
         while current < self.rows.len() {
             while let Err(miss) = self
                 .model
@@ -375,6 +381,7 @@ impl<'a> StateGraph<'a> {
             }
         }
 
+        // Report the final counts. The graph is complete, so a request to stop no longer matters.
         let _ = progress(current as u64, self.steps.len() as u64);
         Ok(true)
     }
@@ -399,12 +406,14 @@ impl<'a> StateGraph<'a> {
     fn obligation_met_by(&self, edge: Edge) -> Option<FairnessObligation> {
         let table = &self.model.table;
         match edge {
+            // Such a message may stay in flight forever, which stands for its loss.
             Edge::Receive(message, _) | Edge::Lose(message)
                 if !self.model.is_arrival_always_a_step(message) =>
             {
                 None
             }
 
+            // A fair channel cannot meet its obligation by losing everything.
             Edge::Lose(_) if self.fair_losses => None,
             Edge::Receive(message, _) if self.fair_losses => {
                 let InFlight {
@@ -522,6 +531,7 @@ impl<'a> StateGraph<'a> {
             };
 
             for (index, (binding, holds)) in goals.into_iter().enumerate() {
+                // The instances are created once, and matched with later states by position.
                 if state == 0 {
                     instances.push(ClaimInstance {
                         binding,
@@ -533,6 +543,7 @@ impl<'a> StateGraph<'a> {
 
                 instances[index].lacks_goal.push(!holds);
                 instances[index].may_stay.push(!holds || claim.lasts);
+                // Without a condition, the goal is demanded once, at the start of a run.
                 let is_demanded = demanded
                     .as_ref()
                     .map_or(is_initial, |demanded| demanded[index].1);
@@ -610,6 +621,8 @@ impl<'a> StateGraph<'a> {
     /// cannot visit infinitely often.
     fn strongly_fair_component_ids(&self, pending: &GoalPendingStates) -> Vec<u32> {
         let mut excluded = vec![false; self.rows.len()];
+        // Removing states removes steps, which may leave further obligations unmet. So repeat until
+        // nothing changes.
         loop {
             let components = self.strongly_connected_component_ids(pending, &excluded);
             let unfair = self.strongly_unfair_states(&components);
@@ -661,6 +674,7 @@ impl<'a> StateGraph<'a> {
         let mut preorder = vec![NONE; count];
         let mut n_visited = 0;
         let mut stack: Vec<u32> = Vec::new();
+        // The call stack of the recursive algorithm: each state with the index of its next step.
         let mut path: Vec<(u32, usize)> = Vec::new();
 
         for root in &pending.order {
@@ -694,6 +708,7 @@ impl<'a> StateGraph<'a> {
                     continue;
                 }
 
+                // All steps from this state are done, so return to its parent.
                 let low = low_links[current];
                 path.pop();
                 if let Some((parent, _)) = path.last() {
@@ -773,6 +788,7 @@ impl<'a> StateGraph<'a> {
             unmet.dedup();
         }
 
+        // If nothing is enabled at `start`, the loop stays empty: the run simply ends there.
         while !unmet.is_empty() || current != start {
             let makes_progress = |step: &GraphStep| {
                 if unmet.is_empty() {
@@ -869,6 +885,8 @@ impl<'a> StateGraph<'a> {
         let mut edges = Vec::new();
         let mut to_move = |(state, step_index): &(u32, usize)| {
             let row = self.rows.row(*state as usize);
+            // Steps do not store their edges. Computing them again yields the same order as when
+            // the graph was built.
             let result = self.model.collect_edges(row, &mut edges);
             result.expect("this state was expanded before");
             self.model.edge_to_move(edges[*step_index])

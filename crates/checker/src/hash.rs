@@ -10,6 +10,7 @@ pub struct PortableHasher(u64);
 impl Hasher for PortableHasher {
     #[inline]
     fn finish(&self) -> u64 {
+        // Multiplication mixes the high bits best, but hash tables index by the low ones.
         self.0.rotate_left(26)
     }
 

@@ -215,6 +215,7 @@ impl<'a> Model<'a> {
                 self.dead_messages.resolve_miss(miss, &self.table);
             }
             CacheMiss::RowTooNarrow => {
+                // Grow in any case, or the step that missed could miss again forever.
                 let capacity = self
                     .table
                     .n_messages()
@@ -252,6 +253,7 @@ impl<'a> Model<'a> {
         let (start, _) = self.encode_world(world)?;
 
         loop {
+            // Start over after each miss: it may leave the row half changed, or widen the layout.
             let mut row = start.clone();
             row.resize(self.layout.width, 0);
 
@@ -283,6 +285,7 @@ impl<'a> Model<'a> {
     /// sorted. Returns the index of the permutation that sorts them.
     pub fn canonicalize(&self, row: &mut [u64]) -> Result<usize, CacheMiss> {
         if !self.spec.reduced {
+            // Permutation 0 is the identity.
             return Ok(0);
         }
 
@@ -416,6 +419,7 @@ impl<'a> Model<'a> {
             let mut rest = *word;
             while rest != 0 {
                 let message = word_index as u32 * 64 + rest.trailing_zeros();
+                // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
                 // Identical messages are interchangeable, so only the last copy arrives. That also
                 // keeps the numbers of the remaining copies contiguous.
@@ -437,6 +441,8 @@ impl<'a> Model<'a> {
                 let is_counted = self.is_arrival_always_a_step(message);
                 let must_arrive = self.must_arrive[receiver] || is_counted;
 
+                // Where messages are duplicated, the arrival that leaves a copy in flight stands
+                // for the one that does not, unless the message must arrive.
                 if id != DEFERRED && (must_arrive || (id != NO_EFFECT && !duplicates)) {
                     edges.push(Edge::Receive(message, id));
                 }
@@ -444,6 +450,7 @@ impl<'a> Model<'a> {
                 if id > DEFERRED && duplicates {
                     edges.push(Edge::ReceiveCopy(message, id));
                 }
+                // Without an effect, the arrival above already leads to the same state as a loss.
                 if is_counted && losses && id != NO_EFFECT {
                     edges.push(Edge::Lose(message));
                 }
@@ -466,6 +473,7 @@ impl<'a> Model<'a> {
 
         for message in layout.messages_in_flight(state) {
             edges.extend((losses && self.has_tracked_messages).then_some(Edge::Lose(message)));
+            // Where channels keep order, `copy` is the position on the channel, and 0 is its head.
             if !may_skip && self.table.message(message).copy > 0 {
                 continue;
             }
@@ -483,6 +491,7 @@ impl<'a> Model<'a> {
     /// Whether the bound on clicks allows another manual action.
     #[inline]
     pub fn is_below_click_bound(&self, row: &[u64]) -> bool {
+        // The count of clicks is stored in the slot after the last actor.
         let is_over = |most| self.layout.local_state_id(row, self.table.n_actors()) >= most;
         !self.spec.within.clicks.is_some_and(is_over)
     }
@@ -594,6 +603,7 @@ impl<'a> Model<'a> {
                 self.send_messages(row, &[message])?;
                 continue;
             }
+            // Instant messages may trigger each other forever. Dropping the rest ends the step.
             if arrived == ARRIVALS_MAX {
                 continue;
             }
@@ -607,6 +617,8 @@ impl<'a> Model<'a> {
                 let transition = self.table.transition(id);
                 for (local, sends) in &transition.intermediates {
                     self.layout.set_local_state_id(row, to, *local);
+                    // At this point, the earlier messages and only the first sends of this
+                    // transition are in flight.
                     let so_far: Vec<u32> = sent
                         .iter()
                         .chain(&transition.sends[..*sends])
@@ -666,6 +678,8 @@ impl<'a> Model<'a> {
         };
 
         for sent in sends {
+            // Where channels keep order, the copy number is the position, so go to the end of the
+            // channel.
             let mut number = *sent;
             for _ in 0..self.count_messages_ahead(row, *sent) {
                 number = self.table.lookup_next_message_copy(number)?;
@@ -721,6 +735,7 @@ impl<'a> Model<'a> {
 
         // A message's number includes its position on the channel, so moving up means renumbering.
         affected.retain(|other| table.message(*other).copy >= first);
+        // Clear all bits first, because a new number may be the old one of another message.
         affected
             .iter()
             .for_each(|other| layout.remove_message(row, *other));
@@ -773,6 +788,8 @@ impl<'a> Model<'a> {
         // Where channels keep order, a message that has no effect may let through one that has.
 
         let is_idle = |id: TransitionId| id == NO_EFFECT && !self.spec.has_fifo_channels();
+        // Faults never have to happen. An actor that may crash need not act or receive, because it
+        // could crash instead.
         edges.iter().all(|edge| match *edge {
             Edge::Crash(..) | Edge::Restart(..) | Edge::Lose(_) => true,
             Edge::Receive(_, id) if is_idle(id) => true,

@@ -54,6 +54,7 @@ pub fn search(
         }
     }
 
+    // The interval is given in states. Convert it to walks, as if each had the maximum length.
     let chunk_size = spec
         .states_per_progress_report(PROGRESS_INTERVAL * STEPS_MAX)
         .div_ceil(STEPS_MAX);
@@ -70,6 +71,8 @@ pub fn search(
             }
         });
 
+        // Each thread stops at its own first failure, so the earliest of those is the earliest of
+        // all.
         let found = walkers
             .iter_mut()
             .filter_map(|walker| walker.failure.take());
@@ -87,6 +90,7 @@ pub fn search(
         ..Finding::default()
     };
 
+    // Keep the earliest walk to each goal, which does not depend on the number of threads.
     let mut goals = BTreeMap::<ClaimId, (u32, Vec<Move>)>::new();
     for walker in &mut walkers {
         walker.move_outcomes_to_finding();
@@ -98,6 +102,7 @@ pub fn search(
         }
     }
 
+    // A random run is full of irrelevant moves, so shorten those that will be shown.
     finding.complete = failure.is_none() && first == walks;
     finding.counterexample = failure.map(|(_, violation, moves)| {
         let moves = counterexample::minimize_run(spec, moves, &|spec, fewer| {
@@ -185,6 +190,7 @@ impl<'a> Walker<'a> {
     /// Discards all interned states and caches, before their numbers run out or they take too much
     /// memory.
     fn reset_caches(&mut self) -> EvalResult<()> {
+        // Outcomes are counted by the numbers of local states, which are about to become invalid.
         self.move_outcomes_to_finding();
         let fresh = Walker::new(self.model.spec, self.seed, self.bytes_max)?;
         (self.model, self.state_checker, self.outcomes) =
@@ -257,6 +263,8 @@ impl<'a> Walker<'a> {
                 weight: DEFAULT_WEIGHT,
             })
             .collect();
+        // A row lists messages by number, but a walk needs them in the order of their channel.
+        // There, `copy` is a message's position.
         if self.model.spec.has_fifo_channels() {
             flying.sort_by_key(|flying| table.message(flying.message).copy);
         }
@@ -264,6 +272,7 @@ impl<'a> Walker<'a> {
         Ok(RandomWalk {
             timed_action_weight: TIMED_ACTION_WEIGHTS[rng.next_below(4) as usize],
             rng,
+            // Only the local states: the messages are in `flying`.
             row: start[..layout.local_words].to_vec(),
             message_weight: flying.iter().map(|flying| flying.weight).sum(),
             flying,
@@ -274,6 +283,7 @@ impl<'a> Walker<'a> {
     }
 
     fn run_walk(&mut self, walk_index: u32, walk: &mut RandomWalk) -> Result<(), Violation> {
+        // `!0` selects all groups of claims, because none has been checked in this walk yet.
         self.check_claims_and_record_goals(walk_index, !0, walk)?;
         let Model { table, layout, .. } = &self.model;
         if let Some(violation) = self
@@ -302,6 +312,8 @@ impl<'a> Walker<'a> {
             let records_every_arrival =
                 self.model.has_tracked_messages || self.model.spec.has_fifo_channels();
             let is_arrival = matches!(edge, Edge::Receive(..) | Edge::Lose(_));
+            // `pick_next_step` has already checked the capacity for arrivals. A draw that is
+            // skipped still counts towards `STEPS_MAX`, so a blocked walk ends too.
             let has_room = is_arrival || self.respects_channel_capacity(id, None, walk);
             if id == DEFERRED || (id == NO_EFFECT && !records_every_arrival) || !has_room {
                 continue;
@@ -310,6 +322,7 @@ impl<'a> Walker<'a> {
             walk.history.push((edge, arrival));
             self.finding.transitions += 1;
             if id == NO_EFFECT {
+                // No register has changed, but a message is gone, and claims may ask about that.
                 self.check_claims_and_record_goals(
                     walk_index,
                     self.model.table.message_groups,
@@ -340,6 +353,8 @@ impl<'a> Walker<'a> {
         id: TransitionId,
         walk: &mut RandomWalk,
     ) -> Result<(), Violation> {
+        // Messages go first, so that the checks of intermediate states can leave out the last ones
+        // as not sent yet.
         let transition = self.model.table.transition(id);
         for message in &transition.sends {
             let weight = MESSAGE_WEIGHTS[walk.rng.next_below(4) as usize];
@@ -354,6 +369,7 @@ impl<'a> Walker<'a> {
             return Err(Violation::Claim(violated));
         }
 
+        // Step invariants must hold across each rule of the transition, not just from end to end.
         if transition.affects_step_invariants {
             let table = &self.model.table;
             let layout = self.model.layout;
@@ -374,6 +390,7 @@ impl<'a> Walker<'a> {
         let is_click = transition.is_click;
         let affected_groups = transition.affected_groups | self.model.table.message_groups;
 
+        // Intermediate states can violate invariants, but the goals found there are ignored.
         if !transition.intermediates.is_empty() {
             let sends = transition.sends.len();
             for (intermediate, sent) in transition.intermediates.clone() {
@@ -392,6 +409,7 @@ impl<'a> Walker<'a> {
 
         // The bound on clicks may now block the manual actions of all actors.
         if is_click && self.model.spec.within.clicks.is_some() {
+            // The count of clicks is stored in the slot after the last actor.
             let clicks_slot = walk.action_weights.len();
             let clicks = self.model.layout.local_state_id(&walk.row, clicks_slot) + 1;
             self.model
@@ -430,6 +448,7 @@ impl<'a> Walker<'a> {
         walk: &RandomWalk,
         n_unsent: usize,
     ) -> Result<Vec<ClaimId>, Violation> {
+        // Building the message bits is only worth it if a claim to be checked reads them.
         let row = match affected_groups & self.model.table.message_groups {
             0 => Cow::Borrowed(&walk.row),
             _ => Cow::Owned(self.row_with_messages_in_flight(walk, n_unsent)?),
@@ -456,6 +475,7 @@ impl<'a> Walker<'a> {
         n_unsent: usize,
     ) -> Result<Vec<u64>, Violation> {
         let flying = &walk.flying[..walk.flying.len() - n_unsent];
+        // `send_messages` expects first copies, and assigns the positions itself.
         let first_copy = |flying: &WeightedMessage| {
             let before = self.model.table.message(flying.message).copy;
             (0..before).fold(flying.message, |message, _| {
@@ -541,6 +561,8 @@ impl<'a> Walker<'a> {
             ..
         } = self.model.spec.faults;
         let keeps_order = self.model.spec.has_fifo_channels();
+        // One roll decides on all kinds of faults (see `FAULT_ODDS`). If its fault is not possible,
+        // an ordinary step is picked instead.
         let fault_roll = walk.rng.next_below(FAULT_ODDS);
 
         if fault_roll == 0 && crashes {
@@ -570,6 +592,8 @@ impl<'a> Walker<'a> {
                 .map(|edge| (edge, ArrivalDetails::default())));
         }
 
+        // Each message, and after them each action, owns a part of `0..total` as long as its
+        // weight.
         let mut drawn = walk.rng.next_below(total);
         if drawn < walk.message_weight {
             let mut index = 0;
@@ -588,6 +612,8 @@ impl<'a> Walker<'a> {
 
             let mut id =
                 self.lookup_or_compute(|table| table.lookup_receive_transition(local, message))?;
+            // A message whose replies do not fit stays in flight, as if its receiver were not
+            // ready.
             if !self.respects_channel_capacity(id, (!keeps_copy).then_some(index), walk) {
                 id = DEFERRED;
             }
@@ -644,6 +670,8 @@ impl<'a> Walker<'a> {
         let is_on_channel =
             |flying: &WeightedMessage| table.message_channel(flying.message) == channel;
         let on_channel = walk.flying.iter().copied().filter(is_on_channel);
+        // Weight 0 marks a lost message. The drawn one has a weight, so the count stops at or
+        // before it.
         let n_ahead = on_channel
             .clone()
             .take_while(|flying| flying.weight == 0)
@@ -666,6 +694,8 @@ impl<'a> Walker<'a> {
             return Ok((Edge::Receive(message, DEFERRED), ArrivalDetails::default()));
         }
 
+        // The lost messages ahead of it leave the channel too. Their weights were subtracted when
+        // they got lost.
         let mut n_to_remove = n_ahead + 1;
         walk.flying.retain(|flying| {
             let is_removed = n_to_remove > 0 && is_on_channel(flying);
@@ -706,6 +736,7 @@ impl<'a> Walker<'a> {
             .map(|sent| table.message_channel(*sent))
             .collect();
         occupied.extend(&channels);
+        // Only the channels that this step sends on count; others may be overfull from the start.
         let count = |channel: &usize| occupied.iter().filter(|used| *used == channel).count();
         channels
             .iter()

@@ -64,6 +64,8 @@ impl RowLayout {
         (0..)
             .zip(&row[self.local_words..])
             .flat_map(|(word_index, word)| {
+                // `rest & (rest - 1)` clears the lowest set bit. The subtraction wraps because
+                // `successors` also computes the item after 0.
                 let rests = successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)))
                     .take_while(|rest| *rest != 0);
                 rests.map(move |rest| word_index * 64 + rest.trailing_zeros())
@@ -83,6 +85,7 @@ impl RowLayout {
             let mut rest = *word & mask_word(word_index);
             while rest != 0 {
                 visit(word_index as u32 * 64 + rest.trailing_zeros());
+                // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
             }
         }

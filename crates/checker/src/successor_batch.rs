@@ -89,6 +89,7 @@ pub fn merge_into_visited(
     on_new: &mut impl FnMut(&SuccessorInfo, usize, &[u64]),
 ) {
     let width = visited.width();
+    // Each batch is sorted already, so this is a k-way merge with one cursor per thread.
     let mut stored = vec![0; batches.len()];
     let next = |thread: usize, stored: &[usize]| {
         let step = batches[thread].steps.get(stored[thread])?;

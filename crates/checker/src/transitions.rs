@@ -313,6 +313,7 @@ impl<'a> TransitionTable<'a> {
     /// channels of their own, after all others.
     pub fn channel_index(&self, from: ActorId, to: ActorId, message: &Message) -> usize {
         let (from, to, is_crash_notification) = message.channel(self.rules.program, from, to);
+        // The layout is that of an array indexed by `[is_crash_notification][from][to]`.
         let kind = usize::from(is_crash_notification) * self.n_actors();
         (kind + usize::from(from.0)) * self.n_actors() + usize::from(to.0)
     }
@@ -410,6 +411,7 @@ impl<'a> TransitionTable<'a> {
         let hash_of = |index: &u16| FxBuildHasher.hash_one(&locals[usize::from(*index)]);
         self.local_numbers[role].insert_unique(hash, number, hash_of);
 
+        // An estimate, which the search compares with its memory limit.
         let inbox_bytes: usize = local
             .inbox
             .iter()
@@ -452,6 +454,7 @@ impl<'a> TransitionTable<'a> {
         let channel = self.channel_index(message.from, message.to, &message.message);
         set_message_bit(&mut self.channel_messages[channel], number);
 
+        // The message is stored twice: in `messages`, and as a key of `message_numbers`.
         self.bytes += 2 * (size_of::<InFlight>() + message.message.size_in_bytes()) + 16;
         self.message_hashes
             .push(self.symmetry_classes.symmetric_message_hash(&message));
@@ -585,6 +588,8 @@ impl<'a> TransitionTable<'a> {
             CacheMiss::Actions(actor, local) => {
                 let actions = self.compute_action_transitions(actor, local)?;
 
+                // Manual, immediate and timed. Random walks weigh an actor by these counts, without
+                // going through its actions.
                 let mut counts = [0; 3];
                 for id in &actions {
                     let Transition {
@@ -649,6 +654,7 @@ impl<'a> TransitionTable<'a> {
         let is_queued = is_queued_on_arrival(self.rules, to, content);
 
         let id = if !state.alive {
+            // A message that reaches a crashed actor is lost.
             NO_EFFECT
         } else if is_in_order && is_queued {
             self.compute_enqueue_transition(to, local, message)?
@@ -670,6 +676,7 @@ impl<'a> TransitionTable<'a> {
         let grown = (index + 1).saturating_sub(receive.len());
         receive.resize(receive.len().max(index + 1), UNKNOWN);
         receive[index] = id;
+        // A `TransitionId` has four bytes.
         self.bytes += grown * 4;
         Ok(())
     }
@@ -702,6 +709,8 @@ impl<'a> TransitionTable<'a> {
             return Ok(actions);
         }
 
+        // Handling a queued message counts as an action. It is stored even if its rule has no
+        // effect, because the inbox changes.
         if let Some(index) =
             oldest_ready_inbox_index(&self.rule_evaluator(id, &state.registers), &state)?
         {
@@ -747,6 +756,8 @@ impl<'a> TransitionTable<'a> {
         actor: usize,
         locals: AllLocalStates,
     ) -> EvalResult<()> {
+        // `locals` holds only the first actors of a larger cast, so it would not identify the
+        // state.
         if self.roles.len() > OBSERVED_ACTORS_MAX {
             return Err(RuntimeError {
                 message: format!("more than {OBSERVED_ACTORS_MAX} actors who look at each other"),
@@ -769,10 +780,12 @@ impl<'a> TransitionTable<'a> {
             ..self.rule_evaluator(to_actor_id(actor), &state.registers)
         };
 
+        // The evaluator borrows the table, so all effects are computed before any is interned.
         let rules = &self.rules.program.roles[role].rules;
         let mut effects = Vec::new();
         if state.alive {
             for choice in context.enabled_actions()? {
+                // The other actions depend on this actor alone, and are cached by its local state.
                 if rules[choice.rule].looks {
                     effects.push(context.run_action(choice)?);
                 }
@@ -798,6 +811,7 @@ impl<'a> TransitionTable<'a> {
             return Ok(NO_EFFECT);
         }
 
+        // Queued messages are lost. The registers stay, because a restart may keep some of them.
         state.alive = false;
         state.inbox.clear();
         let down = self.intern_local_state(role, &state)?;
@@ -950,6 +964,8 @@ impl<'a> TransitionTable<'a> {
         };
         let after = self.intern_local_state(role, &after)?;
 
+        // The state before the first rule is the source of the transition, not an intermediate
+        // state.
         if !transition.rules.is_empty() {
             transition
                 .intermediates
@@ -1053,6 +1069,9 @@ impl<'a> TransitionTable<'a> {
             .is_some_and(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }));
         transition.is_click = first.is_some_and(Rule::is_click_action);
 
+        // Groups are rechecked only for the final state; intermediate states are checked against
+        // all of them. Step invariants also see a change that a later rule undoes, hence the whole
+        // path.
         let local = |number: u16| &self.locals[role][usize::from(number)];
         transition.affected_groups =
             affected_groups_mask(&self.groups, role, local(before), local(transition.local));
@@ -1068,6 +1087,7 @@ impl<'a> TransitionTable<'a> {
             intermediates: between,
             ..
         } = &transition;
+        // A message number has 4 bytes, a rule 1, and an intermediate state 16 on a 64-bit machine.
         self.bytes += size_of::<Transition>() + sends.len() * 4 + rules.len() + between.len() * 16;
         self.transitions.push(transition);
         u32::try_from(self.transitions.len() - 1).expect("a search stops before")

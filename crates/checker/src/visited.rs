@@ -100,6 +100,7 @@ impl StateSet {
             }
 
             let index = (entry & mask) as usize;
+            // Compare the hash bits first, which usually saves loading a row that differs.
             if (entry ^ hash as u32) & !mask == 0 && rows_equal(self.row(index), row) {
                 return Ok(index);
             }
@@ -113,6 +114,7 @@ impl StateSet {
     #[inline]
     pub fn prefetch(&self, hashes: impl Iterator<Item = u64>) {
         let mask = self.row_index_mask();
+        // An `EMPTY` entry points past the last row, so positions are clamped to this.
         let last = self.words.len().saturating_sub(1);
         let mut read = 0;
         for hash in hashes {
@@ -144,6 +146,7 @@ impl StateSet {
 
         let mask = self.row_index_mask();
         for index in 0..self.len {
+            // An entry lacks the low bits of its hash, so the row has to be hashed again.
             let hash = hash_row(self.row(index)) as u32;
             let mut slot = hash & mask;
             while self.table[slot as usize] != EMPTY {
@@ -172,6 +175,7 @@ impl StateSet {
 
     /// The approximate total size in bytes.
     pub fn memory_bytes(&self) -> usize {
+        // A word has eight bytes, and a slot four.
         self.words.capacity() * 8 + self.table.capacity() * 4
     }
 }

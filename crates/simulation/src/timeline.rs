@@ -244,11 +244,13 @@ impl Timeline {
             .map_or(&[][..], |schedule| schedule.clicks_until(leave_ms));
 
         for (index, click) in story.iter().chain(clicks).enumerate() {
+            // Clicks remain that could break a cycle, so do not look for one.
             if matches!(until, Until::Time(time) if click.time_ms > time) {
                 return self.advance(config, until);
             }
 
             self.advance(config, Until::Time(click.time_ms))?;
+            // Only the reader's clicks are reported, by their index in `clicks`.
             if !self.apply_click(config, click.action)? && index >= story.len() {
                 self.ignored_clicks.push(index - story.len());
             }
@@ -306,6 +308,7 @@ impl Timeline {
             self.apply_step_and_run_until_idle(config, step)?;
         }
 
+        // Time passes even if nothing happens, so that a click that follows gets the right time.
         if let Until::Time(time) = until {
             self.now_ms = self.now_ms.max(time);
         }
@@ -338,6 +341,8 @@ impl Timeline {
         // Only runs with a running timer are checked for cycles.
         self.timers.iter().next()?;
 
+        // Use the time of the last event, when the state was reached. `now_ms` may be later,
+        // depending on how far the run was played.
         let now = self.events.last().map_or(0, |event| event.time_ms);
         let state_hash = hash_world(&self.world, config.rules.program.has_fifo_channels());
         let first_ms = *self.first_seen_ms.entry(state_hash).or_insert(now);
@@ -365,6 +370,7 @@ impl Timeline {
                 id.map(|id| Step::MessageFault(fault, id))
             }
             ClickAction::Deliver(from, to, sequence) => {
+                // The message arrives now, so it must not also arrive at its scheduled time.
                 let id = self.find_in_flight(from, to, sequence);
                 id.inspect(|id| self.cancel_arrival(*id)).map(Step::Deliver)
             }
@@ -392,6 +398,7 @@ impl Timeline {
         self.queue.entries.clear();
         self.last_arrival_ms.clear();
         if config.drive.has_manual_delivery() {
+            // The messages now wait for the reader. `RUN_MS_MAX` stands for "no arrival planned".
             for (_, arrival_ms) in self.flights.values_mut() {
                 *arrival_ms = RUN_MS_MAX;
             }
@@ -410,10 +417,13 @@ impl Timeline {
     fn reschedule_arrivals_sooner(&mut self, rules: Rules<'_>) {
         for envelope in self.world.flying.iter().filter(|flying| !flying.is_held) {
             let (sent_ms, planned) = self.flights[&envelope.id];
+            // A message needs its full travel time, and one that waits half-way needs the other
+            // half from now.
             let soon = (sent_ms + TRAVEL_MS).max(self.now_ms + TRAVEL_MS / 2);
             let mut arrival_ms = planned.min(soon);
 
             if rules.program.has_fifo_channels() {
+                // An earlier arrival must not overtake the message ahead on the channel.
                 let latest = self
                     .last_arrival_ms
                     .entry(envelope.channel(rules))
@@ -573,6 +583,8 @@ impl Timeline {
             self.world.actors[outcome.actor].finalize_initial_value(register);
         }
 
+        // A timer that is reset is only stopped here. `update_timers` starts it afresh if its
+        // action is still enabled.
         for rule in &outcome.resets {
             if let Some((_, (key, _))) = self.timers.stop(outcome.actor, *rule) {
                 self.queue.entries.remove(&key);
@@ -642,6 +654,7 @@ impl Timeline {
     }
 
     fn update_timers(&mut self, config: RunConfig<'_>, actor: ActorId) -> EvalResult<()> {
+        // With manual delivery, time stands still: a click triggers timed actions instead.
         if !config.has_timers || config.drive.has_manual_delivery() {
             return Ok(());
         }
@@ -680,6 +693,7 @@ impl Timeline {
     fn schedule_message_arrival(&mut self, config: RunConfig<'_>, flying_index: usize) {
         let envelope = &self.world.flying[flying_index];
         let arrival = self.arrival_time_ms(config, envelope);
+        // A message without a planned arrival is recorded as in flight until the end of any run.
         let arrival_ms = arrival.unwrap_or(RUN_MS_MAX);
         self.flights.insert(envelope.id, (self.now_ms, arrival_ms));
 
@@ -707,6 +721,8 @@ impl Timeline {
         } else if config.drive.has_manual_delivery() {
             return None;
         } else {
+            // The subtraction fails if the previous message has arrived, and then it constrains
+            // nothing.
             let latency =
                 match previous_ms.and_then(|previous_ms| previous_ms.checked_sub(self.now_ms)) {
                     Some(previous_ms) => config.timing.fifo_latency_ms(from, to, nth, previous_ms),
@@ -745,6 +761,7 @@ pub fn hash_world(world: &World, has_fifo_channels: bool) -> u64 {
 
     for actor in &world.actors {
         let inbox = &actor.inbox;
+        // The length marks where one actor's inbox ends and the next actor begins.
         (actor.alive, actor.network, &actor.registers, inbox.len()).hash(&mut hasher);
         for envelope in inbox {
             hash_envelope(envelope).hash(&mut hasher);

@@ -111,6 +111,7 @@ pub fn derive_scripts_from_recording(
         };
         let draft = writer.find_script_reproducing(beat);
         let played = writer.before.n_steps_played;
+        // Earlier writers are kept, because recorded times may have to start at an earlier beat.
         writers.push(writer);
 
         // Nobody wants to read a long list of conditions.
@@ -123,6 +124,8 @@ pub fn derive_scripts_from_recording(
             find_scripts_with_recorded_times(&mut writers, beats)
         };
         solver = if let Some((timed, after)) = timed {
+            // The timed scripts end with this beat, and replace those of the earlier beats that
+            // they cover.
             scripts.truncate(index + 1 - timed.len());
             scripts.extend(timed);
             after
@@ -134,6 +137,8 @@ pub fn derive_scripts_from_recording(
             scripts.push(draft.script);
             draft.after
         };
+        // The chosen solver has not counted the drafts tried after it, but they use up the budget
+        // too.
         solver.n_steps_played = played;
     }
     Ok(scripts)
@@ -192,6 +197,8 @@ fn try_scripts_with_rounded_times<'a>(
 ) -> Option<(Vec<BeatScript>, Solver<'a>)> {
     let (earlier, beats) = beats.split_at(beats.len() - writers.len());
     let origin_ms = earlier.last().map_or(0, |beat| beat.end_ms);
+    // Round to the nearest unit. Rounding times from a common origin, not durations, keeps errors
+    // from adding up over the beats.
     let rounded = |time: u32| (time.saturating_sub(origin_ms) + unit_ms / 2) / unit_ms * unit_ms;
 
     let mut scripts = Vec::new();
@@ -214,6 +221,7 @@ fn try_scripts_with_rounded_times<'a>(
             .collect();
 
         writer.before = solver;
+        // A duration needs no search, so the budget must not reject it.
         writer.steps_played_max = usize::MAX;
         let draft =
             writer.draft_if_script_reproduces_beat(&clicks, &[format_seconds(end - start)])?;
@@ -298,6 +306,7 @@ pub fn phrase_for_event(rules: Rules<'_>, event: &Event) -> Option<EventPhrase> 
         (_, None) => phrase_for_action(rules, happened)?,
     };
 
+    // With a single actor in the role, a role-wide form would merge nothing.
     if rules
         .cluster
         .actors_of_role(rules.cluster.role_of(happened.actor))
@@ -323,6 +332,7 @@ fn phrase_for_action(rules: Rules<'_>, outcome: &StepOutcome) -> Option<EventPhr
         None => short.clone(),
     };
 
+    // An action that happens by itself can also be waited for, so it has all forms.
     if !rule.is_click_action() && rule.register_chosen_at_start().is_none() {
         return Some(EventPhrase {
             exact: text.clone(),
@@ -451,6 +461,8 @@ impl<'a> ScriptWriter<'a, '_> {
                 Some((phrase, self.is_immediate_event(event)))
             })
             .collect();
+        // Events that follow immediately are never listed. The first drafts list only the manual
+        // ones among the rest.
         let conditions = self.candidate_until_conditions(&beat.events);
         let actions: Vec<&EventPhrase> = phrases
             .iter()
@@ -475,6 +487,8 @@ impl<'a> ScriptWriter<'a, '_> {
             None => self.minimize_explicit_script(&actions, &conditions)?,
         };
         let mut draft = self.shorten_script(draft, &actions);
+        // `play_script` has added this condition to every draft, so the written script needs it
+        // too.
         draft
             .script
             .until
@@ -530,6 +544,7 @@ impl<'a> ScriptWriter<'a, '_> {
             .draft_if_script_reproduces_beat(&explicit, &[])
             .ok_or("there is too much to play")?;
 
+        // Each condition may make different items unnecessary, so try them all, starting with none.
         let untils = conditions.iter().map(from_ref);
         for until in [&[][..]].into_iter().chain(untils) {
             let Some(mut shorter) = self.draft_if_script_reproduces_beat(&explicit, until) else {
@@ -560,6 +575,7 @@ impl<'a> ScriptWriter<'a, '_> {
             return Ok(plain);
         }
 
+        // Add the arguments everywhere, then remove them again wherever the run stays the same.
         let mut items: Vec<String> = phrases.iter().map(|phrase| phrase.exact.clone()).collect();
         if self.draft_if_script_reproduces_beat(&items, &[]).is_none() {
             return Err(self.explain_unreproducible_run(&items));
@@ -600,6 +616,7 @@ impl<'a> ScriptWriter<'a, '_> {
             candidates.extend([&phrase.text, &phrase.exact].map(String::clone));
         }
 
+        // The sort is stable, so equally short conditions keep the order in which they were added.
         candidates.sort_by_key(|text| condition_word_count(text));
         let mut seen = BTreeSet::new();
         candidates.retain(|text| seen.insert(text.clone()));
@@ -614,6 +631,7 @@ impl<'a> ScriptWriter<'a, '_> {
             let holds = self
                 .states
                 .map(|world| condition_holds_in_world(rules, &claim.condition, world));
+            // An invariant flips from true to false, and a goal from false to true.
             let was = *kind == ClaimKind::Invariant;
             claim.kind == *kind && holds == [Ok(was), Ok(!was)]
         };
@@ -709,11 +727,13 @@ impl<'a> ScriptWriter<'a, '_> {
 
     /// Plays a script with the build's solver, and returns the solver after it.
     fn play_script(&mut self, does: &[String], until: &[String]) -> Option<Solver<'a>> {
+        // A beat that ends with a duration leaves its messages in flight anyway.
         let is_timed = until
             .last()
             .is_some_and(|last| parse_duration_ms(last).is_some());
         let stop = self.until_that_skips_final_delivery().filter(|_| !is_timed);
         let until = [until, stop.as_slice()].concat();
+        // Items are parsed one by one, so that different drafts share entries of the cache.
         let mut parsed = ParsedBeat::default();
         for item in does {
             parsed
@@ -729,6 +749,7 @@ impl<'a> ScriptWriter<'a, '_> {
         let (sentence, reader) = placeholder_beat_and_reader(does, &until);
         let mut solver = self.before.clone();
         let played = solver.play_beat(1, &sentence, &parsed, self.is_last, &reader);
+        // A failed draft uses up the budget too.
         self.before.n_steps_played = solver.n_steps_played;
         played.is_ok().then_some(solver)
     }
@@ -763,6 +784,7 @@ impl<'a> ScriptWriter<'a, '_> {
         let events = steps.iter().filter_map(|step| {
             let happened = world.apply(rules, *step).ok()??;
             Some(Event {
+                // Histories compare only the order of events, so any time will do.
                 time_ms: 0,
                 step: *step,
                 outcome: happened,
@@ -773,6 +795,8 @@ impl<'a> ScriptWriter<'a, '_> {
 
     /// Explains why even the explicit list of all events does not reproduce the run.
     fn explain_unreproducible_run(&mut self, items: &[String]) -> String {
+        // The shortest prefix that fails ends with the culprit. If all can be played, they lead to
+        // a different run.
         match (1..=items.len()).find(|count| self.play_script(&items[..*count], &[]).is_none()) {
             Some(count) => format!("`{}` cannot happen here in a story", items[count - 1]),
             None => "two messages overtake each other in a way that a story cannot tell".into(),
@@ -801,6 +825,7 @@ impl<'a> ScriptWriter<'a, '_> {
                     .filter(|text| !is_covered_by_role_phrase(phrases, text, role_wide))
                     .cloned()
                     .collect();
+                // Merging pays only if it replaces at least two items.
                 if merged.len() + 1 < does.len() {
                     merged.insert(index.min(merged.len()), role_wide.clone());
                     shorter.push(merged);

@@ -175,6 +175,7 @@ impl<'a> Solver<'a> {
         };
 
         self.actor_steps.clear();
+        // What is still pending from before happens first, so that interventions find actors idle.
         self.real_timing = None;
         self.take_immediate_steps().map_err(report)?;
 
@@ -213,6 +214,8 @@ impl<'a> Solver<'a> {
                 return Err(reader.report(diagnostic));
             }
 
+            // Remember the state before this wait, in case a later condition turns out to be
+            // unreachable because of it.
             if !self.is_draft {
                 self.awaited_conditions.push(AwaitedCondition {
                     beat_number,
@@ -225,6 +228,7 @@ impl<'a> Solver<'a> {
 
         // A beat with a duration ends on time, and leaves its messages in flight.
         if self.real_timing.is_none() {
+            // A run that refutes an `eventually` claim has to end where its loop closes.
             if is_last && self.liveness_violation.is_none() {
                 let arrived = self.deliver_remaining_messages();
                 arrived.map_err(|failure| {
@@ -269,6 +273,8 @@ impl<'a> Solver<'a> {
     fn apply_intervention(&mut self, intervention: &Intervention) -> EvalResult<bool> {
         let step = match intervention {
             Intervention::Deliver(who, message, from) => {
+                // Every named receiver must get its message, whereas a fault below need only affect
+                // one actor.
                 let mut changed = true;
                 for to in who {
                     changed &= self.deliver_matching_message(*to, message, *from)?;
@@ -344,6 +350,8 @@ impl<'a> Solver<'a> {
         };
 
         let delivered = self.take_step(Step::Deliver(id))?;
+        // The delivery may only have queued the message. The filter rules out all actions, so that
+        // nothing but handling happens here.
         if let Some(Activity::Handle) = self.world.next_activity(self.rules, to, |_| false)? {
             self.take_step(Step::Act(to))?;
         }
@@ -385,6 +393,8 @@ impl<'a> Solver<'a> {
         failure: &SearchFailure,
         until: &Until,
     ) -> Option<&AwaitedCondition> {
+        // Only an exhausted search suggests that it is too late. `never` is judged on the whole
+        // run, which a solver that starts midway does not have.
         let may_be_late =
             matches!(failure, SearchFailure::Exhausted(_)) && !matches!(until, Until::Never(_));
         let earlier = self
@@ -462,6 +472,8 @@ impl<'a> Solver<'a> {
         clicks: &[Intervention],
         duration_ms: u32,
     ) -> EvalResult<Option<usize>> {
+        // This is set even for `0 s`, because having a timing keeps the end of the story from
+        // delivering the remaining messages.
         self.real_timing = Some(RealTiming::default());
         if duration_ms == 0 && clicks.is_empty() {
             return Ok(None);
@@ -537,6 +549,7 @@ impl<'a> Solver<'a> {
             |steps: &[Step]| lasso::find_violating_loop_start(definition, rules, opening, steps);
 
         self.play_cheapest_path_to_goal(|nodes, index| {
+            // The loop may begin in an earlier beat, so the run is examined from its opening.
             let steps = [&earlier[..], &path_to_node(nodes, index)].concat();
             Ok(loop_start(&steps)?.is_some())
         })?;
@@ -584,6 +597,7 @@ impl<'a> Solver<'a> {
         let mut buckets: BTreeMap<usize, Vec<usize>> = [(0, vec![0])].into();
         let mut seen = HashSet::new();
 
+        // A bucket grows while it is processed, hence an index instead of an iterator.
         while let Some((cost, mut bucket)) = buckets.pop_first() {
             let mut next = 0;
 
@@ -714,6 +728,7 @@ fn actor_step_from_outcome(
         .as_ref()
         .map(|envelope| (envelope.message.clone(), envelope.from));
 
+    // A message that is lost or only queued does not satisfy `gets`; it has to be handled.
     if *lost || is_only_queued || received.is_none() && rule.is_none() {
         return None;
     }
@@ -790,6 +805,7 @@ fn enabled_steps_with_costs(
     drive: Drive,
     world: &World,
 ) -> EvalResult<Vec<(Step, usize)>> {
+    // An immediate step has no alternative, which also keeps the search small.
     if let Some(step) = next_immediate_step(rules, drive, world)? {
         return Ok(vec![(step, 0)]);
     }
