@@ -52,10 +52,13 @@ fn reconstruct_moves_and_actor_names(
         states.push(first);
     }
 
+    // `names` maps each position in the current row to the actor that was there at the start. The
+    // initial row is sorted already, so that permutation has to be undone.
     let (permutation, initial_moves) = &space.initial_states[&first];
     let mut names = invert_permutation(space.model.permutation(*permutation));
     let mut moves = initial_moves.clone();
 
+    // `states` runs backwards, so `pair[1]` is the parent of `pair[0]`.
     for pair in states.windows(2).rev() {
         let (mv, permutation) = find_move_and_permutation(space, pair[1], pair[0]);
         moves.push(rename_actors(mv, &names));
@@ -184,6 +187,7 @@ fn remove_redundant_moves(
             while start < moves.len() {
                 let mut fewer = moves.clone();
                 fewer.drain(start..(start + size).min(moves.len()));
+                // After a removal, the next chunk has moved to `start`.
                 if still_reproduces(&fewer) {
                     moves = fewer;
                 } else {
@@ -217,6 +221,7 @@ pub fn claim_holds_after(spec: &SearchSpec<'_>, claim: ClaimId, moves: &[Move]) 
 /// that can happen next.
 pub fn reproduces_violation(spec: &SearchSpec<'_>, violation: &Violation, moves: &[Move]) -> bool {
     let mut world = spec.start.clone();
+    // The initial state may show the violation by itself.
     let mut reproduces = moves.is_empty() && step_shows_violation(spec, violation, &world, &world);
 
     for (move_number, mv) in (1..).zip(moves) {
@@ -284,6 +289,7 @@ fn can_next_step_raise_error(spec: &SearchSpec<'_>, start: World) -> bool {
         return true;
     };
 
+    // Rules run only when a cache miss is resolved, so that is where an error shows.
     let mut edges = Vec::new();
     while let Err(miss) = model.collect_edges(&model.start, &mut edges) {
         if model.resolve_miss(miss).is_err() {
@@ -305,6 +311,7 @@ fn step_shows_violation(
             claims::condition_holds_in_world(rules, &claim.condition, after)
         }
         ClaimScope::Steps => claims::step_invariant_holds(rules, claim, before, after),
+        // One step cannot refute a claim about the future.
         ClaimScope::Futures => Ok(true),
     };
 

@@ -57,6 +57,7 @@ impl DeadMessageCache {
                 row[layout.local_words + word] & table.actor_message_mask_word(actor, word);
             while rest != 0 {
                 let message = word as u32 * 64 + rest.trailing_zeros();
+                // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
                 if self.is_message_dead(table, layout, row, message)? {
                     layout.remove_message(row, message);
@@ -103,6 +104,7 @@ impl DeadMessageCache {
         match miss {
             CacheMiss::MessageRelevance(number, local) => {
                 let InFlight { to, message, .. } = table.message(number);
+                // Even a message without effect matters if a claim asks whether it is in flight.
                 let relevance = if table.is_message_read_by_claims(message.name) {
                     Relevance::Live
                 } else {
@@ -220,6 +222,8 @@ impl Receiver<'_> {
     }
 
     fn guard_status(&self, rule: &Rule, message_arguments: &[Value]) -> GuardStatus {
+        // Guards are evaluated in order, so an error in an earlier one counts even if a later one
+        // is false forever.
         for guard in &rule.guards {
             if self.is_false_forever(&guard.condition, message_arguments) {
                 return GuardStatus::NeverAgain;
@@ -249,6 +253,7 @@ impl Receiver<'_> {
                 (mirror_comparison(*operator), *local, *register)
             }
             (Expr::Register(register), Expr::Value(Value::None)) => {
+                // A register that is set and never changes cannot be `none` again.
                 return *operator == Operator::Equal
                     && self.has_step_invariant(Never::Changes, *register)
                     && self.registers[*register] != Value::None;
@@ -263,6 +268,7 @@ impl Receiver<'_> {
             return false;
         };
 
+        // A register that never decreases cannot come back down to a number that it has passed.
         let is_stale = match operator {
             Operator::Equal | Operator::GreaterOrEqual => carried < current,
             Operator::Greater => carried <= current,

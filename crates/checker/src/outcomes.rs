@@ -41,6 +41,7 @@ impl OutcomeCounter {
                 .iter()
                 .map(|actor| layout.local_state_id(row, *actor)),
         );
+        // Unlike `entry`, this clones the key only when it is new.
         match self.counts.get_mut(&self.key) {
             Some(count) => *count += 1,
             None => drop(self.counts.insert(self.key.clone(), 1)),
@@ -62,6 +63,7 @@ impl OutcomeCounter {
             // The first permutation is the identity.
             let n_permutations = if has_names { usize::MAX } else { 1 };
 
+            // Several permutations may give the same text, which must count only once.
             let mut texts = BTreeSet::new();
             for permutation in model.permutations().take(n_permutations) {
                 let images: Vec<Value> = values

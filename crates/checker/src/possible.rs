@@ -96,6 +96,7 @@ pub fn check_possible_claims(
         ..original.clone()
     };
 
+    // One start may need more states than a small main search had: see `STATES_MAX`.
     let states_max = limits.states_max.saturating_mul(10).min(STATES_MAX);
 
     let mut undecided = Vec::new();
@@ -153,6 +154,7 @@ fn find_first_state_missing_goal(
             }
 
             n_checked += chunk.len() as u64;
+            // If the check is stopped, the remaining starts are unknown, so the claim is undecided.
             if progress(n_checked, 0).is_break() {
                 return Some((chunk[0], Reachability::Undecided));
             }
@@ -295,6 +297,7 @@ impl<'a> GoalFinder<'a> {
         layout: RowLayout,
         row: &[u64],
     ) -> EvalResult<usize> {
+        // Start over after each cache miss, because it may widen the rows.
         loop {
             let mut start = vec![0; self.model.layout.width];
             for actor in 0..table.n_actors() {
@@ -344,6 +347,7 @@ impl<'a> GoalFinder<'a> {
     /// Searches depth-first for a path from a row to the goal.
     fn search_for_goal(&mut self, start: usize) -> EvalResult<Reachability> {
         self.generation += 1;
+        // The limits apply to what this search adds, not to what is cached from earlier starts.
         let states = self.rows.len();
         let bytes = self.memory_bytes();
 
@@ -354,6 +358,8 @@ impl<'a> GoalFinder<'a> {
                 let untried = self.edges_by_ascending_priority(row)?;
                 stack.push(StackFrame { row, untried });
                 if self.reaches_goal[row] || self.is_goal_state(row)? {
+                    // Every state on the path leads to the goal too, which lets later searches stop
+                    // early.
                     stack
                         .iter()
                         .for_each(|frame| self.reaches_goal[frame.row] = true);

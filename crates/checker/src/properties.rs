@@ -96,6 +96,7 @@ impl StateChecker {
         let mut rest = affected_groups;
         while rest != 0 {
             let bit = rest.trailing_zeros() as usize;
+            // Clears the lowest set bit, which was this group.
             rest &= rest - 1;
 
             // The last bit stands for all other groups.
@@ -169,6 +170,8 @@ impl GroupChecker {
                     id
                 }
             };
+            // Ids start at 1. Counting from 0 keeps them below 65,535, so that no key equals
+            // `EMPTY`.
             ids[index] = (id - 1) as u16;
         }
 
@@ -179,6 +182,7 @@ impl GroupChecker {
 
         let key = ids.iter().fold(0, |key, id| key << 16 | u128::from(*id));
         let slot = cache_slot_for_key(key);
+        // A collision simply evicts the other key.
         if self.slots[slot].0 != key {
             self.slots[slot] = (key, self.evaluate_claims_and_intern(table, layout, row));
         }
@@ -219,6 +223,7 @@ impl GroupChecker {
             }
         }
 
+        // Few results are distinct, so a linear search is enough.
         let known = self
             .distinct_results
             .iter()
@@ -272,6 +277,8 @@ impl CompiledCondition {
         layout: RowLayout,
         row: &[u64],
     ) -> EvalResult<bool> {
+        // The compiled form is faster. Where it has no answer, the interpreter decides. The array
+        // holds the values of quantified variables.
         let compiled = self.compiled.as_ref();
         if let Some(word) = compiled.and_then(|expr| state.eval(expr, &mut [0; 8])) {
             return Ok(word == 1);

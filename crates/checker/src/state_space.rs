@@ -70,6 +70,7 @@ impl<'a> StateSpace<'a> {
 
     /// Returns the states at a distance from the start, always in the same order.
     pub fn states_at_depth(&self, depth: usize) -> Vec<StateId> {
+        // The last level is still open, so it ends wherever the shards do.
         let ends = self
             .level_starts
             .get(depth + 1)
@@ -141,6 +142,7 @@ impl<'a> StateSpace<'a> {
 
     /// The approximate size in bytes.
     pub fn memory_bytes(&self) -> usize {
+        // A `StateId` has four bytes.
         let shard = |shard: &Shard| shard.rows.memory_bytes() + shard.parents.capacity() * 4;
         self.model.memory_bytes() + self.shards.iter().map(shard).sum::<usize>()
     }

@@ -182,10 +182,14 @@ impl Symmetry {
             let n_orders: usize = (1..=count).product();
             let before = indices.len();
             let mut tied = tie_orders[ties].as_slice();
+            // With too many combinations, try only one order of the ties. At worst, equivalent
+            // states stay separate.
             if before * tied.len() > TIE_ORDERS_MAX {
                 tied = &tied[..1];
             }
 
+            // Append this class's digit to each index. The other orders go first, because they need
+            // the old indices, which the first order then overwrites.
             for order in &tied[1..] {
                 let rank =
                     permutation_rank(|position| positions[usize::from(order[position])], count);
@@ -274,6 +278,7 @@ impl Permutation {
                 }
             }
         }
+        // The count of clicks, in the slot after the last actor, belongs to nobody and stays put.
         if table.counts_clicks {
             layout.set_local_state_id(
                 out,
@@ -286,6 +291,7 @@ impl Permutation {
             let mut rest = *word;
             while rest != 0 {
                 let message = word_index as u32 * 64 + rest.trailing_zeros();
+                // Clears the lowest set bit, which was this message.
                 rest &= rest - 1;
 
                 let image = self
@@ -318,6 +324,7 @@ fn hash_actor_messages(
         row,
         |word| table.actor_message_mask_word(actor, word),
         |message| {
+            // The low bit tells receiving a message from sending it.
             let is_to = u64::from(table.receiver(message) == actor);
             let hash = table.symmetric_message_hash(message) ^ is_to;
             // Mix before adding, or flipping the low bits of two hashes could cancel out. The
@@ -372,6 +379,7 @@ fn permutation_rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
 fn tie_permutations_by_mask(n_keys: usize) -> Vec<Vec<Vec<u8>>> {
     let all_orders = all_permutations(&(0..n_keys as u8).collect::<Vec<u8>>());
     let mut by_mask = Vec::new();
+    // A mask has one bit for each of the `n_keys - 1` pairs of neighbours.
     for ties in 0..1 << n_keys.saturating_sub(1) {
         // Positions with equal keys belong to one group.
         let group = |position: u8| {

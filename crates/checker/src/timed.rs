@@ -81,6 +81,8 @@ pub fn search(
                 .collect()
         });
 
+        // Report the failing run with the lowest index, which does not depend on the number of
+        // threads.
         for (found, failed) in found {
             finding.merge(found);
             if let Some(failed) = failed
@@ -120,6 +122,7 @@ fn play_timed_runs(
         finding.transitions += run.n_checked as u64;
         let depth = u32::try_from(run.n_checked).expect("runs are short");
         finding.depth = finding.depth.max(depth);
+        // A timed run consists of clicks, not moves, so a goal is recorded without a witness.
         for goal in &run.goals {
             finding.goals.insert(*goal, Vec::new());
         }
@@ -131,6 +134,7 @@ fn play_timed_runs(
             );
         }
 
+        // A run that is cut off could have continued and ended differently.
         if run.is_over
             && let Some(outcome) = claims::format_world_outcome(spec.rules, &run.world)
         {
@@ -185,6 +189,7 @@ impl<'a> TimedRun<'a> {
         let mut timeline = Timeline::start(config)?;
         let mut time_ms = 0;
         loop {
+            // Pauses last at least 1 ms, which `shorten_pauses_between_clicks` relies on.
             time_ms += 1 + self.rng.next_below(PAUSE_MS_MAX);
             let played = timeline.advance(config, Until::Time(time_ms));
             // A violation among the events before a runtime error comes first.
@@ -282,6 +287,7 @@ impl<'a> TimedRun<'a> {
         let violation = self
             .checker
             .apply_and_check_events(new, &mut self.world, &mut self.goals);
+        // Keep no events after the violation, so that the counterexample ends with it.
         let count = violation.as_ref().map_or(new.len(), |(index, _)| index + 1);
         self.events.extend_from_slice(&new[..count]);
         self.n_checked += count;
@@ -369,15 +375,18 @@ impl<'a> EventChecker<'a> {
         let rules = self.spec.rules;
         let actor = event.outcome.actor;
         let before = world.actors[actor].clone();
+        // Copying the whole world is only worth it for step invariants that may read any actor.
         let world_before = self.has_computed_step_invariants.then(|| world.clone());
         world.apply(rules, event.step)?;
 
         let after = &world.actors[actor];
         let is_same = (&before.registers, before.alive) == (&after.registers, after.alive);
+        // Claims see nothing new, so they are as true as before.
         if is_same && !self.observes_messages {
             return Ok(());
         }
 
+        // Choosing an initial value is no change: the run could have started with that value.
         if event.outcome.initialized_register(rules).is_none() {
             let role = rules.cluster.role_of(actor);
 
@@ -441,10 +450,13 @@ impl<'a> EventChecker<'a> {
 
         for (id, claim) in program.claims_with_ids() {
             let is_goal = claim.kind == ClaimKind::Goal;
+            // A goal has to be reached only once in a run.
             if !claim.is_invariant() && (!is_goal || goals.contains(&id)) {
                 continue;
             }
 
+            // The compiled form is faster. Where it has no answer, the interpreter decides. The
+            // array holds the values of quantified variables.
             let compiled = self.compiled[id.0].as_ref();
             let holds = match compiled.and_then(|expr| state.eval(expr, &mut [0; 8])) {
                 Some(word) => word == 1,
@@ -505,10 +517,13 @@ impl Replayer<'_> {
                 .checked_sub(1)
                 .map_or(0, |before| clicks[before].time_ms);
             let pause = clicks[index].time_ms - before;
+            // The shifts are evenly spaced, and the largest leaves a pause of 1 ms, so that the
+            // clicks keep their order.
             let shorter = (1..=PAUSE_CANDIDATES).map(|part| (pause - 1) * part / PAUSE_CANDIDATES);
 
             let found = shorter.filter_map(|shift_ms| {
                 let mut earlier = clicks.clone();
+                // Later clicks move along, so that only this pause changes.
                 earlier[index..]
                     .iter_mut()
                     .for_each(|click| click.time_ms -= shift_ms);

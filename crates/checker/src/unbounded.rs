@@ -53,6 +53,7 @@ pub fn find_unbounded_growth(space: &StateSpace<'_>) -> Option<Unbounded> {
     let deepest = space.states_at_depth(space.n_levels() - 1);
     let stride = deepest.len().div_ceil(SAMPLES).max(1);
     let mut samples = deepest.iter().rev().step_by(stride);
+    // Pumping interns new states, so it gets a model of its own and leaves the search unchanged.
     let mut model = Model::new(spec).ok()?;
     let mut budget = STEPS_MAX;
     samples.find_map(|state| {
@@ -102,6 +103,7 @@ impl<'a> ReplayedRun<'a> {
             .iter()
             .map(actors_without_numbers_and_lists)
             .collect();
+        // Among segments of one length, those near the end of the run come first.
         let segments = (1..shapes.len()).flat_map(|length| {
             let last = shapes.len() - length;
             (0..last).rev().map(move |from| from..from + length)
@@ -149,6 +151,8 @@ impl<'a> ReplayedRun<'a> {
                     return self.find_overflowing_list(&moves, first, &before);
                 }
             }
+            // If more than numbers and lists has changed, the next round need not behave like this
+            // one.
             if actors_without_numbers_and_lists(&world) != actors_without_numbers_and_lists(&before)
             {
                 return None;
@@ -211,6 +215,8 @@ impl<'a> ReplayedRun<'a> {
                 break;
             };
 
+            // A move may run several rules. Replay them one by one, to attribute each change to its
+            // rule.
             for step in taken {
                 let before = now.clone();
                 let Ok(Some(StepOutcome {
@@ -261,6 +267,7 @@ impl<'a> ReplayedRun<'a> {
                 .filter(|item| item.message.name == name)
                 .count()
         };
+        // `max_by_key` returns the last of equal items, so reversing picks the earliest send.
         let sends = sends.into_iter().rev();
         let (cause, name) = sends.max_by_key(|(_, name)| flying(*name))?;
         Some(Unbounded {
@@ -331,6 +338,7 @@ fn rounds_to_pass_all_constants(spec: &SearchSpec<'_>, before: &World, after: &W
         }
     }
 
+    // A guard may compare a counter with any limit or literal, so collect them all.
     let Rules { program, cluster } = spec.rules;
     let mut numbers: BTreeSet<u32> = cluster
         .limits
@@ -355,6 +363,8 @@ fn rounds_to_pass_all_constants(spec: &SearchSpec<'_>, before: &World, after: &W
         });
     }
 
+    // A counter that grows by `increment` per round passes a number after `number / increment`
+    // rounds. Doubling that and adding `ROUNDS_MIN` leaves a margin.
     let rounds = increments
         .iter()
         .flat_map(|increments| numbers.iter().map(move |item| (item / increments) as usize));

@@ -174,6 +174,7 @@ fn enabled_non_fault_steps(rules: Rules<'_>, world: &World) -> EvalResult<Vec<St
         if !world.actors[actor].alive {
             continue;
         }
+        // The filter rules out all actions, which are added below.
         if let Some(Activity::Handle) = world.next_activity(rules, actor, |_| false)? {
             steps.push(Step::Act(actor));
         }
@@ -230,6 +231,8 @@ fn index_of_binding_missing_goal(
             None => None,
         };
         pending.resize(goals.len(), false);
+        // A lasting goal fails if it is false in any world of the loop, so that starts as false.
+        // Any other must be false in all of them, so that starts as true.
         fails_in_loop.resize(goals.len(), !claim.lasts);
 
         for (index, is_reached) in goals.iter().enumerate() {

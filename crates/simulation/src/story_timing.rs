@@ -120,6 +120,8 @@ impl Scheduler<'_> {
         let UnscheduledBeat {
             steps, real_timing, ..
         } = *beat;
+        // A beat lasts until its sentence has been read and its steps have been seen, whichever is
+        // later.
         let mut end = self.beat_start_ms + beat.reading_ms;
         let n_spaced =
             steps.len() - real_timing.map_or(0, |real_timing| real_timing.offsets_ms.len());
@@ -158,6 +160,7 @@ impl Scheduler<'_> {
                 range: 0..0,
             })?;
 
+        // Later steps need not wait for a message that gets lost.
         if !outcome.lost {
             self.last_step_ms = time_ms;
         }
@@ -198,6 +201,7 @@ impl Scheduler<'_> {
 
     /// Records the latency that makes a message arrive at the given time.
     fn record_latency_for_arrival(&mut self, id: EnvelopeId, time_ms: u32) {
+        // Messages that were in flight when the scene opened count as sent at time 0.
         let sent_ms = self.sent_ms.get(&id).copied().unwrap_or(0);
         if let Some(envelope) = self.world.find_in_flight(id) {
             let key = (envelope.from, envelope.to, envelope.nth);
@@ -229,6 +233,7 @@ impl Scheduler<'_> {
 
     /// Schedules an action or a fault, and returns its time.
     fn schedule_action_or_fault(&mut self, step: Step) -> u32 {
+        // Arriving and being handled look like one event, so there is no gap between them.
         let handles_last_arrival =
             matches!(step, Step::Act(actor) if self.last_receiver == Some(actor));
         let time_ms = if handles_last_arrival {
@@ -264,6 +269,7 @@ impl Scheduler<'_> {
         Some(match step {
             Step::Deliver(_) => return None,
             Step::MessageFault(fault, id) => {
+                // Clicks identify a message by its channel and sequence number, not by its id.
                 let Envelope { from, to, nth, .. } = self.world.find_in_flight(id)?;
                 ClickAction::MessageFault(fault, *from, *to, *nth)
             }

@@ -78,12 +78,14 @@ impl Timing {
     ) -> usize {
         // The pair is swapped so as not to reuse the number that set the timer's duration.
         let index = random_table_index(rule, actor.0.into(), occurrence as usize % TABLE_LEN);
+        // Dividing by one more than the largest number keeps the result below `count`.
         usize::from(self.numbers[index]) * count / (NUMBER_MAX as usize + 1)
     }
 
     /// Scales the random number at `index` to the range from `min` to `max`, inclusive.
     fn sample_range(&self, min: u32, max: u32, table_position: usize) -> u32 {
         let number = self.numbers[table_position];
+        // The product may not fit into 32 bits.
         let span = u64::from(max - min) * u64::from(number) / u64::from(NUMBER_MAX);
         min + u32::try_from(span).expect("it is at most the difference")
     }

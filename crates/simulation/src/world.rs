@@ -402,6 +402,7 @@ impl World {
             return Ok(None);
         };
 
+        // Crashes and partitions count at the moment of arrival, not of sending.
         let to = envelope.to;
         let cut = self.find_disconnected_endpoint(rules, envelope.from, to);
         let is_up = self.actors[to].alive;
@@ -464,6 +465,7 @@ impl World {
     ) -> EvalResult<Option<StepOutcome>> {
         let state = &self.actors[actor];
         let context = self.rule_evaluator(rules, actor);
+        // Initial values are chosen by index among all possible ones, without regard to guards.
         let is_possible = if state
             .undecided_initial_values(rules, actor)
             .any(|(_, rule)| rule == choice.rule)
@@ -510,8 +512,10 @@ impl World {
         }
 
         state.alive = false;
+        // Queued messages are lost. The registers stay, because a restart keeps the durable ones.
         state.inbox.clear();
 
+        // Each actor gets its notification from itself, not from the actor that has crashed.
         let sent = crash_notifications(rules, actor)
             .into_iter()
             .map(|sent| self.send_message(sent.to, sent))
@@ -535,6 +539,7 @@ impl World {
         to: ActorId,
     ) -> Option<ActorId> {
         let has_connectivity = |actor: &ActorId, network| self.actors[*actor].network == network;
+        // The receiver comes first, so that it is blamed if both are isolated.
         let ends = [to, from];
         let isolated = ends
             .iter()
@@ -550,6 +555,7 @@ impl World {
         {
             return None;
         }
+        // Two actors that are both split off are on the same side.
         match ends.map(|end| has_connectivity(&end, Connectivity::SplitOff)) {
             [true, false] => Some(to),
             [false, true] => Some(from),
@@ -676,6 +682,7 @@ impl World {
 
     fn remove_in_flight(&mut self, id: EnvelopeId) -> Option<Envelope> {
         let index = self.flying.iter().position(|envelope| envelope.id == id)?;
+        // Not `swap_remove`: messages must stay in the order in which they were sent.
         Some(self.flying.remove(index))
     }
 }

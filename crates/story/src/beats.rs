@@ -95,6 +95,7 @@ fn group_steps_for_narration(
     opening: &World,
     steps: &[Step],
 ) -> EvalResult<Vec<StepGroup>> {
+    // Whether a message is ever handled depends on later steps, so that takes a pass of its own.
     let mut queue = DeferredDeliveries {
         handled: find_handled_queued_messages(rules, opening, steps)?,
         pending: Vec::new(),
@@ -109,6 +110,7 @@ fn group_steps_for_narration(
 
         let visible_steps = queue.steps_to_display(rules, *step, &outcome);
         let event = Event {
+            // The steps have no times yet, and sentences do not mention any.
             time_ms: 0,
             step: *step,
             outcome,
@@ -218,6 +220,7 @@ impl DeferredDeliveries {
                 self.deliver_never_handled_messages(*actor)
             }
             (Step::Act(_), Some(envelope)) => {
+                // Show the postponed delivery just before the step that handles the message.
                 let index = self.pending.iter().position(|(_, id)| *id == envelope.id);
                 let delivery = index.map(|index| Step::Deliver(self.pending.remove(index).1));
                 let steps = delivery.into_iter().chain([step]);

@@ -214,6 +214,7 @@ pub fn named_or_all_affected_actors(
 
     let mut changed: Vec<ActorId> = rules.cluster.actors().collect();
     changed.retain(|actor| {
+        // Trying the fault on a copy avoids repeating here when each fault has an effect.
         let happened = world.clone().apply(rules, Step::ActorFault(fault, *actor));
         !World::is_outside_service(rules, *actor) && matches!(happened, Ok(Some(_)))
     });
@@ -295,6 +296,7 @@ pub fn find_action_choice_by_parameter(
         .possible_action_arguments(rule)
         .ok()?;
     let mut candidates = candidates.iter().map(|locals| locals.first());
+    // An action without a parameter has one candidate with no value, which matches any text.
     let index = candidates.position(|first| {
         first.is_none_or(|value| parameter_matches_text(rules, value, parameter))
     })?;
@@ -414,12 +416,14 @@ pub(super) fn parse_duration_ms(text: &str) -> Option<u32> {
 /// Parses seconds with up to three decimals into milliseconds.
 fn parse_seconds_as_ms(text: &str) -> Option<u32> {
     let (whole, fraction) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));
+    // Three decimals are a millisecond, the resolution of a run.
     let is_short = fraction.len() <= 3 && fraction.bytes().all(|byte| byte.is_ascii_digit());
     if !is_short {
         return None;
     }
 
     let whole: u32 = whole.parse().ok()?;
+    // Pad on the right, so that `.5` is 500 ms and not 5.
     let fraction = format!("{fraction:0<3}").parse().ok()?;
     whole.checked_mul(1000)?.checked_add(fraction)
 }

@@ -282,6 +282,7 @@ fn parse_until_condition(
     if let Some((who, action)) = text.split_once(':')
         && starts_with_role_name(who, rules)
     {
+        // The action is stored by name. Parsing it for each actor checks that it exists.
         let who = resolve_actor_or_role(who.trim(), until, rules, reader)?;
         let mut parameter = String::new();
         for actor in &who {
@@ -325,6 +326,7 @@ fn wrong_receiver_error(
         return None;
     }
 
+    // If no role has a rule for the message, there is no better receiver to suggest.
     let to = roles
         .iter()
         .find(|role| role.rules_for_message(message).next().is_some())?;

@@ -54,6 +54,8 @@ pub fn play_clicks(
         let result = match click.time_ms {
             None if std::mem::take(&mut has_waited) => Ok(()),
             None => run_until_idle_or_repeating(&mut timeline, config),
+            // A click that is out of order is reported below, and played at the time of the
+            // previous one.
             Some(at) => timeline.advance(config, Until::Time(at.max(previous_ms))),
         };
         result.map_err(report_here)?;
@@ -111,6 +113,7 @@ pub fn play_clicks(
 /// in flight twice. The run is then cut off where an actor first repeats an action and no actor
 /// ever changes again.
 fn run_until_idle_or_repeating(timeline: &mut Timeline, config: RunConfig<'_>) -> EvalResult<()> {
+    // A run cannot be rewound, so keep a copy to replay up to the point where it is cut off.
     let before = timeline.clone();
     let result = timeline.advance_until_cycle(config, Until::Rest);
     // An error without a source range comes from a limit on the whole run, not from a rule.
@@ -122,6 +125,7 @@ fn run_until_idle_or_repeating(timeline: &mut Timeline, config: RunConfig<'_>) -
     let Some(end) = find_repetition_start_ms(&before, timeline, config)? else {
         return result;
     };
+    // After only a short quiet period, an actor might still change later.
     if timeline.now_ms - end < QUIET_MS_MIN {
         return result;
     }
@@ -144,10 +148,12 @@ fn find_repetition_start_ms(
         let earlier = world.clone();
         world.apply(config.rules, event.step)?;
         if !are_actors_unchanged(&earlier, &world) {
+            // An actor has changed, so what came before was not mere repetition.
             (done, end) = (BTreeSet::new(), None);
         } else if let Step::Do(actor, choice) = event.step
             && !done.insert((actor, choice.rule))
         {
+            // `Until::Time` is inclusive, so stop 1 ms before the first repeated action.
             end = end.or(event.time_ms.checked_sub(1));
         }
     }
