@@ -177,6 +177,7 @@ impl WordState<'_> {
                 let word = self.registers[usize::from(actor.0)][usize::from(*register)];
                 return Some(word).filter(|word| *word != NO_INTEGER_FORM);
             }
+            // Truth values are 0 and 1.
             CompiledExpr::Not(inner) => 1 - self.eval(inner, locals)?,
             CompiledExpr::Negative(inner) => checked_i32_word(-self.eval_non_none(inner, locals)?)?,
             CompiledExpr::Max(a, b) => self
@@ -205,6 +206,7 @@ impl WordState<'_> {
     fn call_function(&self, function: Function, argument: Word) -> Option<Word> {
         let actor = || u8::try_from(argument).ok().map(ActorId);
         Some(match function {
+            // A set is a bit mask of actors, so its size is the number of set bits.
             Function::Count => Word::from(argument.count_ones()),
             Function::Majority => Word::from(argument.count_ones() / 2 + 1),
             Function::Number => Word::from(self.cluster.number_in_role(actor()?)),
@@ -280,6 +282,7 @@ fn apply_operator(operator: Operator, a: Word, b: Word) -> Option<Word> {
     }
 
     Some(match operator {
+        // `b` is a set of actors as a bit mask, and `a` is an actor.
         O::In => b >> a & 1,
         O::Less => Word::from(a < b),
         O::LessOrEqual => Word::from(a <= b),
@@ -292,6 +295,8 @@ fn apply_operator(operator: Operator, a: Word, b: Word) -> Option<Word> {
         // Division rounds down, so the remainder has the sign of the divisor.
         O::Remainder if b < 0 => -(-a).rem_euclid(-b),
         O::Remainder => a.rem_euclid(b),
+        // Division. `div_euclid` rounds down only for a positive divisor, so its sign moves to the
+        // dividend.
         _ => checked_i32_word((a * b.signum()).div_euclid(b.abs()))?,
     })
 }

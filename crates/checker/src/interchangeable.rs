@@ -49,6 +49,8 @@ impl SymmetryClasses {
 
         let mut permutations = 1;
         for role in (0..program.roles.len()).filter(|role| numbered >> role & 1 == 0) {
+            // Comparing with one member of a group is enough: any other swap is a combination of
+            // swaps with that one.
             let mut alike: Vec<Vec<usize>> = Vec::new();
             for actor in cluster.actors_of_role(RoleId(role as u8)) {
                 let actor = usize::from(actor.0);
@@ -67,6 +69,8 @@ impl SymmetryClasses {
                     continue;
                 }
 
+                // The factorials of the classes multiply, and `Symmetry` stores every permutation.
+                // A class that is left out only means more states.
                 let n_orders: usize = (1..=actors.len()).product();
                 if permutations * n_orders > PERMUTATIONS_MAX {
                     continue;
@@ -282,11 +286,13 @@ fn permute_actors_in_world(
     let mut messages: Vec<PermutedMessage> =
         world.flying.iter().map(|item| sent(false, item)).collect();
     if has_fifo_channels {
+        // The sort is stable, so each channel keeps its order.
         messages.sort_by_key(|item| (item.from, item.to));
     } else {
         messages.sort();
     }
 
+    // Inboxes are appended by their actors' new positions, and stay unsorted.
     for position in 0..permutation.len() {
         let actor = permutation
             .iter()
@@ -323,6 +329,8 @@ fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
             _ => {}
         };
 
+        // Inspect every expression that an actor evaluates: initial values, parameters and guards
+        // here, and the bodies of rules below.
         let initial_values = role.registers.iter().map(|register| &register.first);
         let guards = role
             .rules

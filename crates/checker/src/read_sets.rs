@@ -36,6 +36,7 @@ impl ReadSet {
         let mut reads = ReadSet::default();
         collect_reads(&claim.condition.body, &mut reads);
 
+        // Every role needs an entry, or `sees_difference_between` would ignore its crashes.
         if reads.alive {
             for role in 0..program.roles.len() {
                 reads.registers.entry(role).or_default();

@@ -90,6 +90,7 @@ impl StepInvariantChecker {
         layout: RowLayout,
         row: &[u64],
     ) -> Option<Violation> {
+        // A step that changes nothing violates nothing, so only errors are found.
         self.check_step(table, layout, row, row)
     }
 
@@ -129,6 +130,7 @@ impl CachedStepInvariant {
         layout: RowLayout,
         row: &[u64],
     ) -> u32 {
+        // With more than `KEY_ACTORS_MAX` actors there is no cache.
         if self.slots.is_empty() {
             return self.evaluate_and_intern_values(table, layout, row);
         }
@@ -138,6 +140,8 @@ impl CachedStepInvariant {
             let local = layout.local_state_id(row, *actor);
             let projection =
                 self.projections[*role].projection_id(&self.reads, *role, local, table);
+            // Each actor gets 16 bits. Ids start at 1; counting from 0 keeps them below 65,535, so
+            // that no key equals `EMPTY`.
             key = key << 16 | u128::from((projection - 1) as u16);
         }
 

@@ -254,6 +254,7 @@ fn saturating_sum(costs: impl Iterator<Item = u64>) -> u64 {
 
 fn max_expr_eval_cost(expr: &Expr, cluster: &Cluster) -> u64 {
     let inner_cost = match expr {
+        // The body runs once for each combination of members, with one member per variable.
         Expr::Each(_, _, names, domain, body) => max_domain_size(domain, cluster)
             .saturating_pow(names.len() as u32)
             .saturating_mul(max_expr_eval_cost(body, cluster))
@@ -290,6 +291,7 @@ pub fn max_block_eval_cost(block: &[Statement], cluster: &Cluster) -> u64 {
 
 /// Returns an upper bound on the size of a set or a list.
 fn max_domain_size(domain: &Expr, cluster: &Cluster) -> u64 {
+    // A set holds at most all actors, and a list at most `LIST_MAX` entries.
     let fallback = u64::from(cluster.actor_count()).max(LIST_MAX as u64);
     match domain {
         Expr::Everyone(role) => u64::from(cluster.actor_mask_of_role(*role).count_ones()),

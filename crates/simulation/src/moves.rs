@@ -129,6 +129,7 @@ impl Move {
             } => {
                 let envelope = self.find_envelope(rules, world)?;
                 let mut steps = Vec::new();
+                // The copy has to be made while the original is still in flight.
                 if *keeps_copy {
                     steps.push(Step::MessageFault(Fault::Duplicate, envelope.id));
                 }
@@ -152,6 +153,7 @@ impl Move {
                 let envelope = self.find_envelope(rules, world)?;
                 vec![Step::MessageFault(Fault::Drop, envelope.id)]
             }
+            // `Step::Act` would run an action instead if there is nothing to handle.
             Move::Handle(actor) if world.actors[*actor].inbox.is_empty() => return None,
             Move::Handle(actor) => vec![Step::Act(*actor)],
             Move::Act(actor, rule_indices, argument) => {
@@ -363,6 +365,7 @@ pub fn encode_moves(
                     .ok()
                     .filter(|position| *position < FATE_FACTOR)?;
 
+                // The fates are 0 for a delivery, 1 for one that leaves a copy, and 2 for a loss.
                 let fate = match mv {
                     Move::Receive {
                         keeps_copy: again, ..
@@ -373,9 +376,12 @@ pub fn encode_moves(
             }
 
             Move::Act(_, rule_indices, argument) => {
+                // Only the chosen rule is stored. Those that follow automatically are found again
+                // by replaying it.
                 let rule = *rule_indices.first()?;
                 let choice = find_action_choice(rules, &world, actor, rule, argument.as_ref())?;
                 let argument_index = u32::try_from(choice.parameter_index).ok()?;
+                // From the lowest byte up: the rule, the actor, and the index of the argument.
                 (
                     (argument_index * 256 + u32::from(actor.0)) * 256 + u32::from(rule),
                     1,

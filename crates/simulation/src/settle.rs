@@ -77,6 +77,7 @@ pub fn run_until_idle<W, N>(
             let role = rules.role(actor);
             return Err(RuntimeError {
                 message: format!("{} {ENDLESS_LOOP_MESSAGE}", with_article(&role.name)),
+                // The loop may involve several rules, so the error points at the role's first.
                 range: role.rules[0].range.clone(),
             });
         }

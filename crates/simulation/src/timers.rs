@@ -65,6 +65,8 @@ impl<T> Timers<T> {
             };
 
             let [min_ms, max_ms] = after.map(|time| time.to_millis(&rules.cluster.limits));
+            // A bound may be one of the scene's limits, so the maximum can turn out to be the
+            // smaller.
             let bounds = (min_ms, max_ms.max(min_ms));
             let key = (actor, rule);
             if !enabled.iter().any(|choice| choice.rule == rule) {

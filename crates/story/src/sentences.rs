@@ -142,6 +142,7 @@ fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) 
                 });
             Some(format!("{who}: {action}{chosen}."))
         }
+        // A message without a sentence of its own is mentioned only if it causes others to be sent.
         Step::Deliver(_) | Step::Act(_) if silent_rule.is_some() && !happened.sent.is_empty() => {
             let what = words.format_text("message", &arguments);
             Some(words.format_text("gets", &[("who", &who), ("message", &what)]))
