@@ -156,6 +156,8 @@ pub struct WordState<'a> {
 impl WordState<'_> {
     /// Evaluates an expression. Returns `None` if it looks into a list or causes a runtime error:
     /// then the original claim must be evaluated.
+    /// `locals` holds the actor bound to each quantified name. Eight slots are enough, because a
+    /// claim has at most six such names at a time.
     pub fn eval(&self, compiled: &CompiledExpr, locals: &mut [u8; 8]) -> Option<Word> {
         Some(match compiled {
             CompiledExpr::Operand(operand) => self.read_operand(*operand, locals)?,
