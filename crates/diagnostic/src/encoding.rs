@@ -14,6 +14,7 @@ pub fn decode(bytes: &[u8]) -> (String, bool) {
         [0xFF, 0xFE, text @ ..] => decode_utf16(text, u16::from_le_bytes),
         [0xFE, 0xFF, text @ ..] => decode_utf16(text, u16::from_be_bytes),
         _ => match String::from_utf8_lossy(bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes)) {
+            // The lossy conversion only allocates if it has to replace something.
             Cow::Borrowed(text) => (text.to_string(), true),
             Cow::Owned(text) => (text, false),
         },
@@ -47,6 +48,7 @@ pub fn assemble_file(bytes: &[u8], segments: &[Segment<'_>]) -> Option<Vec<u8>> 
         return None;
     };
 
+    // New text gets the line ending of the first line.
     let line_ending = match original.find(['\r', '\n']).map(|index| &original[index..]) {
         Some(end) if end.starts_with("\r\n") => "\r\n",
         Some(end) if end.starts_with('\r') => "\r",
@@ -135,6 +137,7 @@ pub fn find_mojibake(text: &str) -> Option<(Range<usize>, String)> {
         if let Some(repaired) =
             repaired.and_then(|code_page| reinterpret_as_utf8(&rest[..end], code_page))
         {
+            // `part` is a slice of `text`, so the distance between their addresses is its offset.
             let offset = part.as_ptr() as usize - text.as_ptr() as usize + start;
             return Some((offset..offset + end, repaired));
         }
@@ -205,6 +208,8 @@ mod tests {
 
     /// Returns a pseudo-random number below `bound`, from a linear congruential generator.
     fn random_below(seed: &mut u64, bound: usize) -> usize {
+        // This is the multiplier of Knuth's MMIX generator. The low bits have short periods, so
+        // only the high ones are used.
         *seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (*seed >> 33) as usize % bound
     }

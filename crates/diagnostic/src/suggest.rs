@@ -22,6 +22,7 @@ pub fn closest_match<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -
         }
     }
 
+    // A tie goes to the alphabetically first word, so the order of `known` does not matter.
     likely.into_iter().min().map(|(_, candidate)| candidate)
 }
 
@@ -61,6 +62,8 @@ pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
         return Help::from(text).with_replacement(word, name);
     }
 
+    // A likely typo gets the usual hint. Otherwise, the list includes display names, so that
+    // authors can tell which actor is which.
     let help = unknown_name_help(word, known.iter().map(|(name, _)| name.as_str()));
     let has_display_names = known
         .iter()

@@ -118,6 +118,7 @@ pub fn format_parameter(program: &Program, cluster: &Cluster, value: &Value) -> 
         Value::Actor(actor) => actor_source_name(program, cluster, *actor),
         Value::Word(word) => program.words[usize::from(*word)].clone(),
         Value::Table(first, entries) => {
+            // A table stores only its first actor; the entries belong to consecutive ones.
             let entries = (first.0..)
                 .map(ActorId)
                 .zip(entries)
@@ -183,6 +184,7 @@ fn format_actors_of_role(
 
     let mut numbers = vec![cluster.number_in_role(first).to_string()];
     numbers.extend(actor_ids.map(|it| cluster.number_in_role(*it).to_string()));
+    // A single actor may have a name of its own, and needs no plural.
     if numbers.len() == 1 {
         return Some(actor_display_name(program, cluster, first));
     }

@@ -112,6 +112,7 @@ fn lex_token(rest: &str, first: char, previous: Option<&Token>) -> (usize, Token
         _ => "x",
     };
 
+    // This comes first, because foreign symbols such as `+=` begin with one of ours.
     if let Some(foreign) =
         foreign_syntax::detect_foreign_symbol(rest, name_before, previous.is_none())
     {
@@ -178,7 +179,7 @@ fn leading_word(rest: &str) -> &str {
     &rest[..end.unwrap_or(rest.len())]
 }
 
-/// Lexes a name. `is_role` says that it follows the word `role`, which changes the help.
+/// Lexes a name. After the word `role`, the help for an invalid one also explains display names.
 fn lex_name(rest: &str, follows_role_keyword: bool) -> (usize, Token) {
     let word = leading_word(rest);
     let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '_');
@@ -247,6 +248,7 @@ fn lex_number(rest: &str) -> (usize, Token) {
 }
 
 fn lex_string(rest: &str) -> (usize, Token) {
+    // Texts have no escape sequences, so the next quote ends this one. The length includes both.
     match rest[1..].find('"') {
         Some(end) => (end + 2, Token::Text(rest[1..=end].to_string())),
         None => {
@@ -260,6 +262,7 @@ fn lex_string(rest: &str) -> (usize, Token) {
 }
 
 fn lex_label(rest: &str) -> (usize, Token) {
+    // Take more than a label allows, so that `@myLabel` gets one error with a suggestion.
     let end = rest[1..].find(|letter| !(is_name_char(letter) || letter == '-'));
     let word = &rest[1..end.map_or(rest.len(), |end| end + 1)];
     let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '-');

@@ -32,6 +32,8 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
     let has_sheets = workbook
         .as_ref()
         .is_ok_and(|it| !it.sheet_names().is_empty());
+    // An archive with a workbook part is an Excel file even if it cannot be read, so it is reported
+    // as damaged below.
     if !has_sheets && package.find_part("xl/workbook.xml").is_none() {
         return Err(ReadError::OtherFormat);
     }
@@ -56,6 +58,8 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
             is_hidden: metadata.visible != SheetVisible::Visible,
             ..Sheet::default()
         };
+        // Other kinds of sheets, such as charts, stay in the list without cells, so that its
+        // indices match those of the workbook.
         if metadata.typ == SheetType::WorkSheet {
             let damaged = |problem: String| {
                 ReadError::Damaged(format!("the sheet `{}` {problem}", metadata.name))
@@ -107,6 +111,8 @@ fn read_cells(
         .merge_cells_by_sheet_name(&sheet.name)
         .unwrap_or_default()
     {
+        // Only a merge across rows matters: its text is in the first row alone, although it seems
+        // to belong to all of them.
         if merged.start.0 < merged.end.0
             && let Some(cell) = sheet.cells.get_mut(&merged.start)
         {
@@ -159,6 +165,8 @@ fn format_cell(value: &Data, style: Option<&Style>, locale: &NumberLocale) -> Di
         }
     };
 
+    // A date whose look depends on the computer, or needs names that we do not have, gets an ISO
+    // format and a warning.
     let regional = id.and_then(|id| locale_independent_format(id, code, number));
     let is_regional = regional.is_some()
         || format
@@ -171,6 +179,7 @@ fn format_cell(value: &Data, style: Option<&Style>, locale: &NumberLocale) -> Di
     };
 
     let text = match format {
+        // The dots in a date are not decimal separators, so they are left alone.
         Some(format) if format.is_date_format() => format.format(number, &locale.options),
         Some(format) if code == "General" => {
             locale.localize_separators(&format.format(number, &locale.options))
@@ -197,6 +206,8 @@ fn locale_independent_format(
     number: f64,
 ) -> Option<&'static str> {
     Some(match format_id {
+        // Excel displays these dates in the order and language of the computer: 14 to 16 have a
+        // day, 17 has only a month and a year, and 22 has a time as well.
         14..=16 => ISO_DATE_FORMAT,
         17 => "yyyy-mm",
         22 => "yyyy-mm-dd hh:mm",
@@ -216,6 +227,8 @@ fn locale_independent_format(
 /// binary, 1.005 is slightly less than that, but spreadsheets round it to 1.01.
 fn nudge_past_rounding_tie(number: f64) -> f64 {
     if number.fract() != 0.0 && number.to_string().ends_with('5') {
+        // This adds a few units in the last place: enough to pass the tie, but too little to change
+        // the 15 digits that a spreadsheet displays.
         number * (1.0 + 2.0 * f64::EPSILON)
     } else {
         number
@@ -309,6 +322,7 @@ impl NumberLocale {
         let mut chars = number.chars().peekable();
         let mut text = String::with_capacity(number.len());
         while let Some(ch) = chars.next() {
+            // A dot or a comma without a digit after it is literal text of the format.
             let is_in_number = chars.peek().is_some_and(char::is_ascii_digit);
             match ch {
                 '.' if is_in_number => text.push_str(self.decimal_separator),

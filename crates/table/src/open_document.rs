@@ -23,6 +23,7 @@ pub fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let text = package.read_part(&path)?;
     let document = parse_xml(&path, &text)?;
 
+    // A sheet is hidden by its style, not by an attribute of its own.
     let hidden_styles = find_style_names(&document, |node| {
         attribute_by_local_name(node, "display") == Some("false")
     });
@@ -69,6 +70,7 @@ fn read_sheet(table: Node<'_, '_>, styled_names: &[&str]) -> Sheet {
         ..Sheet::default()
     };
 
+    // Columns and rows may be nested in groups, so direct children are not enough.
     let mut column = 0_u32;
     for node in table
         .descendants()
@@ -91,6 +93,7 @@ fn read_sheet(table: Node<'_, '_>, styled_names: &[&str]) -> Sheet {
             sheet.hidden_rows.push(row..next);
         }
 
+        // The cap limits only how many copies are stored. Later rows keep their true positions.
         let cells = read_row_cells(node, styled_names);
         for row in row..next.min(row.saturating_add(REPEAT_MAX)) {
             let positioned = cells
@@ -131,6 +134,7 @@ fn read_cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<DisplayedCell>
     let paragraphs = node.children().filter(|child| has_tag_name(*child, "p"));
     let text = paragraphs.map(text_content).collect::<Vec<_>>().join("\n");
 
+    // A program that calculates a formula also stores the type of its result.
     let is_calculated = attribute_by_local_name(node, "formula").is_none()
         || attribute_by_local_name(node, "value-type").is_some();
     let note = if !is_calculated {

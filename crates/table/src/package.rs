@@ -78,6 +78,7 @@ impl<'b> Package<'b> {
     pub fn read_relationships(&mut self, path: &str) -> Result<Vec<Relationship>, ReadError> {
         let path = path.replace('\\', "/");
         let (folder, file) = path.split_at(path.rfind('/').map_or(0, |end| end + 1));
+        // A part that refers to no others needs no `.rels` file.
         let Some(rels_path) = self.find_part(&format!("{folder}_rels/{file}.rels")) else {
             return Ok(Vec::new());
         };
@@ -111,6 +112,8 @@ impl<'b> Package<'b> {
         let nodes = document.descendants();
         let sheets = nodes.filter(|node| node.tag_name().name() == "sheet");
         let sheets = sheets.filter_map(|sheet| {
+            // The attribute is `r:id`. Its namespace differs between the strict and the
+            // transitional format, so only the local name is compared.
             let id = sheet
                 .attributes()
                 .find(|attribute| attribute.name() == "id")?

@@ -61,6 +61,7 @@ impl Cell<'_> {
             source,
             range: cell_range,
         } = &self.span;
+        // Equal lengths mean that nothing is quoted or escaped, so the offsets carry over.
         if self.text.len() == cell_range.len() {
             return source.span(cell_range.start + range.start..cell_range.start + range.end);
         }
@@ -173,8 +174,11 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
 
     while offset < source_text.len() {
         let cells = table.raw_cells_of_row_at(offset);
+        // The next row begins after the line ending, which is normalized to one byte.
         offset = cells[cells.len() - 1].range.end + 1;
 
+        // This comes before blank rows are skipped: a formula without a result looks blank, but
+        // needs its warning.
         if let Some(header) = &header {
             warn_about_mangled_cells(reader, header, &cells);
         }
@@ -182,6 +186,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
             continue;
         }
 
+        // The first row with content is the header. Without one, no other row can be read.
         let Some(header) = &header else {
             header = header::parse(reader, &cells, separator, columns);
             let Some(header) = &header else { return table };
@@ -304,6 +309,7 @@ fn is_space_separated(source_text: &str, header: &Header, cells: &[RawCell]) -> 
     let words = || cells[0].text(source_text).split_whitespace();
     let is_single_cell = cells.len() == 1 && header.names.len() > 1 && words().nth(1).is_some();
 
+    // Two spaces also occur in ordinary text, as after a full stop.
     let mut texts = cells.iter().map(|cell| cell.text(source_text).trim());
     let has_gaps = cells.len() < header.names.len() && texts.any(|text| text.contains("   "));
     header.separator == '\t' && (is_single_cell || has_gaps)
@@ -443,6 +449,7 @@ fn warn_about_mangled_cells(reader: &Reader, header: &Header, cells: &[RawCell])
             let help = "correct the formula, or write the text again, with an apostrophe before \
                         it: `'- one`";
             reader.warning(&span, message, help);
+        // A spreadsheet displays a number that does not fit as `###`.
         } else if text.len() > 2 && text.trim_matches('#').is_empty() {
             let message = "this column was too narrow for its number when the table was saved";
             reader.warning(&span, message, "make it wider, and save the table again");
@@ -463,10 +470,13 @@ fn is_formula_error(text: &str) -> bool {
     let inner = text
         .strip_prefix('#')
         .and_then(|it| it.strip_suffix(['?', '!']));
+    // The shortest names have three characters, as in `#REF!`. The signs are for `#DIV/0!` and for
+    // Spanish.
     let is_name = inner.is_some_and(|inner| {
         let mut chars = inner.chars();
         inner.len() > 2 && chars.all(|it| it.is_uppercase() || "¿¡/0".contains(it))
     });
+    // LibreOffice's error codes have three digits.
     let number = text.strip_prefix("Err:");
     let is_number = number.is_some_and(|it| it.len() == 3 && it.parse::<u16>().is_ok());
 

@@ -43,6 +43,8 @@ impl Translator<'_> {
         let rules = &program.roles[role].rules;
         let mut translated = Vec::new();
 
+        // A rule that only chooses a register's first value is part of the initial state, not a
+        // step.
         for (index, rule) in rules.iter().enumerate() {
             if rule.trigger != Trigger::Restart && rule.register_chosen_at_start().is_none() {
                 translated.push(self.translate_rule(role, index, rule));
@@ -50,6 +52,7 @@ impl Translator<'_> {
         }
         translated.extend(self.ignored_message_actions(role));
 
+        // Actors outside the system never crash.
         if !program.roles[role].outside {
             for (index, rule) in rules.iter().enumerate() {
                 if rule.trigger == Trigger::Restart {
@@ -91,6 +94,7 @@ impl Translator<'_> {
             else {
                 continue;
             };
+            // If some rule takes every such message, none is left to ignore.
             if rules.iter().any(always) {
                 continue;
             }
@@ -102,6 +106,7 @@ impl Translator<'_> {
                 name: self.names.roles[role].ignores[usize::from(message.0)].clone(),
             };
 
+            // An index past the last rule gives all real rules precedence over this one.
             let count = program.roles[role].rules.len();
             actions.push(self.build_action(role, count, &no_op, title));
         }
@@ -114,6 +119,7 @@ impl Translator<'_> {
         let Trigger::Message { message, .. } = rule.trigger else {
             return false;
         };
+        // The mask has one bit per message, at its ID.
         self.program.arrival_is_step_message_mask() >> message.0 & 1 == 1
     }
 
@@ -126,6 +132,7 @@ impl Translator<'_> {
         let names = &self.names;
         let mut unchanged: Vec<&String> = names.roles.iter().map(|names| &names.variable).collect();
 
+        // A TLA+ action must determine every variable, so those that it leaves alone are listed.
         let notification = match self.render_crash_notification() {
             Some(notification) => format!("    /\\ {notification}\n"),
             None => {
@@ -174,6 +181,8 @@ impl Translator<'_> {
         let program = self.program;
         let rules = &program.roles[role].rules;
 
+        // No action is needed if a restart changes nothing, if a rule without guards covers every
+        // restart, or if crashed actors stay down.
         let mut restarts = rules.iter().filter(|rule| rule.trigger == Trigger::Restart);
         let changes = self.tracks_crashes || self.has_volatile_registers(role);
         let has_rule = restarts.any(|rule| rule.guards.is_empty());
@@ -213,6 +222,8 @@ impl Translator<'_> {
             remark,
             name,
         } = heading;
+        // Run the rule symbolically first. The guards come before the body, because they read the
+        // registers as they were.
         let mut effect = self.symbolic_state_at_rule_start(role, rule);
         let mut conjuncts = self.translate_guards(role, rule_index, rule, &mut effect.scope);
         self.translate_block(&rule.body, BlockContext::default(), &mut effect);
@@ -228,6 +239,8 @@ impl Translator<'_> {
             return Action { text, call: None };
         }
 
+        // Then write down the next state: registers, clicks, the network, and all that stays the
+        // same.
         conjuncts.extend(self.render_register_update(role, &effect, is_reset));
         if comes_up {
             let alive = &self.names.alive;
@@ -261,6 +274,7 @@ impl Translator<'_> {
         conjuncts.extend(self.render_network_update(rule, &effect));
         conjuncts.extend(self.render_unchanged_clause(role, rule, &effect, is_reset));
 
+        // The `LET` is rendered last, because it defines `me` only if a conjunct uses it.
         let lets = self.render_let_block(role, is_reset, &effect.scope, &conjuncts);
         let conjuncts = render_conjunct_list(&conjuncts);
         Action {
@@ -277,6 +291,7 @@ impl Translator<'_> {
         choices: &Expr,
         name: &str,
     ) -> ActionCall {
+        // The choices are evaluated outside the action, where its `LET` and so `me` do not exist.
         let variable = &self.names.roles[role].variable;
         let registers = self.program.roles[role].registers.iter();
         let mut scope = TermScope {
@@ -331,6 +346,7 @@ impl Translator<'_> {
             .take(rule_index)
             .filter(is_same)
         {
+            // An earlier rule without guards always wins, so this one can never apply.
             if other.guards.is_empty() {
                 enabling.push("FALSE".to_string());
                 continue;
@@ -343,6 +359,7 @@ impl Translator<'_> {
 
         for guard in &rule.guards {
             let mut conjuncts = self.translate_conjuncts(&guard.condition, scope);
+            // The label is a comment to the end of the line, so it goes after the last conjunct.
             if let Some(last) = conjuncts.last_mut() {
                 last.push_str(&self.render_label_comment(guard.label));
             }
@@ -386,6 +403,7 @@ impl Translator<'_> {
         match definitions.as_slice() {
             [] => String::new(),
             [one] if is_short(one) => format!("    LET {one} IN\n"),
+            // The indentation aligns further definitions with the first.
             definitions => format!("    LET {}\n    IN\n", definitions.join("\n        ")),
         }
     }

@@ -46,6 +46,7 @@ impl Translator<'_> {
 
             Expr::Each(each @ (Quantifier::All | Quantifier::Some), _, names, domain, body) => {
                 *scope = saved_scope;
+                // The body goes on a line of its own, indented by four columns.
                 let column = column + 4;
                 let (bound, set) = self.enter_quantifier(names, domain, scope);
                 let body = self.translate_with_line_wrapping(body, column, scope);
@@ -105,6 +106,7 @@ impl Translator<'_> {
     fn translate_conjunct(&mut self, condition: &Expr, scope: &mut TermScope) -> String {
         let disjuncts = flatten_operands(condition, Operator::Or);
         let term = self.translate_expr(condition, scope);
+        // The first disjunct is evaluated in any case, so only the later ones need protection.
         if disjuncts[1..].iter().any(|disjunct| may_fail(disjunct)) {
             format!("({}) = TRUE", term.text)
         } else {
@@ -141,12 +143,14 @@ fn may_fail(expr: &Expr) -> bool {
         | Expr::Limit(_) => false,
         Expr::Not(inner) => may_fail(inner),
         Expr::Function(Function::Count | Function::Majority, inner) => may_fail(inner),
+        // Any other actor may be `none`, but the actor itself never is.
         Expr::Function(Function::Number | Function::Next | Function::Previous, inner) => {
             !matches!(**inner, Expr::Me)
         }
         Expr::Binary(Operator::Or | Operator::And | Operator::Equal | Operator::Unequal, a, b) => {
             may_fail(a) || may_fail(b)
         }
+        // Ordering fails on `none`, which equality does not.
         Expr::Binary(
             Operator::Less | Operator::LessOrEqual | Operator::Greater | Operator::GreaterOrEqual,
             a,

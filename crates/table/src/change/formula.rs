@@ -100,6 +100,7 @@ fn coordinate_range(
 impl fmt::Display for CellRange {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let CellRange { first, last } = self;
+        // A whole column or row needs both ends even if they are equal: `A:A`.
         if first == last && first.column.is_some() && first.row.is_some() {
             write!(out, "{first}")
         } else {
@@ -110,6 +111,7 @@ impl fmt::Display for CellRange {
 
 impl Corner {
     fn parse(text: &str) -> Option<Corner> {
+        // Parse from the right, because a `$` directly before the digits belongs to the row.
         let rest = text.trim_end_matches(|ch: char| ch.is_ascii_digit());
         let digits = &text[rest.len()..];
         let (rest, row) = if digits.is_empty() {
@@ -137,6 +139,7 @@ impl fmt::Display for Corner {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let dollar = |index: Coordinate| if index.is_absolute { "$" } else { "" };
         if let Some(index) = self.column {
+            // The letters of a column are its address in row 1, without the row.
             let name = cell_address(1, index.number);
             write!(out, "{}{}", dollar(index), name.trim_end_matches('1'))?;
         }
@@ -159,6 +162,7 @@ impl Coordinate {
     /// sheet.
     pub fn shift_unless_absolute(self, distance: i64, max: u32) -> Coordinate {
         let distance = if self.is_absolute { 0 } else { distance };
+        // The remainder needs a 0-based number.
         let number = (i64::from(self.number) - 1 + distance).rem_euclid(i64::from(max)) + 1;
         Coordinate {
             number: u32::try_from(number).expect("it is at most `max`"),
@@ -196,6 +200,7 @@ pub fn find_references(formula: &str) -> Vec<Reference> {
                 .and_then(|rest| rest.strip_suffix('\''));
             sheet = Some(quoted.unwrap_or(token).replace("''", "'"));
             offset += 1;
+        // Any other token uses up the sheet, so that it cannot stick to a later reference.
         } else if let (sheet, true) = (sheet.take(), token.starts_with(is_word_char)) {
             references.extend(parse_reference(token, after, sheet, span));
         }
@@ -225,10 +230,12 @@ fn parse_reference(
     if let Some(area) = CellRange::parse(word).filter(|_| !after.starts_with('[')) {
         return Some(Reference::Cells { sheet, area, span });
     }
+    // A range with an end that is not a cell, such as a defined name.
     if word.contains(':') {
         return Some(Reference::Unknown);
     }
 
+    // A name cannot begin with a digit, so such a word is a number.
     let part = &after[..first_token_length(after)];
     (!word.starts_with(|ch: char| ch.is_ascii_digit())).then(|| Reference::Name {
         name: word.to_lowercase(),
@@ -255,6 +262,7 @@ fn first_token_length(text: &str) -> usize {
             depth += i32::from(*ch == first);
             is_over
         }),
+        // Brackets nest in references to tables: `Table[[#This Row],[Column]]`.
         '[' => chars.find(|(offset, ch)| {
             let is_over = *offset > 0 && depth == 0;
             depth += i32::from(*ch == '[') - i32::from(*ch == ']');

@@ -56,6 +56,8 @@ pub fn write_change(task: &WriteTask<'_>) -> Result<Option<Vec<u8>>, String> {
         validate_cell_text(&text)?;
     }
 
+    // We cannot tell in advance how a cell's format will display the new value, so each encoding is
+    // tried on a fresh copy and read back.
     for encoding in [
         CellEncoding::ByColumnType,
         CellEncoding::Text,
@@ -73,6 +75,7 @@ pub fn write_change(task: &WriteTask<'_>) -> Result<Option<Vec<u8>>, String> {
             continue;
         };
 
+        // Other formulas may read the changed cells, and the file still holds their old results.
         let stale = Package::open(&new_bytes)
             .and_then(|mut package| dependents::find_stale_formulas(&mut package, changed));
         let Ok(stale) = stale else { return Ok(None) };
@@ -126,6 +129,7 @@ fn reject_stale_setting_formulas(
 ) -> Result<(), String> {
     let header = first_cell_of_row(task, task.table.header_start);
     for (column, read) in (header.column + 1..).zip(&task.table.layout) {
+        // In a text column, only the name matters. In any other, every row does.
         let last = match read {
             Some(read) if read.kind == "string" => header.row + 1,
             Some(_) => ROWS_MAX,
@@ -232,6 +236,7 @@ impl<'b> WorkbookEditor<'b> {
         task: &WriteTask<'_>,
         encoding: CellEncoding,
     ) -> Result<Vec<SheetRange>, String> {
+        // Cells count rows and columns from 0, but the XML and `SheetRange` count from 1.
         let header = first_cell_of_row(task, task.table.header_start);
         let rows: Vec<u32> = task
             .table
@@ -260,6 +265,8 @@ impl<'b> WorkbookEditor<'b> {
                 }
             }
         };
+        // Rows move before any cell is written, because `row` is a number in the new order. After a
+        // move, any cell of the sheet may hold another value.
         let mut changed = Vec::new();
         if let Some(shift) = shift {
             self.shift_rows(shift)?;
@@ -328,6 +335,7 @@ impl<'b> WorkbookEditor<'b> {
             shift::shift_sheet_rows(&sheet, &name, shift)?,
         );
 
+        // A comment is stored in two parts: its text, and its box in a legacy VML drawing.
         for path in self.related_part_paths(&["vmlDrawing"]) {
             self.edit_part(&path, |text| shift::shift_comment_boxes(text, shift));
         }
@@ -335,6 +343,7 @@ impl<'b> WorkbookEditor<'b> {
             self.edit_part(&path, |text| shift::shift_related_part(text, &name, shift));
         }
 
+        // Charts and the workbook's defined names refer to the rows from outside the sheet.
         let charts = self
             .package
             .part_paths()
@@ -368,6 +377,8 @@ impl<'b> WorkbookEditor<'b> {
     ) {
         let cells = task.table.raw_cells_of_row_at(task.table.header_start);
         let mut paths = self.related_part_paths(&["table"]);
+        // If the header already has a cell here, this is a rename. An Excel table keeps its own
+        // copy of each column name, which must match the cell.
         if let Some(old) = cells
             .get(index)
             .map(|cell| cell.text(&task.table.source.text))
@@ -380,6 +391,7 @@ impl<'b> WorkbookEditor<'b> {
             return;
         }
 
+        // A filter that belongs to no table is stored in the sheet itself.
         paths.push(self.sheet_path.clone());
         for path in paths {
             self.edit_part(&path, |text| {
@@ -524,6 +536,7 @@ fn edit_to_recalculate_on_load(
 ) -> Option<(std::ops::Range<usize>, String)> {
     let (text, root) = (workbook.input_text(), workbook.root_element());
     if let Some(settings) = children_named(root, "calcPr").next() {
+        // The attribute goes right after `<` and the tag name.
         let end = settings.range().start + 1 + shift::qualified_tag_name(text, settings).len();
         let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
         return edit_to_replace_attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
@@ -600,6 +613,7 @@ impl<'a, 'i> SheetXml<'a, 'i> {
         let next = cells.iter().find(|other| other.0 > cell.column);
         let end = row.range().start + self.text[row.range()].rfind("</")?;
         let offset = next.map_or(end, |next| next.1.range().start);
+        // A missing element already reads as an empty cell.
         (!cell.text.is_empty()).then_some((offset..offset, cell_xml))
     }
 
