@@ -69,6 +69,7 @@ impl Cluster {
 
     #[inline]
     fn role_index(&self, actor: ActorId) -> usize {
+        // The index of the role is the number of roles that end at or before the actor.
         self.bounds[1..]
             .iter()
             .take_while(|bound| **bound <= actor.0)

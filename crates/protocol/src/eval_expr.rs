@@ -116,6 +116,7 @@ impl<'a> EvalContext<'a> {
             Expr::Field(record, _, field) | Expr::Carried(record, _, field) => {
                 match &*self.eval_borrowed(record)? {
                     Value::Record(values) => values[usize::from(*field)].clone(),
+                    // A field of `none` is `none`, like a missing entry of a list.
                     _ => Value::None,
                 }
             }
@@ -185,6 +186,8 @@ impl<'a> EvalContext<'a> {
         };
         let first = role_actors.first().copied().unwrap_or(ActorId(0));
 
+        // Build the Cartesian product one receiver at a time. It grows exponentially, so the limit
+        // is checked before each step.
         let mut assignments = vec![vec![Value::None; role_actors.len()]];
         for receiver in actors_in_set(receivers) {
             if assignments.len() * values.len() > ASSIGNMENTS_MAX {
@@ -219,6 +222,7 @@ impl<'a> EvalContext<'a> {
             Expr::RegisterOf(actor, role, register) => {
                 self.read_register(actor, *role, *register)?
             }
+            // Owned locals change while a quantifier runs, so only borrowed ones can be lent.
             Expr::Local(index) if let Cow::Borrowed(locals) = self.locals => {
                 &locals[usize::from(*index)]
             }
@@ -270,6 +274,7 @@ impl<'a> EvalContext<'a> {
             return Err(format!("{actual_role} has no register `{register}`"));
         }
 
+        // An action gets the registers through `others`, and a claim through `all_registers`.
         let registers = match self.others {
             Some(others) => others.registers(actor),
             None => self.all_registers[usize::from(actor.0)],
@@ -335,6 +340,7 @@ impl<'a> EvalContext<'a> {
         use Operator as O;
 
         let truth = match operator {
+            // These short-circuit, so that the left side can guard the right one against `none`.
             O::Or => self.eval_bool(a)? || self.eval_bool(b)?,
             O::And => self.eval_bool(a)? && self.eval_bool(b)?,
             O::Equal => self.eval_borrowed(a)? == self.eval_borrowed(b)?,
@@ -445,6 +451,7 @@ impl<'a> EvalContext<'a> {
                 (Quantifier::Count | Quantifier::Sum, Ok(Value::Number(addend))) => {
                     sum += i64::from(addend);
                 }
+                // The local may stay bound after an early return: `bind_local` drops stale ones.
                 (Quantifier::All, Ok(Value::Truth(false))) => return Ok(Value::Truth(false)),
                 (Quantifier::Some, Ok(Value::Truth(true))) => return Ok(Value::Truth(true)),
                 (Quantifier::Filter, Ok(Value::Truth(true))) => {
@@ -530,6 +537,7 @@ fn apply_binary(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value,
             Value::List(list[before..].to_vec())
         }
         (F::Range, Value::Number(low), Value::Number(high)) => {
+            // The difference of two numbers may not fit into an `i32`.
             if i64::from(*high) - i64::from(*low) >= LIST_MAX as i64 {
                 return Err(list_too_long_message());
             }
@@ -604,6 +612,7 @@ const TOO_LARGE: &str = "a number is too large";
 
 /// Returns the remainder of [`floor_div`]: it has the sign of `b`, so `-1 mod 3` is `2`.
 fn floor_mod(a: i32, b: i32) -> i32 {
+    // `i32::MIN % -1` overflows, although its result, 0, fits.
     let rest = a.wrapping_rem(b);
     if rest != 0 && (rest < 0) != (b < 0) {
         rest + b
@@ -616,6 +625,7 @@ fn floor_mod(a: i32, b: i32) -> i32 {
 fn floor_div(a: i32, b: i32) -> Option<i32> {
     let quotient = a.checked_div(b)?;
     let rest = a.checked_rem(b)?;
+    // Rust rounds towards zero, which is one too high for a negative quotient with a remainder.
     if rest != 0 && (rest < 0) != (b < 0) {
         quotient.checked_sub(1)
     } else {

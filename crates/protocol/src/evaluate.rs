@@ -351,6 +351,8 @@ impl<'a> RuleEvaluator<'a> {
                     self.run_block(if holds { then } else { otherwise }, locals, effect)?;
                 }
                 Instruction::For(local, _, domain, block) => {
+                    // The domain is evaluated once, so changes in the body do not affect the
+                    // iteration.
                     let domain = evaluator.eval_context(locals).eval(domain);
                     let domain = domain
                         .and_then(|domain| collection_members(&domain))
@@ -405,6 +407,7 @@ impl<'a> RuleEvaluator<'a> {
                     carries: carries.collect::<Result<_, _>>()?,
                 };
 
+                // A single receiver is treated as a set with one bit.
                 let receivers = match context.eval(to)? {
                     Value::Actor(actor) => 1 << actor.0,
                     Value::Set(set) => set,
@@ -464,6 +467,7 @@ impl<'a> RuleEvaluator<'a> {
         texts: &[(Expr, Vec<TextPart>)],
         context: &mut EvalContext<'_>,
     ) -> String {
+        // A label only decorates the picture, so an error in it must not stop the rule.
         let mut texts = texts.iter().filter(|_| self.needs_labels);
         let text = texts.find(|(condition, _)| context.eval_bool(condition) == Ok(true));
         text.map_or(String::new(), |(_, parts)| {

@@ -67,6 +67,7 @@ fn parse_children(
             let message = format!("more than {DEPTH_MAX} levels of indentation");
             let help = "split it into two rules, each with its own guards";
             reader.error(&span, message, help);
+            // Skip the rest of the block, so that it is reported only once.
             while lines.next_if(|line| line.indent > indent).is_some() {}
             return nodes;
         }
@@ -79,6 +80,8 @@ fn parse_children(
         }
 
         let mut node = line.node;
+        // If this line is indented too little, the correct lines after it must not become its
+        // children.
         node.children = parse_children(reader, lines, line.indent.max(block_indent), depth + 1);
         nodes.push(node);
     }
@@ -143,6 +146,7 @@ fn tokenize_lines(reader: &Reader, mut start: usize) -> Vec<IndentedLine> {
     report_lex_errors(reader, &invalid);
     report_tab_indentation(reader, &tabs);
 
+    // `tabs` has one entry per line, so any further indented line uses spaces.
     let indented = parsed.iter().filter(|line| line.indent > 0).count();
     if !tabs.is_empty() && indented > tabs.len() {
         Vec::new()

@@ -72,6 +72,7 @@ impl RawCell {
 /// cell.
 pub fn split_row(source_text: &str, start: usize, separator: char) -> Vec<RawCell> {
     let line = source_text[start..].split('\n').next().unwrap_or_default();
+    // Without a quote, CSV and the literal reading agree, and no parser has to be set up.
     if line.contains('"')
         && let Some(cells) = split_row_if_valid_csv(source_text, start, separator)
     {
@@ -121,6 +122,8 @@ fn split_row_if_valid_csv(
         .flexible(true)
         .has_headers(false)
         .terminator(csv::Terminator::Any(b'\n'))
+        // A reader is built for each row, so its buffer is kept small: 1 KiB. A longer row only
+        // refills it.
         .buffer_capacity(1 << 10)
         .from_reader(&source_text.as_bytes()[start..]);
 

@@ -75,6 +75,8 @@ impl Translator<'_> {
         let register = |name: &String| Term::atom(format!("me.{name}"));
         let mut locals = Vec::new();
 
+        // The locals must be in the program's order, which refers to them by index: the values of
+        // the message, and then its sender.
         let mut add = |text: String, is_actor| locals.push(LocalTerm { text, is_actor });
         if let Trigger::Message {
             message, carries, ..
@@ -86,6 +88,8 @@ impl Translator<'_> {
             add("m.from".to_string(), true);
         }
 
+        // Every action may use these: the actor, the message, the actor's registers, and a
+        // receiver.
         let mut bound = ["self", "m", "me", "a"].map(str::to_string).to_vec();
         let kinds = self.kinds.scope_for_rule(role, rule);
         if let Some(choices) = rule.parameter_domain() {
@@ -174,6 +178,7 @@ impl Translator<'_> {
         context: BlockContext<'_>,
         effect: &mut SymbolicEffect,
     ) {
+        // Run the body once, for a symbolic member.
         let changed = self.bind_long_registers_with_let(&[block], &mut effect.scope);
         let (bound, set) =
             self.enter_quantifier(std::slice::from_ref(name), domain, &mut effect.scope);
@@ -182,11 +187,14 @@ impl Translator<'_> {
         self.translate_block(block, context, effect);
         self.leave_quantifier(1, &mut effect.scope);
 
+        // Inner loops have added themselves already, so this one goes in front.
         let bound = &bound[0];
         for sending in &mut effect.sends[n_sends..] {
             sending.loops.insert(0, (bound.clone(), set.clone()));
         }
 
+        // Combine the iterations: a set is the union of their results, and a table takes each entry
+        // from the iteration for that actor.
         for index in changed {
             let before = &before[index];
             let after = effect.scope.registers[index].clone();
@@ -252,6 +260,8 @@ impl Translator<'_> {
         }
         self.bind_long_registers_with_let(&[then, otherwise], &mut effect.scope);
 
+        // Both branches start from the same registers. Their sends need no merging, because each
+        // carries its own conditions.
         let before = effect.scope.registers.clone();
 
         let mut run = |block, condition: String, effect: &mut SymbolicEffect| {
@@ -269,6 +279,7 @@ impl Translator<'_> {
         let then_value = std::mem::replace(&mut effect.scope.registers, before);
         run(otherwise, negate_term(&condition), effect);
 
+        // Only the registers in which the branches differ need an `IF`.
         for (merged, then_value) in effect.scope.registers.iter_mut().zip(then_value) {
             if *merged != then_value {
                 let a = then_value.parenthesize_for(Precedence::Or);

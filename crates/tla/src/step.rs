@@ -64,6 +64,8 @@ impl Translator<'_> {
         role: usize,
         effect: &SymbolicEffect,
     ) -> Option<String> {
+        // A set of receivers may be empty, and a loop may not run, so only an unconditional message
+        // to one actor is certain to be sent.
         let is_sure = |send: &SymbolicSend| {
             let is_always = send.conditions.is_empty() && send.loops.is_empty();
             is_always && matches!(send.receivers, Receivers::One(_))
@@ -78,6 +80,7 @@ impl Translator<'_> {
             disjuncts.push(format!("{variable}' # {variable}"));
         }
 
+        // Otherwise, the step has an effect if a register changes or any of the messages is sent.
         for send in &effect.sends {
             let SymbolicSend {
                 receivers,
@@ -97,6 +100,7 @@ impl Translator<'_> {
                 _ => format!("({})", conditions.join(r" /\ ")),
             };
 
+            // Wrap from the inside out, because an inner set may use the variable of an outer loop.
             for (bound, set) in loops.iter().rev() {
                 disjunct = format!("(\\E {bound} \\in {set} : {disjunct})");
             }
@@ -129,6 +133,7 @@ impl Translator<'_> {
             [one] if receives => format!("Reply(m, {})", self.render_sent_messages(one, 16)),
             [one] => format!("Send({})", self.render_sent_messages(one, 12)),
             all => {
+                // A variable gets its next value only once, so several sends become nested calls.
                 let first = if receives { "Without(m)" } else { network };
                 let begin = format!("{network}' = {}{first}", "With(".repeat(all.len()));
                 all.iter().fold(begin, |text, one| {
@@ -150,6 +155,8 @@ impl Translator<'_> {
             return nested;
         }
 
+        // In a loop, the condition may use the loop variable, so it filters the loop's set instead
+        // of becoming an `IF` around the result.
         let mut generators = Vec::new();
         let mut when = send.conditions.join(r" /\ ");
         if let [(bound, set)] = send.loops.as_slice()
@@ -186,6 +193,7 @@ impl Translator<'_> {
             .zip(carries);
         let fields = join_with_commas(fields.map(|(field, value)| format!("{field} |-> {value}")));
 
+        // `suffix_width` leaves room for what follows on the line, such as a closing bracket.
         let set = |column: usize, suffix_width: usize| {
             if fields.is_empty() {
                 return format!("{head}]{all}}}");
@@ -194,6 +202,7 @@ impl Translator<'_> {
             if column + line.chars().count() + suffix_width < WIDTH {
                 return line;
             }
+            // The fields line up with the first one, after `{[`.
             let indent = " ".repeat(column + 2);
             format!("{head},\n{indent}{fields}]{all}}}")
         };
@@ -207,6 +216,7 @@ impl Translator<'_> {
             return line;
         }
         let indent = " ".repeat(column);
+        // `THEN ` is five columns wide.
         let set = set(column + 5, 0);
         format!("IF {when}\n{indent}THEN {set}\n{indent}ELSE {{}}")
     }
@@ -225,6 +235,7 @@ impl Translator<'_> {
             Receivers::One(_) => None,
         };
 
+        // In `{e : x \in S, y \in T}`, TLA+ does not allow `T` to mention `x`.
         let sets = loops.iter().map(|(_, set)| set).chain(inner);
         let is_nested = loops.iter().enumerate().any(|(index, (bound, _))| {
             sets.clone()
@@ -239,6 +250,7 @@ impl Translator<'_> {
             loops: Vec::new(),
             ..send.clone()
         };
+        // The column at which it ends up is not known, so it is put on one line.
         let once = self.render_sent_messages(&alone, 0);
         let mut text = once.split_whitespace().collect::<Vec<&str>>().join(" ");
 
@@ -291,6 +303,8 @@ pub fn render_except_clauses(
     end: &str,
 ) -> String {
     let length = |it: &ExceptClause| it.value.len() + it.comment.len();
+    // 45 columns are a rough allowance for the rest of the line, such as `x' = [x EXCEPT`. A larger
+    // one moves more clauses to a line of their own.
     if let [clause] = clauses
         && column + clause.name.len() + length(clause) < WIDTH - 45
     {
@@ -312,6 +326,7 @@ pub fn render_except_clauses(
 
     for (index, clause) in clauses.iter().enumerate() {
         let comma = if index + 1 < clauses.len() { "," } else { end };
+        // 4 is for the dot before the name and the ` = ` after it.
         let line = column + prefix.len() + width + length(clause) + comma.len() + 4;
         let space = if line > WIDTH {
             format!("\n{indent}    ")

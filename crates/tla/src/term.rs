@@ -70,6 +70,7 @@ impl Term {
 
     /// Returns whether it is short enough to be written twice instead of getting a name.
     pub fn is_cheap_to_repeat(&self) -> bool {
+        // Without a space or a bracket, it has no infix operator and no call: `me.count`, `3`.
         !self.text.contains([' ', '('])
     }
 }
@@ -107,6 +108,7 @@ pub struct TermScope {
 impl TermScope {
     /// Returns the names that a new one must not have.
     pub fn names_in_use(&self) -> Vec<String> {
+        // A `LET` may have parameters, which are not part of its name.
         let lets = self
             .lets
             .iter()
@@ -332,6 +334,8 @@ impl<'a> Translator<'a> {
             _ => false,
         };
 
+        // TLA+ would accept `none` here without complaint, whereas the protocol fails. `Somebody`
+        // makes TLC fail, too.
         if is_actor {
             return term.text;
         }
@@ -369,6 +373,7 @@ impl<'a> Translator<'a> {
     fn translate_register(&mut self, register_id: RegisterId, scope: &mut TermScope) -> Term {
         let register_id = usize::from(register_id.0);
         let current = scope.registers[register_id].clone();
+        // A scope without names for its registers has no `LET` to define them in.
         let Some(name) = scope.register_names.get(register_id).cloned() else {
             return current;
         };
@@ -410,6 +415,7 @@ impl<'a> Translator<'a> {
         expr: &Expr,
         scope: &mut TermScope,
     ) -> Option<Vec<String>> {
+        // Analysis has lowered a literal to a chain of additions to an empty set or list.
         match expr {
             Expr::Value(Value::Set(0) | Value::List(_)) => Some(Vec::new()),
 
@@ -542,6 +548,7 @@ impl<'a> Translator<'a> {
             }
 
             BinaryFunction::IsIn => {
+                // `\in` needs a set, so the list becomes the set of its entries.
                 let value = self
                     .translate_expr(a, scope)
                     .parenthesize_for(Precedence::SetMinus);
@@ -640,6 +647,7 @@ impl<'a> Translator<'a> {
 
     /// Translates a set or a list to the set of its members.
     fn translate_as_set(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
+        // A range is an interval already, and needs no detour through a sequence.
         if let Expr::BinaryFunction(BinaryFunction::Range, low, high) = expr {
             let low = self
                 .translate_expr(low, scope)
@@ -755,6 +763,7 @@ impl<'a> Translator<'a> {
         self.used_definitions.insert(Definition::Least);
         let is_list = self.is_list(domain, scope);
         let variable = self.names.fresh_variable("n", &scope.names_in_use());
+        // Ties are broken by position: in a list by the index, and in a set by the order of actors.
         let rank = if is_list {
             variable.clone()
         } else {
@@ -765,6 +774,7 @@ impl<'a> Translator<'a> {
         // Ties go to the lowest rank, so negating it selects the last member.
         let sign = if is_last { "-" } else { "" };
         let least = format!("Least({keys}, LAMBDA {variable} : {sign}{rank})");
+        // For a list, `Least` yields an index. Sets and ranges are iterated by their members.
         if !is_list || domain.is_range() {
             return Term::atom(least);
         }
@@ -789,6 +799,7 @@ impl<'a> Translator<'a> {
         let names = join_with_commas(&bound);
         if matches!(quantifier, Quantifier::First | Quantifier::Last) {
             let is_last = quantifier == Quantifier::Last;
+            // `Least` only finds minima, so the largest key is the smallest negated one.
             let number = if is_last {
                 format!("-{}", body.parenthesize_for(Precedence::Atom))
             } else {

@@ -158,6 +158,8 @@ impl Analyzer {
             ExprKind::Field(owner, name) => self.check_field_access(owner, name, scope),
 
             ExprKind::Conditional(condition, first, other) => {
+                // All parts are checked before any `?`, so that an error in one does not hide the
+                // others.
                 let condition = self.check_expr_has_type(Type::Truth, condition, scope);
                 let other_span = self.span(&other.range);
                 let first = self.check_expression(first, scope);
@@ -207,6 +209,7 @@ impl Analyzer {
 
     /// Lowers an `any of` to the value that the action has chosen, or reports that it is misplaced.
     fn check_any_of_choice(&mut self, range: &Range<usize>, scope: &Scope) -> CheckedExpr {
+        // The head of the action has made one `any of` its parameter, and the range identifies it.
         if let Some((_, type_id)) = scope.choice.as_ref().filter(|(choice, _)| choice == range) {
             return Some((Expr::Local(0), *type_id));
         }
@@ -215,6 +218,7 @@ impl Analyzer {
 
         let (message, help) = match (&scope.per_receiver_choice, receiver) {
             (Some((choice_range, type_id)), Some(index)) if choice_range == range => {
+                // Local 0 is the table of chosen values, so look up the current receiver in it.
                 let [assignment, receiver] = [0, index_to_u8(index)?].map(Expr::Local);
                 return Some((BinaryFunction::Item.call(assignment, receiver), *type_id));
             }
@@ -280,6 +284,8 @@ impl Analyzer {
         }
 
         let messages = Expr::UnderWay(self.intern_message(name, count)?);
+        // A message has no type of its own. Its count is a number, and in a loop only its parts
+        // have names.
         Some((
             messages,
             self.types.new_variable_with_type(Type::Number, span),
@@ -311,6 +317,7 @@ impl Analyzer {
             add(index, name, type_id)?;
         }
 
+        // In flight, the sender and the receiver follow the values; see `Message::to_in_flight`.
         for (index, name) in [&message.from, &message.to].into_iter().enumerate() {
             if let Some(name) = name {
                 let span = self.span(&name.range);
@@ -433,6 +440,7 @@ impl Analyzer {
             return Some((word, self.types.new_variable_with_type(Type::Word, span)));
         }
 
+        // The name is unknown. Try the specific explanations before suggesting a similar one.
         if self.report_if_name_has_no_witness(name, scope) {
             return None;
         }
@@ -464,6 +472,8 @@ impl Analyzer {
         field: &Ident,
         scope: &mut Scope,
     ) -> CheckedExpr {
+        // Only a variable can come before the dot. Any other name is taken for an actor that the
+        // author has not introduced.
         if let ExprKind::Name(name) = &owner.kind
             && !self.is_variable(name, scope)
         {
@@ -500,6 +510,8 @@ impl Analyzer {
             }
 
             Some(Type::Actor) if scope.is_claim || scope.may_read_others => {
+                // The rule is marked, because it can only run if it is given the registers of all
+                // actors.
                 scope.reads_others |= !scope.is_claim;
                 let role = self.infer_role_from_register(&record, field, scope)?;
                 let register = self.resolve_register(role, field)?;
@@ -662,6 +674,7 @@ impl Analyzer {
                 self.types.expect_type(Type::Actor, key, key_span);
                 return Some(entry_type);
             }
+            // It could be a list or a table, so the first pass must not decide yet.
             (None, _) if !self.is_second_pass => return Some(self.types.fresh_variable()),
 
             (None, Some(Type::Actor)) => {
@@ -671,6 +684,7 @@ impl Analyzer {
             }
 
             (Some(Type::List(entry_type)), _) => entry_type,
+            // Anything else has to be a list, and unifying reports it if it is not.
             _ => {
                 let entry_type = self.types.fresh_variable();
                 let list = self.types.new_list_type(entry_type, span);
@@ -736,6 +750,7 @@ impl Analyzer {
 
         let values = format_count_with_noun(expected, "value");
         let message = format!("`{name}` takes {values} but gets {actual}");
+        // No function takes more than two values.
         let help = format!("write `{name}({})`", ["x", "y"][..expected].join(", "));
         self.report_error(span.clone(), message, help).into_none()
     }
@@ -955,6 +970,8 @@ impl Analyzer {
                 (Join, left_type)
             }
 
+            // The right side decides between a whole set and a single member, so it is matched
+            // first.
             (Operator::Plus | Operator::Minus, (_, Some(Type::Set))) => {
                 self.types.expect_type(Type::Set, left_type, &left_span);
                 (if is_sum { Union } else { Minus }, left_type)
@@ -995,6 +1012,8 @@ impl Analyzer {
             unreachable!("the parser reads one at least")
         };
 
+        // Only the first binding is handled here; the rest become a nested quantifier. The scope is
+        // restored afterwards, because the names are only visible in the body.
         let span = self.span(&domain.range);
         let first = scope.locals.len();
         let pattern_binding_count = scope.pattern_bindings.len();
@@ -1101,6 +1120,8 @@ impl Analyzer {
     fn check_loop_domain(&mut self, domain: &ExprNode, scope: &mut Scope) -> Option<LoopDomain> {
         let span = self.span(&domain.range);
         match &domain.kind {
+            // A name that is no variable can only be the plural of a role, so a typo gets those as
+            // suggestions.
             ExprKind::Name(name) if !self.is_variable(name, scope) && name != "others" => {
                 let name = Ident {
                     text: name.clone(),

@@ -94,6 +94,7 @@ impl Analyzer {
             role: Some(role),
             ..Scope::default()
         };
+        // An error in the initial value is only propagated below, so that the text is checked too.
         let shown = match &register.display {
             Some(text) => Some(split_into_label_and_value(
                 self.check_interpolated_text(text, &mut scope)?,
@@ -217,6 +218,8 @@ impl Analyzer {
             actions: collect_actions(node),
             ..Scope::default()
         };
+        // The head comes first, because it declares the locals. If it has an error, the guards and
+        // the body are still checked.
         let trigger = self.check_trigger(&rule.head, &rule.body, &mut scope);
         // Hidden locals have a space in their names, which the TLA+ export could not use.
         let locals = name_strs(&scope.locals)
@@ -267,6 +270,8 @@ impl Analyzer {
         match head {
             RuleHead::Restart => Some(Trigger::Restart),
             RuleHead::Crash(who) => {
+                // A crash is lowered to a message that carries the crashed actor, so `on crash` is
+                // a rule for a message like any other.
                 let name = Ident {
                     text: CRASH_MESSAGE.to_string(),
                     range: who.range.clone(),
@@ -297,6 +302,8 @@ impl Analyzer {
             } => {
                 let message = self.intern_message(name, parameters.len());
                 for (index, parameter) in parameters.iter().enumerate() {
+                    // If the message is in error, its parameters still get types, so that their
+                    // uses are not reported as unknown names.
                     let type_id = message
                         .and_then(|id| self.messages[id].value_types.get(index).copied())
                         .unwrap_or_else(|| self.types.fresh_variable());
@@ -406,6 +413,7 @@ impl Analyzer {
 
     fn check_duration(&mut self, time: &ast::Duration) -> Option<Duration> {
         let name = match time {
+            // A wait below 1 has been reported by `check_wait_range`.
             ast::Duration::Ms(ms) => return Some(Duration::Ms(ms.max(&1).unsigned_abs())),
             ast::Duration::Limit(name) => name,
         };
@@ -457,6 +465,7 @@ impl Analyzer {
             return None;
         };
 
+        // The space keeps the name from clashing with any that an author can write.
         let name = Ident {
             text: "chosen one".to_string(),
             range: any.range.clone(),
@@ -502,6 +511,7 @@ impl Analyzer {
             }]
         };
 
+        // These loop variables only serve to infer types, and must not become locals of the rule.
         let mut inner = Scope {
             role: scope.role,
             ..Scope::default()
@@ -513,6 +523,8 @@ impl Analyzer {
             return None;
         };
 
+        // The choice is a table over one role, and is made before the body runs. So the receivers
+        // must have a known role, and must not depend on registers.
         let mut is_fixed = receiver.role.is_some();
         visit::walk_expressions(&receivers, &mut |expr| {
             is_fixed &= !matches!(expr, Expr::Register(_));
@@ -583,6 +595,7 @@ impl Analyzer {
             self.report_error(span(), message, help);
         }
 
+        // Only the first message over the limit is reported.
         if is_first && index == NAMES_MAX {
             let message = format!("more than {NAMES_MAX} messages");
             self.report_error(span(), message, "make the protocol smaller");
@@ -623,6 +636,7 @@ impl Analyzer {
     fn check_statement(&mut self, kind: &StatementKind, scope: &mut Scope) -> Option<Instruction> {
         use BinaryFunction::{Append, Cut, Except, Join, With};
 
+        // Every change to a set or a list is lowered to an assignment of the whole new value.
         match kind {
             StatementKind::Set(target, value) => {
                 let assigned = self.check_assignment_target(target, scope);
@@ -866,6 +880,7 @@ impl Analyzer {
     /// Checks the receivers of a message: an actor or a set of actors.
     fn check_receivers(&mut self, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
         let (checked, type_id) = self.check_expression(to, scope)?;
+        // A type that is still unknown becomes an actor. For any other, this reports the error.
         if !matches!(self.types.resolve(type_id), Some(Type::Actor | Type::Set)) {
             let span = self.span(&to.range);
             self.types.expect_type(Type::Actor, type_id, &span);

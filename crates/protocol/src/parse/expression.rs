@@ -174,6 +174,8 @@ pub fn parse_any_of_values(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<
 
     let mut alternatives = vec![first];
     while cursor.eat_word("or") {
+        // Each alternative is parsed above the level of `or`, which would otherwise swallow the
+        // rest.
         alternatives.push(parse_binary(cursor, ADDITIVE_LEVEL, depth)?);
     }
     Ok(node_ending_at_cursor(
@@ -216,6 +218,7 @@ fn parse_unary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
     if cursor.eat_symbol("(") {
         let inner = parse_conditional(cursor, depth)?;
         cursor.expect_symbol(")")?;
+        // Brackets leave no node of their own, but they widen the range for errors.
         return Ok(node_ending_at_cursor(cursor, start, inner.kind));
     }
 
@@ -270,6 +273,7 @@ fn parse_name_or_call(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprK
             return parse_quantifier(cursor, each, depth);
         }
     }
+    // This comes before names and calls, because a pattern begins like them.
     if peek_past_message_pattern(cursor).is_some() {
         return parse_message_pattern(cursor);
     }
@@ -367,6 +371,7 @@ fn is_at_quantifier(cursor: &Cursor<'_>, close: &str) -> bool {
     }
 
     let line = rest_of_line(cursor);
+    // The ` in ` must come before the closing bracket, or it belongs to something further right.
     let (Some(in_offset), Some(colon)) = (line.find(" in "), line.find(':')) else {
         return false;
     };

@@ -41,6 +41,7 @@ impl RowShift {
 
     /// Returns the new bounds of a range of rows. A move does not affect a range of several rows.
     fn new_row_bounds(self, first: u32, last: u32) -> Option<(u32, u32)> {
+        // A range within one row belongs to that row, and moves or disappears with it.
         if first == last {
             let row = self.new_row_number(first)?;
             return Some((row, row));
@@ -112,6 +113,7 @@ impl RowShift {
             return Some(text.to_string());
         };
         let new = self.map_cell_range(old)?;
+        // An unchanged reference keeps its spelling, so that the part is not rewritten needlessly.
         Some(if new == old {
             text.to_string()
         } else {
@@ -160,6 +162,7 @@ pub fn shift_sheet_rows(
         return Err("a cell covers several rows: split it in your spreadsheet first".to_string());
     }
 
+    // Renumber each row and its cells, which repeat the row number in their addresses.
     let mut moved = Vec::new();
     for (number, row) in &rows {
         if let Some(to) = shift.new_row_number(*number) {
@@ -182,6 +185,7 @@ pub fn shift_sheet_rows(
         let tag = qualified_tag_name(sheet_xml, *first);
         moved.push((new, format!("<{tag} r=\"{new}\"></{tag}>")));
     }
+    // Excel requires rows in ascending order.
     moved.sort_by_key(|row| row.0);
 
     let mut edits = edits_to_shift_references(&document, sheet_name, shift);
@@ -284,6 +288,7 @@ fn edits_to_shift_references(document: &Document<'_>, sheet_name: &str, shift: R
         }
     }
 
+    // Edits must not overlap, so drop those inside an element that is removed.
     let removals = xml::edits_to_remove_elements(&removed);
     edits.retain(|(range, _)| {
         !removals
@@ -325,6 +330,7 @@ fn edit_to_shift_rule_formula(
     };
 
     rewrite_formula_ranges(node, |name, area| {
+        // The cells that the rule applies to are named by an enclosing element.
         let cells = node
             .ancestors()
             .find_map(find_ref_or_sqref)
@@ -336,6 +342,7 @@ fn edit_to_shift_rule_formula(
 
         if name.is_some_and(|name| name.to_lowercase() != sheet_name.to_lowercase()) {
             Some(area)
+        // A rule for a single row has no pattern to keep, so its references follow their cells.
         } else if top == bottom {
             shift.map_cell_range(area)
         } else {
