@@ -268,6 +268,8 @@ impl Span {
     /// Returns the spreadsheet cell in which the span starts, or `None` in a text file.
     pub fn cell(&self) -> Option<&SheetCell> {
         let cells = &self.source.cells;
+        // The cells are sorted by offset, so this is the last one that starts at or before the
+        // span.
         let after = cells.partition_point(|cell| cell.start <= self.range.start);
         cells.get(after.checked_sub(1)?)
     }

@@ -50,12 +50,14 @@ pub fn are_iterations_independent(loop_variable: u8, block: &[Statement]) -> boo
     let mut is_independent = true;
     visit::walk_statements(block, &mut |statement| {
         is_independent &= match &statement.does {
+            // Each iteration writes only its own member's entry, so none overwrites another.
             Instruction::Set(register, Expr::Put(container, key, value)) => {
                 **container == Expr::Register(*register)
                     && **key == Expr::Local(loop_variable)
                     && is_unread(value)
             }
 
+            // Additions to a set commute.
             Instruction::Set(
                 register,
                 Expr::BinaryFunction(BinaryFunction::With, container, value),

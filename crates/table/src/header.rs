@@ -81,12 +81,14 @@ pub fn detect_separator_and_start(source_text: &str, columns: &[Column]) -> (cha
             rows.find(|line| count_column_names_with_best_separator(line, columns) > 1)
     {
         header = below;
+        // `below` is a slice of the text, so the distance between their addresses is its offset.
         start = below.as_ptr() as usize - source_text.as_ptr() as usize;
     }
 
     if header.contains('\t') {
         return ('\t', start);
     }
+    // One name is no evidence: a line with a single name has it under any separator.
     let plausible = OTHER_SEPARATORS
         .into_iter()
         .filter(|candidate| count_column_names(header, *candidate, columns) > 1);
@@ -128,6 +130,7 @@ pub fn find_header_in_sheet(source: &Source, columns: &[Column]) -> usize {
         }
         start = last.range.end + 1;
     }
+    // Without a header, start at the top, where parsing reports the missing one.
     0
 }
 
@@ -295,6 +298,8 @@ fn check_columns_are_separated(reader: &Reader, cells: &[RawCell], columns: &[Co
         let words = || cell.text(&reader.source.text).split([' ', ',', ';']);
         let n_typed = words().filter(|word| word.contains(':')).count();
         let n_named = words().filter(|word| is_column_name(word, columns)).count();
+        // Several untyped names only count if the whole row is one cell. Otherwise, the separators
+        // evidently work.
         n_typed > 1 || cells.len() == 1 && n_named > 1
     });
     let Some(cell) = merged else {

@@ -26,6 +26,7 @@ pub fn read_spreadsheet(
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
+    // The content decides the format, so a file with the wrong extension is still read.
     let sheets = match open_document::read_sheets(bytes) {
         Err(ReadError::OtherFormat) => excel::read_sheets(bytes, language),
         sheets => sheets,

@@ -29,6 +29,7 @@ pub fn find_toml_strings(source: &Arc<Source>) -> Vec<KeyedString> {
     if errors.is_empty() {
         collect_table_strings(source, table.get_ref(), &mut Vec::new(), &mut found);
     }
+    // A table's keys need not be adjacent in the file, so the tree's order is not the source's.
     found.sort_by_key(|string| string.text.span.range.start);
     found
 }
@@ -160,6 +161,7 @@ pub fn edit_to_append_table_copy(source: &Source, spec: &TableCopy<'_>) -> Optio
     copy.insert(spec.parent, Item::Table(parent_table));
 
     let end = source.text.len();
+    // Leave a blank line before the copy.
     let gap = match source.text.as_str() {
         "" => "",
         text if text.ends_with('\n') => "\n",
@@ -221,6 +223,7 @@ pub fn minimal_edit(before: &str, after: &str) -> Edit {
         .map(|((_, ch), _)| ch.len_utf8())
         .sum();
 
+    // The suffix is sought only after the prefix, or the two could overlap, as in `aa` to `aaa`.
     let (old, new) = (&before[prefix_len..], &after[prefix_len..]);
     let suffix_len: usize = old
         .chars()

@@ -222,6 +222,7 @@ impl Translator<'_> {
             fields.push(format!("{:width$} |-> {value}", register.name));
         }
 
+        // TLA+ has no literal for an empty record. The empty tuple is the same function.
         let fields = if fields.is_empty() {
             "<<>>".to_string()
         } else {
@@ -250,6 +251,8 @@ impl Translator<'_> {
                 .iter()
                 .any(|rule| rule.register_chosen_at_start().is_some());
 
+            // Each actor chooses independently, so any function will do that maps every actor to
+            // one of its own possible values.
             text.push_str(&if has_choices {
                 format!(
                     "    /\\ {variable} \\in\n           \
@@ -380,6 +383,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
 
     /// Renders the next-state relation and the specification.
     fn render_next_and_spec(&self, actions: &[Vec<Action>]) -> String {
+        // With a limit on channels, `Next` is defined later, as `Step` with that limit.
         let name = if self.has_channel_limit() {
             "Step"
         } else {
@@ -406,6 +410,8 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             }
         }
 
+        // Other messages need no step for their loss: they simply never arrive. The mask has one
+        // bit per message, at its ID.
         let tracked = self.program.arrival_is_step_message_mask();
         let messages = (0..).zip(&self.program.messages);
         let tracked: Vec<String> = messages
@@ -428,12 +434,14 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             ));
         }
 
+        // A definition needs a body, even if no rule is a step.
         if text.ends_with("==\n") {
             text.push_str("    FALSE\n");
         }
 
         let text = lose + &text + &self.render_channel_limit();
         let vars = &self.names.vars;
+        // Only liveness claims depend on fairness.
         if !self.program.has_claim_of_kind(&ClaimKind::Eventually) {
             return format!("{text}\nSpec == Init /\\ [][Next]_{vars}\n");
         }
@@ -575,6 +583,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             };
 
             for (rule, action) in role.rules.iter().filter(is_step).zip(actions) {
+                // Nobody is obliged to click.
                 if rule.is_click_action() {
                     continue;
                 }
@@ -591,6 +600,8 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
                 acts.push(format!("\\A self \\in {all} : {act}"));
             }
 
+            // Eventually no actor crashes any more. Otherwise, endless crashes would refute almost
+            // any liveness claim.
             if self.tracks_crashes && !role.outside {
                 let crash = &names.crash;
                 acts.push(format!("<>[][\\A self \\in {all} : ~{crash}(self)]_{vars}"));
@@ -599,6 +610,8 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
 
         let mut arrivals = Vec::new();
         for mut arrival in self.group_actions_by_received_message(actions) {
+            // Losing a message satisfies this fairness, too: it only must not stay in flight
+            // forever.
             arrival.calls.push("Lose(m)".to_string());
             arrivals.push(self.render_arrival_fairness("WF", &arrival));
         }
@@ -675,6 +688,7 @@ fn render_step_disjuncts(actions: &[&ActionCall]) -> Vec<String> {
 
 /// Renders a declaration of names, separated by commas, each with a comment.
 fn render_declaration_list(keyword: &str, names: &[(&String, String)]) -> String {
+    // One more column for the comma.
     let width = max_name_length(names.iter().map(|(name, _)| *name)) + 1;
     let mut text = format!("{keyword}\n");
 

@@ -153,6 +153,7 @@ fn check_message_is_sent(
     let Trigger::Message { message, .. } = rule.trigger else {
         return;
     };
+    // Crash notifications are sent by the runtime, not by a rule.
     let is_sent = program.crash == Some(message) || misspelled.contains(&message);
 
     if !is_sent && !sites.iter().any(|sending| sending.message == message) {
@@ -221,6 +222,7 @@ fn has_active_guard(program: &Program, rule: &Rule) -> bool {
 
 /// Reports an action that can happen again and again.
 fn check_action_is_guarded(program: &Program, rule: &Rule, analyzer: &Analyzer) {
+    // An action with a timer is paced by it, and the choice of an initial value happens only once.
     let Trigger::Action {
         name,
         after: None,
@@ -290,6 +292,7 @@ fn check_unused_words(program: &Program, analyzer: &Analyzer) {
 
 /// Marks the words that a value may be, or contain.
 fn mark_used_words(value: &Expr, used: &mut [bool]) {
+    // Conditions and keys are skipped: comparing with a word does not store it.
     match value {
         Expr::Value(Value::Word(word)) => used[usize::from(*word)] = true,
         Expr::Conditional(_, a, b) => [a, b]

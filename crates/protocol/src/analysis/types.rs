@@ -162,6 +162,7 @@ impl TypeTable {
             {
                 self.unify_containers(a, b, *x, *y, span);
             }
+            // Equal simple types need no link, so each keeps its own span as the reason.
             (Slot::Known(x, _), Slot::Known(y, _)) if x == y => {}
 
             (Slot::Known(x, reason), Slot::Known(y, _)) => {
@@ -170,6 +171,8 @@ impl TypeTable {
                 let help = help_for_mismatch(*x, *y, &self.names);
 
                 let mut error = Diagnostic::error(span.clone(), message).help(help);
+                // `expect_type` gives the same span as its reason, which would only repeat the
+                // error.
                 if reason != span {
                     error = error
                         .with_related_span(reason.clone(), format!("{expected} because of this"));
@@ -207,6 +210,8 @@ impl TypeTable {
 
     /// Checks the deferred constraints.
     pub fn check_deferred_constraints(&mut self) {
+        // Element types come first, so that a `none` of a type that is reported there gets no
+        // second error.
         let reported = self.check_element_types();
 
         for (id, span) in std::mem::take(&mut self.nones) {

@@ -33,6 +33,8 @@ enum ExtraCells {
 
 /// Returns the changed table, or `None` if no encoding reads back as expected.
 pub fn write_change(task: &WriteTask<'_>) -> Option<Vec<u8>> {
+    // How a row is parsed depends on all of its quotes, so each attempt is read back. Those that
+    // rewrite the fewest cells come first.
     for extra_cells in [ExtraCells::Nothing, ExtraCells::Row, ExtraCells::Column] {
         for quotes in [
             QuoteStyle::MatchExisting,
@@ -220,6 +222,7 @@ impl Writer<'_> {
                 let closing_pipe = if is_after_last_pipe { "|" } else { "" };
                 edits.push((cell.range.clone(), encoded + closing_pipe));
             } else {
+                // The row ends before this column, so pad it with empty cells.
                 for _ in n_cells..=*column_index {
                     added.push(table.separator);
                 }
@@ -246,6 +249,8 @@ impl Writer<'_> {
                 .iter()
                 .find(|cell| cell.0 == column_index)
                 .map_or("", |cell| &cell.1);
+            // An unnamed column stays entirely empty, as do those outside the pipes of a Markdown
+            // row.
             let is_named = after
                 .columns
                 .get(column_index)
@@ -262,6 +267,7 @@ impl Writer<'_> {
         if let Some(next) = table.rows.get(row_index) {
             return (next.start..next.start, row + "\n");
         }
+        // At the end, the line break goes first, because the last row may not have one.
         let last = match row_index.checked_sub(1) {
             Some(last) => self.row_range(last).end,
             None => row_end_offset(&table.raw_cells_of_row_at(table.header_start)),
@@ -301,6 +307,7 @@ impl Writer<'_> {
     fn needs_quotes(&self, text: &str) -> bool {
         let separator = self.task.table.separator;
         let is_misread = |rest: &str| {
+            // `rest` lacks the leading quote, so an even count leaves that one unclosed.
             let is_open = rest.matches('"').count().is_multiple_of(2);
             separator != '\t' || is_open || apostrophe::escape_formula(rest) != rest
         };

@@ -108,6 +108,7 @@ fn read_defined_names(
             let table = document.root_element();
             let area = table.attribute("ref").and_then(CellRange::parse);
             if let Some((name, area)) = table.attribute("displayName").zip(area) {
+                // A table's range stands in no formula, so its span is never used.
                 let (sheet, span) = (Some(sheet.clone()), 0..0);
                 let cells = Reference::Cells { sheet, area, span };
                 names.entry(name.to_lowercase()).or_default().push(cells);
@@ -196,6 +197,8 @@ fn resolve_input_ranges(
                     ranges.push(range);
                 }
             }
+            // Beyond the depth limit, assume the worst: a needless recalculation is safer than a
+            // stale result.
             Reference::Name { .. } | Reference::Unknown => return None,
         }
     }
