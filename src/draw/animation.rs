@@ -71,6 +71,7 @@ pub fn draw_animated_svg(
     metadata: SvgMetadata<'_>,
 ) -> String {
     let end = loop_duration_ms(play);
+    // The poster frame is the last millisecond, because intervals exclude their end.
     let mut keyframes = Keyframes::new("", end, end - 1);
     let run = AnimatedStory::new(scene, play, looks);
     let world = run.draw_actors_and_messages(&mut keyframes);
@@ -125,6 +126,7 @@ pub fn draw_animated_svg(
         .set("direction", if is_right_to_left { "rtl" } else { "ltr" })
         .add(Title::new(metadata.title))
         .add(Description::new().add(svg::node::Text::new(description)))
+        // `media` is true in every browser; it is only there to hide the CSS from those programs.
         .add(Style::new(style).set("media", "(min-width: 0)"))
         .add(backdrop.set("rx", 10))
         .add(Group::new().set("class", "picture").add(stage))
@@ -132,6 +134,7 @@ pub fn draw_animated_svg(
         .add(draw_numbered_transcript(
             &sentences,
             is_right_to_left,
+            // The transcript may use everything below the upper half of the picture.
             top / 2..height,
         ));
 
@@ -182,6 +185,7 @@ pub fn draw_inline_animation(
 
     let world = run.draw_actors_and_messages(&mut keyframes);
     let bounds = stage::content_bounds(&run.arrangement);
+    // The minimum width keeps a small cast from being blown up.
     let view = Rect {
         width: bounds.width.max(WIDTH),
         ..bounds
@@ -420,6 +424,7 @@ impl Keyframes {
     /// Wraps `part` so that it is visible only during `interval`, at first highlighted if
     /// `highlight`.
     fn show_during(&mut self, part: Group, interval: &Range<u32>, highlight: bool) -> Group {
+        // A part that is always visible needs no animation.
         if *interval == (0..self.duration_ms) {
             return part;
         }
@@ -446,6 +451,8 @@ impl Keyframes {
         }
 
         let start = self.keyframe_percentage(interval.start);
+        // A part that disappears before its highlight would end gets none, because that keyframe
+        // would lie outside its interval.
         let _ = if highlight && interval.start + HIGHLIGHT_MS < interval.end {
             let highlight_end = self.keyframe_percentage(interval.start + HIGHLIGHT_MS);
             write!(
@@ -529,6 +536,7 @@ impl Keyframes {
         let Point { x, y } = position;
         let _ = write!(self.css, "to{{transform:translate({x}px,{y}px)}}}}");
 
+        // The attribute places the message in the poster frame. The animation overrides it.
         self.group_with_animation("timed moves", &name, time)
             .set(
                 "transform",
@@ -573,6 +581,8 @@ fn draw_animated_actor(
                 intervals_with_constant_key(snapshots, span.clone(), register_value)
             {
                 let value = figure::draw_register_value(&register_value(scene), index, card);
+                // A value is highlighted only if it is a change, not if it appears together with
+                // its figure.
                 figure = figure.add(keyframes.show_during(value, &held, held.start > span.start));
             }
         }
@@ -663,6 +673,7 @@ fn draw_subtitles_and_progress_bar(
         .iter()
         .map(|text| wrap_into_even_lines(text, size))
         .collect();
+    // The bar stays in one place, below the longest sentence.
     let n_lines = lines.iter().map(Vec::len).max().unwrap_or(1);
     let bottom =
         top + line_height * i32::try_from(n_lines).expect("a sentence has few lines") + MARGIN;
@@ -692,6 +703,7 @@ fn draw_subtitles_and_progress_bar(
         } else {
             index
         };
+        // A segment is 4 units high, and inset by 2 at each end to separate it from the next.
         let mark = Rectangle::new()
             .set("x", MARGIN + slot * width + 2)
             .set("y", bottom)
@@ -714,6 +726,8 @@ fn wrap_into_even_lines(text: &str, font_size: i32) -> Vec<String> {
     let widest = WIDTH - 4 * MARGIN;
     let fewest = words.count_wrapped_lines(font_size, widest);
 
+    // The narrowest width that needs no extra line evens out the lines. Steps of 10 units keep the
+    // search short.
     let mut narrower = (widest / 2..widest).step_by(10);
     let width = narrower.find(|width| words.count_wrapped_lines(font_size, *width) == fewest);
     measure::wrap_text(text, font_size, width.unwrap_or(widest))
@@ -744,6 +758,7 @@ fn draw_numbered_transcript(
             .map(|sentence| sentence.count_wrapped_lines(size * 9 / 10, width));
         i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < available
     };
+    // If even a font of 6 units does not fit, the list overflows.
     let size = (6..=SUBTITLE_FONT.0).rev().find(fits).unwrap_or(6);
     let lines = numbered
         .iter()

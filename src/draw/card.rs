@@ -208,6 +208,8 @@ fn max_value_width_percent(register: &DisplayRegister) -> i32 {
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
 pub fn list_cell_width_percent(widest_text: &str) -> i32 {
+    // The padding is 0.25em at each side. A cell is at least 1.4em wide, which makes it about
+    // square.
     (measure::bold_text_width(widest_text, 100) + 50).max(140)
 }
 
@@ -221,6 +223,7 @@ pub fn visible_list_cell_count(form: &ValueForm) -> usize {
     else {
         return 0;
     };
+    // Wide entries get fewer cells, but even an empty list or a very wide entry gets one.
     let fit = usize::try_from(CELLS_WIDTH_MAX / list_cell_width_percent(widest)).unwrap_or(0);
     (*most).min(CELLS_MAX).min(fit).max(1)
 }
@@ -260,6 +263,7 @@ pub fn lay_out_card(contents: &CardContents, form: CardForm, font: FontMetrics) 
     }
 
     // The speech bubble is at the top, so everything else moves down by half its height.
+    // A bubble reaches down 1.75em with its tail, which leaves 0.15em above the actor.
     let above = font.percent_of_value_size(190);
     let lower = |position: Point| point(position.x, position.y + above / 2);
     let slots = card.slots.iter().map(|slot| RegisterSlot {
@@ -299,6 +303,7 @@ fn lay_out_registers_beside_badge(
     n_columns: usize,
     font: FontMetrics,
 ) -> Card {
+    // The padding follows the row height, so it tightens along with the rows at small fonts.
     let pad = font.row_height * 44 / 100;
     let radius = font.percent_of_value_size(125);
     let rows = contents.registers.len().div_ceil(n_columns);
@@ -309,6 +314,7 @@ fn lay_out_registers_beside_badge(
     let mut slots = Vec::new();
 
     for column in contents.registers.chunks(rows) {
+        // A name and its value are at least 0.6em apart, and two columns 1em.
         let width = column
             .iter()
             .map(|widths| {
@@ -319,6 +325,7 @@ fn lay_out_registers_beside_badge(
             .unwrap_or(0);
 
         for index in 0..count_to_i32(column.len()) {
+            // The rows are centred on the middle of the card.
             let y = (2 * index + 1 - count_to_i32(column.len())) * font.row_height / 2;
             slots.push(RegisterSlot {
                 name: point(left, y),
@@ -354,6 +361,8 @@ fn lay_out_registers_below_badge(
     let pad = font.percent_of_value_size(50);
     let radius = font.percent_of_value_size(120);
     let count = count_to_i32(contents.registers.len());
+    // The height of a value below its name, in percent of the font size. The cells of a list are
+    // 136 high, so they need more than text.
     let value = if contents.has_cells { 155 } else { 125 };
     let register_height = if has_names_above_values {
         font.label_font_size() + font.percent_of_value_size(value)
@@ -369,6 +378,7 @@ fn lay_out_registers_below_badge(
                 font.percent_of_label_size(widths.name)
                     .max(font.percent_of_value_size(widths.value))
             } else {
+                // A name and its value are at least 0.4em apart.
                 font.percent_of_label_size(widths.name)
                     + font.percent_of_value_size(40 + widths.value)
             }

@@ -109,6 +109,7 @@ pub fn assign_tracks_to_connections(scene: &Scene, role: usize, is_tall: bool) -
 
     let mut tracks = Tracks::new();
     for (a, b) in lines {
+        // Two lines run alongside each other if each begins before the other ends.
         let alongside = tracks
             .iter()
             .filter(|((c, d), _)| length(*c, b) > 0 && length(a, *d) > 0);
@@ -182,7 +183,8 @@ pub fn track_spacing_and_width(tracks: &Tracks, message_width: i32, is_tall: boo
         );
     }
 
-    // Many tracks move closer together, to span about one and a half messages.
+    // A few tracks are a message and 4 units apart. Many move closer together, to span about one
+    // and a half messages.
     let step = (message_width + 4)
         .min(message_width * 3 / 2 / (count - 1).max(1))
         .max(TRACK_SPACING);
@@ -227,6 +229,7 @@ pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> 
         .iter()
         .map(|line| measure::bold_text_width(line, font_size));
     let lines_max = i32::try_from(lines.len()).expect("one or two");
+    // The padding is 0.5em at each side and 0.25em above and below, and a line is 1.2em high.
     Size {
         width: widths.max().unwrap_or(0) + font_size,
         height: lines_max * font_size * 6 / 5 + font_size / 2,
@@ -271,6 +274,7 @@ pub fn route_connection(
         route_detour(arrangement, a, b, message_size, routing, detour_index)
     } else if let Some((all, track)) = beside {
         let (step, _) = track_spacing_and_width(all, message_size.width, routing.is_tall);
+        // The first track is far enough from the cards for a message that is centred on it.
         let mut first_offset = 1 + message_size.width / 2;
         if routing.is_tall {
             // Messages rest in the gaps between the actors.
@@ -303,6 +307,7 @@ pub fn route_connection(
 /// Returns the middle of the edge that faces the other card. If roles are arranged in columns, that
 /// is the left or the right edge, except within a column.
 fn facing_edge_midpoint(card: Rect, other: Rect, is_tall: bool) -> Point {
+    // The distances are doubled so that halving the sizes does not round.
     let is_beside = 2 * (card.x - other.x).abs() >= card.width + other.width;
     let is_above = 2 * (card.y - other.y).abs() >= card.height + other.height;
     let is_vertical = if is_tall { is_above } else { !is_beside };
@@ -439,6 +444,7 @@ fn find_stretch_clear_of_cards(
         width: 0,
         height: 0,
     };
+    // The line itself must stay 4 units away from every card except those at its ends.
     let mut others = near.iter().filter(|(is_own, _)| !is_own);
     let is_free = !others.any(|(_, card)| {
         points

@@ -96,6 +96,7 @@ pub fn replace_function_calls(
     function: &str,
     replacement: fn(&[String]) -> String,
 ) -> String {
+    // Most values have no such call, and need not be tokenized.
     if !value.to_ascii_lowercase().contains(function) {
         return value.to_string();
     }
@@ -126,6 +127,8 @@ pub fn replace_function_calls(
                     .map(recurse);
                 text.push_str(&replacement(&arguments.collect::<Vec<_>>()));
             }
+            // Any other bracket is kept, but may contain calls. The last part is its closing
+            // bracket.
             _ => text.extend([
                 opening,
                 &recurse(inner),

@@ -160,6 +160,7 @@ fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group
         .set("y", shift)
         .set("dy", ".35em");
 
+    // Only names that a still picture gives its actors are fitted; initials keep their size.
     if name.is_some() && fit_percent < 100 {
         let scale = format_two_decimals_max(f64::from(fit_percent) / 100.0);
         text = text.set("transform", format!("scale({scale})"));
@@ -231,6 +232,8 @@ fn draw_list_cells(mut group: Group, items: &[String], cell_width: i32, n_cells:
     for index in 0..n_cells {
         // Values are right-aligned, so the cells extend to the left of the origin.
         let left = (count_to_i32(index) - count_to_i32(n_cells)) * cell_width;
+        // In percent of the font size: a cell is inset by 4 on each side, which separates it from
+        // its neighbours, and is 136 high, centred on the line of text.
         let mut cell = Rectangle::new()
             .set("x", format_percent_as_em(left + 4))
             .set("y", format_percent_as_em(-68))
@@ -255,6 +258,7 @@ fn draw_list_cells(mut group: Group, items: &[String], cell_width: i32, n_cells:
         group = group.add(cell).add(text);
     }
 
+    // The marker is centred in the first cell, or in its own space to the left of a single cell.
     let x = if n_cells > 1 {
         cell_width / 2 - count_to_i32(n_cells) * cell_width
     } else {
@@ -290,6 +294,8 @@ fn draw_membership_dots(mut group: Group, members: &[bool], shows_majority: bool
         group = group.add(dot);
     }
 
+    // The line reaches the outer edges of the first and last dot, whose radius is 0.34em, and runs
+    // 0.55em below their centres.
     if shows_majority && n_members > 0 {
         let is_majority = members.iter().filter(|is_member| **is_member).count() > n_members / 2;
         let line = Line::new()
@@ -344,6 +350,7 @@ pub fn bubble_and_tail_position(
     card: &Card,
     font: FontMetrics,
 ) -> (Point, Option<Point>) {
+    // The bubble is above the actor, at the top of the space that the card reserves for it.
     if card.body_offset_x == 0 {
         return (point(0, -card.height / 2), None);
     }
@@ -360,6 +367,7 @@ pub fn bubble_and_tail_position(
         -half - font.percent_of_value_size(175)
     };
 
+    // Half of the panel's height of 1.45em, which centres the bubble on the actor.
     let middle = font.percent_of_value_size(72);
     (point(x, -middle), Some(point(tail, middle)))
 }

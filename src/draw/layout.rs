@@ -278,6 +278,8 @@ fn search_cheaper_arrangement(
             };
             let choice = LayoutChoice { font, ..plan };
 
+            // Many plans share these results: the cards depend only on the font, and the space that
+            // they need does not depend on the height.
             let combinations = &*combinations
                 .entry(value)
                 .or_insert_with(|| layout.cheapest_card_combinations(font));
@@ -290,6 +292,7 @@ fn search_cheaper_arrangement(
                 .enumerate()
                 .take_while(|(_, (cards_cost, _))| is_cheaper(cost + cards_cost));
             let found = cheaper.find_map(|(index, (cards_cost, cards))| {
+                // Sizes are checked first, because that is much cheaper than routing the lines.
                 if !needs.cards_fit(&layout, &choice, index, cards) {
                     return None;
                 }
@@ -459,12 +462,15 @@ impl<'a> LayoutSolver<'a> {
         let last = self.actor_counts.len() - 1;
         let alone: Vec<Vec<usize>> = (0..=last).map(|role| vec![role]).collect();
         let mut all = vec![ColumnAssignment::from_columns(alone.clone())];
+        // With only two roles, sharing would leave a single column. A cluster rules it out because
+        // `column_gap_size` finds the edges of its box by taking column `i` for role `i`.
         let has_bubble = self.scene.bubbles.keys().any(|actor| actor.role == last);
         if last < 2 || has_bubble || self.sends_to_own_role(last) || self.scene.cluster.is_some() {
             return all;
         }
 
         for role in [last - 1, 0] {
+            // A message between two single actors of a column has nobody to pass behind.
             let are_single = self.actor_counts[role] == 1 && self.actor_counts[last] == 1;
             if !self.sends_to_own_role(role)
                 && (are_single || !self.roles_exchange_messages((role, last)))
@@ -505,7 +511,8 @@ impl<'a> LayoutSolver<'a> {
             TRAVEL_OPTIONS
         };
 
-        // Messages that readers choose among must be legible.
+        // Messages that readers choose among must be legible, so dots then cost five times as much:
+        // 300, which is more than any font but the smallest.
         let play = self.scene.play.as_ref();
         let is_network = play.is_some_and(|play| play.drive.has_manual_delivery());
         let mut plans = Vec::new();
@@ -563,6 +570,7 @@ impl<'a> LayoutSolver<'a> {
             value_size: font_size,
             row_height: 0,
         };
+        // The height in pixels when the picture is scaled so that its labels are just legible.
         let height_min = height * LEGIBLE_FONT_PX / font.label_font_size();
         self.viewport
             .visible_height
@@ -604,6 +612,7 @@ impl<'a> LayoutSolver<'a> {
     fn viable_card_forms(&self, role: usize, font: FontMetrics) -> Vec<(CardForm, i32)> {
         let (_, cross) = self.to_main_and_cross(self.viewport.size());
         let count = self.actor_counts[role];
+        // On an ellipse, actors do not all stand in one line, so their total length sets no limit.
         let may_be_ellipse = self.sends_to_own_role(role) && count > 2;
         let length = |card: &Card| self.to_main_and_cross(card.size()).1;
         let fits = |card: &Card| may_be_ellipse || length(card) * count <= cross - 2 * MARGIN;
@@ -612,6 +621,7 @@ impl<'a> LayoutSolver<'a> {
         let mut useful = Vec::new();
 
         for (index, (form, cost, card)) in sized.iter().enumerate() {
+            // `CARD_FORMS` is sorted by cost, so the forms before this one cost no more.
             let mut cheaper = sized[..index].iter().filter(|(.., other)| fits(other));
             let is_worse =
                 cheaper.any(|(.., other)| other.width <= card.width && other.height <= card.height);
@@ -677,6 +687,7 @@ impl<'a> LayoutSolver<'a> {
     /// Returns the height reserved for role names. A single role has no name.
     fn role_name_height(&self, choice: &LayoutChoice) -> i32 {
         if self.actor_counts.len() > 1 {
+            // One line of text, 3 units clear of the ring around the actor below it.
             choice.font.value_size + RING_GAP + 3
         } else {
             0
@@ -703,6 +714,8 @@ impl<'a> LayoutSolver<'a> {
             return ClusterPadding::default();
         };
 
+        // The box must also enclose role names that are wider than their cards, with 0.4em to
+        // spare.
         let overhang = cluster
             .roles
             .iter()
@@ -732,6 +745,7 @@ impl<'a> LayoutSolver<'a> {
         let (depth, length) = self.to_main_and_cross(card.size());
         let is_peer = self.sends_to_own_role(role) && count > 1;
 
+        // Two peers need no special formation: their line runs straight between them.
         let formation = match (is_peer && count > 2, choice.peers_on_ellipse) {
             (true, true) => Formation::Ellipse,
             (true, false) if is_tall => Formation::Chain,
@@ -748,11 +762,14 @@ impl<'a> LayoutSolver<'a> {
             choice.font.percent_of_value_size(50).max(CARD_GAP_MIN)
         };
         let pitch = match formation {
+            // The messages between two peers travel in the gap between their cards.
             Formation::Line if is_peer => length + message.1 + choice.travel,
             Formation::Chain => {
                 // Neighbours may send to each other and to themselves at the same time.
                 let is_alone = !self.scene.self_sending_roles.contains(&role);
                 let rows = if is_alone { 2 } else { 3 };
+                // A message of one line is 1.7 times as high as its font (see
+                // `measure_message_pill`).
                 depth + rows * (choice.font.label_font_size() * 17 / 10 + CLEARANCE) + CLEARANCE
             }
             _ => length + gap,
@@ -761,7 +778,9 @@ impl<'a> LayoutSolver<'a> {
         let (depth, length) = match formation {
             Formation::Line => (depth, length),
             Formation::Rail => (depth + tracks_width(), length),
+            // A chain may have tracks on both sides.
             Formation::Chain => (pitch * (count - 1) + depth, length + 2 * tracks_width()),
+            // At its smallest, two cards face each other with room for a message between them.
             Formation::Ellipse => (2 * depth + message.0 + choice.travel, length),
         };
 
@@ -815,6 +834,8 @@ impl<'a> LayoutSolver<'a> {
         };
 
         if self.viewport.is_tall {
+            // In a row, names begin at their first actor, so a long name must end half an em before
+            // the next role begins.
             let overhang =
                 self.role_name_width(upper_role, font) - self.role_cross_size(blocks, upper_role);
             return (
@@ -876,7 +897,7 @@ impl<'a> LayoutSolver<'a> {
                 let lengths = [first, second].map(|role| self.role_cross_size(blocks, role));
                 let spare = available.length - self.column_cross_size(column, blocks, choice);
 
-                // Some of the spare space goes between them.
+                // Up to 2em of the spare space goes between them.
                 let between = between + spare.min(choice.font.percent_of_value_size(200)).max(0);
                 let top = available.middle - (lengths[0] + between + lengths[1] + name) / 2;
                 let tops = [top, top + lengths[0] + between];
@@ -901,6 +922,8 @@ impl<'a> LayoutSolver<'a> {
         available: i32,
         choice: &LayoutChoice,
     ) {
+        // Roles that share a column already have their exact interval, and ellipses and chains are
+        // not spaced along the cross axis.
         let columns = &self.assignments[choice.assignment_index].columns;
         let mut roles: Vec<usize> = (0..blocks.len()).collect();
         roles.retain(|role| {
@@ -943,6 +966,7 @@ impl<'a> LayoutSolver<'a> {
             }
         }
 
+        // A single actor has no pitch, and `max_actor_spacing` would divide by zero.
         roles.retain(|role| self.actor_counts[*role] > 1);
         let all = roles.iter().map(|role| (*role, &blocks[*role]));
         let longest = all
@@ -951,6 +975,8 @@ impl<'a> LayoutSolver<'a> {
             .max()
             .unwrap_or(0);
 
+        // The common pitch leaves at most 3em between cards in a row, and 2.5em in a column,
+        // however much room there is.
         let gap_max_percent = if self.viewport.is_tall { 300 } else { 250 };
         let common = all
             .map(|(role, block)| self.max_actor_spacing(role, block, available))
@@ -1071,6 +1097,8 @@ impl<'a> LayoutSolver<'a> {
         padding: ClusterPadding,
     ) -> i32 {
         let is_tall = self.viewport.is_tall;
+        // Even a gap without messages is 0.9em between rows and 1.6em between columns, where it
+        // must also keep the names on both sides half an em apart.
         let minimum = if is_tall {
             choice.font.percent_of_value_size(90)
         } else {
@@ -1086,6 +1114,8 @@ impl<'a> LayoutSolver<'a> {
             gap += self.role_name_height(choice);
         }
 
+        // In a scene with a cluster no column is shared, so the index of a column is that of its
+        // role.
         let is_edge = self.scene.cluster.as_ref().is_some_and(|cluster| {
             cluster.roles.contains(&gap_index) != cluster.roles.contains(&(gap_index + 1))
         });
@@ -1159,6 +1189,9 @@ impl<'a> LayoutSolver<'a> {
 
         for gap_index in wider {
             let gap = &mut gaps[gap_index];
+            // The limit keeps a small cast from being pulled to the edges. A gap between rows may
+            // double. One between columns may grow to 2.5 times its size, kept within 260 to 480
+            // units, and never shrinks.
             let limit = if self.viewport.is_tall {
                 *gap * 2
             } else {
@@ -1353,6 +1386,8 @@ impl<'a> LayoutSolver<'a> {
         gaps: &[i32],
     ) -> (i32, i32) {
         let ClusterPadding { beside, title } = self.cluster_padding(blocks, choice);
+        // `end` is kept free at both ends of the axis, and `top` only at its start, where rows have
+        // the first role's name and the cluster's title.
         let (end, top) = if !self.viewport.is_tall {
             (beside, 0)
         } else if title > 0 {
@@ -1395,6 +1430,7 @@ impl<'a> LayoutSolver<'a> {
             (self.role_name_height(choice), 0)
         };
         let free = cross_size - 2 * MARGIN - before - after - lane_width;
+        // Coordinates count from the centre of the picture. The lane lies after the interval.
         CrossExtent {
             middle: MARGIN + before + free / 2 - cross_size / 2,
             length: free,
@@ -1425,6 +1461,8 @@ impl<'a> LayoutSolver<'a> {
             return None;
         }
 
+        // The lane for detours takes space from the cross axis, so it is measured before that is
+        // allocated. On a phone, its messages are dots and need only 1em.
         let message_thickness = detours
             .iter()
             .map(|pair| {
@@ -1447,6 +1485,7 @@ impl<'a> LayoutSolver<'a> {
         self.equalize_and_space_cards(&mut blocks, free.length, choice);
 
         // Spare space goes to peers first, to make their connections long, and then to the gaps.
+        // In a landscape picture, an ellipse gets at most 2.25 times as wide as it is high.
         let deepest = if is_tall {
             main_size
         } else {
@@ -1466,6 +1505,7 @@ impl<'a> LayoutSolver<'a> {
             ..size
         };
 
+        // The space that is still spare is split between both ends, which centres the columns.
         let mut position = start + spare / 2 - main_size / 2;
 
         for (index, column) in self.assignments[choice.assignment_index]
@@ -1549,6 +1589,7 @@ impl<'a> LayoutSolver<'a> {
             connections: Vec::new(),
             name_positions: Vec::new(),
             cluster: None,
+            // Gaps that were sized for dots still show a text wherever it fits, and it may wrap.
             message_lines_max: if choice.message_lines == 0 {
                 2
             } else {
@@ -1643,6 +1684,8 @@ impl<'a> LayoutSolver<'a> {
     /// Adds the names of the roles.
     fn place_role_names(&self, arrangement: &mut Arrangement, choice: &LayoutChoice) {
         let font = arrangement.font;
+        // From the edge of the actors to the middle of the name: a little over half a line, plus
+        // the same distance from the ring as in `role_name_height`.
         let offset = font.percent_of_value_size(55) + RING_GAP + 3;
         let edge = arrangement.size.width / 2;
         for role in 0..self.actor_counts.len() {
@@ -1672,6 +1715,7 @@ impl<'a> LayoutSolver<'a> {
                 // Above a row, a name begins where the first actor does.
                 bounds.left().min(edge - width).max(-edge)
             } else {
+                // Above a column, a name is centred on the actors, but stays inside the picture.
                 let x_max = (edge - width / 2).abs();
                 (bounds.x + arrangement.cards[role].body_offset_x).clamp(-x_max, x_max)
             };
@@ -1698,13 +1742,15 @@ impl<'a> LayoutSolver<'a> {
         };
 
         let ClusterPadding { beside, title } = self.cluster_padding(blocks, choice);
+        // The box is at least as wide as its title, with half an em on each side.
         let width = measure::bold_text_width(&cluster.title, choice.font.value_size)
             + choice.font.value_size;
         let wider = (width - bounds.width - 2 * beside).max(0) / 2;
         let left = bounds.left() - beside - wider;
         let right = bounds.right() + beside + wider;
 
-        // A long title may need space on the other side.
+        // A box that would come within 2 units of one edge of the picture is shifted towards the
+        // other.
         let edge = arrangement.size.width / 2 - 2;
         let (left, right) = (left - (right - edge).max(0), right + (-edge - left).max(0));
 
@@ -1740,6 +1786,8 @@ impl<'a> LayoutSolver<'a> {
             row_height: value * row / 100,
         };
 
+        // Only the font is the smallest. All other choices are the cheapest, since the picture
+        // grows until they fit.
         let smallest = &LayoutChoice {
             font,
             ..self.fontless_choices_by_cost()[0]
@@ -1805,6 +1853,7 @@ enum EllipseStart {
 /// Places `count` points on an ellipse stretched to fill the square from −1000 to 1000, clockwise.
 fn points_on_ellipse(count: i32, first: EllipseStart) -> Vec<(i32, i32)> {
     let turn = std::f64::consts::TAU / f64::from(count);
+    // Angles count from the right, and clockwise because y grows downwards.
     let start = match first {
         EllipseStart::Left => 0.5 * std::f64::consts::TAU,
         EllipseStart::Top => -0.25 * std::f64::consts::TAU,

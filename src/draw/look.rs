@@ -195,6 +195,7 @@ impl RoleLooks {
 
     /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
     pub fn accent_colour_of_class(&self, class: &str) -> Option<&str> {
+        // A primary is a server with another shape, and has no colour of its own.
         let colour = if class == "primary" { "server" } else { class };
         COLOURS
             .contains(&colour)
@@ -264,6 +265,7 @@ fn pick_unused_look(requested: LookOverride, taken: &BTreeMap<String, RoleLook>)
             requested.class.is_some() || taken.values().all(|other| other.class != look.class)
         })
         .or_else(|| new_shape.next());
+    // If every combination is taken, two roles have to look the same.
     *best.or_else(|| unused.next()).unwrap_or(&pairs[0])
 }
 
@@ -327,6 +329,7 @@ fn parse_shape_name(shape: &Spanned<String>, diagnostics: &mut Diagnostics) -> O
 /// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
 pub fn initial_letter_offset_y(look: RoleLook, radius: i32) -> i32 {
     match look.shape {
+        // The lid takes up the top of a drum, so the letter is centred on the part below it.
         Shape::Drum => radius * 22 / 100,
         _ => 0,
     }
@@ -375,8 +378,12 @@ fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
 
 /// Draws a cylinder, the usual symbol for storage.
 fn draw_cylinder(radius: i32) -> Group {
+    // Half the width, half the height of the straight sides, and the vertical radius of the
+    // ellipses at both ends.
     let (w, top, lid) = (radius * 88 / 100, radius * 66 / 100, radius * 26 / 100);
     let (left, wide) = (-w, 2 * w);
+    // `ring` is the front edge of the lid. `body` runs down, around the bottom and up, and is
+    // closed below by the back edge of the lid.
     let ring = format!("M{left} {}a{w} {lid} 0 0 0 {wide} 0", -top);
     let body = format!(
         "M{left} {}v{}a{w} {lid} 0 0 0 {wide} 0v{}",

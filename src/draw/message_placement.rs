@@ -100,6 +100,8 @@ pub fn place_messages(
             .map(|message| candidate_placements(message, space, scale))
             .collect();
 
+        // The messages that choose first take the best positions, and may leave none for the
+        // others. The reverse order can get out of such a local minimum.
         for is_reversed in [false, true] {
             let (n_misfits, placements) = optimize_placements(messages, &choices, is_reversed);
             if n_misfits == 0 {
@@ -189,7 +191,7 @@ fn candidate_placements(
         }
     }
 
-    // Nothing fits anywhere.
+    // Nothing fits anywhere, so it rests in the middle of its line, at the cost of an overlap.
     let area = Rect::from_centre(point_at_fraction(&message.line, 0.5), abbreviated);
     vec![Placement {
         rect: area,
@@ -215,6 +217,8 @@ fn unobstructed_placements(
         .map(|fraction| (fraction, point_at_fraction(&message.line, fraction)))
         .collect();
 
+    // The preferred position is measured on the longest stretch of the line where the message
+    // covers nothing.
     let pieces = points.split(|(_, point)| !space.is_unobstructed(Rect::from_centre(*point, size)));
     let longest = pieces.max_by_key(|piece| piece.len()).unwrap_or_default();
     let free_range = match longest {
@@ -224,6 +228,7 @@ fn unobstructed_placements(
 
     let preferred = free_range.0 + (free_range.1 - free_range.0) * message.preferred_fraction;
 
+    // A connection is stored once for both directions, with the smaller actor first.
     let (from, to) = message.ends;
     let ends = (from.min(to), from.max(to));
     let others: Vec<&[Point]> = space
@@ -246,7 +251,9 @@ fn unobstructed_placements(
                 continue;
             }
 
-            // It must be clear to which line the message belongs.
+            // It must be clear to which line the message belongs. Another line within one font size
+            // of its centre costs up to 1, and one that is nearer than its own costs more than an
+            // overlap.
             let own = distance_from_centre_to_segments(&own, area);
             let other = distance_from_centre_to_segments(&others, area);
             let ambiguity = if other < own - STRAY_TOLERANCE {
@@ -319,7 +326,8 @@ impl PlacementArea<'_> {
         let length_min = CLEARANCE + message_width / 2;
 
         // The candidates: a direction, the length of the loop, and the width that must be free at
-        // its far end.
+        // its far end. For each side, they are a loop of 3.5em, the shortest that keeps the message
+        // off the card, and one of 1.8em above the actor (outer side) or below it (inner side).
         let sides = [outwards, -outwards].into_iter().flat_map(|side| {
             [
                 (point(side, 0), font_size * 7 / 2, 5 * font_size),
@@ -381,6 +389,7 @@ fn placement_cost_given_others(
 
         let message = &messages[other];
 
+        // The ends count too: in a still picture, every message has the empty interval `0..0`.
         let rests_then = time.start <= message.time.end && message.time.start <= time.end;
         if !rests_then {
             continue;
@@ -395,6 +404,7 @@ fn placement_cost_given_others(
             cost += OVERLAP_COST * (1.0 + 2.0 * ratio(across, a.width) * ratio(down, a.height));
         }
 
+        // Messages are in the order of sending, so an earlier one must be further along the line.
         let overtakes = if other < index {
             theirs.progress <= candidate.progress
         } else {

@@ -4,6 +4,7 @@
 pub fn format_two_decimals_max(value: f64) -> String {
     assert!(value.is_finite(), "{value} has no place in a picture");
     let rounded = (value * 100.0).round() / 100.0;
+    // This is also true of -0.0, which would be printed with its sign.
     if rounded == 0.0 {
         "0".to_string()
     } else {

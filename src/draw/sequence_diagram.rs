@@ -125,6 +125,7 @@ fn arrange_lifelines_and_check_fit(
         highest = highest.max(text.height);
     }
 
+    // Values stand above or below a horizontal lifeline, and beside a vertical one.
     let edge = font_size + if is_tall { widest } else { highest };
     let edge = edge.max(radius + MARGIN);
 
@@ -137,6 +138,7 @@ fn arrange_lifelines_and_check_fit(
     };
 
     let at = (0..).zip(scene.cast.actors()).map(|(index, actor)| {
+        // The lifelines are centred on the middle of the picture.
         let offset = (2 * index + 1 - count) * pitch / 2;
         let (x, y) = swap_if_vertical(is_tall, radius + MARGIN - along / 2, offset);
         (actor, Rect::from_centre(point(x, y), badge))
@@ -149,6 +151,8 @@ fn arrange_lifelines_and_check_fit(
         actor_rects: at.collect(),
         connections: Vec::new(),
         name_positions: Vec::new(),
+        // No box is drawn for this. It makes `content_bounds` include the whole diagram, and not
+        // only the badges.
         cluster: Some(Rect {
             x: 0,
             y: 0,
@@ -160,6 +164,8 @@ fn arrange_lifelines_and_check_fit(
         is_tall,
     };
 
+    // Between two lifelines there must be room for the largest label of values, and 2em or 2.5em
+    // more.
     let pitch_min = if is_tall {
         widest + 2 * font_size
     } else {
@@ -182,6 +188,7 @@ fn swap_if_vertical(is_vertical: bool, along: i32, across: i32) -> (i32, i32) {
 
 /// Estimates the width of a text, at 0.6em per character.
 fn estimate_text_width(text: &str, font_size: i32) -> i32 {
+    // The fallback is small enough that the multiplications do not overflow.
     i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 1000) * font_size * 3 / 5
 }
 
@@ -256,6 +263,7 @@ impl TimeAxis {
             .map(|mark| ValueLabel::measure(mark, font_size).extent_along_lifeline(is_vertical));
         let initial_space = (initial_extents.max().unwrap_or(0) + font_size) / 2;
 
+        // Moments are at least 2.5em apart downwards, and 3em to the right.
         let step = if is_vertical {
             font_size * 5 / 2
         } else {
@@ -272,6 +280,7 @@ impl TimeAxis {
             end: length / 2 - MARGIN,
             font_size,
             step,
+            // One step before the first moment, and one after the last.
             story_length: last.map_or(0, |last| last + 2 * step),
         }
     }
@@ -297,6 +306,8 @@ impl TimeAxis {
             .unwrap_or(distances.len() - 1);
 
         let begin = begins[first];
+        // The offsets are stretched to fill the axis. The factor depends on the whole story, so
+        // that events stay where they are while it plays.
         let length = self.story_length.max(STEPS_MIN * step).min(available);
 
         let mut positions = BTreeMap::new();
@@ -325,6 +336,8 @@ fn packed_moment_offsets(
     step: i32,
     is_vertical: bool,
 ) -> Vec<i32> {
+    // The offset and the extent of the latest label on each lifeline. The initial values come
+    // first, one step before moment 0.
     let mut latest: BTreeMap<Actor, (i32, i32)> = BTreeMap::new();
     let mut offset = -step;
     let mut offsets = Vec::new();
@@ -498,6 +511,8 @@ impl DiagramPainter<'_> {
             .collect();
 
         let mut parts = Vec::new();
+        // A crash at time 0, or two changes at once, leave a version that is never visible, which
+        // is skipped.
         for count in 0..=transitions.len() {
             let since = count.checked_sub(1).map_or(0, |last| transitions[last].0);
             let until = transitions
@@ -597,6 +612,7 @@ impl DiagramPainter<'_> {
             height,
         } = ValueLabel::measure(mark, letter);
 
+        // The label keeps 0.75em from a vertical lifeline, and 0.5em from a horizontal one.
         let centre = if self.axis.is_vertical {
             point(x + side * (width / 2 + letter * 3 / 4), y)
         } else {
@@ -636,6 +652,7 @@ impl DiagramPainter<'_> {
             is_lost,
             ..
         } = arrow;
+        // The arrow ends at a moment that was dropped, so all of it lies before the axis begins.
         if arrives_at.is_some() && !self.is_moment_visible(*arrives_at) {
             return Vec::new();
         }
@@ -707,6 +724,7 @@ impl DiagramPainter<'_> {
                 .iter()
                 .any(|other| rect.overlaps(*other, margin))
         });
+        // If every position covers something, the best one is used anyway.
         let rect = free.unwrap_or_else(|| rect(LABEL_POSITIONS[0]));
         self.label_rects.push(rect);
         rect.centre()
@@ -733,6 +751,7 @@ fn draw_cross(centre: Point) -> Path {
 /// Draws the head of an arrow, with its tip at the edge of the event's dot.
 fn draw_arrowhead(start: Point, end: Point) -> Path {
     let (x, y) = (f64::from(end.x - start.x), f64::from(end.y - start.y));
+    // The direction as a unit vector. `max` guards against an arrow of length 0.
     let length = (x * x + y * y).sqrt().max(1.0);
     let (x, y) = (x / length, y / length);
 

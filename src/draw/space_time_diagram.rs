@@ -155,6 +155,8 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         let numbered: BTreeSet<u32> = story.iter().map(|moment| moment.time_ms).collect();
 
+        // Each moment lies far enough below the previous one for its labels, which are above it,
+        // and for its number. Elapsed time matters only if it asks for more.
         let mut y = 0;
         let mut previous = 0;
         for moment in lanes.event_and_message_times() {
@@ -206,6 +208,8 @@ impl<'a> SpaceTimeDiagram<'a> {
             let width = estimate_label_width(&text);
             let from = self.lane_x(envelope.from);
             let is_to_left = self.lane_x(envelope.to) < from;
+            // A label starts 5 units from the sender's lane, on the side to which the arrow goes,
+            // and is then pushed back inside the diagram.
             let beside = if is_to_left {
                 from - 5 - width
             } else {
@@ -236,6 +240,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     }
 
     fn lane_x(&self, actor: ActorId) -> i32 {
+        // The middle of the actor's equal share of the width.
         self.width * (2 * i32::from(actor.0) + 1) / (2 * i32::from(self.play.cluster.actor_count()))
     }
 
@@ -254,6 +259,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             let name = format::actor_abbreviation(&self.play.program, &self.play.cluster, actor);
             let name = Text::new(name)
                 .set("x", self.lane_x(actor))
+                // The baseline of the text, within `HEADER_HEIGHT`.
                 .set("y", 19)
                 .set("class", self.colour_class(actor));
             svg = svg.add(name);
@@ -297,6 +303,8 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         for (number, moment) in (1..).zip(story) {
             let x = self.lane_x(moment.actor);
+            // `y` is the baseline of the number, so 5 units lower puts its middle at about the
+            // moment.
             let y = self.moment_y[&moment.time_ms] + 5;
             body = body.add(draw_sentence_number(format!("{number}"), x, y));
         }
@@ -357,6 +365,7 @@ impl<'a> SpaceTimeDiagram<'a> {
                     (from, alive) = (y, fault == Fault::Restart);
                 }
                 Fault::Isolate | Fault::Split => {
+                    // A second fault does not restart an isolation that has already begun.
                     isolated_since.get_or_insert(y);
                 }
                 Fault::Heal => {
@@ -367,6 +376,7 @@ impl<'a> SpaceTimeDiagram<'a> {
             }
         }
 
+        // Whatever state the actor is in at the end lasts to the bottom of the diagram.
         let path = if alive { &mut lane } else { &mut down };
         path.push_str(&format!("M{x} {from}V{}", self.height));
         if let Some(isolated_since) = isolated_since {
@@ -396,6 +406,8 @@ impl<'a> SpaceTimeDiagram<'a> {
 
             let is_lost = lost_at.is_some();
             let arrives = lost_at.unwrap_or(arrives);
+            // A message that arrives after the story ends has no row, so its arrow stops at the
+            // last one.
             let end = self
                 .moment_y
                 .get(&arrives)
@@ -437,6 +449,8 @@ impl<'a> SpaceTimeDiagram<'a> {
 
         let mut messages: Vec<(&Envelope, Option<u32>)> = Vec::new();
 
+        // The run may go on after the story. A message that is lost only then is drawn as in
+        // flight.
         for (index, event) in self.run.events.iter().enumerate() {
             let ends = matches!(
                 event.step,

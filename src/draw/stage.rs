@@ -71,6 +71,8 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
 
     let mut world = root_group_scaled_to_width(&wide, WIDE.width);
 
+    // Lines and messages differ in shape between arrangements, so each arrangement gets its own
+    // copy, marked by its class. Actors and names are drawn once, and moved by CSS.
     for (class, arrangement) in [("wide", &wide), ("beside", &beside), ("tall", &tall)] {
         let background = draw_cluster_box_and_connections(scene, arrangement).set("class", class);
         world = world.add(background.set("data-lines", arrangement.message_lines_max));
@@ -153,6 +155,7 @@ pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
     let wide = layout::arrange_scene_landscape(scene, WIDE);
     let backdrop = &mut Backdrop::new(scene, looks, &wide, content_bounds(&wide));
 
+    // The initial picture shows a sequence diagram as it is before anything has happened.
     let history = scene.sequence_diagram.clone();
     let history = history.map(|history| SequenceDiagram { now: 0, ..history });
     let flights = &scene.still.flights;
@@ -321,6 +324,7 @@ pub(super) fn content_bounds(arrangement: &Arrangement) -> Rect {
 
     if arrangement.name_positions.len() > 1 {
         for name in &arrangement.name_positions {
+            // A name is centred on its position, so 0.6em covers half a line.
             top = top.min(name.y - font.percent_of_value_size(60));
             bottom = bottom.max(name.y + font.percent_of_value_size(60));
         }
@@ -378,6 +382,7 @@ pub(super) fn draw_cluster_box_and_connections(scene: &Scene, arrangement: &Arra
             .set("class", class)
             .set("d", connection::rounded_path_data(corners));
 
+        // Only the player needs to know which actors a line connects.
         if scene.play.is_some() {
             let ends = format!(
                 "{}, {}",
@@ -395,6 +400,7 @@ pub(super) fn draw_cluster_box_and_connections(scene: &Scene, arrangement: &Arra
         let title = Text::new(cluster.title.as_str())
             .set("class", "title")
             .set("x", area.x)
+            // The baseline, within the 2em that the layout reserves for the title.
             .set(
                 "y",
                 area.top() + arrangement.font.percent_of_value_size(140),
@@ -530,6 +536,7 @@ fn draw_messages(
         let MessageToPlace { line, size, .. } = placement_request_for_flight(flight, &space);
         arrows = arrows.add(draw_arrow(&format!("{class} arrow"), &line));
 
+        // If there is no room for the text, the arrow is drawn without it.
         if let Some(place) = find_free_label_rect(&line, size, &space, &taken) {
             taken.push(place);
             pills = pills.add(draw_message_pill(
@@ -560,6 +567,7 @@ fn placement_request_for_flight(flight: &Flight, space: &PlacementArea<'_>) -> M
             .0,
         size,
         preferred_fraction: 0.5,
+        // All messages of a still picture are visible at once, so they share one time.
         time: 0..0,
     }
 }
@@ -586,6 +594,9 @@ fn find_free_label_rect(
     space: &PlacementArea<'_>,
     taken: &[Rect],
 ) -> Option<Rect> {
+    // Every position on the line is tried before the rows above and below it, which are three
+    // quarters of a label apart. In each row, the search works outwards from just before the
+    // middle. Labels stay 2 units apart.
     for row_offset in [0, -1, 1, -2, 2] {
         for fraction in [0.4, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.0, 0.9] {
             let Point { x, y } = point_at_fraction(line, fraction);
@@ -620,6 +631,7 @@ pub(super) fn draw_message_pill(
         .add(panel);
 
     let lines = connection::wrap_message_text(label, arrangement.message_lines_max);
+    // The line height must match `measure_message_pill`. The lines are centred on the origin.
     let step = arrangement.font.label_font_size() * 6 / 5;
     let count = i32::try_from(lines.len()).expect("one or two");
     for (index, line) in (0..).zip(lines) {
@@ -643,6 +655,7 @@ fn min_legible_size(arrangement: &Arrangement) -> Size {
         .fold(arrangement.font.label_font_size(), i32::min)
         .max(1);
 
+    // Rounds up, so that the text is never smaller than the limit.
     let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
     Size {
         width: scale_up(arrangement.size.width),

@@ -91,6 +91,7 @@ pub fn plan_message_trajectories(
         );
         let (line, is_shown) = space.route_and_is_always_drawn(trip.from, trip.to, size.width);
 
+        // A lost message rests at the receiver's end of its line, and any other in the middle.
         let (preferred_fraction, time) = if trip.is_lost {
             (1.0, trip.time.clone())
         } else {
@@ -179,6 +180,7 @@ fn readability_score(
 
 /// Returns the interval in which a message rests, given that in which it is in flight.
 fn mid_flight_pause_interval(flight_time: &Range<u32>) -> Range<u32> {
+    // A flight that is shorter than `TRAVEL_MS` has no pause.
     let half = TRAVEL_MS.min(flight_time.end - flight_time.start) / 2;
     flight_time.start + half..flight_time.end - half
 }
@@ -198,6 +200,7 @@ fn waypoints_via_resting_position(
     } else {
         1
     };
+    // The message travels only on the stretch of its line where it covers no card.
     let (from, to) = placement.free_range;
 
     let mut stops = Vec::new();
@@ -209,6 +212,7 @@ fn waypoints_via_resting_position(
         ));
     }
 
+    // The second half is computed as an approach from the receiver's end, played backwards.
     for index in (0..=steps).rev() {
         let share = f64::from(index) / f64::from(steps);
         stops.push((
@@ -241,6 +245,7 @@ fn position_towards_rest(
 /// Interpolates the position of a message at `time_ms`.
 fn interpolate_position(waypoints: &[Waypoint], time_ms: u32) -> Point {
     let after = waypoints.partition_point(|(time, _)| *time <= time_ms);
+    // Before the first waypoint and after the last, both ends are the same one.
     let (since, from) = waypoints[after.max(1) - 1];
     let (until, to) = waypoints[after.min(waypoints.len() - 1)];
     if time_ms <= since || until <= since {

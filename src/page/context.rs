@@ -475,7 +475,7 @@ pub struct PlayContext {
 /// A number that readers may change.
 #[derive(Debug, Serialize)]
 pub struct NumberContext {
-    /// What it counts: `replicas`.
+    /// The name of the things that it counts, such as `replicas`.
     pub name: String,
     /// The values from which readers choose.
     pub values: Vec<u32>,

@@ -69,6 +69,7 @@ const GROUPING_RULES: [&str; 5] = ["@media", "@supports", "@container", "@layer"
 
 /// Returns the style sheet with fallback rules for browsers that lack a feature it uses.
 pub fn add_css_fallbacks(style: &str) -> String {
+    // A guess at the size with fallbacks, which only saves reallocations.
     let mut output = String::with_capacity(style.len() * 5 / 4);
 
     for Rule {
@@ -90,6 +91,7 @@ pub fn add_css_fallbacks(style: &str) -> String {
             }
             Some(block) if !prelude.starts_with('@') => {
                 let lists = split_off_unsupported_selectors(prelude);
+                // A rule that needs no splitting is copied as written, with the comments before it.
                 if lists.len() == 1 {
                     output.push_str(text);
                     append_css_fallback_rules(prelude, block, &mut output);
@@ -129,6 +131,8 @@ fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) 
         let fallback: Vec<String> = declarations
             .iter()
             .filter_map(|(name, value)| {
+                // A fallback for an `!important` declaration must be `!important` too, or it would
+                // lose.
                 let plain = value.strip_suffix("!important");
                 let priority = if plain.is_some() { "!important" } else { "" };
                 let value = plain.unwrap_or(*value);
@@ -145,6 +149,7 @@ fn append_css_fallback_rules(selectors: &str, block: &str, output: &mut String) 
         }
     }
 
+    // If `color-scheme` is declared several times, the last one counts.
     let mut declared = declarations.iter().rev();
     if let Some((_, schemes)) = declared.find(|(name, _)| *name == "color-scheme") {
         let _ = write!(
@@ -178,12 +183,14 @@ fn color_scheme_fallback(selectors: &str, schemes: &str) -> String {
 fn dominant_colour_of_mix(arguments: &[String]) -> String {
     let colours: Vec<(String, Option<f64>)> = arguments
         .iter()
+        // The first argument is the colour space.
         .skip(1)
         .map(|part| parse_colour_and_percentage(part))
         .collect();
 
     match &colours[..] {
         [(first, first_share), (second, second_share)] => {
+            // As in CSS, a missing share is the rest of 100 %, and two missing shares are equal.
             let first_share = first_share.unwrap_or(100.0 - second_share.unwrap_or(50.0));
             if first_share < 50.0 {
                 second.clone()

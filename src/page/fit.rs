@@ -43,6 +43,8 @@ pub fn fits_below_headline(html: &str, has_images: bool) -> bool {
     let needs_full_width = |block: &Block| matches!(block, Block::Table(_) | Block::Code(_));
     let has_columns = !has_images && !blocks.iter().any(needs_full_width);
 
+    // Two columns are 2em apart. They need a line's font size to spare, since a text does not split
+    // exactly in half.
     total_height_if_width_fits(&blocks, width, FONT_SIZE_MIN).is_some_and(|needed| needed <= height)
         || has_columns
             && total_height_if_width_fits(&blocks, width / 2 - FONT_SIZE_MIN, FONT_SIZE_MIN)
@@ -175,6 +177,7 @@ fn table_height_if_width_fits(rows: &[Vec<TextWidth>], width: i32, font_size: i3
         .sum();
 
     // Long cells wrap, but rows of more than three lines are hard to read.
+    // The total width divided by that of the box, rounded up, estimates the lines per row.
     let lines = if width > BOX_BESIDE_IMAGES.0 {
         (total_width + width - 1) / width.max(1)
     } else {
@@ -193,6 +196,7 @@ fn measure_html_blocks(html: &str) -> Vec<Block> {
     let mut parser = BlockParser::default();
 
     for part in html.split('<') {
+        // The first part is the text before any tag.
         let (tag, after) = part.split_once('>').unwrap_or(("", part));
         parser.handle_tag(tag);
         let text = if parser.is_code {
@@ -250,6 +254,7 @@ impl BlockParser {
             _ => {}
         }
 
+        // Only blocks at the top level are followed by a gap, not those inside lists and quotes.
         let ends = ["/p", "/ul", "/ol", "/table", "/pre", "/blockquote"];
         if self.depth == 0 && ends.contains(&tag) {
             self.blocks.push(Block::Gap);

@@ -191,6 +191,7 @@ fn strip_redundant_attributes(svg: &str) -> String {
             && let Some(length) = svg[offset + 2..].find('"')
         {
             output.push_str(kept);
+            // Skips `="`, the value and its closing quote.
             copied_until = offset + 2 + length + 1;
         }
     }
@@ -272,6 +273,8 @@ fn distribute_over_sheets(frames: Vec<PrintedFrame>) -> Vec<Vec<PrintedFrame>> {
     let mut frames = frames.into_iter();
     let mut sheets = Vec::with_capacity(n_sheets);
     for index in 0..n_sheets {
+        // The numerator shrinks by one per sheet, so the first sheets take the remainder: 7 frames
+        // become 4 and 3.
         let count = (n_frames + n_sheets - 1 - index) / n_sheets;
         sheets.push(frames.by_ref().take(count).collect());
     }

@@ -78,6 +78,7 @@ impl<'a> PageRenderer<'a> {
         languages: Vec<OtherLanguage>,
     ) -> PageRenderer<'a> {
         let settings = &deck.settings;
+        // A deck's own templates and scripts may read these lists, so they get the long form.
         let encoding = if templates.has_custom_code {
             order::ListEncoding::Long
         } else {
@@ -281,6 +282,7 @@ impl<'a> PageRenderer<'a> {
         let is_drawn = scene.is_some();
         let plays = scene.is_some_and(|scene| scene.play.is_some());
 
+        // The sheets are concatenated in this order, so later ones win ties in the cascade.
         let parts: Vec<&str> = [
             ("logo", !self.deck.logo.is_empty()),
             ("slide", true),
@@ -543,6 +545,7 @@ pub fn count_incremental_items(slide: &Slide, scene: Option<&Scene>) -> usize {
         return 0;
     }
 
+    // Splitting at `<` makes each part begin with a tag. `depth` counts the open list items.
     let mut depth = 0;
     let is_top_level_item = |part: &&str| {
         depth += i32::from(part.starts_with("li>")) - i32::from(part.starts_with("/li>"));
@@ -580,6 +583,7 @@ fn fitting_font_size_css(heading: &str, caption: &str, scene: Option<&Scene>) ->
 
     let beats = scene.play.iter().flat_map(|play| &play.story.beats);
     let sentences = beats.map(|beat| beat.html.as_str());
+    // A longer caption gets its size from its length class, so it must not shrink the sentences.
     let short = [caption]
         .into_iter()
         .filter(|html| word_count_class(html) == 1);
@@ -590,6 +594,7 @@ fn fitting_font_size_css(heading: &str, caption: &str, scene: Option<&Scene>) ->
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
 fn embed_style_in_svg(svg: &str, style: &str, style_hashes: &mut Vec<String>) -> String {
     style_hashes.push(csp::csp_hash(style));
+    // The first `>` ends the opening `<svg>` tag.
     svg.replacen('>', &format!("><style>{style}</style>"), 1)
 }
 
@@ -607,7 +612,8 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
         )
     };
 
-    // The picture gets the width of the window without its margins, which is about 25/27 of it.
+    // The picture gets the width of the window without its margins, which is about 25/27 of it. A
+    // cover never has room for the wide layout.
     let wide_breakpoint = if is_cover {
         i32::MAX
     } else {

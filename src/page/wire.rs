@@ -57,6 +57,7 @@ pub fn serialize_scene_for_player(play: &Play, mode: SceneMode) -> Value {
     }
 
     fields.insert("switches".to_string(), switches.into());
+    // Empty fields are dropped last, so that a variant can still list one as a difference.
     fields.retain(|_, value| !value.is_null() && *value != json!([]));
     Value::Object(fields)
 }
@@ -70,6 +71,7 @@ fn serialize_number_variant(variant: &Play, original: &Map<String, Value>) -> Va
     changes.insert("told".to_string(), Value::Null);
 
     let mut switch = serialize_variant_findings(variant);
+    // Index 1 is the summary (see `serialize_variant_findings`).
     switch[1] = variant.findings.summary_sentence().into();
     switch.extend([
         json!(variant.findings.dare.as_ref().map(serialize_dare)),
@@ -307,6 +309,7 @@ pub fn serialize_click(click: &Click) -> Value {
     let at = click.time_ms;
     match click.action {
         ClickAction::Act(actor) => json!([at, "act", actor]),
+        // A parameter index of 0 is left out, as in links.
         ClickAction::Do(
             actor,
             ActionChoice {
@@ -413,6 +416,7 @@ fn serialize_liveness_verdict(play: &Play, verdict: &RunVerdict) -> Value {
         ..
     } = verdict;
 
+    // The beat that contains the first event of the loop, counted from 1.
     let mut n_events = 0;
     let beat = (0..play.story.beats.len())
         .find(|index| {

@@ -58,8 +58,10 @@ impl Channels {
             Expr::Function(Function::Next | Function::Previous, of) if **of == Expr::Me => {
                 self.rings.insert(from);
             }
+            // A subset may contain any actor of its set, so it counts as the whole set.
             Expr::BinaryFunction(Except | Minus, set, _)
             | Expr::Each(Quantifier::Filter, _, _, set, _) => self.add_receivers(from, set),
+            // These pick a single actor, so only runs can tell which connections are used.
             Expr::Each(Quantifier::First | Quantifier::Last, _, _, set, _) => {
                 let role = set.role_of_members();
                 self.any.extend(role.map(|to| (from, to)));
@@ -77,6 +79,7 @@ impl Channels {
 /// Returns the connections between neighbours in a ring, each with the lower actor first.
 pub fn ring_connections(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
     let next = ring.iter().cycle().skip(1);
+    // In a ring of one, the actor is its own neighbour, which needs no line.
     let pairs = ring.iter().zip(next).filter(|(one, other)| one != other);
     pairs.map(|(one, other)| (*one.min(other), *one.max(other)))
 }

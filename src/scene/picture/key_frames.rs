@@ -32,6 +32,7 @@ pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
 
 /// Returns the key frame of a beat, and advances `world` from the start of the beat to its end.
 fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut World) -> KeyFrame {
+    // Keyed by the id of the envelope, which puts the messages in the order of sending.
     let mut travelled = BTreeMap::new();
 
     for event in play.story.events_of_beat(beat_index) {
@@ -107,6 +108,8 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World) -> Scene {
             isolated.insert(actor);
         }
 
+        // Only the contents are replaced. The reserved sizes stay, so every snapshot has the same
+        // cards.
         let now = labels::displayed_registers_of_actor(play, world, id);
         for (register, now) in registers.entry(actor).or_default().iter_mut().zip(now) {
             register.form.set_contents_keeping_size(now.form);

@@ -40,12 +40,15 @@ pub fn visit_worlds_of_random_run(play: &Play, seed: u32, mut visit: impl FnMut(
     let mut reader = RandomReader {
         play,
         config: stage,
+        // The rest of the key is arbitrary. Changing it changes the runs, and so may change the
+        // space that pictures reserve.
         rng: SeededRng::new([seed, 1, 2, 3]),
         offers: BTreeMap::new(),
     };
 
     let mut seen = None;
     for _ in 0..CLICKS {
+        // The world changes only through events, so their number tells whether it has.
         let now = Some(timeline.events.len());
         if std::mem::replace(&mut seen, now) != now {
             visit(&timeline.world);

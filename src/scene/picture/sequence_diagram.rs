@@ -88,6 +88,7 @@ impl SequenceDiagram {
                 changed_values: holds,
             });
 
+            // Time 0 marks an actor that is down from the start, whose lifeline gets no cross.
             if !world.actors[id].alive {
                 diagram.crashes_and_restarts.push((actor, 0, false));
             }
@@ -216,5 +217,6 @@ fn format_changes_and_update_last(
     }
 
     *last_values = now;
+    // The drawing splits the text at this separator to stack the values.
     new.join(" · ")
 }

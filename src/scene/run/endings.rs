@@ -134,6 +134,7 @@ fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) 
     for _ in 0..crashes {
         let actor = service[rng.next_below(service.len() as u32) as usize];
         let act = ClickAction::ActorFault(Fault::Kill, actor);
+        // An actor that is drawn twice crashes only once.
         if clicks.iter().all(|click| click.action != act) {
             let at = random_time(CRASHED_MS, rng);
             clicks.push(Click {
@@ -165,12 +166,15 @@ fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut SeededRng) 
         });
         if rng.next_below(2) == 0 {
             clicks.push(Click {
+                // Every crash happens before `CRASHED_MS`, so the actor is healed after all of
+                // them.
                 time_ms: at + CRASHED_MS,
                 action: ClickAction::ActorFault(Fault::Heal, actor),
             });
         }
     }
 
+    // The clicks were drawn by kind, but are played in the order of time.
     clicks.sort_by_key(|click| click.time_ms);
     clicks
 }
@@ -194,6 +198,8 @@ fn random_manual_action(play: &Play, actor: ActorId, rng: &mut SeededRng) -> Cli
     };
 
     let has_parameter = role.rules[rule].parameter_domain().is_some();
+    // The values to choose from are not known before the run, so the index is a guess.
+    // `find_runs_for_endings` discards runs with a click that did nothing.
     let nth = if has_parameter {
         rng.next_below(play.cluster.actor_count().into()) as usize
     } else {
@@ -258,6 +264,7 @@ fn random_clicks_for_step_drive(
     let isolates = play.faults.contains(Fault::Isolate) && rng.next_below(2) == 0;
 
     while run.clicks.len() < CLICKS_MAX {
+        // Each fault that this run uses has a chance of one in four per round.
         let mut faults = Vec::new();
         if duplicates && rng.next_below(4) == 0 {
             let flying = run.timeline.world.flying.first();
@@ -276,6 +283,8 @@ fn random_clicks_for_step_drive(
         }
 
         for message in run.timeline.world.flying.clone() {
+            // The draw is 0 or 1, so it is below 0 never, below 1 half the time, and below 2
+            // always.
             if rng.next_below(2) < loss_in_halves {
                 run.apply_and_record_click(ClickAction::MessageFault(
                     Fault::Drop,
@@ -299,6 +308,7 @@ fn random_clicks_for_step_drive(
         let offers = run.timeline.click_options(stage, chosen).ok()?;
         run.apply_and_record_click(rng.choose(&offers)?)?;
     }
+    // The actors could still act after `CLICKS_MAX` clicks, so this run has no ending.
     None
 }
 

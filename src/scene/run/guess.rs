@@ -47,6 +47,7 @@ pub fn shuffle_answers(scenes: &mut [Scene]) {
         if !are_numbers {
             let right = answers.remove(right);
             answers.insert(position, right);
+        // Card 1 asks for the right answer in the second half, and card 0 in the first.
         } else if (2 * right >= answers.len()) != (position == 1) {
             answers.reverse();
         }
@@ -60,6 +61,7 @@ fn is_digit(letter: char) -> bool {
 /// Returns a permutation of `0..count` that depends only on `seed`.
 fn seeded_permutation(count: usize, seed: &str) -> Vec<usize> {
     let mut numbers: Vec<usize> = (0..count).collect();
+    // Sorting by a hash shuffles the numbers in the same way on every machine.
     numbers.sort_by_cached_key(|index| <[u8; 32]>::from(Sha256::digest(format!("{seed} {index}"))));
     numbers
 }
@@ -160,6 +162,7 @@ impl Play {
         };
 
         let breaks = !result.broken.is_empty();
+        // A violation settles the question even in an unfinished search. Its absence does not.
         if !breaks && !result.complete {
             let name = &self.program.claims[claim].name;
             let states = format_thousands(result.states);

@@ -204,6 +204,7 @@ fn is_clickable_action(play: &Play, actor: ActorId, rule: usize) -> bool {
 }
 
 fn decode_click(word: &str) -> Option<Click> {
+    // A click is its time in milliseconds, one letter, and numbers separated by `-`: `400m0-2-1`.
     let letter_offset = word.find(|character: char| !character.is_ascii_digit())?;
     let (time, rest) = word.split_at(letter_offset);
     let letter = rest.chars().next()?;

@@ -76,6 +76,8 @@ pub fn claims_to_check_during_playback(play: &Play) -> JudgedClaims {
     for (id, claim) in play.program.claims_with_ids() {
         let is_judged = match claim.kind {
             ClaimKind::Invariant => true,
+            // If a search has found a broken invariant about states, claims about steps are left
+            // out, so that they cannot end the run before it gets there.
             ClaimKind::Never(_) => !play.findings.breaks_state_invariant,
             _ => false,
         };
@@ -174,6 +176,7 @@ pub fn find_first_violation_or_goal(play: &Play, events: &[Event]) -> Option<Run
             .flatten()
             .map(|words| (words, false));
 
+        // If one event breaks both kinds of claim, the verdict is about the step.
         if let Some((words, is_goal)) =
             step.or_else(|| describe_violation_or_goal(play, &judged, &world))
         {
@@ -242,6 +245,7 @@ pub fn liveness_verdict(
     let events = play.story.events();
     let words = &play.words;
     let claim = &play.program.claims[claim];
+    // If the loop has no events, the run simply stops.
     let repeats_from = (n_events_before_loop < events.len()).then_some(n_events_before_loop);
 
     let words = if claim.say.is_empty() {
@@ -340,6 +344,7 @@ fn describe_register_change(
 
     let changed = play.words.format_text("register_changed", &parts);
     match heading {
+        // A bare sign means that the change is the whole sentence (see `add_claim`).
         "✕" => capitalize_sentences(&format!("✕ {changed}.")),
         _ => format!("{heading}: {changed}."),
     }
@@ -563,6 +568,7 @@ impl WitnessCollector<'_> {
         members: &[Value],
         body: &Expr,
     ) {
+        // One member decides `some` by satisfying the body, and `all` by failing it.
         let decided = Ok(quantifier == Quantifier::Some);
         let takes_one = matches!(quantifier, Quantifier::All | Quantifier::Some);
 
