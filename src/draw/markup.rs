@@ -181,6 +181,7 @@ impl SvgWriter<'_> {
         let classes: Vec<&str> = class.split_ascii_whitespace().collect();
 
         let looks = self.looks;
+        // A crashed actor loses the colour of its role, and so does everything inside it.
         let accent = if classes.contains(&"dead") {
             looks.light_mode_colour("muted")
         } else {
@@ -214,6 +215,7 @@ impl SvgWriter<'_> {
             self.output.push('"');
         }
 
+        // The fallbacks only ever set `display` to `none`.
         let is_hidden = attributes.iter().any(|(name, _)| *name == "display");
         let context = ParentContext {
             classes: &classes,
@@ -286,12 +288,14 @@ fn matching_fallback_attributes(
     for selector in classes.iter().chain([&tag_name]) {
         for &index in ENTRIES.get(selector).map_or(&[][..], Vec::as_slice) {
             let (parent, ..) = FALLBACK_ATTRIBUTES[index];
+            // An entry without a parent matches only a class, never a tag: `title` is both.
             if parent_classes.contains(&parent) || parent.is_empty() && classes.contains(selector) {
                 found.push(index);
             }
         }
     }
 
+    // Back in the order of the table, so that later entries override earlier ones.
     found.sort_unstable();
     found
         .into_iter()

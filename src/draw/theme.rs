@@ -44,6 +44,7 @@ pub fn resolve_light_dark(value: &str) -> [String; 2] {
         |pick: fn(&[String]) -> String| css::replace_function_calls(value, "light-dark", pick);
     [
         mode(|arguments| arguments[0].clone()),
+        // Taking the last argument, not the second, also copes with a call that has only one.
         mode(|arguments| arguments[arguments.len() - 1].clone()),
     ]
 }

@@ -43,8 +43,8 @@ pub fn fits_below_headline(html: &str, has_images: bool) -> bool {
     let needs_full_width = |block: &Block| matches!(block, Block::Table(_) | Block::Code(_));
     let has_columns = !has_images && !blocks.iter().any(needs_full_width);
 
-    // Two columns are 2em apart. They need a line's font size to spare, since a text does not split
-    // exactly in half.
+    // Two columns are 2em apart, so each loses 1em of width. Their total height must fit with 1em
+    // to spare.
     total_height_if_width_fits(&blocks, width, FONT_SIZE_MIN).is_some_and(|needed| needed <= height)
         || has_columns
             && total_height_if_width_fits(&blocks, width / 2 - FONT_SIZE_MIN, FONT_SIZE_MIN)

@@ -22,6 +22,7 @@ pub fn slide_links_to_local_anchors(html: &str) -> String {
 /// a standalone document has no pages beside it.
 pub fn make_links_absolute_or_disable(html: &str, base_url: &str) -> String {
     rewrite_links(html, |target| {
+        // A target with a colon has a scheme, such as `https:` or `mailto:`.
         let is_relative = !target.contains(':') && !target.starts_with('#');
         is_relative.then(|| match base_url {
             "" => format!("<a data-href=\"{target}"),

@@ -28,6 +28,7 @@ pub fn render_protocol_listing(
         .filter(|(_, byte)| *byte == b'\n')
         .map(|(newline, _)| newline)
         .collect();
+    // The number of line breaks before an offset is its line, counted from 0.
     let line_of = |offset: usize| line_ends.partition_point(|end| *end < offset);
 
     let class_of = |word: &str| {
@@ -51,6 +52,7 @@ pub fn render_protocol_listing(
     let (mut rule_end, mut is_after_absent) = (None, false);
     for (index, line) in text.lines().enumerate() {
         let range = start..start + line.len();
+        // `lines` drops a `\r` too, so the next line's start is taken from the line breaks.
         start = line_ends.get(index).map_or(text.len(), |end| end + 1);
 
         // An unindented line begins a top-level declaration.
@@ -86,6 +88,7 @@ pub fn render_protocol_listing(
         }
     }
 
+    // Blank lines after the last role are dropped. 4 is the length of `<br>`.
     while html.ends_with("<br>") {
         html.truncate(html.len() - 4);
     }
@@ -110,6 +113,7 @@ fn render_listing_line(
     let (indent, code) = highlighted.split_at(highlighted.len() - highlighted.trim_start().len());
     let is_disabled = labels.iter().any(|label| disabled.contains(label));
 
+    // HTML needs no `</p>` before the next paragraph or the end of its parent.
     match (switch_names.is_empty(), is_disabled) {
         _ if code.is_empty() => "<br>".to_string(),
         (true, true) => format!("<p>{indent}<s>{code}</s>"),

@@ -25,6 +25,8 @@ pub fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEncoding) -
 
     let mut rest = states.as_slice();
     while let [first, more @ ..] = rest {
+        // The first two states set the step. If the second is lower, it is 0, and the first stands
+        // alone.
         let step = more.first().map_or(0, |next| next.saturating_sub(*first));
         let may_step = step == 1 || encoding == ListEncoding::Short;
         let steps = rest.windows(2);
@@ -54,6 +56,7 @@ pub fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> String {
     }
 
     let mut names = Vec::new();
+    // A slide with a name of its own always forms a run of one.
     for run in slides.chunk_by(|previous, next| has_no_name(previous) && has_no_name(next)) {
         if run.len() >= RUN_LENGTH_MIN && encoding == ListEncoding::Short {
             names.push(format!("+{}", run.len()));

@@ -101,6 +101,7 @@ fn prepend_used_translations(script: &str, words: &Words) -> String {
 
 /// Reports [`UNSAFE_SEQUENCES`] in a script.
 fn report_script_closing_sequences(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
+    // Browsers match end tags in any case. Lowering only ASCII keeps the byte offsets.
     let text = source.text.to_ascii_lowercase();
     for (sequence, replacement) in UNSAFE_SEQUENCES {
         if let Some(offset) = text.find(sequence) {

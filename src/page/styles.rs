@@ -85,6 +85,8 @@ fn minified_css_with_fallbacks(file: &Source) -> String {
 
 /// Removes indentation, and comments that start a line. A `/*` later in a line may be in a string.
 fn strip_comments_and_indentation(css: &str) -> String {
+    // Every line, even the first, gets a line break before it, so one pattern finds all comments
+    // that start a line.
     let lines: String = css.lines().flat_map(|line| ["\n", line.trim()]).collect();
 
     let mut parts = lines.split("\n/*");

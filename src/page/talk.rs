@@ -73,6 +73,7 @@ impl PageRenderer<'_> {
         let mut talk = json!({ "hasNotes": has_notes });
         talk["pages"] = self.slide_list_json(scenes, has_notes, &mut html).into();
         talk["overview"] = html(OVERVIEW).into();
+        // This must come last: the table fills up while the pages above are encoded.
         talk["shared"] = shared.used_strings().into();
 
         let style = self.print_css(scenes) + templates.styles.get("present");

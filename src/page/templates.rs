@@ -240,6 +240,7 @@ fn warn_about_external_css_urls(style: &Arc<Source>, diagnostics: &mut Diagnosti
 
         // Fragments and data URLs load nothing. `@import url(…)` is reported by its `url(`.
         if !url.starts_with(['#']) && !url.starts_with("data:") && !url.contains('(') {
+            // `url` is a slice of `text`, so the pointers give its offset.
             let start = url.as_ptr() as usize - text.as_ptr() as usize;
             let span = style.span(start..start + url.len());
             diagnostics.push(blocked_url_warning(url, span));

@@ -188,6 +188,7 @@ pub fn run_from_url_or_opening(play: &Play, address: &str) -> RunLink {
         action: ClickAction::LeaveStory(0),
     };
     let ends = &play.story.schedule.beat_ends_ms;
+    // Beats count from 1 in an address. 0 is the opening, and one past the end is the last.
     let end = ends.iter().take(beat).next_back();
     RunLink {
         clicks: vec![leaves],
@@ -278,7 +279,9 @@ fn split_events_at_stops(
         // Time stands still while an author writes, so the next click may come at the same moment.
         let count = stop.clicks.unwrap_or(usize::MAX).min(run.clicks.len());
         let events = events_until(play, config, run, &run.clicks[..count], stop.at)?;
+        // A stop that has no more events than the previous one gets an empty beat.
         let to = events.len().max(from);
+        // A sentence of the old story with the same text offers its wording, but only once.
         let known = earlier.iter().position(|sentence| sentence.say == stop.say);
         parts.push(RecordedBeat {
             events: events[from..to].to_vec(),

@@ -122,6 +122,7 @@ pub fn edit_to_set_story(scene: &Scene, story: &[Sentence]) -> Result<TextEdit, 
         let key = &source.text[place.range.start..start];
         return Ok((place.clone(), format!("{key}{text}")));
     }
+    // There are sentences, but no list that could be rewritten in place.
     if !scene_source.story.is_empty() {
         return Err("write the story as a list first: `story = [ … ]`".to_string());
     }
@@ -251,6 +252,7 @@ fn rewrite_sentence_list(
         end = known.map_or(end, |old_index| old[old_index].span.range.end);
     }
 
+    // If the last sentence is still the last, the text after it is kept, with its comments.
     if !old.is_empty() && next == Some(old.len()) {
         list + &text[end..old_range.end]
     } else {

@@ -85,6 +85,7 @@ fn resolve_adjustable_number(
         return reader.error(&name.span, message, remedy).into_none();
     };
 
+    // The scene's own value is always on offer, whether or not the author lists it.
     let mut values: Vec<u32> = values.iter().map(|it| it.value).chain([initial]).collect();
     values.sort_unstable();
     values.dedup();
@@ -120,6 +121,7 @@ pub(crate) fn build_number_variants(
     let mut variants = Vec::new();
     for combination in all_combinations(&play.numbers) {
         let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
+            // The error is put on the first number that differs from the scene's own.
             let all = combination.iter().zip(&play.numbers);
             let mut new = all.filter(|((_, value), number)| *value != number.initial);
             let ((name, value), _) = new.next().expect("the scene itself has been read");
@@ -163,6 +165,7 @@ fn all_combinations(numbers: &[AdjustableNumber]) -> Vec<Combination> {
         });
         all = longer.collect();
     }
+    // The product of no numbers is one empty combination, which is not a variant.
     all.retain(|combination| !combination.is_empty());
     all
 }

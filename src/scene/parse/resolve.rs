@@ -160,6 +160,7 @@ impl PlayResolver<'_> {
                 .into_none();
         };
 
+        // A protocol with errors has no program, and they have been reported with its file.
         let mut program = program.clone()?;
 
         // The sentences of a protocol are in the language of its deck, and use its names.
@@ -241,6 +242,7 @@ impl PlayResolver<'_> {
             }
         }
 
+        // A role that the cast leaves out has no actors.
         let counts: Vec<u8> = program
             .roles
             .iter()

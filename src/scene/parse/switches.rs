@@ -50,6 +50,8 @@ fn build_switch_variant(
     reader: &Reader,
 ) -> Option<Play> {
     let mut variant = raw.clone_without_run_specific_keys();
+    // If the scene itself switches this line, the variant only takes that back. Otherwise it adds
+    // the label to `with` or `without`.
     let is_other = |it: &Spanned<String>| it.value != label.value;
     let before = variant.without.len() + variant.with.len();
     variant.without.retain(is_other);

@@ -33,6 +33,7 @@ pub fn scene_alt_text(scene: &Scene) -> String {
     }
 
     let dead: Vec<Actor> = scene.dead.iter().copied().collect();
+    // The set is sorted by role, so this makes one sentence per role.
     for actors in dead.chunk_by(|one, other| one.role == other.role) {
         sentences.push(sentence_about_actors(
             scene,

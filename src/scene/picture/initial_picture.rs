@@ -102,6 +102,8 @@ fn reserve_space_and_add_connections(scene: &mut Scene) {
     }
     space.merge(&cached_space_for_random_runs(play, &scene.cast));
 
+    // Runs may have missed some connections, so those that the protocol's `send` statements imply
+    // are added.
     let mut connections = std::mem::take(&mut space.connections);
     let role = |id: RoleId| scene.cast.role_index(&play.program.roles[id].name);
     let channels = channels::infer_channels_from_sends(&play.program);
@@ -180,6 +182,7 @@ fn space_needed_by_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
     let mut space = ReservedSpace::default();
     let mut observer = SpaceObserver::new(play, cast);
     for run in 0..RUNS {
+        // Each run numbers its messages from 0. The register values seen so far stay known.
         observer.next_envelope = EnvelopeId(0);
         visit_worlds_of_random_run(play, run, |world| {
             observer.reserve_space_for_world(world, &mut space);

@@ -102,6 +102,7 @@ impl Play {
         };
 
         if repeats_from.is_some() {
+            // The verdict counts the events before the loop, and `first` counts beats.
             let before = (0..first).map(|index| self.story.events_of_beat(index).len());
             self.set_liveness_verdict(claim, before.sum());
         } else if self.program.claims[claim].kind == ClaimKind::Possible {
@@ -246,6 +247,7 @@ impl Play {
         self.story.run = timeline::play_run(self.story_run_config(0), &[], Until::Rest)?;
         self.story.verdict = verdict::find_first_violation_or_goal(self, &self.story.run.events);
 
+        // This has to wait for the verdict, which is known only after the run has been played.
         for (beat, end) in self
             .story
             .beats

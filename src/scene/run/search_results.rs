@@ -181,6 +181,8 @@ fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> D
         "when the story ends"
     };
 
+    // The first arm that matches wins. A claim that is broken although there is no run was broken
+    // without a single move.
     let (message, help) = match (&claim.kind, result.complete) {
         (ClaimKind::Possible, _) if !result.broken.is_empty() => (
             format!("`{name}` is out of reach as soon as the slide opens"),
