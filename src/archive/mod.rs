@@ -115,6 +115,7 @@ pub fn is_synod_archive(bytes: &[u8]) -> bool {
         return false;
     };
 
+    // `pack_with_guide` always writes the guide first.
     let first = archive.by_index_raw(0);
     let has_guide =
         first.is_ok_and(|file| file.name().is_ok_and(|name| name.ends_with(GUIDE_FILE)));

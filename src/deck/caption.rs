@@ -183,6 +183,7 @@ pub fn render_inline_markdown(
         return literal_caption(cell);
     };
 
+    // The parser makes a paragraph of any text, but a line goes inside another element.
     let inner = line
         .html
         .strip_prefix("<p>")
@@ -474,6 +475,7 @@ impl<'a> CaptionRenderer<'a> {
             Event::InlineHtml(html) | Event::Html(html) => {
                 match (parse_span_class(html), allowed_inline_tag_name(html)) {
                     (Some(role), _) => self.context.roles.classes.contains_key(role),
+                    // A tag counts as markup only if it has a partner. A lone `<b>` stays text.
                     (None, Some(tag)) if html.starts_with("</") => {
                         self.open_tags.last().is_some_and(|(open, _)| *open == tag)
                     }
@@ -553,6 +555,8 @@ impl<'a> CaptionRenderer<'a> {
         match &event {
             Event::Text(words) | Event::Code(words) => self.text.push_str(words),
             Event::Start(Tag::List(first)) => {
+                // A list that begins elsewhere than at 1 keeps its numbers in the plain text,
+                // because they may be content: `1998. Lamport`.
                 self.next_item_number = first.filter(|first| *first != 1);
             }
             Event::Start(Tag::Item) => {
@@ -659,6 +663,7 @@ impl<'a> CaptionRenderer<'a> {
         }
 
         let roles = self.context.roles;
+// The highlighter takes ranges of a source, so the block becomes a nameless one.
 
         let source = Source::new("", code.trim_end());
         let mut start = 0;
@@ -716,6 +721,7 @@ impl<'a> CaptionRenderer<'a> {
 
         match event {
             Event::InlineHtml(html) | Event::Html(html) => self.check_html_tag(html, range),
+            // Lenient texts have had their links checked already, and may have headings and rules.
             Event::Start(Tag::Link { .. } | Tag::Heading { .. }) | Event::Rule
                 if self.tolerates_invalid_markup() => {}
             Event::Start(Tag::Link {
@@ -824,6 +830,7 @@ impl<'a> CaptionRenderer<'a> {
     fn check_malformed_math_and_images(&mut self, range: Range<usize>) {
         let text = self.markdown.text.as_str();
         let [dollar, image] = &mut self.unparsed_markers;
+// The parser emits a delimiter that it could not match as a text event of its own.
 
         match &text[range.clone()] {
             "$" if !text[..range.start].ends_with('\\')
@@ -851,6 +858,7 @@ impl<'a> CaptionRenderer<'a> {
                 if name.contains(' ') {
                     let message = format!("the name `{name}` has a space in it");
                     let help = format!("write `(<{name}>)`, or rename the file");
+                    // The 2 is for the parentheses around the name.
                     self.report_error(start..range.end + name.len() + 2, message, help);
                 }
             }
@@ -885,6 +893,7 @@ impl<'a> CaptionRenderer<'a> {
         };
 
         let roles = self.context.roles;
+        // An incomplete list may lack the role only because its declaration has an error.
         if roles.is_complete && !roles.classes.contains_key(class) {
             let remedy =
                 suggest::unknown_name_help(class, roles.classes.keys().map(String::as_str));
@@ -985,6 +994,7 @@ fn split_side_from_alt_text(alt: &str) -> (Option<&'static str>, &str) {
             continue;
         };
 
+        // Sizes such as `:40%` are dropped. Without a colon, `right of a` is a description.
         let rest = rest.trim_start_matches(|c: char| c.is_ascii_digit() || ":%".contains(c));
         let is_asked = rest.is_empty() || words[side.len()..].starts_with(':');
         if is_asked {
@@ -1007,6 +1017,7 @@ fn attach_punctuation_to_formulas(html: &str) -> Cow<'_, str> {
         let (formula, after) = rest.split_at(end + END.len());
         let is_punctuation = |letter: char| ",.;:!?)".contains(letter);
         let punctuation_len = after.len() - after.trim_start_matches(is_punctuation).len();
+        // A formula on its own line begins with `<math display=…>`, which this does not match.
         let start = formula.rfind("<math>").filter(|_| punctuation_len > 0);
 
         if let Some(start) = start {

@@ -14,7 +14,7 @@ use std::ops::Range;
 pub struct MarkupWarning {
     /// Its range in the text.
     pub range: Range<usize>,
-    /// What readers get instead.
+    /// The warning, which says what readers get instead.
     pub message: String,
     /// A hint on what to write instead.
     pub help: &'static str,
@@ -52,7 +52,9 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
         let opens = is_fence && !attributes.is_empty();
         let hides = depth > 0 || opens && has_hidden_block_class(attributes);
 
+        // Blocks inside a hidden one need no warning of their own, and columns are supported.
         if opens && depth == 0 && (hides || !attributes.contains("column")) {
+            // `public` keeps every offset, so its length is where this line begins in `text`.
             let start = public.len() + line.len() - line.trim_start().len();
             warnings.push(fenced_block_warning(start..start + mark.len(), hides));
         }
@@ -258,6 +260,7 @@ fn highlight_markup_length(before: &str, rest: &str) -> Option<usize> {
     }
     let (words, after) = inner.split_once("==")?;
     let is_closed = !words.ends_with(' ') && !after.starts_with(char::is_alphanumeric);
+    // The length includes `==` on both sides.
     (is_closed && !words.contains('\n')).then_some(words.len() + 4)
 }
 

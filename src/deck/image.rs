@@ -40,6 +40,7 @@ pub struct Image {
 impl Image {
     /// Loads the image `name` from the files of a deck, or returns an error message and a hint.
     pub fn load(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
+        // Authors may write the name as in a URL or as on Windows.
         let path = raster_image::normalize_to_nfc(&name.replace("%20", " ")).replace('\\', "/");
         let path = path.trim_start_matches("./");
         let bytes = find_image_file(name, path, files)?;
@@ -97,6 +98,7 @@ fn find_image_file<'f>(
         let help = "save the image beside `slides.tsv`, and write the name of that file";
         return error("is on the web, and slides load nothing from there", help);
     }
+    // A colon belongs to a drive letter or to a scheme such as `file:`.
     if path.starts_with('/') || path.contains(':') || path.split('/').any(|part| part == "..") {
         let help = "copy the image into that folder, beside `slides.tsv`";
         return error("is outside the folder of the deck", help);
@@ -164,6 +166,7 @@ impl SizedImage<'_> {
             .collect();
 
         let (width, height) = (self.width, self.height);
+        // The size of an SVG is only a scale, and says nothing about the size of its file.
         if width.max(height) > PIXELS_MAX && self.media_subtype != SVG_SUBTYPE {
             warnings.push((
                 format!("`{name}` has {width} × {height} pixels, more than any screen can show"),

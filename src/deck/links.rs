@@ -55,7 +55,9 @@ fn trim_trailing_punctuation(url: &str) -> &str {
 fn can_precede_bare_url(before: &str) -> bool {
     let last = before.chars().next_back();
     let is_apart = last.is_none_or(|last| last.is_whitespace() || "(–—:".contains(last));
+    // After an odd number of backticks, we are inside inline code.
     let is_code = before.matches('`').count() % 2 == 1;
+    // `None` is less than any offset, so this also holds if there is no `]` at all.
     let is_inside = before.rfind('[') > before.rfind(']');
     is_apart && !before.ends_with("](") && !is_code && !is_inside
 }

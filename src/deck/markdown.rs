@@ -44,6 +44,7 @@ impl PreparedMarkdown {
             if line.is_own_paragraph {
                 markdown.append_synthetic_text("\n");
             }
+            // Four spaces per level nest the item in the one above it.
             markdown.append_synthetic_text(&"    ".repeat(line.depth));
             markdown.append_with_fillers(&line.text);
             if line.is_own_paragraph {
@@ -77,6 +78,7 @@ impl PreparedMarkdown {
         while let Some(found) = lines[done..].find(['*', '$']) {
             let start = done + found;
             let sign = &lines[start..=start];
+            // A run such as `**` or `$$` is one delimiter, so no filler may go inside it.
             let end = lines.len() - lines[start..].trim_start_matches(sign).len();
             let before = lines[..start].chars().next_back();
             let after = lines[end..].chars().next();

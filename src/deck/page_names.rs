@@ -61,6 +61,8 @@ fn slugify(text: &str) -> Option<String> {
         .map(|part| part.split_once('>').map_or(part, |(_, text)| text))
         .collect();
 
+    // Decomposing separates accents from their letters. Apostrophes go too, so that they do not
+    // split a word.
     let letters: String = plain
         .nfkd()
         .filter(|character| !is_combining_mark(*character) && !matches!(character, '\'' | '’'))
@@ -70,9 +72,11 @@ fn slugify(text: &str) -> Option<String> {
     let mut name = String::new();
 
     for word in letters
+        // `ß` has no decomposition, and would otherwise split its word.
         .replace('ß', "ss")
         .split(|letter: char| !letter.is_ascii_alphanumeric())
     {
+        // With `>=`, there is room for the dash. Only the first word is ever cut short.
         if !name.is_empty() && name.len() + word.len() >= NAME_LENGTH_MAX {
             break;
         }

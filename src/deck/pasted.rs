@@ -60,6 +60,8 @@ impl CodeFenceTracker {
         let length = line.len() - rest.len();
 
         match self.open {
+            // In CommonMark, a fence has at least three characters, and is closed only by one of
+            // the same kind that is at least as long. A line like ```` ```a``` ```` is inline code.
             None if length < 3 || rest.contains(fence_char) => return false,
             None => self.open = Some((fence_char, length)),
             Some((open, min_length))
@@ -136,6 +138,7 @@ fn starts_with_bullet(line: &str, bullets: &str) -> bool {
 /// the line without indentation.
 fn to_markdown_list_item(line: &str, trimmed: &str, bullet: char) -> String {
     let text = trimmed[bullet.len_utf8()..].trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
+    // The 2 is the length of `- `.
     let padding = line.len() - text.len() - 2;
     format!("- {}{text}", SPACE.to_string().repeat(padding))
 }
@@ -149,6 +152,7 @@ fn convert_column_marker(line: &str) -> Option<String> {
         return None;
     }
 
+    // Pandoc's `columns` is only the wrapper around the blocks of the class `column`.
     let begins = is_slidev || mark.contains("column") && !mark.contains("columns");
     let sign = if begins { COLUMN_MARKER } else { ' ' };
     let end = if line.ends_with('\n') { "\n" } else { "" };
@@ -162,6 +166,7 @@ pub fn convert_latex_delimiters(text: &str) -> Cow<'_, str> {
     let mut done = 0;
     while let Some(found) = text[done..].find(r"\") {
         let start = done + found;
+        // After an odd number of backticks, we are inside inline code.
         let is_code = text[..start].matches('`').count() % 2 == 1;
         let formula = leading_latex_to_dollar_math(&text[start..]).filter(|_| !is_code);
         let (replacement, length) = formula.unwrap_or_else(|| (r"\".to_string(), 1));
@@ -187,6 +192,7 @@ fn leading_latex_to_dollar_math(text: &str) -> Option<(String, usize)> {
     };
 
     let inner = text[2..].split_once(end)?.0;
+    // One or two letters may be variables. Three or more count as a word.
     let has_words = inner
         .split(|c: char| !c.is_ascii_alphabetic())
         .any(|word| word.len() > 2);
@@ -207,6 +213,7 @@ fn leading_latex_to_dollar_math(text: &str) -> Option<(String, usize)> {
         inner.trim(),
         fill(after)
     );
+    // The original also has two delimiters of two bytes each.
     Some((converted, inner.len() + 4))
 }
 

@@ -19,6 +19,7 @@ impl PunctuationTracker {
         if !matches!(mark, "--" | "---" | "----" | "..." | "\"" | "'") {
             return false;
         }
+        // Fillers are not the author's text, so they do not count as neighbours.
         let before = text[..range.start].trim_end_matches([LETTER, SPACE]);
         let after = text[range.end..].trim_start_matches([LETTER, SPACE]);
 
@@ -30,6 +31,8 @@ impl PunctuationTracker {
                     .open_quote
                     .take_if(|open| Some(*open) == sign)
                     .is_some();
+                // A mark directly after `=` opens a value, and all marks stay straight until it
+                // closes.
                 if !closes && self.open_quote.is_none() && before.ends_with('=') {
                     self.open_quote = sign;
                 }

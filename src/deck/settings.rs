@@ -20,7 +20,7 @@ pub struct Settings {
     pub title: String,
     /// One or two sentences for the cover and for search engines; may be empty.
     pub description: String,
-    /// What readers will have learned, point by point; may be empty.
+    /// The learning goals, point by point; may be empty.
     pub learn: Vec<String>,
     /// The decks to read before this one, by their names in a site.
     pub prerequisites: Vec<Spanned<String>>,

@@ -233,6 +233,7 @@ fn number_and_sort_rows<'t>(
         .collect();
     let is_sorted = is_sorted && states.iter().all(Option::is_some);
 
+    // Counting on from the highest written number avoids every number that is taken.
     let mut unused = spans.keys().next_back().map_or(1, |last| last + 1)..;
     let mut rows: Vec<NumberedRow<'_>> = table
         .rows
@@ -405,11 +406,13 @@ impl<'t> OrderedRows<'t> {
             ..
         } = &self.rows[index];
 
+        // The first slide is always `index.html`, so its state never named its page.
         let former = name.as_ref().filter(|_| index > 0);
         let mut render = |column| render_markdown_cell(table, row, column, captions, diagnostics);
 
         Slide {
             state: *state,
+            // Counting starts at 0 if the first slide has the state 0, and otherwise at 1.
             number: self.rows[0].state.min(1)
                 + u32::try_from(index).expect("a table has fewer rows"),
             page: self.page_file_name(index),
@@ -593,6 +596,7 @@ fn parse_whole_number(text: &str) -> Option<u32> {
         return text.parse().ok();
     }
 
+    // Rust's parser would also accept `inf`, `NaN` and negative numbers.
     let is_number = text
         .bytes()
         .all(|byte| byte.is_ascii_digit() || b".eE+".contains(&byte));

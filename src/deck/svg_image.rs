@@ -28,12 +28,14 @@ pub fn load_svg_embedding_images(
     path: &str,
     files: &BTreeMap<String, Vec<u8>>,
 ) -> Option<SvgImage> {
+    // A byte order mark is not part of the XML.
     let text = text.trim_start_matches('\u{FEFF}');
     let mut tags = Parser::new(text).filter_map(|event| match event {
         Event::Tag(name, _, attributes) => Some(Some((name, attributes))),
         Event::Error(_) => Some(None),
         _ => None,
     });
+    // The first tag is the root. A syntax error before it means that this is no SVG.
     let (name, attributes) = tags.next()??;
 
     // The names may have a prefix: `<svg:svg xmlns:svg="…">`.
@@ -67,6 +69,7 @@ pub fn load_svg_embedding_images(
         let url = ["href", "xlink:href"]
             .iter()
             .find_map(|name| attributes.get(*name));
+        // References within the file and images that are already embedded need no loading.
         let Some(url) =
             url.filter(|value| !value.starts_with(['#']) && !value.starts_with("data:"))
         else {
@@ -75,6 +78,8 @@ pub fn load_svg_embedding_images(
 
         match linked_image_data_url(url, path, files) {
             Some(data_url) => {
+                // The parser gives no positions, so we replace by text. Including the quotes keeps
+                // longer values that contain this URL intact.
                 for quote in ['"', '\''] {
                     let quoted = format!("{quote}{url}{quote}");
                     drawing.text = drawing
@@ -138,6 +143,7 @@ fn svg_dimensions(attributes: &Attributes) -> (f64, f64) {
         .filter_map(|number| number.parse().ok())
         .collect();
     match numbers[..] {
+        // A `viewBox` begins with its left and top edge.
         [_, _, width, height]
             if is_plausible_pixel_length(width) && is_plausible_pixel_length(height) =>
         {

@@ -66,6 +66,8 @@ pub fn parse_and_model_check(
     diagnostics: &mut Diagnostics,
 ) -> Content {
     let content = &inputs.content;
+    // The settings come first, because their language decides the built-in words and how
+    // spreadsheet cells are formatted.
     let settings = load_settings(content, template_files, translation, diagnostics);
     let language = settings
         .as_ref()
@@ -98,6 +100,7 @@ pub fn parse_and_model_check(
     )
     .with_theme_colours(theme_css(settings.as_ref(), template_files));
 
+    // Texts can colour the names of roles, so they are rendered only once all roles are known.
     let roles = looks.to_caption_roles(is_complete);
     let sanitizer = Sanitizer::new();
     let captions = caption_context(content, &roles, &language, &sanitizer, translation);
@@ -111,6 +114,7 @@ pub fn parse_and_model_check(
     });
     render_scene_texts(&mut scenes, &protocols, &captions, diagnostics);
 
+    // Searching is slow, so it comes last, where any earlier error skips it.
     let mut cache = load_search_cache(inputs, diagnostics);
     let verified = run_model_checker_searches(
         inputs,
@@ -733,6 +737,8 @@ fn misnamed_file_hint(content: &Folder, name: &str) -> Option<String> {
     let other = tables
         .clone()
         .find(|other| is_copy_of_table(other, stem))
+        // Any table in the deck's own folder may be the slides, but another translation is just
+        // another language.
         .or_else(|| tables.next().filter(|_| folder.is_empty()));
     if let Some(other) = other {
         return table_conversion_hint(other, stem);

@@ -366,6 +366,7 @@ fn warn_about_navigation_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
             slide.navigation.back && index > 0,
         );
 
+        // A deck with a single slide has nowhere to go.
         let (message, help) = if !can_go_on && !can_go_back && last > 0 {
             (
                 "this slide has no button to go on or back",
@@ -472,6 +473,7 @@ fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
                     let message = format!("the contrast of `{text}` on `{ground}` is not checked");
                     let help = "write colours as `#rrggbb`";
                     diagnostics.push(Diagnostic::warning(span, message).help(help));
+                    // The message does not name the mode, so one is enough for both.
                     break;
                 };
 
@@ -491,6 +493,7 @@ fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
 /// Returns the contrast ratio of two colours, from 1 to 21. The formula is that of WCAG 2.2.
 fn contrast_ratio(first: [u8; 3], second: [u8; 3]) -> f64 {
     let (first, second) = (relative_luminance(first), relative_luminance(second));
+    // WCAG adds 0.05 for ambient light, which also keeps black from dividing by zero.
     (first.max(second) + 0.05) / (first.min(second) + 0.05)
 }
 
@@ -498,12 +501,14 @@ fn contrast_ratio(first: [u8; 3], second: [u8; 3]) -> f64 {
 fn relative_luminance(colour: [u8; 3]) -> f64 {
     let linear = colour.map(|channel| {
         let channel = f64::from(channel) / 255.0;
+        // This undoes the gamma curve of sRGB, which is linear near black.
         if channel <= 0.04045 {
             channel / 12.92
         } else {
             ((channel + 0.055) / 1.055).powf(2.4)
         }
     });
+    // The weights are the eye's sensitivity to red, green and blue.
     0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]
 }
 

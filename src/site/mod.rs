@@ -334,6 +334,7 @@ fn build_one_language(
     let theme = deck
         .as_ref()
         .map_or(deck::settings::DEFAULT_THEME, |deck| &deck.settings.theme);
+    // The templates are checked even if the deck has errors, so one build reports both.
     let templates = Templates::new(&files, theme, &words, diagnostics);
     let deck = deck.filter(|_| !has_errors(diagnostics))?;
 
@@ -572,6 +573,7 @@ fn render_all_pages(
     );
     let (slides, mut others) = (slides?, others?);
 
+    // The single file contains the other pages, so it has to wait for both threads.
     if options.single {
         let overview = others.iter().filter(|(name, _)| name == "overview.html");
         let inner = slides.iter().chain(overview);
@@ -608,6 +610,7 @@ fn render_slide_pages(
                 pages.render_redirect_to_slide(slide, diagnostics)?,
             ));
         }
+        // The callback can cancel only searches, so its answer does not matter here.
         let _ = on_progress(Progress::Pages {
             pages: index + 1,
             of: scenes.len(),

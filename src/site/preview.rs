@@ -86,6 +86,7 @@ impl PreviewDeck {
         };
 
         let files = content::merge_with_built_in_templates(&inputs.templates, &mut diagnostics);
+        // Without the translation, the settings have the language of the original.
         let settings = content::load_settings(&inputs.content, &files, None, &mut diagnostics)?;
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
         let content = content::parse_and_model_check(

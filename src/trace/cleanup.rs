@@ -11,6 +11,7 @@ use std::borrow::Cow;
 /// not copied.
 pub fn strip_log_and_paste_artifacts(text: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(text);
+    // Every terminal colour code begins with the character ESC.
     if text.contains('\u{1b}') {
         text = anstream::adapter::strip_str(&text).to_string().into();
     }
@@ -95,6 +96,7 @@ impl PrefixPattern {
                 _ => PrefixToken::Literal(letter),
             };
 
+            // A run of digits or of spaces is one token, because its length varies between lines.
             if matches!(part, PrefixToken::Literal(_)) || parts.last() != Some(&part) {
                 parts.push(part);
             }
@@ -113,6 +115,7 @@ impl PrefixPattern {
                     rest.trim_start_matches(|letter: char| letter.is_ascii_digit())
                 }
                 PrefixToken::Space => {
+                    // Spaces are optional: a quoted empty line is `>` without the space after it.
                     rest = rest.trim_start_matches([' ', '\t']);
                     continue;
                 }

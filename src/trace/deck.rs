@@ -33,13 +33,13 @@ const NEW_MESSAGES_MAX: usize = 6;
 pub struct DeckGenerator<'a> {
     /// The author's settings.
     pub settings: &'a TraceSettings,
-    /// What is shown, and how.
+    /// The parts of the trace that are shown, and their names.
     pub plan: &'a DisplayPlan,
     /// The snapshots, in order.
     pub snapshots: &'a [Snapshot],
     /// The number of the last state.
     pub last_state_number: usize,
-    /// What happens after it.
+    /// The way the trace continues after that state.
     pub end: TraceEnd,
     /// The tool's verdict.
     pub verdict: &'a TraceVerdict,
@@ -167,6 +167,7 @@ impl DeckGenerator<'_> {
             .join(", ");
         text.push_str(&format!("{NAMES} = {{ {names} }}\n"));
 
+        // Later scenes continue this one, so it needs channels if any of them has a message.
         let mut snapshots = self.snapshots.iter();
         if actors.len() > 1 && snapshots.any(|snapshot| !snapshot.messages.is_empty()) {
             text.push_str(&format!("{CHANNELS} = [\"{role} {role}\"]\n"));
@@ -323,6 +324,7 @@ impl DeckGenerator<'_> {
             return (0, Vec::new());
         };
 
+        // A message without receivers is drawn as a broadcast to the whole role.
         if to.is_empty() {
             let n_others = self.plan.actors.len() - 1;
             return (n_others, vec![format!("{from} > {role}: {text}")]);
@@ -364,6 +366,8 @@ impl DeckGenerator<'_> {
             let mut more = String::new();
 
             if !row.details.is_empty() {
+                // The details go into a code block in a one-line cell. Backticks could end it
+                // early.
                 let details = row.details.replace("```", "…").replace('\n', "<br>");
                 more = format!("```<br>{details}```");
             }
@@ -439,6 +443,7 @@ impl DeckGenerator<'_> {
         let (headline, caption) = match self.end {
             TraceEnd::Stutters => ("Nothing more happens".to_string(), broken),
             TraceEnd::Repeats(from) => {
+                // A snapshot may cover several states, so the loop can begin in the middle of one.
                 let first = self
                     .snapshots
                     .iter()

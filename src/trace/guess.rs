@@ -40,6 +40,7 @@ pub fn guess_actor_names(states: &[State]) -> Vec<String> {
             };
             let domain: Vec<String> = domain.into_iter().map(Into::into).collect();
 
+            // The actors are the same throughout a trace, so a domain that changes is not theirs.
             let is_stable = states.iter().all(|state| {
                 let candidates = state
                     .variable_value(name)
@@ -53,6 +54,8 @@ pub fn guess_actor_names(states: &[State]) -> Vec<String> {
             // Translations from PlusCal have a function `pc` over all processes.
             let weight = match function {
                 _ if &**name == "pc" => 4,
+                // A map is better evidence the more keys it has. The cap keeps one large table from
+                // outweighing several functions over the actors.
                 Value::Map(_) => 2 * domain.len().min(3),
                 _ => 1,
             };
@@ -184,6 +187,7 @@ fn classify_value_path(
     domain: &[String],
     paths: &mut CandidatePaths,
 ) {
+    // Messages come first: an inbox per actor would also pass for a per-actor value.
     let mut all = values.iter();
     if all.any(|value| !message::find_messages(value, domain).is_empty()) {
         paths.messages.push(path);
@@ -250,6 +254,7 @@ fn split_into_leaf_paths(path: ValuePath, values: &[impl Borrow<Value>]) -> Vec<
         }
     }
 
+    // Splitting stops at a fixed depth, however deeply the values are nested.
     if keys.is_empty() || path.len() > 2 * DEPTH_MAX {
         return vec![path];
     }
@@ -290,6 +295,9 @@ fn relevance_score<T: PartialEq>(path: &[String], values: &[T], n_distinct: usiz
         0 => 0,
         _ if has_word_from(&COUNTER_WORDS) => 1,
         _ => {
+            // Disagreement weighs most: one more distinct value is worth 4, more than the at most 3
+            // for frequent changes. The caps keep long traces and large casts from inflating a
+            // score.
             changes.min(3)
                 + 4 * n_distinct.clamp(1, 4)
                 + non_clock_bonus
@@ -350,6 +358,7 @@ pub fn choose_global_values_to_show(
             .iter()
             .map(|state| lookup_global_value(state, path))
             .collect();
+        // In a trace of up to three states, changing every time may be a coincidence.
         let always_changes = values.len() > 3 && values.windows(2).all(|pair| pair[0] != pair[1]);
         if is_step_counter_sequence(&values) || always_changes || name_means_alive(path).is_some() {
             return 0;
@@ -403,6 +412,7 @@ fn top_scoring_paths(
 ) -> Vec<ValuePath> {
     let mut ranked: Vec<(usize, usize)> = paths.iter().map(score).zip(0..).collect();
     ranked.retain(|(score, _)| *score > 0);
+    // The highest score comes first, and the earlier path wins a tie.
     ranked.sort_by_key(|(score, index)| (usize::MAX - score, *index));
     ranked.truncate(count_max);
 
@@ -496,6 +506,8 @@ pub fn guess_role_name(actors: &[String]) -> String {
         return role.to_string();
     }
 
+    // Other stems count only if several actors share them and they look like a word: one or two
+    // letters are an abbreviation.
     let is_word = (3..=16).contains(&stem.len())
         && stem.bytes().all(|byte| byte.is_ascii_lowercase())
         && actors.len() > 1;

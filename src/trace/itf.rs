@@ -64,6 +64,7 @@ fn decode_itf_record(mut fields: Vec<(String, Value)>) -> Value {
         },
         ["#map"] => decode_itf_map(fields.remove(0).1),
         ["tag", "value"] => {
+            // The later field goes first, so that removing it does not shift the other.
             let value = decode_itf_value(fields.remove(1).1);
             let tag = fields.remove(0).1.to_flat_string();
             let is_unit = value.as_atom() == Some(UNIT) || value == Value::List(Vec::new());

@@ -25,6 +25,7 @@ pub fn parse_json_trace(source: &Arc<Source>, offset: usize) -> Result<RawTrace,
         names: NameInterner::default(),
         actions: BTreeMap::new(),
     };
+    // A bare list has no field for a verdict, and is taken to be a counterexample.
     let result = if parser.consume_if_next("[") {
         trace.trace.verdict = TraceVerdict::Violation(None);
         trace.parse_state_list(&mut parser, 1)
@@ -38,6 +39,7 @@ pub fn parse_json_trace(source: &Arc<Source>, offset: usize) -> Result<RawTrace,
         ..
     } = trace;
 
+    // Numbered states and their actions may come in any order, so they are joined only now.
     written.states.sort_by_key(|state| state.number);
     for state in &mut written.states {
         state.action = actions.remove(&state.number);
@@ -128,6 +130,7 @@ impl JsonTraceBuilder {
 
             parser.expect("{")?;
             let mut variables = parse_field_ranges(parser, &mut self.names)?;
+            // In ITF, a state has a field for metadata, which is no variable.
             variables.retain(|(name, _)| &**name != "#meta");
 
             if is_numbered {

@@ -67,6 +67,7 @@ fn find_messages_in_map_entry(key: &Value, value: &Value, actors: &[String]) -> 
                 .into_iter()
                 .collect()
         }
+        // A pair of actors is a channel. It names both ends, so its items can be of any shape.
         Value::List(ends) if ends.len() == 2 && ends.iter().all(is_actor) => queue
             .map(|item| Message {
                 from: ends[0].to_flat_string(),
@@ -136,6 +137,7 @@ fn parse_message_record(item: &Value, actors: &[String], to: Option<&str>) -> Op
     let rest = rest.join(" ");
 
     let text = match kind {
+        // The contents are added only if they fit into the label of a picture with the kind.
         Some(kind) if kind.len() + rest.len() < LABEL_MAX => format!("{kind} {rest}"),
         kind => kind.unwrap_or(rest),
     };

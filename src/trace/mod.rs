@@ -46,7 +46,7 @@ pub struct GeneratedDeck {
     pub files: BTreeMap<String, Vec<u8>>,
     /// The number of states in the trace, and the number that the deck shows.
     pub state_counts: (usize, usize),
-    /// What the deck shows, and how.
+    /// The parts of the trace that the deck shows, and their names.
     pub plan: DisplayPlan,
 }
 

@@ -14,9 +14,9 @@ const WHO_PLACEHOLDER: &str = "{who}";
 
 /// The headline of a step and the sentence below its picture, both in plain text.
 pub struct StepText {
-    /// What happens.
+    /// The action of the step, or else its first change.
     pub headline: String,
-    /// What it changes.
+    /// The changes that the step makes.
     pub caption: String,
 }
 
@@ -129,6 +129,7 @@ fn describe_message_changes(
         all.push(MessageClause::new(from, "sends", text, "to", to.clone()));
     }
 
+    // The same message to or from several actors becomes one clause that lists them.
     let mut merged: Vec<MessageClause> = Vec::new();
     for next in all {
         match merged.iter_mut().find(|known| known.can_merge_with(&next)) {

@@ -106,6 +106,7 @@ impl<'a> ValueParser<'a> {
         self.skip_whitespace();
         let rest = self.remaining_text();
         let word = rest.find(|letter| !is_name_char(letter));
+        // A character that is no part of a name still gets a range that is not empty.
         let first = rest.chars().next().map_or(0, char::len_utf8);
         let length = first.max(word.unwrap_or(rest.len()));
         Err(ParseError {
@@ -299,6 +300,7 @@ impl<'a> ValueParser<'a> {
         let Ok(word) = self.parse_name() else {
             return self.fail_expecting("a value");
         };
+        // Only a parenthesis directly after the name makes it a constructor.
         if !self.remaining_text().starts_with('(') {
             return Ok(Value::Atom(format!("{sign}{word}")));
         }
@@ -336,9 +338,12 @@ impl<'a> ValueParser<'a> {
         while let Some(byte) = bytes.get(self.offset) {
             match byte {
                 b'"' => match find_string_end(self.text, self.offset) {
+                    // Stop on the closing quote, because the end of the loop advances by one.
                     Some(end) => self.offset = end - 1,
                     None => return self.fail_expecting(EXPECTED_CLOSING_QUOTE),
                 },
+                // Only doubled angle brackets enclose a sequence. A single `>` is part of `|->` or
+                // `:>`.
                 b'<' | b'>' if bytes.get(self.offset + 1) == Some(byte) => {
                     if *byte == b'>' && depth == 0 {
                         break;
@@ -347,6 +352,7 @@ impl<'a> ValueParser<'a> {
                     self.offset += 1;
                 }
                 b'{' | b'[' | b'(' => depth += 1,
+                // This belongs to the enclosing value, so it is left for the caller.
                 b'}' | b']' | b')' | b',' if depth == 0 => break,
                 b'}' | b']' | b')' => depth -= 1,
                 _ => {}
@@ -388,6 +394,7 @@ fn find_string_end(text: &str, start: usize) -> Option<usize> {
     let mut is_escaped = false;
     let length = text.as_bytes()[start + 1..].iter().take_while(|byte| {
         let ends = **byte == b'"' && !is_escaped;
+        // In `\\`, the second backslash is itself escaped, and escapes nothing.
         is_escaped = **byte == b'\\' && !is_escaped;
         !ends
     });

@@ -119,6 +119,7 @@ pub fn build_display_plan(
         };
         let is_shared = |state: &State| guess::lookup_global_value(state, &shown.path).is_some();
 
+        // Any state will do, because a field or a key need not exist from the start.
         if states.iter().any(is_own) {
             plan.per_actor.push(shown);
         } else if states.iter().any(is_shared) {
@@ -169,6 +170,7 @@ fn choose_actors_to_show(
         .chain(constant)
         .take(count_max)
         .collect();
+    // Whether an actor changes decides only if it is shown. The order stays that of the model.
     chosen.sort_by_key(|actor| domain.iter().position(|known| known == *actor));
     chosen.into_iter().cloned().collect()
 }
@@ -255,11 +257,13 @@ fn assign_short_labels(paths: Vec<ValuePath>) -> Vec<DisplayedValue> {
 /// Returns the action names that say what happens. Generic names do not, and neither does a name
 /// that all steps share.
 fn informative_action_names(states: &[State]) -> BTreeSet<String> {
+    // No step leads to the first state, so its action does not count.
     let mut actions: BTreeSet<String> = states[1..]
         .iter()
         .filter_map(|state| state.action.clone())
         .collect();
     actions.retain(|action| !["step", "next", "Next"].contains(&action.as_str()));
+    // With only one or two steps, a shared name may be a coincidence.
     if actions.len() == 1 && states.len() > 3 {
         actions.clear();
     }
@@ -297,6 +301,7 @@ impl DisplayPlan {
         }
 
         // The ends of addresses and hashes are enough to tell them apart.
+        // Five characters at each end and the ellipsis stay within `NAME_MAX`.
         let end = &letters[letters.len() - 5..];
         letters[..5].iter().chain(&['…']).chain(end).collect()
     }
@@ -317,6 +322,7 @@ impl DisplayPlan {
         // New entries are at the end of a sequence, so cut its beginning, if possible between two
         // entries.
         if matches!(value, Value::List(_)) && text.chars().count() > TEXT_MAX {
+            // This keeps `TEXT_MAX - 3` characters, so with the ellipsis it is not truncated again.
             let start = text
                 .char_indices()
                 .rev()

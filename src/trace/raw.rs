@@ -19,9 +19,9 @@ pub struct RawTrace {
     pub source: Arc<Source>,
     /// The states, in their order.
     pub states: Vec<RawState>,
-    /// What happens after the last one.
+    /// The way the trace continues after its last state.
     pub end: TraceEnd,
-    /// What the tool says about the trace.
+    /// The tool's verdict on the trace.
     pub verdict: TraceVerdict,
     /// Warnings about states that are missing or incomplete.
     pub warnings: Vec<Diagnostic>,
@@ -41,7 +41,7 @@ pub struct RawState {
     pub variables: VariableRanges,
 }
 
-/// What happens after the last state.
+/// The way a trace continues after its last state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TraceEnd {
     /// The trace does not say.
@@ -144,6 +144,7 @@ impl RawTrace {
                 .is_unexpected_eof(text)
                 .then_some(unexpected.range)
         });
+        // The only state is never dropped: parsing it reports the error instead.
         if let Some(error_range) = cut.filter(|_| last > 0) {
             self.states.pop();
             self.mark_truncated(error_range);
@@ -263,6 +264,7 @@ impl State {
             if !ACTION_VARIABLES.contains(&&**name) && !is_last_action_variable(name) {
                 return None;
             }
+            // The variable holds either the name itself, or a record with the field `name`.
             let named = value.lookup_key("name").unwrap_or(Cow::Borrowed(&**value));
             named.as_atom().map(str::to_string)
         });

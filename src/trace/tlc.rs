@@ -83,6 +83,7 @@ impl TlcParser {
             self.apply_state_header(&header);
             self.state_end = offset + line.len();
         } else if line.starts_with("@!@!@") {
+            // With `-tool`, such markers enclose each message, so this one ends the state.
             self.is_in_state = false;
         } else if self.is_in_state && self.try_parse_variable_line(line, offset) {
         } else if let Some(verdict) = parse_verdict(line) {
@@ -125,6 +126,7 @@ impl TlcParser {
 
         let end = offset + line.len();
         let is_first = state.variables.is_empty();
+        // A value goes on while a bracket or string is open, or if its line ended after the `=`.
         if let Some((_, range)) = state.variables.last_mut()
             && (!self.nesting.is_balanced() || range.start == range.end)
         {
@@ -141,6 +143,7 @@ impl TlcParser {
         let Some((name, value)) = conjunct.unwrap_or(line).split_once('=') else {
             return false;
         };
+        // Without `/\`, only a single word before the first `=` of a state is taken for a name.
         let is_only_variable = is_first && !name.trim().contains(' ');
         if conjunct.is_none() && !is_only_variable {
             return false;
@@ -165,12 +168,14 @@ impl TlcParser {
         };
         let n_variables = first.variables.len();
         let is_short = |state: &RawState| state.variables.len() < n_variables;
+        // Complete states in between show that `-difftrace` is off.
         let has_full_states = !between.is_empty() && !between.iter().any(is_short);
         if ends_in_state && is_short(last) && (has_full_states || last.variables.is_empty()) {
             self.trace.states.pop();
             self.trace.mark_truncated(self.state_end..self.state_end);
         }
 
+        // With `-difftrace`, an empty state is a step that changes nothing, so it has to stay.
         let states = &mut self.trace.states;
         let is_partial = |state: &RawState| (1..n_variables).contains(&state.variables.len());
         if n_variables > 1 && !states.iter().any(is_partial) {
@@ -192,6 +197,7 @@ fn parse_state_header(line: &str) -> Option<StateHeader<'_>> {
     match rest {
         "Stuttering" => Some(StateHeader::Stutters),
         _ if rest.starts_with("Back to state") => Some(StateHeader::BackTo(number)),
+        // Any line may begin with `2:`. Without `State`, only an action in `<…>` makes a header.
         _ if named.is_none() && !rest.starts_with('<') => None,
         _ => Some(StateHeader::State(number, parse_action_name(rest))),
     }

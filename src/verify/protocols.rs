@@ -170,6 +170,8 @@ impl Session<'_, '_> {
 
         let Search { states, runs, .. } = *job.search;
         let own_states_max = states.map_or(STATES_MAX, |states| states as usize);
+        // An explicit `states` limit is the author's decision: it gets more memory, and also
+        // applies if the state space turns out to be infinite.
         let bytes = states.map_or(BYTES_MAX, |_| LARGE_SEARCH_BYTES_MAX);
         let endless = states.map_or(UNBOUNDED_STATES_MAX, |_| usize::MAX);
         let name = format!("{}: {}", job.protocol_name, job.description);
@@ -203,6 +205,7 @@ impl Session<'_, '_> {
         };
 
         if let Some(counterexample) = &finding.counterexample {
+            // Only the exhaustive search is breadth-first, so only its run is known to be shortest.
             self.report_violation(job, &spec, counterexample, job.search.runs == Runs::Every);
         } else if !self.is_stopped && (finding.complete || states_max >= own_states_max) {
             let result = SearchResult::from_finding(&finding, job.program);

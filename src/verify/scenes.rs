@@ -113,6 +113,7 @@ impl Session<'_, '_> {
         let subject = format!("{name} ({})", play.protocol);
         let description = format!("whether `{claim_name}` always holds");
 
+        // The tag is part of the stored key, so changing it makes decks repeat these searches.
         let key = cache_key(&("answer", &spec, play.budget.states));
         let cached = self
             .old_cache
@@ -137,6 +138,7 @@ impl Session<'_, '_> {
             }
         };
 
+        // A search that was cancelled midway has only a partial result, which must not be cached.
         if self.is_stopped && !is_cached {
             self.n_postponed += 1;
             return None;
@@ -194,6 +196,8 @@ impl Session<'_, '_> {
         program: &Program,
         first_result: SearchResult,
     ) -> SearchResult {
+        // Only the claims that the search is to reach are kept, so it no longer stops at the first
+        // broken invariant.
         let program = retain_claims(program, |_, claim| {
             matches!(claim.kind, ClaimKind::Goal | ClaimKind::Possible)
         });
@@ -293,6 +297,7 @@ impl Session<'_, '_> {
             SearchMethod::Exhaustive,
             default_resource_limits(SCENE_UNBOUNDED_STATES_MAX),
         );
+        // Finding nothing within bounds proves nothing, so the caller then searches without them.
         let is_found =
             finding.counterexample.is_some() || run_requested_by_scene(play, &finding).is_some();
         is_found.then_some(finding)
@@ -339,6 +344,7 @@ impl Session<'_, '_> {
 
         let scene_limits = ResourceLimits {
             bytes_max: SCENE_BYTES_MAX,
+            // A scene that asks for a run uses its whole budget, even if the states never end.
             infinite_states_max: requested_kind.map_or(SCENE_UNBOUNDED_STATES_MAX, |_| usize::MAX),
             ..default_resource_limits(play.budget.states as usize)
         };
@@ -348,6 +354,7 @@ impl Session<'_, '_> {
             return finding;
         }
 
+        // The budget ran out near the start of the runs. Random walks sample what lies deeper.
         let walks = SearchMethod::RandomWalks(play.budget.orders);
         let walks = self.run_checker(name, &spec, walks, default_resource_limits(STATES_MAX));
         if play.find.is_none()
@@ -394,6 +401,7 @@ impl Session<'_, '_> {
             return unbounded;
         }
 
+        // Runs outside the bounds were covered only to the depth of the first search.
         Finding {
             complete: false,
             depth: unbounded.depth,
@@ -565,6 +573,7 @@ fn run_closes_loop(spec: &SearchSpec<'_>, run: &[Move], loop_start: Option<usize
         let is_played = moves::replay_moves(*rules, &mut world, moves, *drive).is_ok();
         is_played.then(|| hash_world(&world, rules.program.has_fifo_channels()))
     };
+// Both calls advance the same world, so the second one plays the cycle after the prefix.
 
     let before = hash_after(prefix);
     before.is_some() && before == hash_after(cycle)

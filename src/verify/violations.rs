@@ -64,6 +64,7 @@ pub fn counterexample_error(
     let mut error = match (violation, lasso) {
         (Violation::Claim(claim), Some(lasso)) => {
             let mut error = liveness_error(spec.rules, *claim, lasso, search_span, &run);
+            // A loop that starts at the end is empty: the run just stops, and nothing is put off.
             if lasso.loop_start < moves.len() {
                 let help = error.help.get_or_insert_default();
                 help.text.push_str(&suggest_liveness_fix(spec, *claim));
@@ -258,6 +259,7 @@ fn suggest_liveness_fix(spec: &SearchSpec<'_>, claim: ClaimId) -> String {
     let name = &spec.rules.program.claims[claim].name;
     let single_claim = retain_claims(spec.rules.program, |id, _| id == claim);
 
+    // First try making every action fair, except those by hand: nobody has to click.
     let mut fair = single_claim.clone();
     for rule in fair.roles.iter_mut().flat_map(|role| &mut role.rules) {
         if let Trigger::Action {
@@ -274,6 +276,7 @@ fn suggest_liveness_fix(spec: &SearchSpec<'_>, claim: ClaimId) -> String {
             .to_string();
     }
 
+    // Fairness is not enough, so try whether the claim at least always remains possible.
     let mut possible = single_claim;
     let claimed = &mut possible.claims[claim.0];
     claimed.kind = ClaimKind::Possible;
@@ -337,6 +340,7 @@ fn error_for_non_liveness_violation(
     let mut help = format!("{heading}{}", format_numbered_steps(sentences, None));
 
     let (place, message) = match violation {
+        // An error without a range has no line of the protocol to point to.
         Violation::Error(error) if error.range.is_empty() => {
             return Diagnostic::error(search_span.clone(), error.message.clone())
                 .help("search a smaller cast, or lower a limit");
@@ -607,6 +611,7 @@ pub(super) fn narrate_moves(
             }
         }
 
+        // The rules speak only of the restart, so the crash would go unmentioned.
         if let (Move::CrashAndRestart(actor), false) = (next_move, said.is_empty()) {
             said.insert(0, format!("{} crashes.", actor_name(rules, *actor)));
         }

@@ -139,7 +139,9 @@ fn revert_in_modified_file(change: &FileChange, current: &[u8]) -> Option<Vec<u8
     let (before, after) = (change.before.as_ref()?, change.after.as_ref()?);
 
     let prefix = common_prefix_length(before.iter(), after.iter());
+    // The suffix is sought only after the prefix, so that the two cannot overlap.
     let suffix = common_prefix_length(before[prefix..].iter().rev(), after[prefix..].iter().rev());
+    // Taking some unchanged bytes along gives even a deletion something to be recognized by.
     let [prefix, suffix] = [prefix, suffix].map(|length| length.saturating_sub(CONTEXT_BYTES));
     let old = &before[prefix..before.len() - suffix];
     let new = &after[prefix..after.len() - suffix];

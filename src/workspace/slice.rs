@@ -46,6 +46,7 @@ pub fn reduce_deck_to_offset_context(deck: &Inputs, file: &str, offset: usize) -
     let files = &mut slice.content.files;
 
     let scenes = if file == SCENES_FILE {
+        // The real slides would only take time to parse, but a deck has to have a table.
         files.retain(|name, _| !name.starts_with("slides."));
         files.insert("slides.tsv".to_string(), minimal_slides_tsv().into_bytes());
         blank_scenes_unrelated_to_offset(&scenes, offset)
@@ -137,6 +138,7 @@ fn reduce_scenes_to_stubs(text: &str) -> String {
     let mut seen = BTreeSet::new();
     let names = scene_sections(text).into_iter().map(|section| section.name);
     names
+        // A scene may have several sections, and TOML does not allow a table twice.
         .filter(|name| seen.insert(name.clone()))
         .map(|name| {
             format!(

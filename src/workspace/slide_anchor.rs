@@ -62,6 +62,8 @@ impl SlideAnchor {
             return None;
         }
 
+        // With the same number of rows, a changed row at the same index is taken to be the slide
+        // after an edit.
         let is_new = |row: &Cells| count(rows, row) > count(&self.rows, row);
         if rows.len() == self.rows.len() {
             let row = &rows[self.index];

@@ -175,6 +175,7 @@ impl<'w> Transaction<'w> {
         if !changes.is_empty() {
             write(&changes)?;
         }
+        // Dropping the transaction restores the originals, so forgetting them makes it final.
         self.originals.clear();
         Ok(changes)
     }
@@ -183,6 +184,7 @@ impl<'w> Transaction<'w> {
     /// is for undo and redo, and for transactions that are never committed.
     pub(super) fn overwrite_file(&mut self, file: &str, bytes: Option<Vec<u8>>) {
         let previous = swap_file(self.inputs, file, bytes);
+        // Only the first patch of a file sets its original aside.
         self.originals.entry(file.to_string()).or_insert(previous);
     }
 

@@ -33,6 +33,7 @@ pub fn validate_transaction(
     let after = transaction.with_patched_deck(|inputs| ParsedDeck::parse(inputs, language));
     let mut errors = select_new_errors(&after.diagnostics, &before.diagnostics);
 
+    // Searches are slow, so they run only for a deck that has passed the other checks.
     if errors.is_empty() {
         if let Some(expected) = &outcome.expected_opening {
             check_slide_opening_state(&after, page, expected)?;
@@ -70,6 +71,7 @@ fn model_check_for_new_errors(transaction: &mut Transaction<'_>, scene: &str) ->
     if !has_errors(&after) {
         return Diagnostics::new();
     }
+    // The original is searched only now, because most edits cause no error to compare.
     let (_, before) = transaction.with_original_deck(|inputs| model_check_scene(inputs, scene));
     select_new_errors(&after, &before)
 }
@@ -108,6 +110,7 @@ impl ErrorLocator<'_> {
         let span = &error.place;
         let file = path_in_deck(&self.inputs.content, &span.source.path);
         let line = match span.cell() {
+            // A spreadsheet has no lines, so its row stands in, counted from 1.
             Some(cell) => cell.row as usize + 1,
             None => span.line_and_column().0,
         };

@@ -82,6 +82,7 @@ pub fn build_multi_deck_site(
         .zip(&sites)
         .map(|(deck, site)| (deck.name.clone(), site.card.clone()))
         .collect();
+    // The front page uses the templates of the first deck.
     let templates = files::read_deck(&deck_options[0])?.templates;
     let mut diagnostics = Diagnostics::new();
     let page = site::build_front_page(&templates, title, &cards, &mut diagnostics);
@@ -124,6 +125,7 @@ pub fn build_multi_deck_site(
         )?
         .move_into_place()?;
     }
+    // The front page comes last, so that it never links to a deck that is not there yet.
     let changes = commit_staged_output(options, front)?;
     text.push_str(&format_changed_files(options, &changes));
 
@@ -250,6 +252,7 @@ fn remove_unused_images_and_stubs(files: &mut BTreeMap<String, Vec<u8>>) {
             .any(|extension| path.ends_with(extension))
         {
             sheet::read_spreadsheet(path, bytes, words::DEFAULT_LANGUAGE, ignored)
+        // An SVG is a text too, and may link to other images.
         } else if !image::has_image_extension(path) || path.ends_with(".svg") {
             Some(Source::from_bytes(path, bytes, ignored))
         } else {

@@ -98,6 +98,7 @@ impl TraceDeck {
         }
 
         loop {
+            // The stamps are taken before reading, so that a change during it is noticed.
             self.last_stamps = self.input_mtimes_and_sizes();
             let mut diagnostics = Diagnostics::new();
 

@@ -151,6 +151,7 @@ fn retry_while_in_use(
             result => return result,
         }
     }
+    // After the last delay, whatever happens is the result.
     attempt()
 }
 

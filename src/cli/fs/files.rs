@@ -75,6 +75,7 @@ pub fn read_deck(options: &Options) -> Result<Inputs, Failure> {
 fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec<u8>> {
     let walk = WalkDir::new(folder)
         .follow_links(true)
+        // The walk counts the file itself as one more level.
         .max_depth(image::DEPTH_MAX + 1);
     let entries = walk
         .sort_by_file_name()
@@ -92,6 +93,7 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
         n_bytes += bytes.len();
         Some((name, bytes))
     };
+    // `read_deck` has already read the first two levels.
     let nested = entries.filter(|entry| entry.depth() > 2);
     nested.filter_map(read).collect()
 }

@@ -50,6 +50,7 @@ impl Manifest {
     /// Returns whether Synod wrote this file with these bytes.
     pub fn has_file_with_contents(&self, name: &str, bytes: &[u8]) -> bool {
         let is_known = |checksum| self.0.contains(&(name.to_string(), checksum));
+        // A manifest in an older format has SHA-256, which is slower, so it is tried second.
         is_known(checksum(bytes)) || is_known(sha256_hex(bytes))
     }
 
@@ -88,11 +89,13 @@ impl Manifest {
 fn parse_name_and_checksum(line: &str, is_first_format: bool) -> Option<(String, String)> {
     let (checksum, rest) = line.split_once(' ')?;
     let name = if is_first_format {
+        // The oldest manifests have the size of the file before its name.
         rest.rsplit(' ').next()?
     } else {
         rest
     };
 
+    // Listed files may be removed, so a name must not be absolute or contain `..`.
     let is_plain = |part: &str| !part.is_empty() && !part.starts_with('.');
     let is_inside = name.split('/').all(is_plain) && !name.contains('\\');
     // Formats 1 and 2 have 64 hexadecimal digits of SHA-256; format 3 has `LENGTH-CRC`.

@@ -110,6 +110,7 @@ impl StagedOutput {
         let was_created = disk::create_folder_if_missing(folder)?;
         let lock = lock_folder(folder, quiet);
         disk::remove_stale_staging_folders(folder);
+        // Look only now that we have the lock: another command may have written here first.
         let is_new =
             was_created && fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none());
 
@@ -160,6 +161,7 @@ impl StagedOutput {
         };
         match existing {
             Some(existing) if existing == bytes => return Ok(()),
+            // Synod wrote this file, and somebody has edited it since.
             Some(existing)
                 if earlier.has_file(&name) && !earlier.has_file_with_contents(&name, &existing) =>
             {
@@ -168,6 +170,7 @@ impl StagedOutput {
                     OutputKind::Export => foreign.push(self.folder.join(&name)),
                 }
             }
+            // Neither the manifest nor the contents say that this file is ours.
             Some(existing) if !earlier.has_file(&name) && !has_generator_mark(&existing) => {
                 foreign.push(self.folder.join(&name));
             }
@@ -374,6 +377,7 @@ fn canonicalize_existing_prefix(path: &Path) -> Result<PathBuf, Failure> {
             Component::ParentDir => drop(real.pop()),
             part => real.push(part),
         }
+        // Resolving after each part lets a following `..` start from the target of a link.
         real = real.canonicalize().unwrap_or(real);
     }
 

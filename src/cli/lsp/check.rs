@@ -144,6 +144,7 @@ impl CheckedDeck {
         self.workspace.set_inputs(inputs);
 
         let mut names = self.workspace.inputs().content.files.keys();
+        // Without settings or slides, this is no deck, and a build would report them as missing.
         if !names.any(|name| name == SETTINGS_FILE || name.starts_with("slides.")) {
             self.diagnostics = check_standalone_protocols(self.workspace.inputs());
             return;

@@ -273,6 +273,7 @@ impl Browser {
                 output.display()
             ))
             .arg(format!("file:///{path}#{hash}"));
+        // The file may exist before it is fully written. Only its last bytes show that it is done.
         self.run_until_file_appears(&mut command, &profile, || {
             let file = fs::read(&output).ok()?;
             let is_complete = file.trim_ascii_end().ends_with(output_format.trailer);
@@ -298,6 +299,7 @@ impl Browser {
 
         let mut last_alive = started;
         let file = loop {
+            // The status is read before the file, so a file written just before the exit is seen.
             let exit_status = browser.try_wait().map_err(not_started)?;
             let file = file();
             let has_failed = exit_status.is_some_and(|status| !status.success());
@@ -320,6 +322,7 @@ impl Browser {
             std::thread::sleep(POLL_INTERVAL);
         };
 
+        // Give the browser a moment to end by itself and release its profile before we kill it.
         let done = Instant::now();
         while done.elapsed() < EXIT_TIMEOUT
             && (browser.try_wait().map_err(not_started)?.is_none() || is_profile_locked(profile))

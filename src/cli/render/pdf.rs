@@ -83,6 +83,8 @@ fn prepare_headings_for_bookmarks(page: &str) -> String {
                 continue;
             };
             let words: Vec<&str> = heading.split_ascii_whitespace().collect();
+            // A forced break gets exactly one space, before it, so the bookmark keeps its words
+            // apart.
             let heading = words
                 .join(" ")
                 .replace("<br> ", "<br>")
@@ -97,6 +99,7 @@ fn prepare_headings_for_bookmarks(page: &str) -> String {
 
 /// Returns the paper size of the country that this machine is set up for.
 fn system_paper_size() -> &'static str {
+    // As in POSIX, `LC_ALL` overrides `LC_PAPER`, and an empty variable counts as unset.
     let named = ["LC_ALL", "LC_PAPER"]
         .map(std::env::var)
         .into_iter()

@@ -107,6 +107,7 @@ fn render_last_frame_as_png(picture: &AnimatedSvg, output_file: &Path) -> Result
 /// Renders the story as a GIF file.
 fn render_gif(picture: &AnimatedSvg, output_file: &Path) -> Result<Vec<u8>, Failure> {
     let mut browser = Browser::find_installed(output_file)?;
+    // The time of each frame, in milliseconds: ten for each hundredth of a second.
     let frames: Vec<u32> = (0..picture.length_ms)
         .step_by(usize::from(FRAME_CENTISECONDS) * 10)
         .collect();

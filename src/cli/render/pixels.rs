@@ -84,6 +84,7 @@ impl Pixels {
             .into_iter()
             .map(|(block, n_colours)| self.encode_quantized_png(block, n_colours));
 
+        // The chain is lazy, so a coarser version is encoded only if all better ones are too large.
         std::iter::once_with(|| self.encode_png())
             .chain(coarser)
             .flatten()
@@ -105,6 +106,8 @@ impl Pixels {
         for y in (0..self.height).step_by(block_size) {
             let start = indexes.len();
             for x in (0..self.width).step_by(block_size) {
+                // A block takes the colour of its top left pixel. `opaque` has four bytes per
+                // pixel.
                 let offset = (y * self.width + x) * 4;
                 let index = u8::try_from(palette.index_of(&opaque[offset..offset + 4])).ok()?;
                 indexes.extend(std::iter::repeat_n(index, block_size.min(self.width - x)));
@@ -214,6 +217,7 @@ impl Animation {
 
     /// Encodes the animation as a GIF file that loops. Returns `None` if it is empty or too large.
     pub fn encode_gif(&self) -> Option<Vec<u8>> {
+        // GIF stores sizes and positions in 16 bits.
         let size = |length: usize| u16::try_from(length).ok();
         let last = self.last.as_ref()?;
 
@@ -274,6 +278,7 @@ impl Palette {
         }
 
         let mut counts: Vec<([u8; 3], u64)> = counts.into_iter().collect();
+        // The most frequent colour comes first.
         counts.sort_by_key(|(colour, count)| (u64::MAX - count, *colour));
 
         let colours = counts

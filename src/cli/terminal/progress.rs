@@ -113,6 +113,7 @@ impl<'a> ProgressLine<'a> {
             kept,
             ..
         } = verdict;
+        // The key has to match the name under which the search reported its progress.
         let elapsed = self
             .search_durations
             .get(&format!("{subject}: {searched}"))
@@ -207,6 +208,7 @@ fn describe_progress(progress: Progress<'_>) -> String {
 #[cfg(unix)]
 fn terminal_width() -> usize {
     let size = rustix::termios::tcgetwinsize(std::io::stderr());
+    // Some terminals report a width of 0, which would leave nothing of the line.
     size.map_or(DEFAULT_WIDTH, |size| usize::from(size.ws_col))
         .max(20)
 }

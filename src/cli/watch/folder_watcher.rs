@@ -130,6 +130,7 @@ impl FolderWatcher {
 /// Returns whether an event concerns the folders. Read accesses do not count, because we cause them
 /// ourselves.
 fn is_change_in_folders(event: &Event, folders: &[PathBuf]) -> bool {
+    // Closing a file after writing is reported as an access too, but it is a change.
     let is_reading = matches!(event.kind, EventKind::Access(access)
         if access != AccessKind::Close(AccessMode::Write));
     let is_inside = |path: &PathBuf| folders.iter().any(|folder| path.starts_with(folder));

@@ -100,6 +100,7 @@ pub fn watch_and_serve_with_callback(
         printed_warnings: Vec::new(),
     };
 
+    // Build before announcing the address, so that the first visitor finds a deck there.
     watch.rebuild_if_changed();
     let _ = print_unless_quiet(
         options,
@@ -217,6 +218,7 @@ impl Watch<'_> {
         };
         loop {
             let now = self.read_inputs();
+            // Without an earlier successful read, there is nothing to compare the files with.
             let is_complete =
                 self.last_read != Some(Ok(())) || now.as_ref().is_ok_and(looks_complete);
             if is_complete || started.elapsed() > PARTIAL_WRITE_TIMEOUT {
@@ -267,6 +269,7 @@ impl Watch<'_> {
             Ok(()) => self.report_searches_and_save_cache(&build),
             Err(failure) => {
                 let message = failure.into_message();
+                // Writing is retried regularly, and the same failure is shown only once.
                 if last_failure.as_ref() != Some(&message) {
                     self.show_system_error(&message);
                 }

@@ -121,6 +121,7 @@ pub fn spawn_server(
         .local_addr()
         .map_err(|error| serve_failure(&error))?
         .port();
+    // Tokio requires this of a listener that it takes over from the standard library.
     listener
         .set_nonblocking(true)
         .map_err(|error| serve_failure(&error))?;

@@ -134,6 +134,7 @@ pub fn suggest_conditions_for_values(
         let is_invalid = |text: &String| errors.iter().any(|it| it.place.source.text == *text);
         let count = conditions.len();
         conditions.retain(|it| !is_invalid(&it.expression) && !is_invalid(&it.negation));
+        // The errors belong to no condition, so another round would only repeat them.
         if conditions.len() == count {
             return Vec::new();
         }
@@ -160,6 +161,7 @@ fn suggest_conditions_for_answer(play: &Play, world: &World, answer: &str) -> Ve
             }
         }
     }
+    // `false` sorts first, and the sort is stable, so the others keep their order.
     changed.sort_by_key(|(is_mentioned, _)| !is_mentioned);
 
     let conditions = changed.iter().filter_map(|(_, value)| {
@@ -274,6 +276,7 @@ pub(super) fn append_claim(
 
     let file = path_in_deck(&transaction.inputs().content, &program.source.path);
     let text = &transaction.read_text(file)?.text;
+    // Either way, one empty line separates the claim from the text above it.
     let gap = if text.ends_with('\n') { "\n" } else { "\n\n" };
     transaction.edit_text(file, &[(text.len()..text.len(), format!("{gap}{claim}"))])?;
     Ok(name)
@@ -288,6 +291,7 @@ fn choose_claim_name(program: &Program, description: &str, purpose: ConditionPur
         _ => "once",
     }];
     for word in words.filter(|word| !word.is_empty() && !STOP_WORDS.contains(word)) {
+        // The prefix is in `parts` but does not count, hence `<=`.
         if parts.len() <= NAME_WORDS_MAX && !parts.contains(&word) {
             parts.push(word);
         }

@@ -68,6 +68,7 @@ pub fn find_shortest_path(
     transaction.edit_text(file, &edits)?;
     let goal = append_claim(&mut transaction, program, condition, ConditionPurpose::Goal)?;
 
+    // Only the setup of the scene stays, so that `find` alone decides its run.
     for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
         transaction.set_scene_key(&scene.name, *key, &KeyValue::Nothing)?;
     }
@@ -118,6 +119,7 @@ fn describe_steps(
     goal: &Condition,
     goal_registers: &[&str],
 ) -> Vec<PathStep> {
+    // The world before each event, followed by the one at the end.
     let mut worlds = vec![play.opening.clone()];
     for event in events {
         let mut world = worlds[worlds.len() - 1].clone();

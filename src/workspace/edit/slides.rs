@@ -292,6 +292,7 @@ fn changes_to_move_slide(table: &SlideTable, from: usize, to: usize) -> Vec<Chan
             let row = rows[index];
             if row != index {
                 changes.push(Change::MoveRow { row, to: index });
+                // Moving a row up pushes down those that it passes, so their positions change too.
                 let shifted = rows.iter_mut().filter(|it| (index..row).contains(it));
                 shifted.for_each(|it| *it += 1);
                 rows[index] = index;
@@ -381,6 +382,7 @@ fn import_lesson_protocol(
     let Some(bytes) = lesson.content.files.get(&path(name)) else {
         return name.to_string();
     };
+    // A name counts as taken only if its file differs, so an identical protocol is reused.
     let files = &transaction.inputs().content.files;
     let name = find_unused_name(name, |it| {
         files.get(&path(it)).is_some_and(|it| it != bytes)

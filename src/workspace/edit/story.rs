@@ -187,6 +187,7 @@ impl Edit for SetStartRequest {
 
         // The run began at the old opening, so the old actions come first.
         let path = ["scene", &scene.name, SceneKey::Start.name()];
+        // Each action has the three keys of `path`, and then its position in the list.
         let old_actions = find_toml_strings(&scene.span.source)
             .into_iter()
             .filter(|it| it.keys.len() == 4 && it.keys[..3] == path)

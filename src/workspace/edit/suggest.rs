@@ -58,6 +58,7 @@ pub fn generate_conditions(
         return Suggestions::default();
     }
     let mut actors: Vec<ActorId> = values.iter().map(|(actor, _)| *actor).collect();
+    // Unlike sorting, this keeps the order of selection, in which descriptions name the actors.
     let mut seen = BTreeSet::new();
     actors.retain(|actor| seen.insert(*actor));
 
@@ -285,6 +286,7 @@ impl<'w> ValueSelection<'w> {
         };
 
         let own_facts = self.facts_about_value(first);
+        // A value with fewer facts falls back on its most likely one.
         if let Some(fact) = own_facts.get(rank).or(own_facts.first()) {
             facts.push(fact.clone());
             self.extend_combination(rest, rank, facts, combinations);
@@ -353,6 +355,7 @@ impl<'w> ValueSelection<'w> {
         };
 
         let count = elements.len();
+        // "1 or more" is left out: for a register that starts empty, "something in" says that.
         for (count_min, amount, relation) in [
             (2, format!("{count} or more"), Relation::AtLeast),
             (1, format!("{count}"), Relation::Equal),
@@ -373,6 +376,7 @@ impl<'w> ValueSelection<'w> {
                 let property = format!("{text} first in {name}");
                 let head = selected.to_operand() + "[1]";
                 add(property, head, Relation::Equal, literal.clone());
+            // Lists of the protocol language count from 1.
             }
             let property = format!("{text} in {name}");
             add(property, literal, Relation::In, selected.to_operand());
@@ -388,6 +392,7 @@ impl<'w> ValueSelection<'w> {
         entries: &[Value],
     ) -> Vec<Fact> {
         let name = selected.register_label();
+        // The keys of a table are the actors of one role, whose ids are consecutive.
         let keys = (first.0..).map(|id| Value::Actor(ActorId(id)));
         let entry_facts = keys.zip(entries).filter_map(|(key, value)| {
             let entry = selected.to_operand() + "[" + self.value_to_source(&key)?.as_str() + "]";
@@ -445,6 +450,8 @@ impl<'w> ValueSelection<'w> {
             (a, b) if a == b => vec![pair.order_fact(operands(), Ordering::Equal, None)],
 
             (Value::List(lefts), Value::List(rights)) => {
+                // `zip` stops at the shorter list, so this asks whether either one begins the
+                // other.
                 let is_prefix = lefts.iter().zip(rights).all(|(a, b)| a == b);
                 let disagree =
                     (!is_prefix).then(|| pair.relation_fact("disagree in", Relation::Disagree));
@@ -569,6 +576,7 @@ impl<'w> ValueSelection<'w> {
                 _ => Template::from_text(&format!("two {} ", role(0).plural)),
             };
             let sentence = match statement {
+                // The first actor's sentence has already said this of both.
                 Statement::Has { actor: 1, property } if is_shared(property) => continue,
                 Statement::Has { property, .. } if is_shared(property) => {
                     both + "have " + property.as_str()
@@ -579,6 +587,7 @@ impl<'w> ValueSelection<'w> {
                 } if are_peers => both + predicate,
                 _ => statement.to_template(),
             };
+            // A sentence with "two servers" or "they" has introduced both actors.
             if !sentence.mentions_actors() {
                 mentioned = vec![0, 1];
             }
@@ -681,6 +690,7 @@ impl<'w> ValueSelection<'w> {
         let total = numbers.sum::<Option<i32>>()?;
 
         let names: BTreeSet<&str> = self.values.iter().map(|it| it.register).collect();
+        // The sum covers each of these registers of each actor, so all of them must be selected.
         if names.len() * self.actors.len() != self.values.len() {
             return None;
         }

@@ -132,6 +132,7 @@ pub(super) fn write_text_field(
         TextLocation::Actor { role, number } => {
             let settings = transaction.read_text("deck.toml")?;
             let mut names = actor_names_padded_to_count(&settings, fields, role, *number);
+            // Actors are numbered from 1.
             names[usize::from(*number) - 1] = text.trim().to_string();
             let names = KeyValue::List(names);
             transaction.set_key("deck.toml", &["role", role, "names"], &names)
@@ -174,6 +175,7 @@ fn actor_names_padded_to_count(
 ) -> Vec<String> {
     let mut names: Vec<String> = find_toml_strings(settings)
         .into_iter()
+        // The fourth key is the position in the list.
         .filter(|string| string.keys.len() == 4 && string.keys[..3] == ["role", role, "names"])
         .map(|string| string.text.value)
         .collect();

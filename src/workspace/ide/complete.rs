@@ -58,6 +58,7 @@ fn complete_in_toml_or_table(
     let whole = decode_text_file(&deck, file).map_or(String::new(), |source| source.text.clone());
     let (before, after) = (&whole[..range.start], &whole[range.end..]);
 
+    // The syntax around the cursor may be ambiguous. The first reading that yields names wins.
     for (prefix, suffix) in placeholder_affixes(file, &whole, &range) {
         let probe = format!("{before}{prefix}{PLACEHOLDER}{suffix}{after}");
         let files = &mut deck.content.files;

@@ -99,6 +99,7 @@ fn old_and_new_names_with_plurals(symbol: &Symbol, new_name: &str) -> Vec<NamePa
     let mut pairs = vec![(old.to_string(), new_name.to_string())];
     if symbol.occurrence.kind == "role" {
         pairs.push((default_plural(old), default_plural(new_name)));
+        // A deck may still use the plural of earlier versions. It becomes the current one.
         if legacy_plural(old) != default_plural(old) {
             pairs.push((legacy_plural(old), default_plural(new_name)));
         }
@@ -262,6 +263,7 @@ fn rename_edits_outside_protocol(
             has_changed |= draft.is_some_and(|draft| draft.accept_renames_in_range(range));
         }
 
+        // The remaining occurrences cause no error, so they mean something else.
         if !has_changed {
             break;
         }
