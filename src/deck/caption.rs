@@ -663,7 +663,7 @@ impl<'a> CaptionRenderer<'a> {
         }
 
         let roles = self.context.roles;
-// The highlighter takes ranges of a source, so the block becomes a nameless one.
+        // The highlighter takes ranges of a source, so the block becomes a nameless one.
 
         let source = Source::new("", code.trim_end());
         let mut start = 0;
@@ -830,7 +830,7 @@ impl<'a> CaptionRenderer<'a> {
     fn check_malformed_math_and_images(&mut self, range: Range<usize>) {
         let text = self.markdown.text.as_str();
         let [dollar, image] = &mut self.unparsed_markers;
-// The parser emits a delimiter that it could not match as a text event of its own.
+        // The parser emits a delimiter that it could not match as a text event of its own.
 
         match &text[range.clone()] {
             "$" if !text[..range.start].ends_with('\\')

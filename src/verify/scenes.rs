@@ -573,7 +573,7 @@ fn run_closes_loop(spec: &SearchSpec<'_>, run: &[Move], loop_start: Option<usize
         let is_played = moves::replay_moves(*rules, &mut world, moves, *drive).is_ok();
         is_played.then(|| hash_world(&world, rules.program.has_fifo_channels()))
     };
-// Both calls advance the same world, so the second one plays the cycle after the prefix.
+    // Both calls advance the same world, so the second one plays the cycle after the prefix.
 
     let before = hash_after(prefix);
     before.is_some() && before == hash_after(cycle)

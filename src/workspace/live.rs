@@ -130,8 +130,7 @@ impl LiveDeck {
         let page = recording.flatten();
         let page = page.as_ref().unwrap_or(contents).text();
 
-        let is_read_only = READ_ONLY_PAGES.iter().any(|page| name.ends_with(page));
-        let token = if is_read_only { "" } else { token };
+        let token = if is_read_only_page(name) { "" } else { token };
         Some(inject_live_reload_script(name, hash, token, &page))
     }
 
@@ -153,6 +152,10 @@ impl LiveDeck {
         });
         (name, page)
     }
+}
+
+fn is_read_only_page(path: &str) -> bool {
+    READ_ONLY_PAGES.contains(&path.rsplit('/').next().unwrap_or_default())
 }
 
 fn page_name_or_index(path: &str) -> &str {
@@ -192,7 +195,13 @@ fn inject_live_reload_script(name: &str, hash: &str, token: &str, page: &str) ->
 
 #[cfg(test)]
 mod tests {
-    use super::inject_live_reload_script;
+    use super::{inject_live_reload_script, is_read_only_page};
+
+    #[test]
+    fn a_slide_whose_name_ends_like_a_read_only_page_can_be_edited() {
+        assert!(is_read_only_page("print.html") && is_read_only_page("de/print.html"));
+        assert!(!is_read_only_page("blueprint.html"));
+    }
 
     #[test]
     fn a_served_page_runs_one_script_more_and_nothing_else() {

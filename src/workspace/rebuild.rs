@@ -3,13 +3,13 @@
 //! A rebuild uses cached search results only. If some are missing, there is a [`SearchJob`]: a
 //! complete build that the host runs in the background, on a thread or in a second web worker. The
 //! host keeps whatever it runs in step with [`Workspace::search_job`], passes the outcome to
-//! [`Workspace::store_search_outcome`], and rebuilds.
+//! [`Workspace::finish_search`], and rebuilds.
 //!
 //! **Invariant:** once no job is left, a rebuild reports what a fresh build of the same files
 //! would. Search results are safe to reuse because they are keyed by what was searched.
 //!
 //! [`Workspace::search_job`]: super::Workspace::search_job
-//! [`Workspace::store_search_outcome`]: super::Workspace::finish_search
+//! [`Workspace::finish_search`]: super::Workspace::finish_search
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, report};
 use crate::site::{self, Inputs, Progress, ProgressCallback, Site};

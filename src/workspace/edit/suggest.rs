@@ -376,7 +376,7 @@ impl<'w> ValueSelection<'w> {
                 let property = format!("{text} first in {name}");
                 let head = selected.to_operand() + "[1]";
                 add(property, head, Relation::Equal, literal.clone());
-            // Lists of the protocol language count from 1.
+                // Lists of the protocol language count from 1.
             }
             let property = format!("{text} in {name}");
             add(property, literal, Relation::In, selected.to_operand());
