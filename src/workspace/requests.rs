@@ -266,6 +266,15 @@ mod tests {
     }
 
     #[test]
+    fn a_warning_does_not_excuse_an_error_with_the_same_message() {
+        let warned = "title\tsubtitle\n[a](a.html)\t\n";
+        let broken = "title\tsubtitle\n[a](a.html)\t[a](a.html)\n";
+        let mut workspace = workspace(SLIDES);
+        assert!(save_slides(&mut workspace, SLIDES, warned));
+        assert!(!save_slides(&mut workspace, warned, broken));
+    }
+
+    #[test]
     fn a_broken_deck_can_be_repaired_one_error_at_a_time() {
         let broken = "title\tsubtitle\nOne\t[a](a.html)\nTwo\t[b](b.html)\n";
         let mut workspace = workspace(broken);

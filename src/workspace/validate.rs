@@ -61,9 +61,18 @@ pub fn validate_transaction(
 /// Returns the errors in `after` that `before` does not have. They are compared by their messages,
 /// because an edit shifts the spans behind it.
 fn select_new_errors(after: &[Diagnostic], before: &[Diagnostic]) -> Diagnostics {
-    let is_known = |error: &Diagnostic| before.iter().any(|known| known.message == error.message);
-    let errors = after.iter().filter(|it| it.severity == Severity::Error);
-    errors.filter(|error| !is_known(error)).cloned().collect()
+    // A broken link is a warning in a title and an error in a text, with the same message.
+    let is_error = |it: &&Diagnostic| it.severity == Severity::Error;
+    let known: Vec<&String> = before
+        .iter()
+        .filter(is_error)
+        .map(|it| &it.message)
+        .collect();
+    let errors = after.iter().filter(is_error);
+    errors
+        .filter(|it| !known.contains(&&it.message))
+        .cloned()
+        .collect()
 }
 
 fn model_check_for_new_errors(transaction: &mut Transaction<'_>, scene: &str) -> Diagnostics {
