@@ -200,7 +200,7 @@ mod tests {
     #[test]
     fn a_slide_whose_name_ends_like_a_read_only_page_can_be_edited() {
         assert!(is_read_only_page("print.html") && is_read_only_page("de/print.html"));
-        assert!(!is_read_only_page("blueprint.html"));
+        assert!(!is_read_only_page("footprint.html"));
     }
 
     #[test]
