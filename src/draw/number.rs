@@ -14,12 +14,27 @@ pub fn format_two_decimals_max(value: f64) -> String {
 
 /// Formats a length in percent of the font size as `em`.
 pub fn format_percent_as_em(percent: i32) -> String {
-    format!("{}em", format_two_decimals_max(f64::from(percent) / 100.0))
+    // Every picture has hundreds of these, and integers print several times as fast as floats.
+    let sign = if percent < 0 { "-" } else { "" };
+    let whole = percent.unsigned_abs() / 100;
+    match percent.unsigned_abs() % 100 {
+        0 => format!("{sign}{whole}em"),
+        hundredths if hundredths % 10 == 0 => format!("{sign}{whole}.{}em", hundredths / 10),
+        hundredths => format!("{sign}{whole}.{hundredths:02}em"),
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::format_two_decimals_max;
+    use super::{format_percent_as_em, format_two_decimals_max};
+
+    #[test]
+    fn lengths_in_em_are_written_like_other_numbers() {
+        for percent in -250..250 {
+            let number = format_two_decimals_max(f64::from(percent) / 100.0);
+            assert_eq!(format_percent_as_em(percent), format!("{number}em"));
+        }
+    }
 
     #[test]
     fn numbers_have_at_most_two_decimals_and_no_exponent() {

@@ -90,11 +90,11 @@ fn build_csp<'c>(pages: impl Iterator<Item = &'c PageResources> + Clone) -> Stri
 /// Returns the CSP hash source that allows an inline script or style with this content.
 pub fn csp_hash(content: &str) -> String {
     // A browser turns every line ending into a line feed before it computes the hash.
-    let content = content.replace("\r\n", "\n").replace('\r', "\n");
-    format!(
-        "'sha256-{}'",
-        BASE64_STANDARD.encode(Sha256::digest(content))
-    )
+    let digest = match memchr::memchr(b'\r', content.as_bytes()) {
+        Some(_) => Sha256::digest(content.replace("\r\n", "\n").replace('\r', "\n")),
+        None => Sha256::digest(content),
+    };
+    format!("'sha256-{}'", BASE64_STANDARD.encode(digest))
 }
 
 /// The capacity of a [`HashCache`].

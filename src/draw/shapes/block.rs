@@ -7,6 +7,9 @@ use crate::draw::geometry::{EllipseStart, Point, Rect, Size, point, points_on_el
 use crate::draw::shapes::figure_layout::{
     Contents, Figure, FigureBuilder, Labels, Placement, count_to_i32, shape_extent,
 };
+use rustc_hash::FxHashMap;
+use std::cell::RefCell;
+use std::rc::Rc;
 
 /// The minimum distance between two actors.
 const ACTOR_GAP: i32 = 6;
@@ -35,7 +38,23 @@ pub struct Role {
     pub peers: Vec<(usize, usize)>,
     /// The side on which no other role is: -1 for the first role, 1 for the last, or else 0.
     pub outer_side: i32,
+    /// Their places on a circle; see [`places_on_circle`].
+    pub circle: Vec<(i32, i32)>,
 }
+
+/// Returns the places of actors on a circle, in thousandths of its radius.
+pub fn places_on_circle(count: i32) -> Vec<(i32, i32)> {
+    match count {
+        ..=2 => Vec::new(),
+        // An even number has nobody in the middle, where values would be in the way of messages.
+        _ if count % 2 == 0 => points_on_ellipse(count, EllipseStart::TopLeft),
+        _ => points_on_ellipse(count, EllipseStart::Top),
+    }
+}
+
+/// The figures of a role, by font size, radius, and the arguments of [`FigureBuilder::lay_out`].
+/// The search asks for each of them again with every way to wrap messages.
+pub type FigureCache = RefCell<FxHashMap<(i32, i32, Placement, Labels, i32), Rc<Figure>>>;
 
 /// How the actors of a role are positioned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,9 +75,9 @@ pub struct Block {
     /// What it costs.
     pub cost: i32,
     /// The layout of each actor.
-    pub figure: Figure,
+    pub figure: Rc<Figure>,
     /// The layout of the actors in the left half of a circle, if theirs differs.
-    pub mirrored: Option<Figure>,
+    pub mirrored: Option<Rc<Figure>>,
     /// The smallest size, with the name and the headers, but without the lane.
     pub size: Size,
     /// The space for the name and the headers, to the left of the actors and above them.
@@ -78,6 +97,8 @@ pub struct Block {
 pub struct BlockBuilder<'a> {
     /// The role.
     pub role: &'a Role,
+    /// Its figures that have been laid out so far.
+    pub figures: &'a FigureCache,
     /// The font.
     pub font: FontMetrics,
     /// The radius of shapes.
@@ -95,11 +116,13 @@ impl BlockBuilder<'_> {
     pub fn candidates(self) -> Vec<Block> {
         let mut blocks = Vec::new();
         let Role { count, peers, .. } = self.role;
-        if *count > 1 || !self.is_in_rows {
+        // If even the bare shapes are too many for a line, no figure needs to be laid out.
+        let fits_across = count * 2 * shape_extent(self.radius) <= self.cross_size;
+        if self.is_in_rows && *count > 1 || !self.is_in_rows && fits_across {
             let columns = self.column_figures().into_iter();
             blocks.extend(columns.map(|(cost, figure)| self.column(cost, figure)));
         }
-        if self.is_in_rows {
+        if self.is_in_rows && fits_across {
             for (cost, figure) in self.row_figures() {
                 blocks.push(self.row(cost, figure.clone(), true));
                 blocks.push(self.row(cost + 3, figure, false));
@@ -146,12 +169,14 @@ impl BlockBuilder<'_> {
         }
     }
 
-    fn figure(self, placement: Placement, labels: Labels, side: i32) -> Figure {
-        self.figure_builder().lay_out(placement, labels, side)
+    fn figure(self, placement: Placement, labels: Labels, side: i32) -> Rc<Figure> {
+        let key = (self.font.value_size, self.radius, placement, labels, side);
+        let lay_out = || Rc::new(self.figure_builder().lay_out(placement, labels, side));
+        (self.figures.borrow_mut().entry(key).or_insert_with(lay_out)).clone()
     }
 
     /// Returns the figures in which each value has its own label.
-    fn inline_figures(self) -> Vec<(i32, Figure)> {
+    fn inline_figures(self) -> Vec<(i32, Rc<Figure>)> {
         let n_values = self.role.contents.values.len();
         let placements = [
             (0, Placement::Below),
@@ -162,7 +187,7 @@ impl BlockBuilder<'_> {
         placements.map(figure).into()
     }
 
-    fn column_figures(self) -> Vec<(i32, Figure)> {
+    fn column_figures(self) -> Vec<(i32, Rc<Figure>)> {
         let Role {
             count, contents, ..
         } = self.role;
@@ -171,7 +196,8 @@ impl BlockBuilder<'_> {
             let mut figures = vec![(0, self.figure(Placement::Below, Labels::Inline, 1))];
             if contents.has_bubble() && self.role.outer_side != 0 {
                 let side = self.role.outer_side;
-                figures.push((2, self.figure_builder().lay_out_with_bubble_beside(side)));
+                let figure = self.figure_builder().lay_out_with_bubble_beside(side);
+                figures.push((2, Rc::new(figure)));
             }
             return figures;
         }
@@ -201,7 +227,7 @@ impl BlockBuilder<'_> {
         placements.into_iter().map(figure).collect()
     }
 
-    fn row_figures(self) -> Vec<(i32, Figure)> {
+    fn row_figures(self) -> Vec<(i32, Rc<Figure>)> {
         let Role {
             count, contents, ..
         } = self.role;
@@ -248,7 +274,7 @@ impl BlockBuilder<'_> {
         }
     }
 
-    fn column(self, cost: i32, figure: Figure) -> Block {
+    fn column(self, cost: i32, figure: Rc<Figure>) -> Block {
         let name = self.name_size();
         let headers = figure.headers.iter().map(|it| -it.top()).max();
         let top = name.height + headers.unwrap_or(0);
@@ -273,7 +299,7 @@ impl BlockBuilder<'_> {
         }
     }
 
-    fn row(self, cost: i32, figure: Figure, prefers_name_beside: bool) -> Block {
+    fn row(self, cost: i32, figure: Rc<Figure>, prefers_name_beside: bool) -> Block {
         let Role { count, peers, .. } = self.role;
         let name = self.name_size();
         // The name needs the place beside the first shape, where the headers of values may be.
@@ -379,7 +405,7 @@ impl BlockBuilder<'_> {
 
     /// Returns whether no actors overlap, and a message has room between any two peers.
     fn has_room_in_circle(self, block: &Block) -> bool {
-        let actors = block.circle_positions(self.role.count);
+        let actors = block.circle_positions(self.role);
         let rects: Vec<Rect> = actors.iter().map(|(rect, _)| *rect).collect();
         let are_apart = (rects.iter().enumerate())
             .all(|(index, a)| rects[..index].iter().all(|b| !a.overlaps(*b, ACTOR_GAP)));
@@ -406,20 +432,14 @@ impl BlockBuilder<'_> {
 
 impl Block {
     /// Returns the rectangle and the figure of each actor of a circle, relative to its centre.
-    pub fn circle_positions(&self, count: i32) -> Vec<(Rect, &Figure)> {
+    pub fn circle_positions(&self, role: &Role) -> Vec<(Rect, &Figure)> {
         let Formation::Circle(radius_x, radius_y) = self.formation else {
             return Vec::new();
-        };
-        // An even number has nobody in the middle, where values would be in the way of messages.
-        let start = if count % 2 == 0 {
-            EllipseStart::TopLeft
-        } else {
-            EllipseStart::Top
         };
         let place = |(x, y): (i32, i32)| {
             let figure = self
                 .mirrored
-                .as_ref()
+                .as_deref()
                 .filter(|_| x < 0)
                 .unwrap_or(&self.figure);
             let centre = point(
@@ -428,9 +448,6 @@ impl Block {
             );
             (Rect::from_centre(centre, figure.card.size()), figure)
         };
-        points_on_ellipse(count, start)
-            .into_iter()
-            .map(place)
-            .collect()
+        role.circle.iter().copied().map(place).collect()
     }
 }

@@ -44,7 +44,7 @@ pub struct ValueSize {
 }
 
 /// Where the values of an actor are.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Placement {
     /// Beside the shape, in columns of this many values.
     Beside(usize),
@@ -55,7 +55,7 @@ pub enum Placement {
 }
 
 /// Where the labels of the values are.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Labels {
     /// In headers above the first actor, in the same pattern as the values.
     Above,
@@ -331,7 +331,8 @@ impl Parts {
         let headers = (self.columns.iter().enumerate()).filter_map(|(index, (x, n_below))| {
             let width = builder.label_width(index);
             let centre = match labels {
-                Labels::Above => point(x - bounds.x, -(2 * n_below + 1) * height / 2),
+                // The ring around a shape reaches a little beyond its figure.
+                Labels::Above => point(x - bounds.x, -(2 * n_below + 1) * height / 2 - height / 7),
                 Labels::Left => point(-width / 2 - height / 3, card.slots[index].value.y),
                 Labels::Inline => return None,
             };

@@ -9,7 +9,9 @@ use crate::draw::card::FontMetrics;
 use crate::draw::connection::{self, CLEARANCE};
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::measure;
-use crate::draw::shapes::block::{Block, BlockBuilder, Formation, Role};
+use crate::draw::shapes::block::{
+    Block, BlockBuilder, FigureCache, Formation, Role, places_on_circle,
+};
 use crate::draw::shapes::figure_layout::{Contents, count_to_i32, shape_extent};
 use crate::draw::shapes::route::{self, PlacedBlock};
 use crate::draw::viewport::{LEGIBLE_FONT_PX, Viewport};
@@ -48,6 +50,8 @@ pub struct DiagramSize {
 #[derive(Debug)]
 struct Problem {
     roles: Vec<Role>,
+    /// One for each role.
+    figures: Vec<FigureCache>,
     /// The longest message between each pair of roles.
     messages: BTreeMap<(usize, usize), String>,
     /// The pairs of actors that need a route, each with whether it is always drawn.
@@ -126,6 +130,7 @@ impl Problem {
             let has_name = scene.cast.roles.len() > 1;
             Role {
                 count: i32::from(*count),
+                circle: places_on_circle(i32::from(*count)),
                 contents: Contents::measure(scene, index),
                 name_width: i32::from(has_name) * measure::bold_text_width(&name, 90),
                 peers: peers.map(|(a, b)| (position(a), position(b))).collect(),
@@ -139,6 +144,7 @@ impl Problem {
         let is_permanent = |pair: &(Actor, Actor)| scene.permanent_connections.contains(pair);
         Problem {
             roles: scene.cast.roles.iter().enumerate().map(role).collect(),
+            figures: vec![FigureCache::default(); scene.cast.roles.len()],
             messages: scene.widest_messages.clone(),
             connections: pairs.iter().map(|it| (*it, is_permanent(it))).collect(),
             cluster,
@@ -221,6 +227,7 @@ impl Problem {
     fn block_builder(&self, role: usize, choice: Choice, size: Size) -> BlockBuilder<'_> {
         BlockBuilder {
             role: &self.roles[role],
+            figures: &self.figures[role],
             font: choice.font,
             radius: choice.radius,
             message: self.message_size((role, role), choice),
@@ -630,7 +637,12 @@ impl<'a> BlockPlacer<'a> {
         let count = self.problem.roles[role].count;
         let in_line = |first: Point, step: Point| {
             let centre = |index: i32| point(first.x + index * step.x, first.y + index * step.y);
-            let rect = |index| (Rect::from_centre(centre(index), card.size()), &block.figure);
+            let rect = |index| {
+                (
+                    Rect::from_centre(centre(index), card.size()),
+                    &*block.figure,
+                )
+            };
             (0..count).map(rect).collect::<Vec<_>>()
         };
 
@@ -650,7 +662,9 @@ impl<'a> BlockPlacer<'a> {
                     y: it.y + area.y + block.inset.y / 2,
                     ..it
                 };
-                let actors = block.circle_positions(count).into_iter();
+                let actors = block
+                    .circle_positions(&self.problem.roles[role])
+                    .into_iter();
                 actors.map(|(rect, figure)| (shift(rect), figure)).collect()
             }
         };
