@@ -36,22 +36,27 @@ pub fn actor_abbreviation(program: &Program, cluster: &Cluster, actor: ActorId) 
 }
 
 /// Returns the short form of the name that a deck gives an actor. It differs from the others: `A`
-/// for Ada, `SF` and `S` for San Francisco and Singapore, and `N21` unchanged.
+/// for Ada, `SF` and `S` for San Francisco and Singapore. A code like `N21` or `FRA` stays whole.
 pub fn abbreviate_custom_name(names: &RoleName, number: u8) -> Option<String> {
     let name = names.actor_name(number)?;
-    if name.chars().count() <= 3 && name.contains(|it: char| it.is_ascii_digit()) {
+    if name.chars().count() <= 3 && is_code(name) {
         return Some(name.to_string());
     }
-    let forms: [fn(&str) -> String; 3] = [
+    let forms: [fn(&str) -> String; 4] = [
         uppercase_initial,
         |name| name.split(' ').take(2).map(uppercase_initial).collect(),
         |name| name.chars().take(2).collect(),
+        |name| name.chars().take(3).collect(),
     ];
     let unique = forms.into_iter().find_map(|form| {
         let short = form(name);
         (names.names.iter().filter(|it| form(it) == short).count() == 1).then_some(short)
     });
     Some(unique.unwrap_or_else(|| format!("{}{number}", uppercase_initial(name))))
+}
+
+fn is_code(name: &str) -> bool {
+    name.contains(|it: char| it.is_ascii_digit()) || name.chars().all(char::is_uppercase)
 }
 
 /// Returns the name that a deck gives to this actor alone.
