@@ -17,6 +17,7 @@ role node
     begin = 4 * number(self) - 3  "begin"
     both  = [4 * number(self), 4 * number(self) - 3]  "both"
     same  = 1  "same"
+    early = 4 * number(self) - 4  "early"
     mood  = calm or greeted
 
     action grab by hand
@@ -104,4 +105,10 @@ fn wrong_keys_of_a_ring_are_explained() {
         assert!(messages.contains(expected), "{keys}: {messages}");
         assert!(messages.contains("scenes.toml:6:"), "{keys}: {messages}");
     }
+}
+
+#[test]
+fn places_count_from_zero_if_an_actor_begins_there() {
+    let [slide, _] = build_story("at = \"early\"", "kill node 3");
+    assert!(slide.contains("node 1: 0, 9–11;"), "{slide}");
 }

@@ -74,11 +74,17 @@ impl Ring {
             Some(from) => Some(find_register(from, Some(role), scene, reader)?.2),
             None => None,
         };
+        let mut opening_places = (play.cluster.actors_of_role(role_id))
+            .flat_map(|id| entries(&play.opening.actors[id].registers[at_id]));
+        let is_zero_based = match &raw.first {
+            Some(first) => first.value == 0,
+            None => opening_places.any(|it| *it == Value::Number(0)),
+        };
         let mut ring = Ring {
             size: usize::try_from(size.value).ok()?,
             role,
             members: Vec::new(),
-            is_zero_based: raw.first.as_ref().is_some_and(|first| first.value == 0),
+            is_zero_based,
             role_id,
             at: at_id,
             from,
