@@ -106,7 +106,7 @@ scene_keys! {
     /// The registers that the picture shows. Without the key, it shows all that have a label.
     Show show: Option<Strings>, Optional, Setup, Picture, "registers shown", NoText;
     /// The register that gives the actors of a role their colour.
-    Fill fill: Table<Spanned<String>>, Optional, Setup, Picture, "colour of actors", NoText;
+    Fill fill: RawFills, Optional, Setup, Picture, "colour of actors", NoText;
     /// A grid with one list for each actor.
     Grid grid: Option<RawGrid>, Required, Setup, Picture, "grid", NoText;
     /// A ring on which actors own arcs.
@@ -363,6 +363,19 @@ trait KeyType: Default {
     fn parse_key(keys: &mut TableReader<'_>, name: &'static str) -> Self;
 }
 
+/// The key `fill` as it is written: roles with the names of registers.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RawFills(pub Table<Spanned<String>>);
+
+/// Takes a table. The error for any other value shows a table with these entries.
+fn take_table_like<'a>(
+    keys: &mut TableReader<'a>,
+    name: &'static str,
+    entries: &str,
+) -> Option<TableReader<'a>> {
+    keys.take_table_with_help(name, &format!("write it like `{name} = {{ {entries} }}`"))
+}
+
 /// Implements [`KeyType`] for each row: the Rust type, the TOML type and the parser.
 macro_rules! key_types {
     ($($type:ty, $value_type:ident, |$keys:ident, $name:ident| $parse:expr;)+) => {
@@ -380,7 +393,7 @@ key_types! {
     Text, String, |keys, name| keys.take_string(name);
     Strings, Strings, |keys, name| keys.take_strings(name);
     Option<Strings>, Strings,
-        |keys, name| keys.contains_key(name).then_some(keys.take_strings(name));
+        |keys, name| keys.contains_key(name).then_some(keys.take_string_or_strings(name));
     Integers, Integers, |keys, name| keys.take_integers(name);
     Table<u32>, Table,
         |keys, name| parse_optional_table(keys, name, TableReader::into_integer_entries);
@@ -392,10 +405,18 @@ key_types! {
         |keys, name| keys.take_table(name).map(TableReader::into_list_or_table_entries);
     RawCast, Table, |keys, name| parse_cast(keys, name);
     Option<RawCluster>, Table, |keys, name| keys.take_table(name).map(parse_cluster);
-    Option<RawGrid>, Table, |keys, name| keys.take_table(name).map(RawGrid::parse);
-    Option<RawRing>, Table, |keys, name| keys.take_table(name).map(RawRing::parse);
-    Option<RawBars>, Table, |keys, name| keys.take_table(name).map(RawBars::parse);
-    Option<RawChart>, Table, |keys, name| keys.take_table(name).map(RawChart::parse);
+    Option<RawGrid>, Table,
+        |keys, name| take_table_like(keys, name, "list = \"log\"").map(RawGrid::parse);
+    Option<RawRing>, Table,
+        |keys, name| take_table_like(keys, name, "size = 12, at = \"place\"").map(RawRing::parse);
+    Option<RawBars>, Table,
+        |keys, name| take_table_like(keys, name, "while = \"state = busy\"").map(RawBars::parse);
+    Option<RawChart>, Table,
+        |keys, name| take_table_like(keys, name, "total = \"bank(1).sum\"").map(RawChart::parse);
+    RawFills, Table, |keys, name| {
+        let table = take_table_like(keys, name, "server = \"balance\"");
+        RawFills(table.map(TableReader::into_string_entries).unwrap_or_default())
+    };
     RawSwitches, StringsOrTrue, |keys, name| parse_switches(keys, name);
     Vec<RawBeat>, Tables, |keys, name| parse_array_of_tables(keys, name, parse_beat);
     Vec<RawAnswer>, Tables, |keys, name| parse_array_of_tables(keys, name, answer::parse_answer);

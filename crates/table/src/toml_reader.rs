@@ -162,8 +162,8 @@ fn syntax_error(source: &Arc<Source>, range: Range<usize>, message: String) -> D
     let help = match message.as_str() {
         message if message.starts_with("missing escaped value") => BACKSLASH_HELP,
         message if message.starts_with("invalid unquoted key") => {
-            "use the letters a to z; to show readers another name for a role, set `name` in \
-             deck.toml"
+            "use the letters a to z, or put the key in quotes; to show readers another name for a \
+             role, set `name` in deck.toml"
         }
         message if message.starts_with("missing comma") && last.ends_with('"') => {
             "put `,` between two values; inside a text, write `\\\"` for a quote"

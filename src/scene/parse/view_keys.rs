@@ -15,7 +15,7 @@ pub(crate) fn apply_view_keys(scene: &mut Scene, raw: &RawScene, reader: &Reader
     if let Some(names) = &raw.show {
         hide_unlisted_registers(scene, names, reader);
     }
-    for (role, register) in &raw.fill {
+    for (role, register) in &raw.fill.0 {
         let Some(index) = scene.cast.role_index(&role.value) else {
             let roles = scene.cast.roles.iter().map(|(name, _)| name.as_str());
             let message = format!("no role in this scene is called `{}`", role.value);
