@@ -122,6 +122,9 @@ fn a_word_has_one_colour_in_actors_messages_and_sentences_of_the_whole_deck() {
     assert_eq!(fills, [Some(pie); 2]);
     let bold = format!("<strong data-fill=\"{pie}\">pie</strong>");
     assert!(page_html(&site, "print.html").contains(&bold));
+    let exported = animate(&make_deck(KITCHEN, &scenes, ""));
+    let (_, dot) = exported.split_once(">One <tspan").expect("it is coloured");
+    assert_eq!(attribute(dot, "data-fill"), Some(soup));
 }
 
 #[test]
@@ -182,6 +185,9 @@ fn equal_numbers_look_equal_but_counters_never_fill() {
     let fills = |step| fills_at_end(&build(&protocol(step), &scene, ""), "index.html");
     assert_eq!(fills("10"), ["yellow", "yellow", "blue", "-"]);
     assert_eq!(fills("1"), ["-"; 4]);
+
+    let site = build(&protocol("10"), &scene, "[value]\n60 = \"plain\"\n");
+    assert_eq!(fills_at_end(&site, "index.html"), ["-", "-", "yellow", "-"]);
 }
 
 #[test]
@@ -262,6 +268,11 @@ fn errors_in_settings_have_a_position_and_a_remedy() {
             "fill = { cook = \"wants\" }",
             "",
             ["called `wants`", "scenes.toml:5:", "`mood`"],
+        ),
+        (
+            "fill = \"dish\"",
+            "",
+            ["error", "scenes.toml:5:", "`fill = { server = "],
         ),
         (
             "picture = \"card\"",
@@ -604,11 +615,10 @@ fn a_number_with_more_values_than_colours_fills_nothing() {
 fn a_role_without_a_fill_is_empty_even_if_nothing_has_a_colour() {
     let keys = "fill = { node = \"none\" }";
     let site = build_nodes("load = 0 \"load\"", "        load = 7", &[1], keys, "");
-    let classes = of_actors(&pictures(&site, "index.html")[0], "class");
-    assert!(
-        classes.iter().all(|it| !it.contains("solid")),
-        "{classes:?}"
-    );
+    for picture in pictures(&site, "index.html") {
+        let classes = of_actors(&picture, "class");
+        assert!(!classes.concat().contains("solid"), "{classes:?}");
+    }
 }
 
 #[test]
@@ -618,6 +628,8 @@ fn actors_with_the_same_initial_get_different_short_names() {
         (["N8", "N21"], ["N8", "N21"]),
         (["San Francisco", "Singapore"], ["SF", "S"]),
         (["Ada", "Amy"], ["Ad", "Am"]),
+        (["FRA", "GRU"], ["FRA", "GRU"]),
+        (["Mumbai", "Munich"], ["Mum", "Mun"]),
         (["Anna", "Anne"], ["A1", "A2"]),
     ] {
         let deck = format!("[role.node]\nnames = {names:?}");
@@ -627,4 +639,78 @@ fn actors_with_the_same_initial_get_different_short_names() {
         let shown = texts.filter_map(|it| Some(it.split_once('>')?.1.split_once('<')?.0.trim()));
         assert_eq!(shown.collect::<Vec<_>>(), expected);
     }
+}
+
+/// Returns the colours of the labelled values in the last picture of a story.
+fn label_fills_at_end(site: &Site) -> Vec<String> {
+    let picture = pictures(site, "index.html").pop().expect("it has one");
+    let values = (picture.split('<'))
+        .filter(|tag| attribute(tag, "class").is_some_and(|it| it.starts_with("value ")));
+    let fills = values.map(|tag| attribute(tag, "data-fill").unwrap_or("-").to_string());
+    fills.collect()
+}
+
+#[test]
+fn a_higher_counter_is_darker_if_nothing_else_has_a_colour_or_if_fill_names_it() {
+    for (register, statement) in [
+        ("clock = 0 \"clock\"", "clock = clock + 1"),
+        (
+            "clock[node] = 0 \"clock {clock}\"",
+            "clock[self] = clock[self] + 1",
+        ),
+    ] {
+        let statement = format!("        {statement}");
+        let build = |keys| build_nodes(register, &statement, &[1, 1, 1, 1, 2], keys, "");
+        let site = build("");
+        assert_eq!(label_fills_at_end(&site), ["shade-5", "shade-2"]);
+        assert_eq!(fills_at_end(&site, "index.html"), ["-", "-"]);
+
+        let site = build("fill = { node = \"clock\" }");
+        assert_eq!(fills_at_end(&site, "index.html"), ["shade-5", "shade-2"]);
+    }
+
+    // The cooks count their orders, but their dishes matter more.
+    let site = build(KITCHEN, &kitchen("a", ["soup", "pie"], ""), "");
+    assert!(!label_fills_at_end(&site).join(" ").contains("shade"));
+}
+
+#[test]
+fn a_number_keeps_its_colour_when_another_role_reads_it() {
+    let protocol = "role reader\n    seen = 0 \"has read\"\n    on tell(n) from s\n        \
+                    seen = n\nrole store\n    sum = 50 \"sum\"\n    action pay by hand\n        \
+                    when sum < 90\n        sum = sum + 10\n        send tell(sum) to readers\n";
+    let scene = "[scene.a]\nprotocol = \"p\"\ncast = { reader = 1, store = 2 }\n\
+                 story = [{ say = \"Pay.\", do = \"store 1\", until = \"rest\" }]\n";
+    let fills = fills_at_end(&build(protocol, scene, ""), "index.html");
+    assert_eq!(fills, ["yellow", "yellow", "-"]);
+}
+
+#[test]
+fn a_word_can_have_both_a_colour_and_a_form() {
+    let scene = votes("a", &["a", "b"]);
+    let site = build("", &scene, "[value]\na = \"crown pink\"\n");
+    let picture = &pictures(&site, "index.html")[0];
+    assert_eq!(of_actors(picture, "data-fill"), ["pink", "yellow"]);
+    assert_eq!(of_actors(picture, "data-mark"), ["crown", "-"]);
+
+    for wrong in ["pink blue", "pink plain", ""] {
+        let settings = format!("[value]\na = \"{wrong}\"\n");
+        let (site, messages) = try_build(&make_deck("", &scene, &settings));
+        assert!(
+            site.is_none() && messages.contains("one of each"),
+            "{wrong}"
+        );
+    }
+}
+
+#[test]
+fn an_actor_that_breaks_a_claim_all_by_itself_gets_a_sign() {
+    let protocol = "role node\n    purse = 5 \"purse\"\n    action spend by hand\n        \
+                    when purse > 0\n        purse = purse - 9\n\
+                    invariant solvent\n    all n in nodes: n.purse >= 0\n";
+    let scene = "[scene.a]\nprotocol = \"p\"\ncast = { node = 2 }\n\
+                 story = [{ say = \"Spend.\", do = \"node 2\", until = \"solvent\" }]\n";
+    let mut printed = pictures(&build(protocol, scene, ""), "print.html");
+    let last = printed.pop().expect("it has one");
+    assert_eq!(last.matches(">!</text>").count(), 1);
 }

@@ -28,13 +28,15 @@ use crate::scene::cast::Actor;
 use crate::scene::picture::describe;
 use crate::scene::picture::key_frames::{snapshot_scene, subjects_of_beat};
 use crate::scene::picture::overlay::{Overlay, OverlayFinder};
+use crate::scene::picture::palette::{Fill, Palette, find_word};
 use crate::scene::play::Play;
 use crate::words;
 use serde::Serialize;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::ops::Range;
-use svg::node::element::{Description, Group, Path, Rectangle, SVG, Style, Text, Title};
+use svg::node::element::{Description, Group, Path, Rectangle, SVG, Style, TSpan, Text, Title};
 
 /// How long the picture stands still at the end, in milliseconds.
 const PAUSE_MS: u32 = 4_000;
@@ -113,8 +115,9 @@ pub fn draw_animated_svg(
 
     let is_right_to_left = words::is_right_to_left(metadata.language);
     let sentences = subtitles_with_verdict(play);
+    let story = (play, &*scene.palette);
     let (said, height) =
-        draw_subtitles_and_progress_bar(play, &sentences, top, is_right_to_left, &mut keyframes);
+        draw_subtitles_and_progress_bar(story, &sentences, top, is_right_to_left, &mut keyframes);
 
     let seconds = format_two_decimals_max(f64::from(keyframes.duration_ms) / 1000.0);
     // Programs that do not support `var()` would paint everything black. They support neither
@@ -756,7 +759,7 @@ fn beat_interval_ms(play: &Play, beat_index: usize, loop_end_ms: u32) -> Range<u
 /// Draws each sentence below the picture while it is current, above a progress bar with one segment
 /// per sentence. Also returns the height of the whole picture.
 fn draw_subtitles_and_progress_bar(
-    play: &Play,
+    (play, palette): (&Play, &Palette),
     sentences: &[String],
     top: i32,
     is_right_to_left: bool,
@@ -775,7 +778,8 @@ fn draw_subtitles_and_progress_bar(
     let width = (WIDTH - 2 * MARGIN) / count.max(1);
 
     let mut group = Group::new().set("class", "said");
-    for (index, lines) in (0..).zip(lines) {
+    for ((index, lines), beat) in (0..).zip(lines).zip(&play.story.beats) {
+        let values = palette.list_bold_values(&beat.html);
         let span = beat_interval_ms(
             play,
             usize::try_from(index).unwrap_or(0),
@@ -784,7 +788,7 @@ fn draw_subtitles_and_progress_bar(
 
         let mut text = Group::new();
         for (line, words) in (1..).zip(lines) {
-            let line = Text::new(words)
+            let line = colour_values_in_line(&words, &values)
                 .set("x", WIDTH / 2)
                 .set("y", top + line * line_height);
             text = text.add(line);
@@ -810,6 +814,25 @@ fn draw_subtitles_and_progress_bar(
             .add(keyframes.show_during(done, &(span.start..keyframes.duration_ms), false));
     }
     (group, bottom + 4 + MARGIN)
+}
+
+/// Returns a line of text in which these values are bold, behind a dot in their colour. A box would
+/// not fit them, because their width depends on the reader's font.
+fn colour_values_in_line(line: &str, values: &[(&str, Fill)]) -> Text {
+    let mut text = Text::new("");
+    let mut rest = line;
+    loop {
+        let found = (values.iter()).filter_map(|it| Some((find_word(rest, it.0)?, it)));
+        let Some((start, (value, fill))) = found.min_by_key(|it| (it.0, Reverse(it.1.0.len())))
+        else {
+            return text.add(svg::node::Text::new(rest));
+        };
+        let dot = TSpan::new("●").set("class", "swatch");
+        text = (text.add(svg::node::Text::new(&rest[..start])))
+            .add(dot.set("data-fill", fill.name()))
+            .add(TSpan::new(*value).set("font-weight", 700));
+        rest = &rest[start + value.len()..];
+    }
 }
 
 /// Wraps a text into as few lines as possible, all of about the same length.

@@ -30,29 +30,38 @@ pub(super) fn draw_blame(scene: &Scene, blame: &Blame, space: &PlacementArea<'_>
         .map(|actor| ring_of_actor(*actor, arrangement))
         .collect();
     let mut path: String = rings.iter().map(circle_path).collect();
-    let mut bounds = rings.iter().copied().fold(rings[0], Rect::union);
 
-    let mut sign = None;
-    if rings.len() > 1 {
-        let joint = choose_joint(scene, blame, &rings, space);
-        let lines = joint.lines.iter();
-        path.extend(lines.map(|[a, b]| format!("M{} {}L{} {}", a.x, a.y, b.x, b.y)));
-        let area = sign_rect(joint.sign, arrangement);
-        bounds = bounds.union(area);
-        let text = Text::new(if blame.is_disagreement { "≠" } else { "!" });
-        let group = Group::new()
-            .set("class", "sign")
-            .set("transform", joint.sign.to_svg_translate())
-            .add(Circle::new().set("r", area.width / 2));
-        sign = Some(group.add(text.set("dy", ".35em")));
-    }
+    let joint = match rings[..] {
+        [ring] => place_sign_on_ring(ring, arrangement),
+        _ => choose_joint(scene, blame, &rings, space),
+    };
+    let lines = joint.lines.iter();
+    path.extend(lines.map(|[a, b]| format!("M{} {}L{} {}", a.x, a.y, b.x, b.y)));
+    let area = sign_rect(joint.sign, arrangement);
+    let text = Text::new(if blame.is_disagreement { "≠" } else { "!" });
+    let sign = Group::new()
+        .set("class", "sign")
+        .set("transform", joint.sign.to_svg_translate())
+        .add(Circle::new().set("r", area.width / 2))
+        .add(text.set("dy", ".35em"));
+
+    let mut bounds = rings.iter().copied().fold(area, Rect::union);
     bounds.width += 2 * STROKE_MARGIN;
     bounds.height += 2 * STROKE_MARGIN;
 
     let group = Group::new().set("class", "blame");
     let group = group.add(Path::new().set("d", path));
     let marks = (blame.values.iter()).filter_map(|it| draw_value_mark(scene, *it, arrangement));
-    (marks.chain(sign).fold(group, Group::add), bounds)
+    (marks.chain([sign]).fold(group, Group::add), bounds)
+}
+
+/// A single actor has its sign at the upper left, where neither a crown nor the cross of a crash is.
+fn place_sign_on_ring(ring: Rect, arrangement: &Arrangement) -> Joint {
+    let offset = (ring.width * 3 / 8).max(sign_rect(ring.centre(), arrangement).width / 2);
+    Joint {
+        lines: Vec::new(),
+        sign: point(ring.x - offset, ring.y - offset),
+    }
 }
 
 fn move_to_actor(rect: Rect, actor: Actor, arrangement: &Arrangement) -> Rect {

@@ -59,7 +59,8 @@ pub fn draw_actor_without_registers(
         // Without any values to show, or with a colour of its own, an empty shape would say less.
         (
             "solid",
-            card.is_shape && (look.is_individual || scene.palette.is_empty() && !is_left_empty),
+            card.is_shape
+                && (look.is_individual || !scene.palette.styles_actors() && !is_left_empty),
         ),
         ("dead", scene.dead.contains(&actor)),
         ("isolated", scene.isolated.contains(&actor)),

@@ -192,6 +192,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ("", "connection", &[("fill", "none"), ("stroke", "--line")]),
     ("", "said", &[("fill", "--ink"), ("text-anchor", "middle")]),
     ("said", "mark", &[("fill", "--quiet")]),
+    ("", "swatch", &[("fill", "--fill")]),
     ("", "done", &[("fill", "--muted")]),
     ("", "all", &[("display", "none"), ("fill", "--ink")]),
 ];
@@ -413,7 +414,7 @@ impl SvgWriter<'_> {
         for child in children {
             // A blob is an element that has already been turned into markup.
             let is_element = child.get_attributes().is_some() || child.get_name() == "blob";
-            has_lines = is_element || name == "style";
+            has_lines = is_element && name != "text" || name == "style";
             if has_lines {
                 self.output.push('\n');
             }

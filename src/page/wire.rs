@@ -113,6 +113,7 @@ fn serialize_palette(scene: &Scene, play: &Play) -> Value {
         "compared": compared.collect::<Vec<_>>(),
         "carriers": palette.carriers,
         "fills": Fill::ALL.map(Fill::name),
+        "shades": palette.shade_range,
     })
 }
 

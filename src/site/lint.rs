@@ -460,7 +460,8 @@ fn parse_hex_colour(colour: &str) -> Option<[u8; 3]> {
 fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let colours = parse_theme_colours(&theme.text);
     let defaults = parse_theme_colours(DEFAULT_VALUE_COLOURS);
-    let fills = Fill::ALL.map(|fill| format!("value-{}", fill.name()));
+    let fills = Fill::ALL.into_iter().chain(Fill::SHADES);
+    let fills: Vec<String> = fills.map(|fill| format!("value-{}", fill.name())).collect();
     let pairs = (COLOUR_PAIRS.iter())
         .flat_map(|(ground, texts)| texts.iter().map(move |text| (*ground, *text)))
         .chain(fills.iter().map(|fill| (fill.as_str(), "on-value")));

@@ -35,7 +35,7 @@ const SAMPLE_AT_TIME: &str = "(time) => {
     const said = [...document.querySelectorAll('.said > .timed:has(text)')];
     const moves = [...document.querySelectorAll('.moves')].filter(isSeen);
     return [said.filter(isSeen).map((one) => [...one.querySelectorAll('text')]
-        .map((line) => line.textContent.trim()).join(' ')),
+        .map((line) => line.textContent.replaceAll('●', '').trim()).join(' ')),
         moves.map((one) => getComputedStyle(one).transform).join()];
 }";
 

@@ -24,10 +24,17 @@ export function scrubberOf(scene, run) {
     else run.to(scrubber.value === scrubber.max ? Infinity : value);
   });
 
+  let drawn = "";
+
   /** @param {Verdict | undefined} verdict */
   const draw = (verdict) => {
     const told = run.clicks.length && !isTold(scene, run.clicks) ? undefined : run.story();
     const [now, latest] = told ? [run.beat(), told[2].length] : [run.now, run.latest()];
+
+    // In a story it changes once per beat, but writing it would cost a layout in every frame.
+    const key = `${!!told} ${now} ${latest} ${verdict?.at} ${verdict?.words[0]}`;
+    if (key === drawn && scrubber.value === `${now}`) return told;
+    drawn = key;
 
     scrubber.max = `${latest}`;
     scrubber.value = `${now}`;

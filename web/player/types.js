@@ -112,6 +112,7 @@
  * @property {[text: string, fill: string | null][]} compared
  * @property {[message: number, index: number][]} carriers
  * @property {string[]} fills the names of all colours
+ * @property {[low: number, high: number] | null} [shades] the lightest and the darkest counter
  *
  * @typedef {object} Constants the bounds of a run, and its times in milliseconds
  * @property {number} runMs

@@ -18,12 +18,11 @@ use std::sync::Arc;
 /// The name of the setting that takes the colour from a word.
 const PLAIN: &str = "plain";
 
-/// How a word is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Style {
-    Fill(Fill),
-    Mark(Mark),
-    Plain,
+/// How a word is shown. A plain one has neither a colour nor a mark.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Style {
+    fill: Option<Fill>,
+    mark: Option<Mark>,
 }
 
 /// A word that a scene shows.
@@ -35,7 +34,8 @@ struct Word {
     text: String,
     /// Whether it gets a colour only if the author or another scene gives it one.
     is_optional: bool,
-    /// Whether it is the first of a list of states, which only its author can give a colour.
+    /// Whether it is the first of a list of states, or stands for no value. Only its author can
+    /// give it a colour.
     is_initial_state: bool,
 }
 
@@ -74,22 +74,33 @@ fn parse_styles(
     settings: &[ValueSetting],
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<String, Style> {
-    let fills = Fill::ALL.map(|fill| (fill.name(), Style::Fill(fill)));
-    let marks = Mark::ALL.map(|mark| (mark.name(), Style::Mark(mark)));
-    let known = [&fills[..], &marks, &[(PLAIN, Style::Plain)]].concat();
-
     let mut styles = BTreeMap::new();
     for ValueSetting { word, style } in settings {
-        if let Some((_, known)) = known.iter().find(|(name, _)| *name == style.value) {
-            styles.insert(with_spaces(&word.value), *known);
+        if let Some(style) = parse_style(&style.value) {
+            styles.insert(with_spaces(&word.value), style);
             continue;
         }
-        let names: Vec<String> = known.iter().map(|(name, _)| format!("`{name}`")).collect();
+        let quote = |names: &[&str]| format!("`{}`", names.join("`, `"));
         let message = format!("`{}` is not a colour or a form for values", style.value);
-        let help = format!("use one of {}", names.join(", "));
+        let help = format!(
+            "use a colour ({}), a form ({}), one of each, like \"yellow crown\", or `{PLAIN}`",
+            quote(&Fill::ALL.map(Fill::name)),
+            quote(&Mark::ALL.map(Mark::name)),
+        );
         diagnostics.push(Diagnostic::error(style.span.clone(), message).help(help));
     }
     styles
+}
+
+/// Parses a colour, a form, one of each in any order, or `plain`.
+fn parse_style(text: &str) -> Option<Style> {
+    let names: Vec<&str> = text.split_whitespace().collect();
+    let style = Style {
+        fill: Fill::ALL.into_iter().find(|it| names.contains(&it.name())),
+        mark: Mark::ALL.into_iter().find(|it| names.contains(&it.name())),
+    };
+    let n_known = usize::from(style.fill.is_some()) + usize::from(style.mark.is_some());
+    (text == PLAIN || n_known > 0 && n_known == names.len()).then_some(style)
 }
 
 fn warn_about_unseen_words(
@@ -103,7 +114,8 @@ fn warn_about_unseen_words(
     for ValueSetting { word, .. } in settings {
         if !seen.contains(&word.value.replace(' ', "_")) {
             let message = format!("no picture shows the value `{}`", word.value);
-            let help = suggest::unknown_name_help(&word.value, seen.iter().map(String::as_str));
+            let mut help = suggest::unknown_name_help(&word.value, seen.iter().map(String::as_str));
+            help.text += " (only values in messages, and in registers with a label, count)";
             diagnostics.push(Diagnostic::warning(word.span.clone(), message).help(help));
         }
     }
@@ -119,13 +131,13 @@ fn colour_words(scenes: &[Vec<Word>], chosen: &BTreeMap<String, Style>) -> BTree
             continue;
         }
         let shared = (scenes.iter()).filter(|words| words.iter().any(|it| it.name == word.name));
-        let taken: Vec<&Style> = (shared.flatten())
-            .filter_map(|other| styles.get(&other.name))
+        let taken: Vec<Fill> = (shared.flatten())
+            .filter_map(|other| styles.get(&other.name)?.fill)
             .collect();
-        let free = Fill::ALL.map(Style::Fill).into_iter();
-        let n_uses = |style: &Style| styles.values().filter(|it| *it == style).count();
-        let style = free.filter(|it| !taken.contains(&it)).min_by_key(n_uses);
-        styles.insert(word.name.clone(), style.unwrap_or(Style::Plain));
+        let free = Fill::ALL.into_iter().filter(|it| !taken.contains(it));
+        let n_uses = |fill: &Fill| styles.values().filter(|it| it.fill == Some(*fill)).count();
+        let fill = free.min_by_key(n_uses);
+        styles.insert(word.name.clone(), Style { fill, mark: None });
     }
     styles
 }
@@ -212,7 +224,8 @@ fn list_protocol_words(scene: &Scene, play: &Play) -> Vec<Word> {
         });
         if let Some(weight) = weights.max() {
             let word = Word {
-                is_initial_state: initial_states.contains(&name),
+                is_initial_state: initial_states.contains(&name)
+                    || ["nothing", "nobody"].contains(&name.as_str()),
                 name,
                 text,
                 is_optional: false,
@@ -250,11 +263,12 @@ fn set_palette(scene: &mut Scene, styled: &[(&str, Style)]) {
         return;
     }
     let mut palette = Palette::default();
-    for (text, style) in styled {
-        match *style {
-            Style::Fill(fill) => palette.words.push((text.to_string(), fill)),
-            Style::Mark(mark) => palette.marks.push((text.to_string(), mark)),
-            Style::Plain => {}
+    for (text, Style { fill, mark }) in styled {
+        palette.words.extend(fill.map(|it| (text.to_string(), it)));
+        palette.marks.extend(mark.map(|it| (text.to_string(), it)));
+        if fill.is_none() {
+            // Otherwise a number or a name would still get a colour by equality.
+            palette.compared.push((text.to_string(), None));
         }
     }
     palette.sort_words();

@@ -1,22 +1,26 @@
 //! Chooses the register that fills each role of a scene, and colours the values that are not
-//! words, so that equal ones look equal. These colours hold only within the scene.
+//! words, so that equal ones look equal and higher counters darker. These colours hold only within
+//! the scene.
 
 use crate::protocol::format;
-use crate::protocol::program::{Program, RegisterId, RoleId};
-use crate::scene::Scene;
+use crate::protocol::program::{MessageId, Program, RegisterId, RoleId};
 use crate::scene::picture::fill_source::{self, Mentions};
-use crate::scene::picture::palette::{Fill, FillSource, Palette, contains_word};
+use crate::scene::picture::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
 use crate::scene::picture::reserved_space::{SeenValues, ValueKind};
+use crate::scene::{DisplayRegister, Scene, ValueForm};
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// The texts of values that stand for nothing, and leave a shape empty.
-pub const EMPTY_VALUES: [&str; 5] = ["none", "empty", "–", "-", ""];
+pub const EMPTY_VALUES: [&str; 7] = ["none", "nothing", "nobody", "empty", "–", "-", ""];
 
 /// A register with a label, and what the scene says about it.
 struct Candidate<'a> {
     role: usize,
     /// Its index in [`Scene::registers`].
     index: usize,
+    /// The register of the first actor of the role, if it has one.
+    display: Option<&'a DisplayRegister>,
     seen: &'a SeenValues,
     /// How much the scene compares it; 0 if it does not.
     weight: u32,
@@ -24,7 +28,9 @@ struct Candidate<'a> {
     has_colours: bool,
     /// Whether one of its values has words of several colours, like a log.
     mixes_colours: bool,
+    /// Whether it counts up, or is a table of numbers, like a vector clock.
     is_counter: bool,
+    /// Whether its values are written beside the actors, or on their time lines.
     is_visible: bool,
 }
 
@@ -32,31 +38,47 @@ struct Candidate<'a> {
 pub fn add_fills(scene: &Scene, palette: &mut Palette) {
     let candidates = list_candidates(scene, palette);
     colour_actor_names(scene, &candidates, palette);
-    for role in 0..scene.cast.roles.len() {
-        let of_role = candidates.iter().filter(|it| it.role == role);
-        let source = match scene.chosen_fills.get(&role) {
-            Some(chosen) => of_role.into_iter().find(|it| Some(it.index) == *chosen),
-            None => choose_main_register(of_role, scene.cast.roles[role].1 > 1),
-        };
-        palette
-            .sources
-            .extend(source.map(|it| (role, it.to_source())));
-    }
+    colour_list_entries(&candidates, palette);
 
-    // Compared numbers that do not fill their actors still get a label in their colour.
-    let is_source = |it: &Candidate<'_>| {
-        (palette.sources.get(&it.role)).is_some_and(|source| source.index == it.index)
-    };
-    let (sources, others): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| is_source(it));
-    let mut compared: Vec<&Candidate<'_>> = sources;
-    compared.retain(|it| it.to_source().is_by_equality);
-    for other in others {
-        if other.is_visible && other.weight > 0 && other.seen.kind == ValueKind::Number {
-            palette.labelled.insert((other.role, other.index));
-            compared.push(other);
-        }
+    let mut sources: Vec<&Candidate<'_>> = Vec::new();
+    for (role, (_, count)) in scene.cast.roles.iter().enumerate() {
+        let mut of_role = candidates.iter().filter(|it| it.role == role);
+        sources.extend(match scene.chosen_fills.get(&role) {
+            Some(chosen) => of_role.find(|it| Some(it.index) == *chosen),
+            None => choose_main_register(of_role, *count > 1),
+        });
     }
+    let (mut shaded, mut compared): (Vec<_>, Vec<_>) = (sources.iter().copied())
+        .filter(|it| it.to_source().is_by_equality)
+        .partition(|it| it.needs_shades());
+
+    // Numbers that are compared, or copied from such a one, have its colours. They fill a role
+    // that has nothing else, and otherwise get a coloured label.
+    let originals = compared.clone();
+    for number in (candidates.iter()).filter(|it| it.seen.kind == ValueKind::Number) {
+        let source = sources.iter().find(|it| it.role == number.role);
+        if source.is_some_and(|it| it.index == number.index) || !number.is_visible {
+            continue;
+        }
+        let is_copy = (originals.iter()).any(|original| number.is_copy_of(original, scene));
+        if is_copy && source.is_none() && !scene.chosen_fills.contains_key(&number.role) {
+            sources.push(number);
+        } else if is_copy || number.weight > 0 {
+            palette.labelled.insert((number.role, number.index));
+        } else {
+            continue;
+        }
+        compared.push(number);
+    }
+    palette.sources = sources.iter().map(|it| (it.role, it.to_source())).collect();
     colour_compared_values(scene, &compared, palette);
+
+    // A scene without any other colour is about its counters.
+    if palette.words.is_empty() && sources.is_empty() && compared.is_empty() {
+        shaded.extend((candidates.iter()).filter(|it| it.is_visible && it.needs_shades()));
+        (palette.labelled).extend(shaded.iter().map(|it| (it.role, it.index)));
+    }
+    shade_counters(scene, &shaded, palette);
 }
 
 /// Converts the indices of a role in the cast, and of a register among those with a label.
@@ -87,10 +109,21 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
         let is_counter = program.zip(id).is_some_and(|(program, (role, register))| {
             seen.kind == ValueKind::Number && fill_source::is_counter(program, role, register)
         });
+        let is_table_of_numbers = seen.kind == ValueKind::Nothing
+            && (seen.texts.iter()).all(|text| text.contains(',') && parse_amount(text).is_some());
         let first = scene.cast.actors_of_role(role).next();
+        let display = first.and_then(|actor| scene.registers.get(&actor)?.get(index));
+        let is_visible = |it: &DisplayRegister| match &scene.sequence_diagram {
+            Some(lines) => {
+                let name = format!("{}.{}", scene.cast.roles[role].0, it.register);
+                !lines.hidden.contains(&name)
+            }
+            None => !it.is_hidden,
+        };
         Candidate {
             role,
             index,
+            display,
             seen,
             weight: match seen.kind {
                 ValueKind::Number if !is_counter => equality,
@@ -100,8 +133,8 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
             },
             has_colours,
             mixes_colours: seen.texts.iter().any(mixes_colours),
-            is_counter,
-            is_visible: first.is_some_and(|it| scene.visible_registers(it).any(|it| it.0 == index)),
+            is_counter: is_counter || is_table_of_numbers,
+            is_visible: display.is_some_and(is_visible),
         }
     };
     scene.seen_values.iter().map(candidate).collect()
@@ -110,6 +143,42 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
 impl Candidate<'_> {
     fn is_word(&self) -> bool {
         self.seen.kind == ValueKind::Word
+    }
+
+    /// Colours that keep changing their meaning say nothing about a measurement.
+    fn is_measurement(&self) -> bool {
+        self.seen.kind == ValueKind::Number && self.seen.n_in_story > Fill::ALL.len() + 1
+    }
+
+    /// Returns whether it matters more which of its values is higher than which are equal.
+    fn needs_shades(&self) -> bool {
+        (self.is_counter || self.is_measurement()) && self.amount_range().is_some()
+    }
+
+    /// Returns its lowest and its highest amount in the story, if it has different ones.
+    fn amount_range(&self) -> Option<(u32, u32)> {
+        let in_story = self.seen.texts[..self.seen.n_in_story].iter();
+        let amounts = in_story.filter_map(|text| parse_amount(text));
+        let (low, high) = (amounts.clone().min()?, amounts.max()?);
+        (low < high).then_some((low, high))
+    }
+
+    /// Returns whether it holds the numbers of another role's register: it has the same label, or
+    /// a message carries a value from one to the other.
+    fn is_copy_of(&self, original: &Candidate<'_>, scene: &Scene) -> bool {
+        let [own, other] = [self, original].map(|it| it.display.map(|it| &it.name));
+        let has_same_label = own == other && own.is_some_and(|it| !it.is_empty());
+        self.role != original.role
+            && original.seen.kind == ValueKind::Number
+            && (has_same_label || !self.carriers(scene).is_disjoint(&original.carriers(scene)))
+    }
+
+    fn carriers(&self, scene: &Scene) -> BTreeSet<(MessageId, usize)> {
+        let carriers = scene.play.as_ref().and_then(|play| {
+            let (role, register) = register_id(scene, &play.program, self.role, self.index)?;
+            Some(fill_source::find_carriers(&play.program, role, register))
+        });
+        carriers.unwrap_or_default()
     }
 
     fn to_source(&self) -> FillSource {
@@ -130,13 +199,10 @@ fn choose_main_register<'c, 'a>(
     let varies = |it: &Candidate<'_>| it.seen.n_in_story > 1;
     // Readers compare copies with each other, even where no claim does.
     let is_copy = |it: &Candidate<'_>| {
-        // Colours that keep changing their meaning say nothing about a measurement.
-        let is_measurement =
-            it.seen.kind == ValueKind::Number && it.seen.n_in_story > Fill::ALL.len() + 1;
         has_peers
             && it.seen.kind > ValueKind::Word
             && !it.is_counter
-            && !is_measurement
+            && !it.is_measurement()
             && varies(it)
     };
     let suitable = candidates.filter(|it| it.weight > 0 || it.has_colours || is_copy(it));
@@ -175,27 +241,63 @@ fn colour_actor_names(scene: &Scene, candidates: &[Candidate<'_>], palette: &mut
     let names: Vec<String> = (play.cluster.actors())
         .map(|actor| format::actor_display_name(&play.program, &play.cluster, actor))
         .filter(|name| palette.fill_of_value(name).is_none())
+        .filter(|name| palette.compared.iter().all(|(plain, _)| plain != name))
         .filter(|name| texts.iter().any(|text| contains_word(text, name)))
         .collect();
+    colour_all_or_none(names, palette);
+}
+
+/// Gives a colour to each entry of the visible lists that has none, such as a record of numbers,
+/// so that the order of two lists can be compared.
+fn colour_list_entries(candidates: &[Candidate<'_>], palette: &mut Palette) {
+    let is_list = |it: &DisplayRegister| matches!(it.form, ValueForm::Cells { .. });
+    let lists = (candidates.iter())
+        .filter(|it| it.is_visible && it.display.is_some_and(is_list))
+        .filter(|it| !it.has_colours && !it.mixes_colours);
+    let mut entries: Vec<String> = Vec::new();
+    let texts = lists.flat_map(|it| &it.seen.texts[..it.seen.n_in_story]);
+    for entry in texts.flat_map(|text| text.split(", ")) {
+        // A plain number would colour that number wherever it occurs, and words are dealt with.
+        let is_record = entry.contains(':') && !entry.contains(char::is_alphabetic);
+        if is_record && !entries.iter().any(|known| known == entry) {
+            entries.push(entry.to_string());
+        }
+    }
+    colour_all_or_none(entries, palette);
+}
+
+/// If only some of these texts had a colour, the others would seem to be something else.
+fn colour_all_or_none(texts: Vec<String>, palette: &mut Palette) {
     let unused = unused_fills(palette);
-    if names.len() <= unused.len() {
-        palette.words.extend(names.into_iter().zip(unused));
+    if texts.len() <= unused.len() {
+        palette.words.extend(texts.into_iter().zip(unused));
         palette.sort_words();
     }
 }
 
+fn shade_counters(scene: &Scene, counters: &[&Candidate<'_>], palette: &mut Palette) {
+    let ranges = counters.iter().filter_map(|it| it.amount_range());
+    palette.shade_range = ranges.reduce(|(a, b), (c, d)| (a.min(c), b.max(d)));
+    (palette.carriers).extend(counters.iter().flat_map(|it| it.carriers(scene)));
+}
+
 /// Gives colours to the values of these registers, in the order in which the story shows them. The
-/// value with which all actors of a role begin has none, so that a change stands out.
+/// value with which all actors of a role begin has none, so that a change stands out, unless the
+/// actors of another role begin with that value and with others.
 fn colour_compared_values(scene: &Scene, registers: &[&Candidate<'_>], palette: &mut Palette) {
     if registers.is_empty() {
         return;
     }
     let seen = registers.iter().map(|it| it.seen);
     let mut blank: Vec<&str> = EMPTY_VALUES.into();
-    blank.extend(seen.clone().filter_map(|it| it.common_initial.as_deref()));
+    let is_contested = |text: &str| {
+        (seen.clone()).any(|it| it.common_initial.is_none() && it.texts.iter().any(|it| it == text))
+    };
+    let initial = seen.clone().filter_map(|it| it.common_initial.as_deref());
+    blank.extend(initial.filter(|text| !is_contested(text)));
     let mut unused = unused_fills(palette).into_iter();
 
-    let mut compared: Vec<(String, Option<Fill>)> = Vec::new();
+    let mut compared = palette.compared.clone();
     let in_story = seen.clone().flat_map(|it| &it.texts[..it.n_in_story]);
     let texts = in_story.chain(seen.flat_map(|it| &it.texts));
     for text in blank.iter().copied().chain(texts.map(String::as_str)) {
@@ -212,12 +314,5 @@ fn colour_compared_values(scene: &Scene, registers: &[&Candidate<'_>], palette: 
         }
     }
     palette.compared = compared;
-
-    if let Some(play) = &scene.play {
-        let ids = (registers.iter())
-            .filter_map(|it| register_id(scene, &play.program, it.role, it.index));
-        palette.carriers = ids
-            .flat_map(|(role, register)| fill_source::find_carriers(&play.program, role, register))
-            .collect();
-    }
+    (palette.carriers).extend(registers.iter().flat_map(|it| it.carriers(scene)));
 }

@@ -184,7 +184,7 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World, time_ms: u32) -
         permanent_connections: scene.permanent_connections.clone(),
         view: scene.view,
         palette: scene.palette.clone(),
-        chosen_fills: BTreeMap::new(),
+        chosen_fills: scene.chosen_fills.clone(),
         seen_values: BTreeMap::new(),
         seen_messages: BTreeSet::new(),
         diagram: scene.diagram.as_ref().map(|diagram| diagram.at(time_ms)),

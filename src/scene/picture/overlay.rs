@@ -95,26 +95,36 @@ impl<'a> OverlayFinder<'a> {
 
     fn blame_reads(&self, world: &World, reads: &Reads) -> Option<Blame> {
         let OverlayFinder { scene, play, .. } = self;
-        let mut blame = Blame::default();
+        let mut actors = Vec::new();
         let mut held = Vec::new();
         for (id, registers) in reads {
             let Some(actor) = play.actor_id_to_cast_actor(&scene.cast, *id) else {
                 continue;
             };
-            blame.actors.push(actor);
+            actors.push(actor);
             let role = &play.program.roles[play.cluster.role_of(*id)];
-            for register in registers {
-                let name = &role.registers[*register].name;
-                let value = &world.actors[*id].registers[*register];
-                blame.is_disagreement |= held.iter().any(|(a, b)| *a == name && *b != value);
-                held.push((name, value));
-
-                let mut displayed = scene.registers.get(&actor).into_iter().flatten();
-                let index = displayed.position(|it| it.register == *name);
-                blame.values.extend(index.map(|index| (actor, index)));
-            }
+            let values = &world.actors[*id].registers;
+            held.extend(
+                (registers.iter()).map(|it| (actor, &role.registers[*it].name, &values[*it])),
+            );
         }
-        (!blame.actors.is_empty()).then_some(blame)
+
+        let mut differing = held.clone();
+        differing.retain(|(_, name, value)| held.iter().any(|it| it.1 == *name && it.2 != *value));
+        // If more actors are involved, their values may differ without being compared.
+        let is_disagreement =
+            !differing.is_empty() && (actors.len() == 2 || differing.len() == held.len());
+        // What those who disagree have in common, such as being loyal, is not to blame.
+        let blamed = if is_disagreement { differing } else { held };
+        let values = blamed.into_iter().filter_map(|(actor, name, _)| {
+            let mut displayed = scene.registers.get(&actor)?.iter();
+            Some((actor, displayed.position(|it| it.register == *name)?))
+        });
+        (!actors.is_empty()).then(|| Blame {
+            actors,
+            values: values.collect(),
+            is_disagreement,
+        })
     }
 }
 

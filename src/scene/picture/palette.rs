@@ -12,7 +12,7 @@ use crate::scene::{DisplayRegister, Scene};
 use crate::simulation::world::Envelope;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One of the theme's colours for values.
+/// One of the theme's colours for values, or one of its shades for counters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Fill {
@@ -22,6 +22,11 @@ pub enum Fill {
     Pink,
     Orange,
     Purple,
+    Shade1,
+    Shade2,
+    Shade3,
+    Shade4,
+    Shade5,
 }
 
 impl Fill {
@@ -35,9 +40,21 @@ impl Fill {
         Fill::Purple,
     ];
 
+    /// All shades, from light to dark.
+    pub const SHADES: [Fill; 5] = [
+        Fill::Shade1,
+        Fill::Shade2,
+        Fill::Shade3,
+        Fill::Shade4,
+        Fill::Shade5,
+    ];
+
     /// Returns its name in `deck.toml`, in themes, and in the attribute `data-fill`.
     pub fn name(self) -> &'static str {
-        ["yellow", "blue", "green", "pink", "orange", "purple"][self as usize]
+        [
+            "yellow", "blue", "green", "pink", "orange", "purple", "shade-1", "shade-2", "shade-3",
+            "shade-4", "shade-5",
+        ][self as usize]
     }
 }
 
@@ -87,15 +104,14 @@ pub struct Palette {
     pub compared: Vec<(String, Option<Fill>)>,
     /// The values of messages that are copied from or into such a register, by their position.
     pub carriers: BTreeSet<(MessageId, usize)>,
+    /// The amounts with the lightest and the darkest shade, if counters have shades. They differ.
+    pub shade_range: Option<(u32, u32)>,
 }
 
 impl Palette {
-    /// Returns whether nothing in the scene has a colour or a mark.
-    pub fn is_empty(&self) -> bool {
-        self.words.is_empty()
-            && self.marks.is_empty()
-            && self.sources.is_empty()
-            && self.compared.is_empty()
+    /// Returns whether the shape of an actor can get a colour or a mark.
+    pub fn styles_actors(&self) -> bool {
+        !(self.words.is_empty() && self.marks.is_empty() && self.sources.is_empty())
     }
 
     /// Restores the order of `words` after some have been added.
@@ -124,13 +140,14 @@ impl Palette {
     pub fn fill_of_value(&self, text: &str) -> Option<Fill> {
         let words = self.words.iter().map(|(word, fill)| (word, Some(*fill)));
         let mut all = words.chain(self.compared.iter().map(|(text, fill)| (text, *fill)));
-        let text = text.to_lowercase();
-        all.find(|(value, _)| value.to_lowercase() == text)?.1
+        let lowercase = text.to_lowercase();
+        let known = all.find(|(value, _)| value.to_lowercase() == lowercase);
+        known.map_or_else(|| self.shade_of(text), |(_, fill)| fill)
     }
 
     /// Returns the colour of a message: that of the value that it names or carries.
     pub fn fill_of_message(&self, play: &Play, envelope: &Envelope, label: &str) -> Option<Fill> {
-        if self.is_empty() {
+        if self.words.is_empty() && self.carriers.is_empty() {
             return None;
         }
         let message = &envelope.message;
@@ -139,14 +156,14 @@ impl Palette {
             .collect();
         let compared = (carried.iter().enumerate())
             .find(|(index, _)| self.carriers.contains(&(message.name, *index)));
-        match compared {
+        // A shortened label may name only the first of several values.
+        let named = self.fill_of_text(label).filter(|_| !label.contains('…'));
+        named.or_else(|| match compared {
             // A picture may write the value in its own way, `10:00` for 10, and so may the label.
             Some((_, text)) => (self.fill_of_value(text))
                 .or_else(|| label.split(' ').find_map(|part| self.fill_of_value(part))),
-            // A shortened label may name only the first of several values.
-            None if label.contains('…') => self.fill_of_text(&carried.join(", ")),
-            None => (self.fill_of_text(label)).or_else(|| self.fill_of_text(&carried.join(", "))),
-        }
+            None => self.fill_of_text(&carried.join(", ")),
+        })
     }
 
     /// Returns the colour of an actor in the scene's current state.
@@ -200,6 +217,15 @@ impl Palette {
         coloured
     }
 
+    /// Lists the values in bold in the result of [`Palette::colour_bold_values`], with their colours.
+    pub fn list_bold_values<'h>(&self, html: &'h str) -> Vec<(&'h str, Fill)> {
+        let bold = html
+            .split("</strong>")
+            .filter_map(|it| it.rsplit_once("\">"));
+        let coloured = bold.filter_map(|(_, value)| Some((value, self.fill_of_value(value)?)));
+        coloured.collect()
+    }
+
     fn source_value<'s>(&self, scene: &'s Scene, actor: Actor) -> Option<(FillSource, &'s str)> {
         let source = *self.sources.get(&actor.role)?;
         let register = scene.registers.get(&actor)?.get(source.index)?;
@@ -208,7 +234,15 @@ impl Palette {
 
     fn look_up_compared(&self, text: &str) -> Option<Option<Fill>> {
         let known = self.compared.iter().find(|(value, _)| value == text);
-        known.map(|(_, fill)| *fill)
+        (known.map(|(_, fill)| *fill)).or_else(|| self.shade_of(text).map(Some))
+    }
+
+    /// Returns the shade of a counter. Rounding up leaves the lightest to the lowest amount alone.
+    fn shade_of(&self, text: &str) -> Option<Fill> {
+        let (low, high) = self.shade_range?;
+        let above = u64::from(parse_amount(text)?.clamp(low, high) - low);
+        let index = (above * (Fill::SHADES.len() as u64 - 1)).div_ceil(u64::from(high - low));
+        Fill::SHADES.get(usize::try_from(index).ok()?).copied()
     }
 
     /// Readers can reach values that the build has not seen. These borrow the colours that nobody
@@ -233,12 +267,21 @@ impl Palette {
     }
 }
 
+/// Parses a natural number, or adds up a list of them, such as a vector clock.
+pub fn parse_amount(text: &str) -> Option<u32> {
+    text.split(", ").try_fold(0, |sum: u32, part| {
+        let is_digits = part.bytes().all(|it| it.is_ascii_digit());
+        sum.checked_add(part.parse().ok().filter(|_| is_digits)?)
+    })
+}
+
 /// Returns whether `word` occurs in `text`, and not as a part of a longer word.
 pub fn contains_word(text: &str, word: &str) -> bool {
     find_word(text, word).is_some()
 }
 
-fn find_word(text: &str, word: &str) -> Option<usize> {
+/// Returns the offset at which [`contains_word`] finds a word.
+pub fn find_word(text: &str, word: &str) -> Option<usize> {
     let is_letter = |character: Option<char>| character.is_some_and(char::is_alphanumeric);
     let mut starts = text.match_indices(word).map(|(start, _)| start);
     starts.find(|start| {

@@ -158,6 +158,15 @@ export function chooseJoint(ends, { shapes, values, names, frame, letter }) {
 }
 
 /**
+ * A single actor has its sign at the upper left, where neither a crown nor the cross of a crash is.
+ * @type {(shape: Box, letter: number) => Joint}
+ */
+function signOn({ x, y, width }, letter) {
+  const offset = Math.max(width / 2, (letter * SIGN) / 2);
+  return { lines: [], sign: [x - offset, y - offset] };
+}
+
+/**
  * Returns a function that joins the blamed actors in `layer`, or empties it. That returns the
  * picture with the sign as one more thing that messages must not cover.
  * @type {(layer: Element, figures: Figure[])
@@ -171,7 +180,7 @@ export function jointOf(layer, figures) {
     if (drawn.blame === blame && drawn.picture === picture) return drawn.withSign ?? picture;
     drawn = { blame, picture };
     layer.replaceChildren();
-    if (!blame || blame.who.length < 2) return picture;
+    if (!blame?.who.length) return picture;
 
     const ends = blame.who.map((me) => {
       const [area, shape] = [picture.cards[me.id], picture.shapes[me.id]];
@@ -179,7 +188,8 @@ export function jointOf(layer, figures) {
         blame.read.some(([actor, at]) => actor === me && at === register));
       return { area, shape, value: picture.values[me.id][slot] ?? shape };
     });
-    const joint = chooseJoint(ends, picture);
+    const joint = ends.length > 1
+      ? chooseJoint(ends, picture) : signOn(ends[0].shape, picture.letter);
 
     const sign = shape("g", {});
     sign.append(shape("circle", { r: (picture.letter * SIGN) / 2 }),

@@ -100,6 +100,7 @@ export class Figure {
       hidden: isHidden,
       isolated: !!apart && !isWalled && !isHidden,
       dead: !alive && !isHidden,
+      culprit: !!blamed,
       ready: /^(act|do)$/.test(acts[0]),
     };
     for (const [mark, isOn] of Object.entries(marks)) this.element.classList.toggle(mark, isOn);

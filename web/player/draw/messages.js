@@ -27,7 +27,7 @@ import { Pill } from "./pill.js";
 import { heldIn } from "../simulation/timeline.js";
 import { along, cornersOf, fractionOf, placeOf, restOf } from "./message_placement.js";
 import { setData } from "./palette.js";
-import { shape } from "./shape.js";
+import { shape, update } from "./shape.js";
 import { textOf } from "../simulation/story.js";
 import { Trail } from "./trail.js";
 import { cutOffEndpoint } from "../simulation/world.js";
@@ -199,12 +199,12 @@ export class Messages {
       said.set(key, [...others, box]);
       const isTwin = part !== 0.5 && others.some((other) => overlaps(other, box, -6));
 
-      pill.group.setAttribute("visibility", isTwin ? "hidden" : "inherit");
+      update(pill.group, "visibility", isTwin ? "hidden" : "inherit");
       const fromEnd = state === "moves" ? Math.min(part, 1 - part) : 1;
       const [opacity, size] = picture.hasShapes
         ? [Math.min(1, fromEnd * 30), SIZES[Math.floor((fromEnd / GROWTH) * SIZES.length)] ?? 1]
         : [Math.min(1, fromEnd * 9), 1];
-      pill.group.setAttribute("opacity", `${opacity}`);
+      update(pill.group, "opacity", `${opacity}`);
       this.#glider.move(pill.group, x, y, glides, size);
       pill.arrow?.setAttribute("d", `M${cornersOf(message).join("L")}`);
 

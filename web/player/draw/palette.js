@@ -13,6 +13,11 @@ const EMPTY = {
 const ENDS_IN_LETTER = /[\p{L}\p{N}]$/u;
 const STARTS_WITH_LETTER = /^[\p{L}\p{N}]/u;
 
+/** A natural number, or a list of them. */
+const AMOUNT = /^\d+(, \d+)*$/;
+/** The number of steps from the lightest shade to the darkest. */
+const SHADE_STEPS = 4;
+
 /**
  * Returns where a word is in a text, and not as a part of a longer word; -1 if it is not.
  * @type {(text: string, word: string) => number}
@@ -77,7 +82,21 @@ export class Palette {
   fillOfValue(text) {
     const { words, compared } = this.#table;
     const all = [...words, ...compared];
-    return all.find(([value]) => value.toLowerCase() === text.toLowerCase())?.[1] ?? undefined;
+    const known = all.find(([value]) => value.toLowerCase() === text.toLowerCase());
+    return known ? known[1] ?? undefined : this.#shadeOf(text);
+  }
+
+  /**
+   * The shade of a counter, or of the sum of a list of counters.
+   * @type {(text: string) => string | undefined}
+   */
+  #shadeOf(text) {
+    const { shades } = this.#table;
+    if (!shades || !AMOUNT.test(text)) return undefined;
+    const [low, high] = shades;
+    const amount = text.split(", ").reduce((sum, part) => sum + Number(part), 0);
+    const above = Math.min(Math.max(amount, low), high) - low;
+    return `shade-${1 + Math.ceil((above * SHADE_STEPS) / (high - low))}`;
   }
 
   /**
@@ -85,15 +104,14 @@ export class Palette {
    * @type {(envelope: Envelope, label: string) => string | undefined}
    */
   fillOfMessage({ name, carries }, label) {
-    const carrier = this.#table.carriers.find(([message]) => message === name);
-    if (carrier) {
-      // A picture may write the value in its own way, `10:00` for 10, and so may the label.
-      const texts = [show(carries[carrier[1]]), ...label.split(" ")];
-      return texts.map((text) => this.fillOfValue(text)).find(Boolean);
-    }
     // A shortened label may name only the first of several values.
     const named = label.includes("…") ? undefined : this.fillOfText(label);
-    return named ?? this.fillOfText(carries.map(show).join(", "));
+    const carrier = this.#table.carriers.find(([message]) => message === name);
+    if (named || !carrier) return named ?? this.fillOfText(carries.map(show).join(", "));
+
+    // A picture may write the value in its own way, `10:00` for 10, and so may the label.
+    const texts = [show(carries[carrier[1]]), ...label.split(" ")];
+    return texts.map((text) => this.fillOfValue(text)).find(Boolean);
   }
 
   /**
@@ -113,7 +131,8 @@ export class Palette {
     if (!labelled.some(([role, at]) => role === me.role && at === register)) {
       return this.fillOfText(text);
     }
-    return compared.find(([value]) => value === text)?.[1] ?? undefined;
+    const known = compared.find(([value]) => value === text);
+    return known ? known[1] ?? undefined : this.#shadeOf(text);
   }
 
   /**
@@ -138,12 +157,14 @@ export class Palette {
     const taken = [...words.map(([, fill]) => fill),
       ...[...texts, ...labels].map((text) => known.get(text))];
     const free = fills.filter((fill) => !taken.includes(fill));
-    const unknown = [...new Set(texts)].filter((text) => !known.has(text)).sort();
+    const isKnown = (/** @type {string} */ text) => known.has(text) || this.#shadeOf(text);
+    const unknown = [...new Set(texts)].filter((text) => !isKnown(text)).sort();
 
     return held.map((it) => {
       if (!it) return undefined;
       if (!it.isByEquality) return this.fillOfText(it.text);
-      return known.get(it.text) ?? free[unknown.indexOf(it.text)];
+      if (known.has(it.text)) return known.get(it.text) ?? undefined;
+      return this.#shadeOf(it.text) ?? free[unknown.indexOf(it.text)];
     });
   }
 

@@ -18,5 +18,13 @@ export function shape(name, attributes, words = "") {
  */
 export function move(element, x, y, scale = 1) {
   const scaled = scale === 1 ? "" : ` scale(${scale.toFixed(2)})`;
-  element.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})${scaled}`);
+  update(element, "transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})${scaled}`);
+}
+
+/**
+ * Sets an attribute unless it has this value. A browser restyles the element even if it has.
+ * @type {(element: Element, name: string, value: string) => void}
+ */
+export function update(element, name, value) {
+  if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
