@@ -714,3 +714,14 @@ fn an_actor_that_breaks_a_claim_all_by_itself_gets_a_sign() {
     let last = printed.pop().expect("it has one");
     assert_eq!(last.matches(">!</text>").count(), 1);
 }
+
+#[test]
+fn shares_of_a_sum_are_shaded_because_they_need_not_be_equal() {
+    let protocol = "role node\n    coins = 2 \"coins\"\n    action earn by hand\n        \
+                    when coins < 6\n        coins = coins + 4\n\
+                    invariant modest\n    sum(n in nodes: n.coins) <= 12\n";
+    let scene = "[scene.a]\nprotocol = \"p\"\ncast = { node = 2 }\n\
+                 story = [{ say = \"Earn.\", do = \"node 2\" }]\n";
+    let fills = fills_at_end(&build(protocol, scene, ""), "index.html");
+    assert_eq!(fills, ["shade-1", "shade-5"]);
+}

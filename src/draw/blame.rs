@@ -55,7 +55,7 @@ pub(super) fn draw_blame(scene: &Scene, blame: &Blame, space: &PlacementArea<'_>
     (marks.chain([sign]).fold(group, Group::add), bounds)
 }
 
-/// A single actor has its sign at the upper left, where neither a crown nor the cross of a crash is.
+/// A single actor has its sign at the upper left, clear of a crown and of the cross of a crash.
 fn place_sign_on_ring(ring: Rect, arrangement: &Arrangement) -> Joint {
     let offset = (ring.width * 3 / 8).max(sign_rect(ring.centre(), arrangement).width / 2);
     Joint {

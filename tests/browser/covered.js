@@ -31,7 +31,10 @@
       // A label begins at the very edge of an area, and Firefox adds 2 pixels around its letters.
       const slack = card?.actor.querySelector('.area') ? 3 : undefined;
       if (card?.actor.querySelector('.panel, .area') && !one.text.closest('.bubble, .badge') && !within(one, card, slack)) bad.push(`${one.says} leaves its card`);
-      if (!card && !one.text.matches('.sign, .title') && cards.some((other) => meet(one, other))) bad.push(`${one.says} lies on a card`);
+      // The sign of a single actor that breaks a claim sits on its ring.
+      const culprits = one.text.closest('.blame') ? cards.filter(({ actor }) => actor.matches('.culprit')) : [];
+      const others = cards.filter((other) => culprits.length > 1 || other !== culprits[0]);
+      if (!card && !one.text.matches('.sign, .title') && others.some((other) => meet(one, other))) bad.push(`${one.says} lies on a card`);
       if (!one.text.closest('.initial')) least = Math.min(least, parseFloat(getComputedStyle(one.text).fontSize) * one.text.getScreenCTM().a);
     }
     const around = svg.querySelector('.cluster');

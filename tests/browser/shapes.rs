@@ -229,6 +229,8 @@ pub async fn values_that_break_a_claim_are_joined(browser: &mut Browser) {
             let blamed = map_elements(browser, ".blamed", "it.dataset.value").await;
             assert_eq!(blamed, json!(["milk", "tea"]), "{at}");
             assert_eq!(browser.text_content(".blame").await, "≠", "{at}");
+            let rings = map_elements(browser, ".culprit", "1").await;
+            assert_eq!(rings, json!([1, 1]), "{at}");
             assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]), "{at}");
         }
         let said = "/breaks the claim/.test(it.getAttribute('aria-label')) === \
@@ -237,7 +239,7 @@ pub async fn values_that_break_a_claim_are_joined(browser: &mut Browser) {
         assert!(!agree.to_string().contains("false"), "{state}: {agree}");
 
         go_to_beat(browser, 0).await;
-        let left = map_elements(browser, ".blamed, .blame *", "1").await;
+        let left = map_elements(browser, ".blamed, .culprit, .blame *", "1").await;
         assert_eq!(left, json!([]), "slide {state} at its beginning");
     }
 }

@@ -30,6 +30,8 @@ struct Candidate<'a> {
     mixes_colours: bool,
     /// Whether it counts up, or is a table of numbers, like a vector clock.
     is_counter: bool,
+    /// Whether it is a share of a sum. Actors with different shares do not disagree.
+    is_share: bool,
     /// Whether its values are written beside the actors, or on their time lines.
     is_visible: bool,
 }
@@ -104,7 +106,11 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
     let candidate = |(&(role, index), seen): (&(usize, usize), &'a SeenValues)| {
         let id = program.and_then(|program| register_id(scene, program, role, index));
         let mentions = id.and_then(|id| mentions.as_ref()?.get(&id).copied());
-        let Mentions { any, equality } = mentions.unwrap_or_default();
+        let Mentions {
+            any,
+            equality,
+            is_summed,
+        } = mentions.unwrap_or_default();
         let has_colours = (seen.texts.iter()).any(|text| palette.fill_of_text(text).is_some());
         let is_counter = program.zip(id).is_some_and(|(program, (role, register))| {
             seen.kind == ValueKind::Number && fill_source::is_counter(program, role, register)
@@ -133,6 +139,7 @@ fn list_candidates<'a>(scene: &'a Scene, palette: &Palette) -> Vec<Candidate<'a>
             },
             has_colours,
             mixes_colours: seen.texts.iter().any(mixes_colours),
+            is_share: is_summed && !scene.chosen_fills.contains_key(&role),
             is_counter: is_counter || is_table_of_numbers,
             is_visible: display.is_some_and(is_visible),
         }
@@ -152,7 +159,7 @@ impl Candidate<'_> {
 
     /// Returns whether it matters more which of its values is higher than which are equal.
     fn needs_shades(&self) -> bool {
-        (self.is_counter || self.is_measurement()) && self.amount_range().is_some()
+        (self.is_counter || self.is_share || self.is_measurement()) && self.amount_range().is_some()
     }
 
     /// Returns its lowest and its highest amount in the story, if it has different ones.

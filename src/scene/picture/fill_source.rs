@@ -1,6 +1,6 @@
 //! Finds the register that is the main value of a role: the one that the scene compares.
 
-use crate::protocol::ast::Operator;
+use crate::protocol::ast::{Operator, Quantifier};
 use crate::protocol::claim::{ClaimKind, Never};
 use crate::protocol::program::{
     Claim, Expr, Instruction, MessageId, Program, RegisterId, RoleId, Trigger,
@@ -24,6 +24,8 @@ pub struct Mentions {
     pub any: u32,
     /// The weight of those that test it for equality.
     pub equality: u32,
+    /// Whether one adds it up over several actors.
+    pub is_summed: bool,
 }
 
 /// Weighs the mentions of each register in the claims, the outcome and the answers of a scene.
@@ -42,6 +44,11 @@ pub fn weigh_mentions(play: &Play) -> BTreeMap<(RoleId, RegisterId), Mentions> {
                     }
                 }
             }
+            Expr::Each(Quantifier::Sum, .., term) => visit::walk_expressions(term, &mut |expr| {
+                if let Expr::RegisterOf(_, role, id) = expr {
+                    mentions.entry((*role, *id)).or_default().is_summed = true;
+                }
+            }),
             _ => {}
         });
     };

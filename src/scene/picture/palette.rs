@@ -217,7 +217,7 @@ impl Palette {
         coloured
     }
 
-    /// Lists the values in bold in the result of [`Palette::colour_bold_values`], with their colours.
+    /// Lists the values that [`Palette::colour_bold_values`] has coloured, with their colours.
     pub fn list_bold_values<'h>(&self, html: &'h str) -> Vec<(&'h str, Fill)> {
         let bold = html
             .split("</strong>")
