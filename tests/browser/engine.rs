@@ -27,6 +27,10 @@ use tokio::runtime::{Builder, Runtime};
 /// the machine is.
 pub const TIMEOUT: Duration = Duration::from_secs(240);
 
+/// The shortest and the longest pause between two polls.
+const POLL_MIN: Duration = Duration::from_millis(20);
+const POLL_MAX: Duration = Duration::from_millis(100);
+
 /// A browser engine and how to start it.
 pub struct Engine {
     pub name: &'static str,
@@ -284,12 +288,12 @@ impl Browser {
             {
                 return;
             }
-            let address = self.client.current_url().await.map(String::from);
-            assert!(
-                start.elapsed() < TIMEOUT,
-                "{condition} at {address:?}: {result:?}"
-            );
-            tokio::time::sleep(Duration::from_millis(20)).await;
+            if start.elapsed() >= TIMEOUT {
+                let address = self.client.current_url().await.map(String::from);
+                panic!("{condition} at {address:?}: {result:?}");
+            }
+            // Each poll takes processor time from the other tests, so long waits poll less often.
+            tokio::time::sleep((start.elapsed() / 10).clamp(POLL_MIN, POLL_MAX)).await;
         }
     }
 
