@@ -286,6 +286,13 @@ const COUNT_EVENT_LOOP_TURNS: &str = "new Promise((done) => { let turns = 0; con
 const SEEK_LATE: &str = "((time) => { time.value = time.max * 0.6; time.dispatchEvent(new Event('input')); \
     })(document.querySelector('[data-do=scrubber]'))";
 
+async fn start_storm(browser: &mut Browser, folder: &std::path::Path) {
+    open_second_slide(browser, folder, "").await;
+    for number in 1..=9 {
+        click_actor(browser, &format!("client {number}")).await;
+    }
+}
+
 /// A page stays responsive with huge numbers of messages, because it simulates, draws and describes
 /// only a part at a time.
 pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
@@ -294,10 +301,7 @@ pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
         STORM,
         "cast = { client = 9, replica = 9 }\ndrive = \"auto\"\n",
     );
-    open_second_slide(browser, &folder, "").await;
-    for number in 1..=9 {
-        click_actor(browser, &format!("client {number}")).await;
-    }
+    start_storm(browser, &folder).await;
     let moving = "Number(document.querySelector('.stage').dataset.moving)";
     browser
         .wait_for("document.querySelector('[data-do=scrubber]').max > 1000")
@@ -315,6 +319,9 @@ pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
         says.ends_with(" messages are in transit; the picture shows 150."),
         "{says}"
     );
+    // A seek makes the page simulate the rest of the run, which a slow test would not see.
+    browser.open("about:blank").await;
+    start_storm(browser, &folder).await;
     let turns = browser
         .eval(&COUNT_EVENT_LOOP_TURNS.replace("TO_END", SEEK_TO_END))
         .await;
