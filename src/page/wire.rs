@@ -10,6 +10,7 @@
 
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{ActionChoice, SENDS_MAX};
+use crate::protocol::format;
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::scene::controls::{Button, Controls};
@@ -75,11 +76,21 @@ pub fn serialize_play_for_player(play: &Play, mode: SceneMode) -> Map<String, Va
     fields
 }
 
-/// Serializes the colours and the diagram of a scene.
+/// Serializes the colours and the diagram of a scene, and the short forms of custom names.
 fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
     let mut fields = Map::new();
     if scene.view == View::Shapes {
         fields.insert("palette".to_string(), serialize_palette(scene, play));
+    }
+    let mut names = play
+        .program
+        .roles
+        .iter()
+        .filter_map(|it| it.called.as_ref());
+    if names.any(|it| !it.names.is_empty()) {
+        let abbreviate = |id| format::actor_abbreviation(&play.program, &play.cluster, id);
+        let initials: Vec<String> = play.cluster.actors().map(abbreviate).collect();
+        fields.insert("initials".to_string(), initials.into());
     }
     if let Some(diagram) = &scene.diagram {
         fields.insert("diagram".to_string(), diagram.to_wire());

@@ -246,6 +246,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     changes::dare_offers_to_remove_only_lines,
     keys::swipes_go_forward_and_back,
     navigation::each_page_makes_one_request,
+    values::similar_names_stay_apart,
     motion::idle_page_requests_no_timers,
     exports::png_has_double_resolution,
     exports::pdf_has_the_chosen_pages_and_bookmarks,

@@ -76,3 +76,16 @@ pub async fn value_table_follows_the_run(browser: &mut Browser) {
     let tab = "document.documentElement.dataset.tab";
     assert_eq!(browser.eval(tab).await, json!("closed"));
 }
+
+/// Actors whose names begin alike have the same short names in the table as in their shapes.
+pub async fn similar_names_stay_apart(browser: &mut Browser) {
+    let settings = "title = \"A\"\n[role.node]\nnames = [\"Mumbai\", \"Munich\", \"FRA\"]\n";
+    let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tC\t1\t1\t1\t1\n");
+    let scene = "[scene.play]\nslides = [1]\nprotocol = \"numbers\"\ncast = { node = 3 }\n\
+                 values = [\"said\"]\n";
+    let protocols = [("numbers", NUMBERS)];
+    let folder = deck::build_with_settings("names", settings, &slides, scene, &protocols, &[]);
+    browser.open(&file_url(&folder, "1.html")).await;
+    browser.wait_for_slide(1).await;
+    assert_eq!(browser.eval(ROWS).await[0], json!("|Mum|Mun|FRA"));
+}

@@ -100,6 +100,7 @@
  * @property {string[]} [lacks] the labels of the lines that are struck out when the slide opens
  * @property {string[]} [off] the labels of the lines that the protocol has only in some scenes
  * @property {[name: string, number: number][]} [limits] the limits of the protocol
+ * @property {string[]} [initials] the short names of all actors, if some have names of their own
  * @property {WirePalette} [palette] the colours of values, unless actors are drawn as cards
  * @property {any} [diagram] the settings of the diagram, which only its own script knows
  * @property {Constants} constants
@@ -146,6 +147,7 @@
  * @property {number} role
  * @property {number} number its number within its role, from 1
  * @property {string} name its name for readers
+ * @property {string} short its name where there is little room: `A2`
  * @property {string} written its name in the protocol and in the attributes of the picture
  * @property {Register[]} registers
  * @property {Rule[]} rules

@@ -44,12 +44,8 @@ function setAttribute(element, name, value) {
 const withDashes = (text) =>
   text.split(", ").map((part) => (part === "none" ? "–" : part)).join(", ");
 
-/** @param {Actor} actor */
-const shortName = ({ name, number }) =>
-  `${[...name][0].toUpperCase()}${name.endsWith(` ${number}`) ? number : ""}`;
-
 /** @type {(tools: Tools, value: any) => string} */
-const textOf = ({ show }, value) => (value?.number ? shortName(value) : withDashes(show(value)));
+const textOf = ({ show }, value) => value?.short ?? withDashes(show(value));
 
 /** @type {(settings: Settings, number: number) => string | undefined} */
 const fillOfNumber = ({ fills }, number) => fills[(number - 1) % fills.length];
@@ -170,7 +166,7 @@ function drawCells(element, { entries, pointedAt }, first, swells) {
 function describe({ title, solid, pointers }, { show }, me, { entries, pointedAt }, registers) {
   const list = entries.map((entry) => entry?.text ?? "–").join(", ") || "–";
   return [
-    `${shortName(me)}, ${title} ${list}`,
+    `${me.short}, ${title} ${list}`,
     ...(solid ? [`${solid[1]} ${show(registers[solid[0]])}`] : []),
     ...pointers.flatMap(([, name], nth) => pointedAt[nth].map((index) => `${name} ${index}`)),
   ].join("; ");
@@ -221,7 +217,7 @@ const start = (scene, tools) => {
       const isKnown = known.includes(me);
       element.classList.toggle("dead", isKnown && !alive);
       element.classList.toggle("unknown", !isKnown);
-      const name = isKnown ? describe(settings, tools, me, rows[nth], registers) : shortName(me);
+      const name = isKnown ? describe(settings, tools, me, rows[nth], registers) : me.short;
       setAttribute(element, "aria-label", name);
 
       const columns = all(element, ".column").filter((box, column) => {

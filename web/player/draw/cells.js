@@ -16,9 +16,7 @@ import { show, withDashes } from "../simulation/evaluate.js";
  * @param {any} item
  */
 export function inCell(item) {
-  if (item?.number === undefined) return withDashes(show(item));
-  const { name, number } = item;
-  return `${[...name][0].toUpperCase()}${name.endsWith(` ${number}`) ? number : ""}`;
+  return item?.short ?? withDashes(show(item));
 }
 
 /**

@@ -57,7 +57,7 @@ function lacking(role, labels) {
 export const isOfNumbers = (label) => label[0] === "N";
 
 /** All actors of a cast. @type {(wire: WireScene) => Actor[]} */
-function actorsOf({ program, cast }) {
+function actorsOf({ program, cast, initials }) {
   /** @type {Actor[]} */
   const actors = [];
   program.roles.forEach(({ name, called, registers, rules, outside, plural }, role) => {
@@ -69,7 +69,8 @@ function actorsOf({ program, cast }) {
       const names = { name: own[number - 1] || numbered, plural: many };
       const written = `${name} ${number}`;
       const id = actors.length;
-      actors.push({ id, role, number, ...names, written, registers, rules, outside });
+      const short = initials?.[id] ?? `${[...one][0].toUpperCase()}${isUnique ? "" : number}`;
+      actors.push({ id, role, number, ...names, short, written, registers, rules, outside });
     }
   });
   return actors;
