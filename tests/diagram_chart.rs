@@ -66,6 +66,31 @@ fn the_title_of_a_chart_is_escaped() {
 }
 
 #[test]
+fn a_sum_that_an_invariant_limits_gets_a_chart_unless_the_scene_asks_for_shapes() {
+    let protocol = r#"
+role till
+    counted = none  "counted"
+    action count_up by hand
+        counted = 3
+
+invariant not_too_many
+    (some t in tills: t.counted = none) or sum(t in tills: t.counted) <= 3 * count(tills)
+"#;
+    let print = |keys: &str| {
+        let scenes = format!(
+            "[scene.a]\nslides = [1]\nprotocol = \"p\"\ncast = {{ till = 2 }}\n{keys}\n\
+             story = [{{ say = \"One counts.\", do = \"till 1: count_up\" }}]"
+        );
+        let mut deck = make_inputs(b"title\tsubtitle\nTills\tHow much?\n", &scenes);
+        (deck.content.files).insert("protocols/p.protocol".to_string(), protocol.into());
+        let (site, messages) = try_build(&deck);
+        page_html(&site.expect(&messages), "print.html")
+    };
+    assert!(print("").contains("\"Σ counted: 0, 3 / 6\""));
+    assert!(!print("picture = \"shapes\"").contains("data-diagram=\"chart\""));
+}
+
+#[test]
 fn wrong_keys_of_a_chart_are_explained() {
     for (keys, expected) in [
         ("", "exactly one number"),

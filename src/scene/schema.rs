@@ -101,7 +101,7 @@ scene_keys! {
     /// The text alternative of the picture.
     Description description: Text,
         Optional, Setup, Picture, "description", Whole("the picture in words");
-    /// The kind of picture: `lines` or `cards`.
+    /// The kind of picture: `lines`, `cards` or `shapes`.
     Picture picture: Text, Optional, Setup, Picture, "kind of picture", NoText;
     /// The registers that the picture shows. Without the key, it shows all that have a label.
     Show show: Option<Strings>, Optional, Setup, Picture, "registers shown", NoText;

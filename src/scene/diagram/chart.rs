@@ -3,11 +3,12 @@
 
 use crate::diagnostic::reader::Reader;
 use crate::protocol::ast::Operator;
-use crate::protocol::program::{Condition, Expr};
+use crate::protocol::program::{Condition, Expr, RegisterId};
 use crate::protocol::value::Value;
 use crate::protocol::{compile_conditions, format, visit};
 use crate::scene::Scene;
 use crate::scene::cast::Cast;
+use crate::scene::diagram::conserved_sum;
 use crate::scene::diagram::keys::RawChart;
 use crate::scene::diagram::ring::replay_story;
 use crate::scene::play::Play;
@@ -30,6 +31,8 @@ pub struct Chart {
     pub target: Option<i32>,
     /// The words in its expression, as readers see them. They colour it if its title does not.
     pub words: String,
+    /// Whether the title consists of labels, which are translated with the protocol.
+    has_generated_title: bool,
     expression: Condition,
     /// The value at the opening, and each change in the story.
     history: Vec<Sample>,
@@ -78,11 +81,38 @@ impl Chart {
             title: title.value.clone(),
             target,
             words: words.join(", "),
+            has_generated_title: false,
             expression,
             history: Vec::new(),
         };
         chart.record_story(play, &scene.cast);
         Some(chart)
+    }
+
+    /// Returns a chart of the sum that an invariant is about, if the story changes that sum.
+    pub(super) fn of_conserved_sum(scene: &Scene) -> Option<Chart> {
+        let play = scene.play.as_ref()?;
+        let found = conserved_sum::find(&play.program)?;
+        let role = &play.program.roles[found.role];
+        let label = |id: &RegisterId| {
+            let mut shown = (scene.registers.iter())
+                .filter(|(actor, _)| scene.cast.roles[actor.role].0 == role.name)
+                .flat_map(|(_, registers)| registers);
+            let register = shown.find(|it| it.register == role.registers[*id].name)?;
+            Some(register.name.as_str()).filter(|name| !name.is_empty())
+        };
+        let labels: Vec<&str> = found.registers.iter().map(label).collect::<Option<_>>()?;
+        let mut chart = Chart {
+            title: format!("Σ {}", labels.join(" + ")),
+            target: Some(evaluate(&found.target, play, &play.opening)?),
+            words: String::new(),
+            has_generated_title: true,
+            expression: found.sum,
+            history: Vec::new(),
+        };
+        chart.record_story(play, &scene.cast);
+        let has_changed = chart.history.first()?.value != chart.history.last()?.value;
+        (has_changed && chart.title.chars().count() <= TITLE_CHARS_MAX).then_some(chart)
     }
 
     pub(super) fn record_story(&mut self, play: &Play, _: &Cast) {
@@ -121,7 +151,9 @@ impl Chart {
     }
 
     pub(super) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
-        self.title = translate_text(&self.title);
+        if !self.has_generated_title {
+            self.title = translate_text(&self.title);
+        }
     }
 
     pub(super) fn to_wire(&self) -> serde_json::Value {

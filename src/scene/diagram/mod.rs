@@ -6,6 +6,7 @@
 
 pub mod bars;
 pub mod chart;
+mod conserved_sum;
 pub mod grid;
 pub(crate) mod keys;
 pub mod ring;
@@ -38,7 +39,7 @@ pub enum DiagramKind {
 }
 
 impl Diagram {
-    /// Resolves the diagram that a scene asks for, if any. Errors go to `reader`.
+    /// Resolves the diagram that a scene asks for, or gets by default. Errors go to `reader`.
     pub(crate) fn resolve(raw: &RawScene, scene: &mut Scene, reader: &Reader) -> Option<Diagram> {
         let spans = [
             raw.grid.as_ref().map(|it| &it.span),
@@ -60,8 +61,12 @@ impl Diagram {
             DiagramKind::Ring(Ring::resolve(raw, scene, reader)?)
         } else if let Some(raw) = &raw.bars {
             DiagramKind::Bars(Bars::resolve(raw, scene, reader)?)
+        } else if let Some(raw) = &raw.chart {
+            DiagramKind::Chart(Chart::resolve(raw, scene, reader)?)
+        } else if raw.picture.is_none() {
+            DiagramKind::Chart(Chart::of_conserved_sum(scene)?)
         } else {
-            DiagramKind::Chart(Chart::resolve(raw.chart.as_ref()?, scene, reader)?)
+            return None;
         };
         Some(Diagram {
             kind: Arc::new(kind),

@@ -125,7 +125,7 @@ fn resolve_and_attach_play(
     if raw.picture.as_ref().is_some_and(|it| it.value == "cards") {
         scene.view = View::Cards;
     }
-    let picture = raw.picture.as_ref().filter(|it| it.value != "cards");
+    let picture = (raw.picture.as_ref()).filter(|it| !["cards", "shapes"].contains(&&*it.value));
     let has_lines =
         picture.is_some_and(|picture| validate_sequence_diagram_key(reader, picture, scene, raw));
     let Some(protocol) = &raw.protocol else {
@@ -175,10 +175,11 @@ fn validate_sequence_diagram_key(
 ) -> bool {
     if picture.value != "lines" {
         let help = "write \"lines\" for a line for each actor, along which time runs, \"cards\" \
-                    for a card with all values of each actor, or remove it";
+                    for a card with all values of each actor, \"shapes\" for nothing but the \
+                    actors, or remove it";
         let help = Help {
             text: help.to_string(),
-            ..suggest::unknown_name_help(&picture.value, ["lines", "cards"])
+            ..suggest::unknown_name_help(&picture.value, ["lines", "cards", "shapes"])
         };
         let message = format!("`{}` is not a picture", picture.value);
         reader.error(&picture.span, message, help);

@@ -293,7 +293,7 @@ mod tests {
                 "|",
                 &["show", "fill", "picture", "grid", "ring", "bars", "chart"][..],
             ),
-            ("picture = \"|\"", &["cards", "lines"]),
+            ("picture = \"|\"", &["cards", "lines", "shapes"]),
             ("show = [\"|\"]", &["dish", "cook.pots"]),
             ("fill = { cook = \"|\" }", &["dish", "none"]),
             ("fill = { | }", &["cook"]),
