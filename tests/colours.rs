@@ -723,5 +723,41 @@ fn shares_of_a_sum_are_shaded_because_they_need_not_be_equal() {
     let scene = "[scene.a]\nprotocol = \"p\"\ncast = { node = 2 }\n\
                  story = [{ say = \"Earn.\", do = \"node 2\" }]\n";
     let fills = fills_at_end(&build(protocol, scene, ""), "index.html");
-    assert_eq!(fills, ["shade-1", "shade-5"]);
+    assert_eq!(fills, ["shade-3", "shade-5"]);
+}
+
+#[test]
+fn actors_that_go_on_to_break_a_claim_with_the_same_values_are_marked_too() {
+    let protocol = "role node\n    debt = 0 \"debt\"\n    action borrow by hand\n        debt = 1\n\
+                    invariant solvent\n    all n in nodes: n.debt = 0 or number(n) = 3\n";
+    let scene = "[scene.a]\nprotocol = \"p\"\ncast = { node = 3 }\nstory = [\
+                 { say = \"One.\", do = \"node 1\", until = \"solvent\" },\
+                 { say = \"All.\", do = [\"node 2\", \"node 3\"] }]\n";
+    let mut printed = pictures(&build(protocol, scene, ""), "print.html");
+    let last = printed.pop().expect("it has one");
+    // The third has the same debt, but is allowed to.
+    assert_eq!(last.matches("class=\"value blamed\"").count(), 2);
+}
+
+#[test]
+fn each_entry_of_a_vector_clock_has_its_own_shade_on_a_time_line() {
+    let tick = "        clock[self] = clock[self] + 1";
+    let lines = "picture = \"lines\"";
+    let site = build_nodes("clock[node] = 0 \"clock\"", tick, &[1, 1, 2], lines, "");
+    let last = pictures(&site, "print.html").pop().expect("it has one");
+    let cells = last.split("<g data-fill=\"").skip(1).filter_map(|cell| {
+        let text = cell.split_once("</text>")?.0.rsplit_once('>')?.1;
+        Some((text.trim(), cell.split_once('"')?.0))
+    });
+    let expected = [("0", "shade-1"), ("1", "shade-3"), ("2", "shade-5")];
+    assert_eq!(BTreeSet::from_iter(cells), expected.into());
+}
+
+#[test]
+fn a_number_that_changes_fills_rather_than_one_that_only_differs() {
+    let registers = "place = 3 * number(self) \"place\"\n    begin = 0 \"begin\"";
+    // It wraps around, so it is not a counter.
+    let site = build_nodes(registers, "        begin = place mod 12 + 1", &[2], "", "");
+    let fills = fills_at_end(&site, "index.html");
+    assert_eq!(fills, ["-", "yellow"]);
 }

@@ -719,22 +719,38 @@ impl DiagramPainter<'_> {
         shapes
     }
 
-    /// Adds a text to a group, on the colour of its value if that has one.
+    /// Adds a text to a group, on the colour of its value if that has one. A table of
+    /// counters is a row of cells.
     fn add_label(&self, group: Group, label: &str, centre: Point) -> Group {
-        let text = centred_text(label, centre);
         let Some(fill) = fill_of_label(self.palette, label) else {
-            return group.add(text);
+            return group.add(centred_text(label, centre));
         };
         let font_size = self.axis.font_size;
         let width = estimate_text_width(label, font_size) * 11 / 10 + font_size / 2;
         let height = line_height_for_font(font_size);
-        let chip = Rectangle::new()
-            .set("x", centre.x - width / 2)
-            .set("y", centre.y - height / 2)
-            .set("width", width)
-            .set("height", height)
-            .set("rx", font_size / 3);
-        group.add(with_value_colour(Group::new(), chip, Some(fill), self.looks).add(text))
+        let shades = self.palette.shades_of_entries(label);
+        let parts: Vec<(&str, Fill)> = if shades.is_empty() {
+            vec![(label, fill)]
+        } else {
+            label.split(", ").zip(shades).collect()
+        };
+        let n_parts = i32::try_from(parts.len()).unwrap_or(i32::MAX);
+        (0..)
+            .zip(parts)
+            .fold(group, |group, (index, (text, fill))| {
+                let (left, width) = (
+                    centre.x - width / 2 + width * index / n_parts,
+                    width / n_parts,
+                );
+                let chip = Rectangle::new()
+                    .set("x", left)
+                    .set("y", centre.y - height / 2)
+                    .set("width", width)
+                    .set("height", height)
+                    .set("rx", font_size / 3);
+                let text = centred_text(text, point(left + width / 2, centre.y));
+                group.add(with_value_colour(Group::new(), chip, Some(fill), self.looks).add(text))
+            })
     }
 
     /// Finds the first position on an arrow where its label covers no other, and reserves it.

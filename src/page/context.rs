@@ -456,6 +456,9 @@ pub struct PlayContext {
     pub story: Vec<String>,
     /// The sentence of each beat as sanitized HTML.
     pub told: Vec<String>,
+    /// For each beat, the earlier sentence in which the story broke a claim, as plain text. It is
+    /// empty up to that sentence.
+    pub causes: Vec<String>,
     /// The protocol's introduction for readers, as HTML.
     pub about: String,
     /// The protocol as HTML.

@@ -33,7 +33,7 @@ use crate::scene::picture::describe;
 use crate::scene::play::{DareSolution, Play};
 use crate::scene::run::link;
 use crate::simulation::claims;
-use crate::story::Beat;
+use crate::story::{Beat, Story};
 use crate::words::Words;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -693,6 +693,7 @@ fn build_play_context(
         lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: story_sentences_html(play),
+        causes: list_earlier_violations(&play.story),
         about: play.introduction_html.clone(),
         listing: listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks),
         answers: build_answer_contexts(play),
@@ -743,6 +744,21 @@ fn initial_verdict_text<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p st
         Some(false) => no,
         None => format::MISSING,
     }
+}
+
+/// Returns, for each beat, the sentence of an earlier one that broke a claim. Stories often go on
+/// to state the rule, and the marks in the picture would then seem to contradict the text.
+fn list_earlier_violations(story: &Story) -> Vec<String> {
+    let mut cause = "";
+    let beats = story.beats.iter().enumerate().map(|(index, beat)| {
+        let earlier = cause.to_string();
+        if let Some(verdict) = story.verdict_in_beat(index).filter(|it| !it.is_goal) {
+            let generated = verdict.text.trim_start_matches("✕ ");
+            cause = beat.say.as_ref().map_or(generated, |_| &beat.text);
+        }
+        earlier
+    });
+    beats.collect()
 }
 
 /// Returns the sentence of a beat as HTML. Generated sentences are plain text.

@@ -124,7 +124,7 @@ fn serialize_palette(scene: &Scene, play: &Play) -> Value {
         "compared": compared.collect::<Vec<_>>(),
         "carriers": palette.carriers,
         "fills": Fill::ALL.map(Fill::name),
-        "shades": palette.shade_range,
+        "shades": palette.shade_range.map(|(low, high)| [low, high, palette.entry_max]),
     })
 }
 

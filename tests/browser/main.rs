@@ -170,6 +170,7 @@ in_every_engine! {
     shapes::value_travels_to_its_receiver_and_fills_it,
     shapes::partition_is_a_wall,
     shapes::values_that_break_a_claim_are_joined,
+    shapes::the_sentence_of_a_violation_stays_with_its_marks,
     shapes::actor_names_contain_the_visible_text,
     shapes::deck_with_the_player_for_cards_still_plays,
     animated_svg::svg_plays_every_sentence,

@@ -244,6 +244,25 @@ pub async fn values_that_break_a_claim_are_joined(browser: &mut Browser) {
     }
 }
 
+/// It appears only after its own beat, and the picture does not move to make room for it.
+pub async fn the_sentence_of_a_violation_stays_with_its_marks(browser: &mut Browser) {
+    let cause = "getComputedStyle(document.querySelector('[role=status]'), '::before').content";
+    let height = "document.querySelector('svg.stage').getBoundingClientRect().height";
+    browser.resize_window(1280, 720).await;
+    open_at_beat(browser, deck(), DISAGREEMENTS[0], 1).await;
+    assert_eq!(browser.eval(cause).await, "none");
+    let before = browser.eval(height).await;
+
+    go_to_beat(browser, 2).await;
+    let shown = "document.querySelector('[role=status]').dataset.cause";
+    assert_eq!(browser.eval(shown).await, "They disagree.");
+    assert_ne!(browser.eval(cause).await, "none");
+    assert_eq!(browser.eval(height).await, before);
+
+    go_to_beat(browser, 0).await;
+    assert_eq!(browser.eval(cause).await, "none");
+}
+
 /// The name of an actor has the labels of its values, whether they are in headers or beside them,
 /// and still contains the visible text.
 pub async fn actor_names_contain_the_visible_text(browser: &mut Browser) {

@@ -236,6 +236,17 @@ function sayerOf(scene, run) {
   };
 }
 
+/**
+ * Keeps the sentence that broke a claim above the later ones, while the picture has its marks.
+ * @type {(run: Run, hasMarks: boolean) => void}
+ */
+function drawCause(run, hasMarks) {
+  const isTold = hasMarks && run.told()?.[3] && run.isWhole();
+  const cause = isTold && find("#told")?.children[run.beat() - 1]?.getAttribute("data-cause");
+  if (cause) find("[role=status]").dataset.cause = cause;
+  else delete find("[role=status]").dataset.cause;
+}
+
 /** Starts the player with the scene in the page. @param {Parts} parts */
 function startPlayer(parts) {
   const scene = prepare(JSON.parse(find("#scene").textContent));
@@ -271,6 +282,7 @@ function startPlayer(parts) {
     markWays(scene, run, begun);
     const look = markPicture(scene, told, beat, knower);
     sayAbout(moment, begun, inVain, knower);
+    drawCause(run, stage.hasBlame());
 
     control("why").disabled = !drawRule(eventOf(scene, run, knower));
     drawSwitches();

@@ -113,7 +113,8 @@
  * @property {[text: string, fill: string | null][]} compared
  * @property {[message: number, index: number][]} carriers
  * @property {string[]} fills the names of all colours
- * @property {[low: number, high: number] | null} [shades] the lightest and the darkest counter
+ * @property {[low: number, high: number, entryMax: number] | null} [shades] the lightest and the
+ *   darkest counter, and the highest entry in a table of them
  *
  * @typedef {object} Constants the bounds of a run, and its times in milliseconds
  * @property {number} runMs
@@ -221,6 +222,7 @@
  * @property {number} begun
  *
  * @typedef {object} Verdict a claim that a run violates, or a goal that it reaches
+ * @property {Expr} [claim] the condition, if it is about a state
  * @property {Actor[]} who the actors whose values decide it
  * @property {[actor: Actor, register: number][]} [read] these values; -1 is whether it is up
  * @property {Happening} event

@@ -167,7 +167,8 @@ impl Candidate<'_> {
         let in_story = self.seen.texts[..self.seen.n_in_story].iter();
         let amounts = in_story.filter_map(|text| parse_amount(text));
         let (low, high) = (amounts.clone().min()?, amounts.max()?);
-        (low < high).then_some((low, high))
+        // The smallest share is still something, and must not look like an empty shape.
+        (low < high).then_some((if self.is_share { 0 } else { low }, high))
     }
 
     /// Returns whether it holds the numbers of another role's register: it has the same label, or
@@ -225,6 +226,7 @@ fn choose_main_register<'c, 'a>(
             varies(it) || is_word,
             it.weight,
             it.has_colours,
+            it.seen.changes_in_story,
         ))
     })
 }
@@ -285,6 +287,9 @@ fn colour_all_or_none(texts: Vec<String>, palette: &mut Palette) {
 fn shade_counters(scene: &Scene, counters: &[&Candidate<'_>], palette: &mut Palette) {
     let ranges = counters.iter().filter_map(|it| it.amount_range());
     palette.shade_range = ranges.reduce(|(a, b), (c, d)| (a.min(c), b.max(d)));
+    let texts = (counters.iter()).flat_map(|it| &it.seen.texts[..it.seen.n_in_story]);
+    let entries = (texts.filter(|text| text.contains(','))).flat_map(|text| text.split(", "));
+    palette.entry_max = entries.filter_map(parse_amount).max().unwrap_or(0);
     (palette.carriers).extend(counters.iter().flat_map(|it| it.carriers(scene)));
 }
 

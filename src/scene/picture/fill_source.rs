@@ -88,8 +88,11 @@ pub fn is_counter(program: &Program, role: RoleId, register: RegisterId) -> bool
         visit::walk_statements(&rule.body, &mut |statement| {
             is_incremented |= matches!(
                 &statement.does,
-                Instruction::Set(to, Expr::Binary(Operator::Plus, _, step))
-                    if *to == register && **step == Expr::Value(Value::Number(1))
+                Instruction::Set(to, Expr::Binary(Operator::Plus, base, step))
+                    if *to == register
+                        && **step == Expr::Value(Value::Number(1))
+                        // The next place on a ring wraps around.
+                        && !matches!(**base, Expr::Binary(Operator::Remainder, ..))
             );
         });
     }

@@ -3,14 +3,15 @@
 //!
 //! `web/player/draw/blame.js` and `wall.js` follow the same rules.
 
-use crate::protocol::program::RegisterId;
-use crate::protocol::value::ActorId;
+use crate::protocol::ast::Quantifier;
+use crate::protocol::program::{Claim, Condition, Expr, RegisterId};
+use crate::protocol::value::{ActorId, Value};
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
 use crate::scene::run::verdict::{self, Reads};
 use crate::scene::{Scene, View};
-use crate::simulation::claims::condition_holds_in_world;
-use crate::simulation::world::{Connectivity, World};
+use crate::simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
+use crate::simulation::world::{Connectivity, Rules, World};
 
 /// What a picture of shapes shows on top of its actors.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,7 +41,7 @@ pub struct OverlayFinder<'a> {
     scene: &'a Scene,
     play: &'a Play,
     /// The world in which the story breaks a claim, and what decides the claim there.
-    violation: Option<(World, Reads)>,
+    violation: Option<(World, Reads, Option<&'a Claim>)>,
 }
 
 impl<'a> OverlayFinder<'a> {
@@ -66,7 +67,7 @@ impl<'a> OverlayFinder<'a> {
 
     /// A violation is shown during its sentence, and later as long as its values are the same.
     fn find_violation(&self, world: &World, time_ms: u32) -> Option<Blame> {
-        let (then, reads) = self.violation.as_ref()?;
+        let (then, reads, claim) = self.violation.as_ref()?;
         let story = &self.play.story;
         let since_ms = story.verdict.as_ref()?.time_ms;
         let mut ends = story.schedule.beat_ends_ms.iter();
@@ -78,7 +79,11 @@ impl<'a> OverlayFinder<'a> {
                 && (registers.iter()).all(|id| old.registers[*id] == new.registers[*id])
         };
         let is_shown = since_ms <= time_ms && (is_told || reads.iter().all(is_same));
-        is_shown.then(|| self.blame_reads(world, reads))?
+        if !is_shown {
+            return None;
+        }
+        let others = claim.map(|it| find_equal_offenders(self.play.rules(), it, world, reads));
+        self.blame_reads(world, &[reads.clone(), others.unwrap_or_default()].concat())
     }
 
     /// A `judge` claim is often false for want of something, which nobody is to blame for. So only
@@ -126,6 +131,32 @@ impl<'a> OverlayFinder<'a> {
             is_disagreement,
         })
     }
+}
+
+/// If one actor breaks a claim about each actor, returns the others that break it with the same
+/// values. Marking only the first would suggest that the others are fine.
+fn find_equal_offenders(rules: Rules<'_>, claim: &Claim, world: &World, reads: &Reads) -> Reads {
+    let ([(first, registers)], Expr::Each(Quantifier::All, _, names, domain, _)) =
+        (&reads[..], &claim.condition.body)
+    else {
+        return Vec::new();
+    };
+    if names.len() > 1 || **domain != Expr::Everyone(rules.cluster.role_of(*first)) {
+        return Vec::new();
+    }
+    let each = Condition {
+        depth: 1,
+        ..claim.condition.clone()
+    };
+    let values =
+        |actor: ActorId| (registers.iter()).map(move |id| &world.actors[actor].registers[*id]);
+    let results = evaluate_per_binding_in_world(rules, &each, world).into_iter();
+    let offenders = results.filter_map(|(binding, holds)| match (&binding[..], holds) {
+        ([Value::Actor(actor)], Ok(Value::Truth(false))) => Some(*actor),
+        _ => None,
+    });
+    let equal = offenders.filter(|actor| actor != first && values(*actor).eq(values(*first)));
+    equal.map(|actor| (actor, registers.clone())).collect()
 }
 
 /// Returns the sides of the partition in a world, if a wall can stand between them.

@@ -106,6 +106,8 @@ pub struct Palette {
     pub carriers: BTreeSet<(MessageId, usize)>,
     /// The amounts with the lightest and the darkest shade, if counters have shades. They differ.
     pub shade_range: Option<(u32, u32)>,
+    /// The highest entry in a table of such counters; 0 if there is no table.
+    pub entry_max: u32,
 }
 
 impl Palette {
@@ -237,12 +239,17 @@ impl Palette {
         (known.map(|(_, fill)| *fill)).or_else(|| self.shade_of(text).map(Some))
     }
 
-    /// Returns the shade of a counter. Rounding up leaves the lightest to the lowest amount alone.
     fn shade_of(&self, text: &str) -> Option<Fill> {
-        let (low, high) = self.shade_range?;
-        let above = u64::from(parse_amount(text)?.clamp(low, high) - low);
-        let index = (above * (Fill::SHADES.len() as u64 - 1)).div_ceil(u64::from(high - low));
-        Fill::SHADES.get(usize::try_from(index).ok()?).copied()
+        shade_in_range(parse_amount(text)?, self.shade_range?)
+    }
+
+    /// Returns a shade for each entry of a table of counters, and none for any other text. Two
+    /// vector clocks with the same sum then look different.
+    pub fn shades_of_entries(&self, text: &str) -> Vec<Fill> {
+        let is_table = self.entry_max > 0 && text.contains(',');
+        let shade = |entry| shade_in_range(parse_amount(entry)?, (0, self.entry_max));
+        let shades = is_table.then(|| text.split(", ").map(shade).collect::<Option<_>>());
+        shades.flatten().unwrap_or_default()
     }
 
     /// Readers can reach values that the build has not seen. These borrow the colours that nobody
@@ -265,6 +272,13 @@ impl Palette {
         let mut free = Fill::ALL.into_iter().filter(|fill| !taken.contains(fill));
         free.nth(unknown.iter().position(|value| *value == text)?)
     }
+}
+
+/// Rounding up leaves the lightest shade to the lowest amount alone.
+fn shade_in_range(amount: u32, (low, high): (u32, u32)) -> Option<Fill> {
+    let above = u64::from(amount.clamp(low, high) - low);
+    let index = (above * (Fill::SHADES.len() as u64 - 1)).div_ceil(u64::from(high - low));
+    Fill::SHADES.get(usize::try_from(index).ok()?).copied()
 }
 
 /// Parses a natural number, or adds up a list of them, such as a vector clock.

@@ -17,6 +17,8 @@ pub(crate) struct SeenValues {
     pub texts: Vec<String>,
     /// How many of these appear in the story.
     pub n_in_story: usize,
+    /// Whether an actor's value changes during the story.
+    pub changes_in_story: bool,
     /// The kind of the values.
     pub kind: ValueKind,
     /// The text with which all actors of the role begin, if they begin alike.
@@ -68,6 +70,9 @@ pub(crate) struct ReservedSpace {
     registers: BTreeMap<(usize, usize), WidestValue>,
     /// By the same indices.
     seen: BTreeMap<(usize, usize), SeenValues>,
+    /// The first value of each actor's registers, and the keys of `seen` for those that change.
+    first_values: BTreeMap<(Actor, usize), String>,
+    changed: BTreeSet<(usize, usize)>,
     message_labels: BTreeSet<String>,
     widest_messages: BTreeMap<(usize, usize), String>,
     self_sending_roles: BTreeSet<usize>,
@@ -106,6 +111,10 @@ impl ReservedSpace {
 
     /// Notes a value of an actor's register with this index.
     pub fn note_value(&mut self, actor: Actor, index: usize, text: &str, kind: ValueKind) {
+        let first = self.first_values.entry((actor, index));
+        if first.or_insert_with(|| text.to_string()) != text {
+            self.changed.insert((actor.role, index));
+        }
         self.seen
             .entry((actor.role, index))
             .or_default()
@@ -114,7 +123,8 @@ impl ReservedSpace {
 
     /// Notes that the values so far are those of the story.
     pub fn end_story(&mut self) {
-        for seen in self.seen.values_mut() {
+        for (key, seen) in &mut self.seen {
+            seen.changes_in_story = self.changed.contains(key);
             seen.n_in_story = seen.texts.len();
         }
     }

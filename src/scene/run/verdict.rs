@@ -195,9 +195,10 @@ pub fn find_first_violation_or_goal(play: &Play, events: &[Event]) -> Option<Run
 /// Actors, each with those of its registers that a claim has read.
 pub type Reads = Vec<(ActorId, Vec<RegisterId>)>;
 
-/// Returns the world in which the story breaks a claim, and what decides the claim there. Returns
-/// `None` if it breaks none, or one about the future, for which no single value is to blame.
-pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads)> {
+/// Returns the world in which the story breaks a claim, what decides the claim there, and the claim
+/// if it is about states. Returns `None` if it breaks none, or one about the future, for which no
+/// single value is to blame.
+pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads, Option<&Claim>)> {
     let verdict = play.story.verdict.as_ref().filter(|it| !it.is_goal)?;
     let endless = play.story.liveness_verdict.as_ref();
     if endless.is_some_and(|it| it.text == verdict.text) {
@@ -228,13 +229,13 @@ pub fn find_reads_behind_violation(play: &Play) -> Option<(World, Reads)> {
             .filter(|claim| claim.register.is_some())
             .find(|claim| violates_register_invariant(claim, role, old, new))?
             .register?;
-        return Some((after, vec![(actor, vec![register])]));
+        return Some((after, vec![(actor, vec![register])], None));
     }
 
     let claim = (judged.claims.iter().map(claim_of))
         .find(|it| condition_holds_in_world(play.rules(), &it.condition, &after) == Ok(false))?;
     let reads = deciding_reads(play.rules(), claim, &after);
-    Some((after, reads))
+    Some((after, reads, Some(claim)))
 }
 
 /// Returns the actors and the registers that decide whether a claim holds in a world.

@@ -37,6 +37,21 @@ function blameFor(world, who, read) {
 }
 
 /**
+ * If one actor breaks a claim about each actor, the others that break it with the same values.
+ * @type {(state: Pick<Moment, "world" | "flying"> & { scene: Scene }, verdict: Verdict) => Actor[]}
+ */
+function findEqualOffenders(state, { who: [first, second], read = [], claim }) {
+  const [how, , names, domain, body] = /** @type {any} */ (claim)?.Each ?? [];
+  if (!first || second || how !== "All" || names.length > 1) return [];
+  /** @param {Actor} actor */
+  const values = (actor) => read.map(([, at]) => heldIn(state.world, [actor, at]));
+  return state.scene.actors.filter((actor) =>
+    actor !== first && actor.role === first.role && domain.Everyone === first.role &&
+    same(values(actor), values(first)) &&
+    valueOrMissing(body, { ...state, locals: [actor] }) === false);
+}
+
+/**
  * Returns what breaks a claim at a moment, if anything does.
  * @param {Scene} scene
  * @param {Moment} moment
@@ -50,7 +65,12 @@ export function findBlame(scene, { world, flying }, verdict, isNow) {
     // A story may go on to draw its conclusion, while the picture still shows the same values.
     const isStill = read.length > 0 &&
       read.every((value) => same(heldIn(world, value), heldIn(event.world, value)));
-    if (isNow || isStill) return blameFor(world, who, read);
+    if (isNow || isStill) {
+      const others = findEqualOffenders({ scene, world, flying }, verdict);
+      const more = others.flatMap((actor) =>
+        read.map(([, at]) => /** @type {[Actor, number]} */ ([actor, at])));
+      return blameFor(world, [...who, ...others], [...read, ...more]);
+    }
   }
 
   // A claim beside the picture is often false for want of something, which nobody is to blame for.

@@ -18,6 +18,12 @@ const AMOUNT = /^\d+(, \d+)*$/;
 /** The number of steps from the lightest shade to the darkest. */
 const SHADE_STEPS = 4;
 
+/** @type {(amount: number, low: number, high: number) => string} */
+function shadeInRange(amount, low, high) {
+  const above = Math.min(Math.max(amount, low), high) - low;
+  return `shade-${1 + Math.ceil((above * SHADE_STEPS) / (high - low))}`;
+}
+
 /**
  * Returns where a word is in a text, and not as a part of a longer word; -1 if it is not.
  * @type {(text: string, word: string) => number}
@@ -93,10 +99,18 @@ export class Palette {
   #shadeOf(text) {
     const { shades } = this.#table;
     if (!shades || !AMOUNT.test(text)) return undefined;
-    const [low, high] = shades;
     const amount = text.split(", ").reduce((sum, part) => sum + Number(part), 0);
-    const above = Math.min(Math.max(amount, low), high) - low;
-    return `shade-${1 + Math.ceil((above * SHADE_STEPS) / (high - low))}`;
+    return shadeInRange(amount, shades[0], shades[1]);
+  }
+
+  /**
+   * A shade for each entry of a table of counters, and none for any other text.
+   * @type {(text: string) => string[]}
+   */
+  shadesOfEntries(text) {
+    const entryMax = this.#table.shades?.[2];
+    if (!entryMax || !text.includes(",") || !AMOUNT.test(text)) return [];
+    return text.split(", ").map((entry) => shadeInRange(Number(entry), 0, entryMax));
   }
 
   /**

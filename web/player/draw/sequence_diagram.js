@@ -299,7 +299,7 @@ class DiagramPainter {
       this.#taken.push({ x: place[0], y: place[1], width, height });
 
       const top = place[1] - Math.trunc((height - letter) / 2);
-      group.append(...lines.map((line, nth) =>
+      group.append(...lines.flatMap((line, nth) =>
         this.#label(line, [place[0], top + nth * lineHeight(letter)])));
     }
     return group;
@@ -325,7 +325,7 @@ class DiagramPainter {
     const says = textOf(scene, envelope);
     const middle = this.#free(says, start, stop);
     const label = shape("g", { class: colour });
-    label.append(this.#label(says, middle));
+    label.append(...this.#label(says, middle));
     words.push(label);
 
     const group = shape("g", { class: colour });
@@ -339,21 +339,27 @@ class DiagramPainter {
   }
 
   /**
-   * A text, on the colour of its value if that has one.
-   * @type {(words: string, centre: number[]) => Element}
+   * A text, on the colour of its value if that has one. A table of counters is a row of cells.
+   * @type {(words: string, centre: number[]) => Element[]}
    */
   #label(words, [x, y]) {
-    const text = centredText(words, [x, y]);
     const fill = fillOfLabel(this.#palette, words);
-    if (!fill) return text;
+    if (!fill) return [centredText(words, [x, y])];
 
     const { letter } = this.#grid;
-    const width = Math.trunc((estimateTextWidth(words, letter) * 11) / 10) + Math.trunc(letter / 2);
+    const whole = Math.trunc((estimateTextWidth(words, letter) * 11) / 10) + Math.trunc(letter / 2);
     const height = lineHeight(letter);
-    const corner = { x: x - Math.trunc(width / 2), y: y - Math.trunc(height / 2) };
-    const group = shape("g", { "data-fill": fill });
-    group.append(shape("rect", { ...corner, width, height, rx: Math.trunc(letter / 3) }), text);
-    return group;
+    const shades = this.#palette.shadesOfEntries(words);
+    const [texts, fills] = shades.length ? [words.split(", "), shades] : [[words], [fill]];
+    const width = Math.trunc(whole / texts.length);
+    return texts.map((text, nth) => {
+      const left = x - Math.trunc(whole / 2) + Math.trunc((whole * nth) / texts.length);
+      const corner = { x: left, y: y - Math.trunc(height / 2) };
+      const group = shape("g", { "data-fill": fills[nth] });
+      group.append(shape("rect", { ...corner, width, height, rx: Math.trunc(letter / 3) }),
+        centredText(text, [left + Math.trunc(width / 2), y]));
+      return group;
+    });
   }
 
   /** @type {(words: string, start: Point, end: Point) => Point} */

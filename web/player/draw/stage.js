@@ -102,6 +102,11 @@ export class Stage {
     }).observe(svg);
   }
 
+  /** Whether the picture marks values that break a claim. */
+  hasBlame() {
+    return !!this.#blame;
+  }
+
   #elements() {
     return this.#figures.map(({ element }) => element);
   }

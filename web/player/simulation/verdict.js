@@ -122,10 +122,10 @@ export function verdictOf(scene, event, flying) {
 
     const who = [...new Set(read.map(([actor]) => actor))];
     const values = () => who.map((one) => heldBy(world, one, read));
-    if (!say.length) return { ...verdict(words, values(), who), read };
+    if (!say.length) return { ...verdict(words, values(), who), read, claim: body };
 
     const said = text(say, { scene, world, flying, locals }, MISSING);
-    return { event, at, who, read, words: capitalized(`${words} ${said}`) };
+    return { event, at, who, read, claim: body, words: capitalized(`${words} ${said}`) };
   }
   return undefined;
 }
