@@ -1,0 +1,212 @@
+/**
+ * Turns Markdown into a document, and records the source of each top-level block.
+ *
+ * @import { Token } from "markdown-it"
+ * @import { Attrs, Mark, Node, NodeType } from "prosemirror-model"
+ * @import { Format } from "./schema.js"
+ */
+import { marks, nodes, schema } from "./schema.js";
+import { tokenizeBlocks, tokenizeInline } from "./tokenize.js";
+
+/**
+ * @typedef {object} ParsedBlock
+ * @property {Node} node
+ * @property {string} source
+ * @property {string} gap The text between the previous block and this one.
+ *
+ * @typedef {object} ParsedText
+ * @property {string} text
+ * @property {Node} doc
+ * @property {ParsedBlock[]} blocks
+ * @property {string} tail The text after the last block.
+ */
+
+/** The mark of each HTML tag that Synod allows, except for `<span>`. */
+const TAG_MARKS = new Map([
+  ["b", marks.strong], ["strong", marks.strong], ["i", marks.em], ["em", marks.em],
+  ["s", marks.s], ["del", marks.s], ["u", marks.u], ["sub", marks.sub], ["sup", marks.sup],
+]);
+
+/**
+ * @param {string} text
+ * @param {Format} format
+ * @returns {ParsedText}
+ */
+export function parse(text, format) {
+  if (format === "line") {
+    const paragraph = nodes.paragraph.create(null, parseInline(text.replace(/\r?\n/g, " ")));
+    return { text, doc: nodes.line.create(null, paragraph), blocks: [], tail: "" };
+  }
+
+  const lineStarts = [0, ...[...text.matchAll(/\r\n?|\n/g)].map((m) => m.index + m[0].length)];
+  /** @type {ParsedBlock[]} */
+  const blocks = [];
+  let done = 0;
+  for (const tokens of splitTopLevel(tokenizeBlocks(text))) {
+    const [first, end] = tokens[0].map ?? [0, 0];
+    const start = lineStarts[first];
+    const source = text.slice(start, lineStarts[end]).replace(/[\r\n]\s*$/, "");
+    const node = buildBlock(tokens)
+      ?? nodes.source_block.create(null, createText(source.replace(/\r\n?/g, "\n")));
+
+    blocks.push({ node, source, gap: text.slice(done, start) });
+    done = start + source.length;
+  }
+
+  const content = blocks.length > 0 ? blocks.map((block) => block.node) : nodes.paragraph.create();
+  return { text, doc: nodes.doc.create(null, content), blocks, tail: text.slice(done) };
+}
+
+/** @param {string} text */
+export function parseInline(text) {
+  return buildInline(tokenizeInline(text));
+}
+
+/** @param {Token[]} tokens */
+function splitTopLevel(tokens) {
+  /** @type {Token[][]} */
+  const groups = [];
+  for (const token of tokens) {
+    if (token.level === 0 && token.nesting >= 0) groups.push([]);
+    groups[groups.length - 1].push(token);
+  }
+  return groups;
+}
+
+/**
+ * Builds a top-level block. Returns `undefined` if the schema cannot express a part of it.
+ *
+ * @param {Token[]} tokens
+ */
+function buildBlock(tokens) {
+  /** @type {{ type: NodeType, attrs: Attrs, content: Node[] }[]} */
+  const stack = [{ type: nodes.doc, attrs: {}, content: [] }];
+
+  for (const token of tokens) {
+    const top = stack[stack.length - 1];
+    const name = token.type.replace(/_(open|close)$/, "");
+    if (name === "thead" || name === "tbody") continue;
+
+    if (token.nesting > 0) {
+      const type = { tr: nodes.table_row, th: nodes.table_cell, td: nodes.table_cell }[name]
+        ?? nodes[name];
+      if (!type) return undefined;
+      // markdown-it hides the paragraphs of tight lists.
+      if (name === "paragraph" && top.type === nodes.list_item && !token.hidden) {
+        Object.assign(stack[stack.length - 2].attrs, { isLoose: true });
+      }
+      const align = String(token.attrGet("style") ?? "").replace("text-align:", "");
+      const start = Number(token.attrGet("start") ?? 1);
+      stack.push({ type, attrs: { align, start }, content: [] });
+    } else if (token.nesting < 0) {
+      stack.pop();
+      const node = top.type.createAndFill(top.attrs, top.content);
+      if (!node) return undefined;
+      stack[stack.length - 1].content.push(node);
+    } else if (name === "inline") {
+      const content = buildInline(token.children ?? []);
+      // This defines a footnote or a link.
+      if (/^\[[^\]]+\]:/m.test(token.content)) return undefined;
+      const isCell = top.type === nodes.table_cell;
+      top.content.push(...(isCell ? [nodes.paragraph.create(null, content)] : content));
+    } else if (name === "fence") {
+      const code = createText(token.content.replace(/\n$/, ""));
+      top.content.push(nodes.code_block.create({ language: token.info.trim() }, code));
+    } else if (name === "column_break") {
+      top.content.push(nodes.column_break.create({ marker: token.content }));
+    } else {
+      return undefined;
+    }
+  }
+  return stack[0].content[0];
+}
+
+/** @param {Token[]} tokens */
+function buildInline(tokens) {
+  const tags = pairTags(tokens);
+  /** @type {Mark[]} */
+  const open = [];
+  /** @type {Node[]} */
+  const content = [];
+
+  for (const token of tokens) {
+    const mark = tags.get(token) ?? (token.nesting > 0 ? createMark(token) : undefined);
+    if (mark && !token.content.startsWith("</")) {
+      open.push(mark);
+    } else if (mark || token.nesting < 0) {
+      const type = mark?.type ?? TAG_MARKS.get(token.tag) ?? marks.link;
+      open.splice(open.findLastIndex((other) => other.type === type), 1);
+    } else {
+      const leaf = createLeaf(token);
+      if (leaf) content.push(leaf.mark(open.reduce((set, one) => one.addToSet(set), leaf.marks)));
+    }
+  }
+  return content;
+}
+
+/**
+ * Returns the mark of each allowed HTML tag that has a partner.
+ *
+ * @param {Token[]} tokens
+ */
+function pairTags(tokens) {
+  /** @type {Map<Token, Mark>} */
+  const pairs = new Map();
+  /** @type {{ name: string, token: Token, mark: Mark | undefined }[]} */
+  const open = [];
+
+  for (const token of tokens.filter(({ type }) => type === "html_inline")) {
+    const [, slash, name] = /^<(\/?)(\w+)/.exec(token.content) ?? [];
+    if (name !== "span" && !TAG_MARKS.has(name)) continue;
+
+    if (!slash) {
+      const role = /^<span class=(['"])([^'"<>]+)\1>$/.exec(token.content)?.[2];
+      const plain = token.content === `<${name}>` ? TAG_MARKS.get(name)?.create() : undefined;
+      open.push({ name, token, mark: role ? marks.role.create({ name: role }) : plain });
+    } else if (open.at(-1)?.name === name) {
+      const start = open.pop();
+      if (start?.mark) pairs.set(start.token, start.mark).set(token, start.mark);
+    }
+  }
+  return pairs;
+}
+
+/** @param {Token} token */
+function createMark(token) {
+  return TAG_MARKS.get(token.tag)?.create()
+    ?? marks.link.create({ href: token.attrGet("href"), title: token.attrGet("title") ?? "" });
+}
+
+/** @param {Token} token */
+function createLeaf(token) {
+  switch (token.type) {
+    case "softbreak":
+    case "hardbreak":
+      return nodes.hard_break.create();
+    case "code_inline":
+      return createText(token.content, marks.code.create());
+    case "formula":
+      return nodes.formula.create({ latex: token.content, delimiter: token.markup });
+    case "image":
+      return createImage(token);
+    case "html_inline":
+    case "footnote":
+      if (/^<br( ?\/)?>$/.test(token.content)) return nodes.hard_break.create();
+      return createText(token.content, marks.source.create());
+    default:
+      return createText(token.content);
+  }
+}
+
+/** @param {Token} token */
+function createImage(token) {
+  const alt = (token.children ?? []).map((child) => child.content).join("");
+  const [, side = "", description] = /^(?:(left|right):\s*)?([^]*)$/.exec(alt) ?? [];
+  const caption = token.attrGet("title") ?? "";
+  return nodes.image.create({ name: token.attrGet("src"), description, caption, side });
+}
+
+/** @param {string} text @param {Mark} [mark] */
+function createText(text, mark) {
+  return text ? schema.text(text, mark && [mark]) : undefined;
+}

@@ -1,0 +1,166 @@
+/** Turns the HTML that other programs put on the clipboard into HTML that the schema can read. */
+import { removeControlCharacters } from "./escape.js";
+import { EXTERNAL_URL } from "./schema.js";
+import { BULLETS } from "./tokenize.js";
+
+/**
+ * @param {string} html
+ * @returns {{ body: HTMLElement, files: File[], notices: Set<string> }}
+ */
+export function cleanHtml(html) {
+  // Such a document runs no scripts and loads no images.
+  const text = removeControlCharacters(html.replace(/\v|&#(11|x0*b);/gi, "<br>"));
+  const { body } = new DOMParser().parseFromString(text, "text/html");
+  for (const element of selectAll(body, "script, style, svg, br.Apple-interchange-newline")) {
+    element.remove();
+  }
+
+  // Google Docs wraps all that it copies in a `<b>` that is not bold.
+  for (const bold of selectAll(body, "b, strong")) {
+    if (/^(normal|400)$/.test(bold.style.fontWeight)) bold.replaceWith(...bold.childNodes);
+  }
+
+  convertOfficeLists(body);
+  const { files, notices } = extractImages(body);
+  for (const link of selectAll(body, "a")) {
+    const href = link.getAttribute("href")?.trim() ?? "";
+    const isAllowed = EXTERNAL_URL.test(href) && URL.canParse?.(href) !== false;
+    if (isAllowed) link.setAttribute("href", /** @type {HTMLAnchorElement} */ (link).href);
+    else link.removeAttribute("href");
+  }
+  for (const heading of selectAll(body, "h1, h2, h3, h4, h5, h6")) {
+    for (const part of selectAll(heading, "[style]")) part.style.fontWeight = "";
+    heading.replaceWith(create("p", create("b", ...heading.childNodes)));
+  }
+  // Inner tables come first, so that they end up as text in the cells of outer ones.
+  for (const table of selectAll(body, "table").reverse()) {
+    simplifyTable(/** @type {HTMLTableElement} */ (table));
+  }
+  return { body, files, notices };
+}
+
+/**
+ * Word and PowerPoint write a list as paragraphs, each with its bullet as text and its level in a
+ * style.
+ *
+ * @param {HTMLElement} body
+ */
+function convertOfficeLists(body) {
+  /** @type {{ list: HTMLElement, level: number }[]} */
+  let open = [];
+  const markers = "[style*='mso-list:Ignore' i], [style*='mso-list: Ignore' i], "
+    + "[style*='mso-special-format']";
+
+  for (const marker of selectAll(body, markers)) {
+    const paragraph = /** @type {HTMLElement | null} */ (marker.closest("p, div"));
+    if (!paragraph) continue;
+    const hints = `${paragraph.getAttribute("style")} ${paragraph.className}`;
+    const match = /level(\d+)|\bO(\d)\b/.exec(hints);
+    const level = match?.[2] ? Number(match[2]) + 1 : Number(match?.[1] ?? 1);
+    const sign = marker.textContent?.trim() ?? "";
+    const tag = /^\(?\w+[.)]/.test(sign) && !BULLETS.includes(sign) ? "ol" : "ul";
+    marker.remove();
+
+    if (paragraph.previousElementSibling !== open[0]?.list) open = [];
+    open = open.filter((entry, depth) => entry.level < level
+      || (entry.level === level ? entry.list.localName === tag : depth === 0));
+    if (open.length === 0 || open[open.length - 1].level < level) {
+      const list = create(tag);
+      if (open.length === 0) paragraph.before(list);
+      else open[open.length - 1].list.lastElementChild?.append(list);
+      open.push({ list, level });
+    }
+    open[open.length - 1].list.append(create("li", ...paragraph.childNodes));
+    paragraph.remove();
+  }
+}
+
+/**
+ * A deck can only show its own files. So embedded images become files, and those on the web links.
+ *
+ * @param {HTMLElement} body
+ */
+function extractImages(body) {
+  const files = [];
+  const notices = new Set();
+  for (const image of selectAll(body, "img")) {
+    const source = image.getAttribute("src") ?? "";
+    const file = decodeImage(source);
+    if (file) {
+      files.push(file);
+    } else if (/^https?:/i.test(source)) {
+      const link = create("a", image.getAttribute("alt")?.trim() || "image");
+      link.setAttribute("href", source);
+      image.before(link);
+      notices.add("An image from the web became a link. To show it, save it and drop it here.");
+    } else {
+      notices.add("An image could not be pasted with the text. Copy and paste it on its own.");
+    }
+    image.remove();
+  }
+  return { files, notices };
+}
+
+/** @param {string} url */
+function decodeImage(url) {
+  const match = /^data:(image\/(\w+)[\w+]*)([^,]*),([^]*)$/.exec(url);
+  if (!match) return undefined;
+  const [, type, extension, parameters, payload] = match;
+  try {
+    const content = parameters.endsWith(";base64")
+      ? Uint8Array.from(atob(payload), (byte) => byte.charCodeAt(0))
+      : decodeURIComponent(payload);
+    return new File([content], `image.${extension}`, { type });
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Makes a table rectangular, with one paragraph per cell. A single cell becomes its content.
+ *
+ * @param {HTMLTableElement} table
+ */
+function simplifyTable(table) {
+  const cells = [...table.rows].flatMap((row) => [...row.cells]);
+  if (cells.length <= 1) return table.replaceWith(create("div", ...cells[0]?.childNodes ?? []));
+
+  /** @type {HTMLElement[][]} */
+  const grid = [...table.rows].map(() => []);
+  for (const [y, row] of [...table.rows].entries()) {
+    let x = 0;
+    for (const cell of row.cells) {
+      while (grid[y][x]) x++;
+      for (const covered of grid.slice(y, y + Math.max(cell.rowSpan, 1))) {
+        for (let dx = 0; dx < cell.colSpan; dx++) covered[x + dx] = create("td");
+      }
+      grid[y][x].append(...flattenBlocks(cell));
+    }
+  }
+
+  const length = Math.max(...grid.map((row) => row.length));
+  const rows = grid.map((row) => Array.from({ length }, (_, x) => row[x] ?? create("td")));
+  if (table.caption) table.before(create("p", ...table.caption.childNodes));
+  table.replaceWith(create("table", ...rows.map((row) => create("tr", ...row))));
+}
+
+/** @param {HTMLElement} cell */
+function flattenBlocks(cell) {
+  const blocks = selectAll(cell, "p, div, ul, ol, li, pre, blockquote, table, tr, td");
+  for (const block of blocks) {
+    block.replaceWith(...block.childNodes, ...block.nextElementSibling ? [create("br")] : []);
+  }
+  return [...cell.childNodes];
+}
+
+/** @param {HTMLElement} root @param {string} selector */
+function selectAll(root, selector) {
+  return /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
+}
+
+/** @param {string} tag @param {(Node | string)[]} children */
+function create(tag, ...children) {
+  const element = document.createElement(tag);
+  element.append(...children);
+  return element;
+}
