@@ -36,13 +36,9 @@ page: string,
 scene: string, };
 
 /**
- * A request to add an image to the end of a slide's text.
+ * A request to add an image to the deck. The response names its file, for a text to refer to.
  */
 export type AddImageRequest = {
-/**
- * The path of the page.
- */
-page: string,
 /**
  * The name of the file on the author's machine.
  */
@@ -53,29 +49,9 @@ name: string,
 data: string, };
 
 /**
- * A role in the cast of a scene.
+ * Where the scene of a slide comes from.
  */
-export type CastRole = {
-/**
- * Its name in the protocol.
- */
-name: string,
-/**
- * The name that readers see.
- */
-label: string,
-/**
- * The number of its actors.
- */
-count: number,
-/**
- * Its colour, if `deck.toml` sets one.
- */
-colour: string | null,
-/**
- * Its shape, if `deck.toml` sets one.
- */
-shape: string | null, };
+export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "nowhere" };
 
 /**
  * A request to change the list of slides.
@@ -226,53 +202,12 @@ negation: string, };
 /**
  * The ways in which an author can use a condition.
  */
-export type ConditionPurpose = "never" | "possible" | "goal" | "answer";
+export type ConditionPurpose = "never" | "possible" | "goal" | "game" | "answer";
 
 /**
- * A text that could not be saved.
+ * The ways to enter a value.
  */
-export type Draft = {
-/**
- * Identifies it in a request to discard it.
- */
-id: number,
-/**
- * Where it was to be saved.
- */
-target: DraftTarget,
-/**
- * The saved text from which its author started.
- */
-before: string,
-/**
- * The text that was typed.
- */
-text: string,
-/**
- * Why the last attempt to save it failed.
- */
-error: EditError, };
-
-/**
- * The field or the file that a draft is for.
- */
-export type DraftTarget = { "kind": "field",
-/**
- * The path of the page.
- */
-page: string,
-/**
- * The name of its slide.
- */
-slide: string | null,
-/**
- * The location of the field.
- */
-location: TextLocation, } | { "kind": "file",
-/**
- * Its path within the deck.
- */
-file: string, };
+export type Control = { "kind": "text", example: string, } | { "kind": "lines", example: string, } | { "kind": "number" } | { "kind": "numbers" } | { "kind": "flag" } | { "kind": "choice", options: Array<string>, } | { "kind": "toggles", options: Array<string>, } | { "kind": "fields", fields: Array<[string, Control]>, } | { "kind": "entries", example: string, value: Control, } | { "kind": "items", fields: Array<[string, Control]>, };
 
 /**
  * The reason why a request has failed. The deck is unchanged.
@@ -288,14 +223,26 @@ current: string, } | { "kind": "rejected",
 problems: Array<Problem>, };
 
 /**
- * A request, together with the slide that its author was looking at.
+ * A request, together with what any request can say.
  */
 export type Envelope = {
 /**
- * The slide from the response to `texts`. It takes precedence over the `page` of the request,
+ * The slide that it is about. This takes precedence over the `page` of the request,
  * which another slide may have got since.
  */
-slide?: SlideId | null, } & ({ "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "picture", page: string, } | { "do": "story", page: string, } | { "do": "drafts" } | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "add_image" } & AddImageRequest | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_key" } & SetKeyRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "discard_draft", id: number, });
+slide?: SlideId | null,
+/**
+ * The language whose translation is being edited.
+ */
+language?: string | null,
+/**
+ * Edits of one group that follow each other are undone together.
+ */
+group?: string | null,
+/**
+ * The paths of keys to remove together with an edit, because it would break them.
+ */
+remove?: Array<Array<string>>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, });
 
 /**
  * The errors of a build as text, for display on a page.
@@ -308,45 +255,16 @@ text: string,
 /**
  * A scene that replays the first counterexample, as TOML for `scenes.toml`.
  */
-scene: string | null, };
+scene: string | null,
+/**
+ * The same for the editor.
+ */
+problems: Array<Problem>, };
 
 /**
  * The forms in which readers can get a deck.
  */
 export type ExportFormat = "zip" | "single";
-
-/**
- * A text field together with its draft.
- */
-export type FieldWithDraft = {
-/**
- * The text that could not be saved in it.
- */
-draft: Draft | null,
-/**
- * Where it is stored.
- */
-spot: TextLocation,
-/**
- * The part of the editor that lists it.
- */
-group: Group,
-/**
- * Its label in that list.
- */
-called: string,
-/**
- * The text as the author types it.
- */
-written: string,
-/**
- * The pieces of HTML in which pages show it. A part in braces stands for any value.
- */
-rendered: Array<string>,
-/**
- * If it is the sentence of a beat, the number of that beat, from 1.
- */
-beat: number | null, };
 
 /**
  * A request for a shortest run in the scene on a page.
@@ -360,6 +278,31 @@ page: string,
  * The condition that holds at the end of the run.
  */
 condition: Condition, };
+
+/**
+ * A key with its value, and the control that changes it.
+ */
+export type FormKey = {
+/**
+ * Its path, as `set_keys` takes it.
+ */
+path: Array<string>,
+/**
+ * Its label.
+ */
+label: string,
+/**
+ * The tab of the editor that shows it.
+ */
+group: Group,
+/**
+ * How it is changed.
+ */
+control: Control,
+/**
+ * Its value; `null` if it is not set.
+ */
+value: unknown, };
 
 /**
  * The part of the editor in which a column, a scene key or another text appears.
@@ -450,7 +393,85 @@ scene: string | null,
 /**
  * The warnings about the pages, as text.
  */
-warnings: string, };
+warnings: string,
+/**
+ * The errors and warnings for the editor.
+ */
+problems: Array<Problem>,
+/**
+ * How far the searches are.
+ */
+search: SearchStatus,
+/**
+ * The deck's own scripts and templates, which the editor does not use.
+ */
+own_templates: Array<string>, };
+
+/**
+ * The slides and settings of a deck.
+ */
+export type Outline = {
+/**
+ * All slides in their order, including hidden ones.
+ */
+slides: Array<OutlineSlide>,
+/**
+ * The texts at the top of `deck.toml`, such as `title`.
+ */
+settings: { [key in string]: string },
+/**
+ * The names of the deck's protocols.
+ */
+protocols: Array<string>,
+/**
+ * The languages into which it is translated.
+ */
+languages: Array<string>,
+/**
+ * The columns that are on or off, with their labels and their values in an empty cell.
+ */
+flags: Array<[string, string, boolean]>,
+/**
+ * What undo and redo would do.
+ */
+history: HistoryStatus, };
+
+/**
+ * A row of the table of slides.
+ */
+export type OutlineSlide = {
+/**
+ * It stays the same when the slide is moved or edited.
+ */
+id: SlideId,
+/**
+ * Its row in the table, from 0.
+ */
+row: number,
+/**
+ * The name by which a request to move it recognizes the row.
+ */
+name: string,
+/**
+ * The file name of its page. A hidden slide has none.
+ */
+page: string | null,
+/**
+ * Whether readers do not see it.
+ */
+hidden: boolean,
+/**
+ * The cells that are not empty, by column. In a translation, texts are translated.
+ */
+cells: { [key in string]: string },
+/**
+ * The name of its scene.
+ */
+scene: string | null,
+/**
+ * The name of the protocol that the scene plays.
+ */
+protocol: string | null, };
 
 /**
  * A step of a run.
@@ -470,37 +491,8 @@ is_move: boolean,
 without: Condition | null, };
 
 /**
- * A key that the settings of a picture can change.
- */
-export type PictureKey = "faults" | "switches" | { "cast": string } | { "name": string } | { "colour": string } | { "shape": string };
-
-/**
- * The current settings of a picture, and the values to choose from.
- */
-export type PictureSettings = {
-/**
- * The cast.
- */
-roles: Array<CastRole>,
-/**
- * All faults, and whether readers may cause them.
- */
-faults: Array<Toggle>,
-/**
- * All labelled lines of the protocol, and whether readers may strike them out.
- */
-switches: Array<Toggle>,
-/**
- * The colours that a role can have.
- */
-colours: Array<string>,
-/**
- * The shapes that a role can have.
- */
-shapes: Array<string>, };
-
-/**
- * One reason for rejecting a request. Only errors in the deck have a file.
+ * An error or a warning about the deck, or another reason for rejecting a request. Only the former
+ * have a file.
  */
 export type Problem = {
 /**
@@ -512,6 +504,10 @@ message: string,
  */
 remedy: string | null,
 /**
+ * Whether it is only advice.
+ */
+is_warning: boolean,
+/**
  * The path of the file within the deck.
  */
 file: string | null,
@@ -520,13 +516,29 @@ file: string | null,
  */
 line: number | null,
 /**
- * The slide concerned.
+ * In the table of slides, the row, from 0.
+ */
+row: number | null,
+/**
+ * In a TOML file, the path of the key, such as `scene`, `vote`, `story`.
+ */
+setting: Array<string>,
+/**
+ * The slide concerned, if a request has caused the problem.
  */
 slide: SlideLink | null,
 /**
  * A fix that takes one click.
  */
-replacement: Replacement | null, };
+replacement: Replacement | null,
+/**
+ * A scene that replays the run that breaks a claim, as TOML for `scenes.toml`.
+ */
+counterexample: string | null,
+/**
+ * The message as a terminal shows it.
+ */
+details: string, };
 
 /**
  * A request to turn a run into the story of its slide.
@@ -564,6 +576,23 @@ n_clicks?: number,
 say: string, };
 
 /**
+ * A request to rename a role in its protocol, and wherever the deck names it.
+ */
+export type RenameRoleRequest = {
+/**
+ * The path of the protocol within the deck.
+ */
+file: string,
+/**
+ * The name of the role.
+ */
+role: string,
+/**
+ * Its new name.
+ */
+name: string, };
+
+/**
  * A wrong word, and the words that could replace it.
  */
 export type Replacement = {
@@ -579,20 +608,20 @@ candidates: Array<string>, };
 /**
  * A request from the editor. A `page` is a path such as `intro.html` or `de/intro.html`.
  */
-export type Request = { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "picture", page: string, } | { "do": "story", page: string, } | { "do": "drafts" } | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "add_image" } & AddImageRequest | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_key" } & SetKeyRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "discard_draft", id: number, };
+export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, };
 
 /**
  * The response to a request from the editor.
  */
-export type Response = { "type": "texts",
+export type Response = { "type": "outline", outline: Outline, } | { "type": "texts",
 /**
  * The slide on the page, to be sent along with later requests.
  */
-slide: SlideId | null, texts: Array<FieldWithDraft>, history: HistoryStatus, } | { "type": "slides", slides: Array<SlideSummary>, lessons: Array<LessonSlides>, history: HistoryStatus, } | { "type": "file",
+slide: SlideId | null, texts: Array<TextField>, history: HistoryStatus, } | { "type": "slides", slides: Array<SlideSummary>, lessons: Array<LessonSlides>, history: HistoryStatus, } | { "type": "file",
 /**
  * The saved text, if the file exists.
  */
-text: string | null, draft: Draft | null, } | { "type": "code", result: CodeResponse, } | { "type": "conditions",
+text: string | null, } | { "type": "code", result: CodeResponse, } | { "type": "conditions",
 /**
  * The most likely one comes first.
  */
@@ -600,11 +629,11 @@ conditions: Array<Condition>, } | { "type": "shortest_path",
 /**
  * Empty if the search has found no run.
  */
-steps: Array<PathStep>, } | { "type": "picture",
+steps: Array<PathStep>, } | { "type": "form", keys: Array<FormKey>, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "image",
 /**
- * Only a scene with a protocol has settings.
+ * A data URL, if the deck has the image.
  */
-picture: PictureSettings | null, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "drafts", drafts: Array<Draft>, } | { "type": "saved",
+url: string | null, } | { "type": "reference", html: string, } | { "type": "saved",
 /**
  * Tells the author where: `slides.tsv, column title`.
  */
@@ -612,19 +641,15 @@ saved: string,
 /**
  * The text fields of the edited page. Empty without a page, or if the deck has errors.
  */
-texts: Array<FieldWithDraft>, history: HistoryStatus, } | { "type": "undo",
+texts: Array<TextField>, outline: Outline, } | { "type": "undo",
 /**
  * Tells the author where the edit was.
  */
-undone: string, history: HistoryStatus, } | { "type": "redo",
+undone: string, outline: Outline, } | { "type": "redo",
 /**
  * Tells the author where the edit is.
  */
-redone: string, history: HistoryStatus, } | { "type": "discard_draft" } | { "type": "error", error: EditError,
-/**
- * The draft that now holds the text of the request.
- */
-draft: Draft | null, };
+redone: string, outline: Outline, } | { "type": "search" } | { "type": "error", error: EditError, };
 
 /**
  * A request to change a text file, such as a protocol.
@@ -653,21 +678,44 @@ export type SearchOutcome = { job: number,
 results: string, errors: ErrorReport | null, };
 
 /**
- * A request to set or remove a key of the scene on a page, or of a role in `deck.toml`.
+ * How far the searches are.
  */
-export type SetKeyRequest = {
+export type SearchStatus = { "is": "done" } | { "is": "running",
 /**
- * The path of the page.
+ * The protocol or scene that is being searched; empty at first.
  */
-page: string,
+subject: string,
 /**
- * The key to set.
+ * The number of states visited so far.
  */
-key: PictureKey,
+states: number, } | { "is": "stopped" };
+
 /**
- * The new value; `null` removes the key.
+ * A request to change a cell of the slide that the envelope names.
  */
-value: boolean | number | string | string[] | null, };
+export type SetCellRequest = {
+/**
+ * The name of its column.
+ */
+column: string,
+/**
+ * Its text when typing began, by which conflicts are detected.
+ */
+before: string,
+/**
+ * The new text.
+ */
+text: string, };
+
+/**
+ * A request to set or remove several keys together.
+ */
+export type SetKeysRequest = {
+/**
+ * Each path with its new value; `null` removes the key. A path that begins with `scene` is in
+ * `scenes.toml`, and any other in `deck.toml`.
+ */
+keys: Array<[Array<string>, unknown]>, };
 
 /**
  * A request to set the question that readers answer before they see a run.
@@ -698,6 +746,23 @@ right: number,
  * idea.
  */
 when: string, };
+
+/**
+ * A request to change a text at the top of `deck.toml`.
+ */
+export type SetSettingRequest = {
+/**
+ * Its key, such as `title`.
+ */
+key: string,
+/**
+ * Its text when typing began, by which conflicts are detected.
+ */
+before: string,
+/**
+ * The new text.
+ */
+text: string, };
 
 /**
  * A request to make a slide open at a moment of a run. Beats before that moment are removed.
@@ -788,7 +853,11 @@ name: string,
 /**
  * Whether readers do not see it.
  */
-hidden: boolean, };
+hidden: boolean,
+/**
+ * Whether it names a scene.
+ */
+has_scene: boolean, };
 
 /**
  * A beat of a story.
@@ -851,11 +920,7 @@ query: string, } | { "type": "edit",
 /**
  * The body of the request, as `synod watch` would get it.
  */
-body: string, } | { "type": "revertEdit",
-/**
- * The reason, for the author.
- */
-message: string, } | { "type": "getSearchJob" } | { "type": "runSearchJob",
+body: string, } | { "type": "revertEdit" } | { "type": "getSearchJob" } | { "type": "runSearchJob",
 /**
  * The number under which the first worker knows the job.
  */
@@ -863,7 +928,7 @@ job: number, } | { "type": "finishSearchJob",
 /**
  * The outcome from the second worker.
  */
-outcome: SearchOutcome, } | { "type": "getFiles" } | { "type": "export",
+outcome: SearchOutcome, } | { "type": "export",
 /**
  * The kind of file.
  */
@@ -890,10 +955,6 @@ status: LiveStatus,
  */
 title: string | null,
 /**
- * The deck's own scripts and templates, which the pages do not use.
- */
-withheld: Array<string>,
-/**
  * The search job that should be running.
  */
 job: number | null, } | { "type": "getPage",
@@ -908,7 +969,11 @@ body: string,
 /**
  * The paths of the files to delete.
  */
-removed: Array<string>, } | { "type": "getSearchJob",
+removed: Array<string>,
+/**
+ * Whether a build has to follow.
+ */
+needs_build: boolean, } | { "type": "getSearchJob",
 /**
  * The job, unless it has been cancelled in the meantime.
  */
@@ -945,22 +1010,42 @@ answer: string,
 /**
  * The selected values: the name of an actor, such as `replica 1`, and that of a register.
  */
-values: Array<[string, string]>, };
+values: Array<[string, string]>,
+/**
+ * Whether the conditions also say that no message is under way.
+ */
+at_rest: boolean, };
+
+/**
+ * A text that readers or the speaker see, and that the author can change.
+ */
+export type TextField = {
+/**
+ * Where it is stored.
+ */
+spot: TextLocation,
+/**
+ * The part of the editor that lists it.
+ */
+group: Group,
+/**
+ * Its label in that list.
+ */
+called: string,
+/**
+ * The text as the author types it.
+ */
+written: string,
+/**
+ * The pieces of HTML in which pages show it. A part in braces stands for any value.
+ */
+rendered: Array<string>,
+/**
+ * If it is the sentence of a beat, the number of that beat, from 1.
+ */
+beat: number | null, };
 
 /**
  * The place where a text is stored. Offsets count the bytes of the decoded text.
  */
 export type TextLocation = { "in": "cell", file: string, row: number, column: string, } | { "in": "string", file: string, offset: number, twins: number, } | { "in": "identifier", file: string, offset: number, } | { "in": "role", role: string, } | { "in": "actor", role: string, number: number, } | { "in": "translation", language: string, original: string, };
-
-/**
- * An option that is on or off.
- */
-export type Toggle = {
-/**
- * Its name in `scenes.toml`.
- */
-name: string,
-/**
- * Whether the scene lists it.
- */
-is_on: boolean, };

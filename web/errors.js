@@ -6,11 +6,14 @@
 
 /**
  * Returns the response for a request that has failed outside of the workspace.
- * @type {(message: string) => { type: "error", error: EditError, draft: null }}
+ * @type {(message: string) => { type: "error", error: EditError }}
  */
 export function rejection(message) {
-  const problem = { message, remedy: null, file: null, line: null, slide: null, replacement: null };
-  return { type: "error", error: { kind: "rejected", problems: [problem] }, draft: null };
+  const problem = {
+    message, remedy: null, is_warning: false, file: null, line: null, row: null, setting: [],
+    slide: null, replacement: null, counterexample: null, details: "",
+  };
+  return { type: "error", error: { kind: "rejected", problems: [problem] } };
 }
 
 /** @param {Problem} problem */

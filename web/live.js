@@ -1,22 +1,18 @@
 /**
  * Runs in every page that `synod watch` serves, but is not part of the written pages. Shows
- * mistakes, and reloads the page when its contents change, keeping the run, scroll position, focus
- * and open panels.
+ * mistakes, leads to the editor, and reloads the page when its contents change, keeping the run,
+ * scroll position, focus and open panels.
  *
  * @import { LiveStatus, Response } from "./api.js"
- * @import { Live } from "./edit/types.js"
  */
 import { describeError } from "./errors.js";
+import { listenToBuilds } from "./listen.js";
 
-const { page = "", build, token = "" } = document.currentScript?.dataset ?? {};
+const { page = "", build, token = "", editable } = document.currentScript?.dataset ?? {};
 // A server in between may add folders to the address.
 const server = new URL("../".repeat(page.split("/").length - 1) || "./", location.href);
-const live = new URL(".live", server);
 
 const MARK = `synod-live ${page}`;
-/** Other decks may have the same server, but not the same folder. */
-const NAME = `synod-live ${server.pathname}`;
-const channel = new BroadcastChannel(NAME);
 const CLOSED = "synod-warnings";
 /** @type {LiveStatus | undefined} */
 let last;
@@ -170,16 +166,11 @@ const take = (deck) => {
   if (added) return location.assign(new URL(added, server));
   show(deck);
   if (deck.pages[page] === build || deck.mistakes) return;
-  editing.reload = deck.pages[page] ? reload : () => location.replace(nearest(deck.pages));
-  // A text that somebody is typing stays, even if its page is gone: its slide may only have moved.
-  editing.isOld = true;
-  if (!editing.isHeld()) editing.reload();
+  if (deck.pages[page]) reload();
+  else location.replace(nearest(deck.pages));
 };
 
-/** What the script for editing needs to know. @type {Live} */
-const editing = { page, token, server, isOld: false, reload, isHeld: () => false, ended() {} };
-
-/** Adds the button that turns editing on, and its key. */
+/** Adds the button that leads to the editor, and its key. */
 const offerEdit = () => {
   const menu = document.querySelector(".controls [popovertarget], .tools button");
   const button = document.createElement("button");
@@ -187,50 +178,24 @@ const offerEdit = () => {
   button.className = "edit";
   button.title = "E";
   button.textContent = "✎ Edit";
-  const show = (/** @type {boolean} */ is) => {
-    button.hidden = !is;
-    // The controls of a cover hide other buttons.
-    button.style.setProperty("display", is ? "inline-flex" : "none", "important");
-  };
-  show(true);
+  // The controls of a cover hide other buttons.
+  button.style.setProperty("display", "inline-flex", "important");
   button.style.fontSize = "var(--unit, inherit)";
   menu?.before(button);
 
-  const begin = async () => {
-    if (!button.isConnected || button.hidden) return;
-    show(false);
-    const { edit } = await import(new URL(".edit.js", server).href);
-    edit(editing);
-  };
-  editing.ended = () => show(true);
+  const begin = () => location.assign(new URL(`.editor#${page}`, server));
   button.addEventListener("click", begin);
   // Where nobody can edit, this key shows the steps.
   addEventListener("keydown", (event) => {
-    const { key, ctrlKey, metaKey, altKey } = event;
+    const { key, code, ctrlKey, metaKey, altKey } = event;
     const [target] = /** @type {Element[]} */ (event.composedPath());
     const types = target.closest?.("input, textarea, select, [contenteditable]");
-    if (key.toLowerCase() !== "e" || types || ctrlKey || metaKey || altKey) return;
+    // On other alphabets, the key in the same place counts.
+    const isE = /^[a-z]$/i.test(key) ? key.toLowerCase() === "e" : code === "KeyE";
+    if (!isE || types || ctrlKey || metaKey || altKey) return;
     event.stopImmediatePropagation();
     begin();
   }, true);
-  if (sessionStorage.getItem("synod-edits")) begin();
 };
-if (token && !isInside()) offerEdit();
-
-// One tab listens and informs the others, because browsers limit the number of connections to a
-// server.
-channel.onmessage = ({ data }) => {
-  if (data !== "ask") take(data);
-  else if (last) channel.postMessage(last);
-};
-const listen = () =>
-  new Promise(() => {
-    new EventSource(live).onmessage = ({ data }) => {
-      const deck = JSON.parse(data);
-      channel.postMessage(deck);
-      take(deck);
-    };
-  });
-if (navigator.locks) navigator.locks.request(NAME, listen);
-else listen();
-channel.postMessage("ask");
+if (editable !== undefined && !isInside()) offerEdit();
+listenToBuilds(server, take);

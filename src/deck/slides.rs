@@ -446,6 +446,22 @@ pub struct RawSlide {
     pub cells: BTreeMap<&'static str, String>,
 }
 
+impl RawSlide {
+    /// Returns the trimmed text of a cell, unless it is empty.
+    pub fn non_empty_cell(&self, column: SlideColumn) -> Option<&str> {
+        let text = self.cells.get(column.name())?.trim();
+        (!text.is_empty()).then_some(text)
+    }
+
+    /// Returns the first line of its headline, title or text.
+    pub fn name(&self) -> &str {
+        use SlideColumn::{Headline, Subtitle, Title};
+        let mut texts = [Headline, Title, Subtitle].into_iter();
+        let text = texts.find_map(|column| self.non_empty_cell(column));
+        text.and_then(|text| text.lines().next()).unwrap_or("")
+    }
+}
+
 /// Returns all rows of a table in the order of the slides, including hidden ones. Ignores errors.
 pub fn parse_raw_slides(source: &Arc<Source>) -> Vec<RawSlide> {
     let mut ignored = Diagnostics::new();

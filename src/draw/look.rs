@@ -19,7 +19,8 @@ use svg::node::element::{Circle, Element, Group, Path, Polygon, Rectangle};
 pub struct RoleLook {
     /// The class that carries the role's colour in pictures and captions.
     pub class: &'static str,
-    shape: Shape,
+    /// The shape of the role's actors.
+    pub shape: Shape,
     /// Whether the colour is that of a single actor.
     pub is_individual: bool,
 }

@@ -3,6 +3,7 @@
 //! They are JSON, and `web/api.d.ts` is generated from them. Files travel beside the JSON, by their
 //! paths in a project, so that images need no encoding.
 
+use crate::workspace::export::ExportFormat;
 use crate::workspace::live::LiveStatus;
 use crate::workspace::rebuild::{JobId, SearchOutcome};
 use crate::workspace::starter::LessonSummary;
@@ -40,12 +41,8 @@ pub enum StudioRequest {
         /// The body of the request, as `synod watch` would get it.
         body: String,
     },
-    /// Reverts the last edit, whose files could not be saved. Its text becomes a draft. The
-    /// response is of the type `edit`, and replaces the first one.
-    RevertEdit {
-        /// The reason, for the author.
-        message: String,
-    },
+    /// Reverts the last edit, whose files could not be saved.
+    RevertEdit,
     /// Returns the current search job with its files, for a second worker.
     GetSearchJob,
     /// Runs a search job on the files of this worker.
@@ -58,9 +55,7 @@ pub enum StudioRequest {
         /// The outcome from the second worker.
         outcome: SearchOutcome,
     },
-    /// Returns all files of the deck with all search results, for a worker that exports them.
-    GetFiles,
-    /// Builds the deck with all searches and its own templates, and returns it as one file.
+    /// Builds the deck with its own templates, and returns it as one file.
     Export {
         /// The kind of file.
         format: ExportFormat,
@@ -69,17 +64,6 @@ pub enum StudioRequest {
     Pack,
     /// Returns the files of the deck in the attached archive.
     Unpack,
-}
-
-/// The forms in which readers can get a deck.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub enum ExportFormat {
-    /// An archive of pages, as from `synod zip`.
-    Zip,
-    /// All slides in one page, as from `synod build --single`.
-    Single,
 }
 
 /// A response to the studio's page. One with data has the same `type` as its request.
@@ -102,11 +86,9 @@ pub enum StudioResponse {
     /// The deck has been built, with or without errors.
     Build {
         /// The event to send to open pages.
-        status: LiveStatus,
+        status: Box<LiveStatus>,
         /// The title of the deck, if its settings can be parsed.
         title: Option<String>,
-        /// The deck's own scripts and templates, which the pages do not use.
-        withheld: Vec<String>,
         /// The search job that should be running.
         job: Option<JobId>,
     },
@@ -121,6 +103,8 @@ pub enum StudioResponse {
         body: String,
         /// The paths of the files to delete.
         removed: Vec<String>,
+        /// Whether a build has to follow.
+        needs_build: bool,
     },
     /// The files of the search job are attached.
     GetSearchJob {

@@ -1,7 +1,7 @@
 //! Hosts a [`Workspace`] in a web page, where there is no disk and no thread. Files come in with
 //! requests, and the page saves those that go out with responses.
 //!
-//! The page runs a search job or an export in a second worker with a [`Studio`] of its own, because
+//! The page runs a search job in a second worker with a [`Studio`] of its own, because
 //! terminating a worker is the only way to interrupt WebAssembly.
 //!
 //! **Invariant:** the pages that the studio shows contain no script or markup from the deck's own
@@ -13,20 +13,18 @@ mod import;
 
 use crate::archive::{self, Files};
 use crate::deck::raster_image;
-use crate::diagnostic::{Diagnostics, Severity};
-use crate::site::{self, BuildOptions, Inputs, Progress};
-use crate::studio::api::{ExportFormat, StudioEvent, StudioRequest, StudioResponse};
-use crate::verify::SearchMode;
+use crate::site::{self, Inputs, Progress};
+use crate::studio::api::{StudioEvent, StudioRequest, StudioResponse};
 use crate::verify::session::SearchEvent;
 use crate::workspace::Workspace;
 use crate::workspace::deck_files::{
-    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template_path,
-    to_project_files,
+    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file,
+    is_style_or_words, is_template_path, to_project_files,
 };
-use crate::workspace::error::EditError;
+use crate::workspace::export::{ExportFormat, Exported, export_editable_copy, export_slides};
 use crate::workspace::history::History;
-use crate::workspace::live::LiveDeck;
-use crate::workspace::rebuild::{Build, SearchJob};
+use crate::workspace::live::{EDITOR_PAGE, LiveDeck, LiveStatus, render_editor_page};
+use crate::workspace::rebuild::SearchJob;
 use crate::workspace::starter::{self, Lesson};
 use crate::workspace::transaction::FileChange;
 use std::ops::ControlFlow;
@@ -47,9 +45,8 @@ pub struct Studio {
     last_edit: Option<RevertibleEdit>,
 }
 
-/// A request from the editor, with the state to go back to if the page cannot save its changes.
+/// The state to go back to if the page cannot save the changes of an edit.
 struct RevertibleEdit {
-    body: String,
     history: History,
     /// The names and old contents of the changed files.
     old_files: Vec<(String, Option<Vec<u8>>)>,
@@ -91,10 +88,18 @@ impl Studio {
 
         let response = match request {
             StudioRequest::LoadLessons => self.load_lessons(files),
-            StudioRequest::RevertEdit { message } => self.revert_last_edit(&message),
+            StudioRequest::RevertEdit => {
+                self.revert_last_edit();
+                StudioResponse::Done
+            }
             StudioRequest::UpdateFiles { removed } => {
                 self.update_files(files, &removed);
                 StudioResponse::Done
+            }
+            StudioRequest::GetPage { path, .. } if path == EDITOR_PAGE => {
+                // The address of a lesson tells it from the others.
+                let page = Some(render_editor_page(TOKEN, ""));
+                StudioResponse::GetPage { page }
             }
             StudioRequest::GetPage { path, query } => {
                 let query = query.trim_start_matches('?');
@@ -115,16 +120,14 @@ impl Studio {
                 return self.respond_with_new_deck_files(lesson.as_deref());
             }
             StudioRequest::Build => return self.rebuild(),
-            StudioRequest::Edit { body } => return self.handle_editor_request(body),
+            StudioRequest::Edit { body } => return self.handle_editor_request(&body),
             StudioRequest::GetSearchJob => return self.respond_with_search_job(),
-            StudioRequest::GetFiles => {
-                let inputs = self.workspace.inputs_with_cached_results();
-                return (StudioResponse::Done, self.all_project_files(&inputs));
+            StudioRequest::Export { format } => return respond_with_file(self.export_deck(format)),
+            StudioRequest::Pack => {
+                let inputs = self.workspace.inputs();
+                let files = self.all_project_files(inputs);
+                return respond_with_file(export_editable_copy(inputs, &files));
             }
-            StudioRequest::Export { format } => {
-                return respond_with_file(self.export_deck(format, on_progress));
-            }
-            StudioRequest::Pack => return respond_with_file(self.pack_project_as_zip()),
             StudioRequest::Unpack => return unpack_project(files),
         };
         (response, Files::new())
@@ -156,7 +159,7 @@ impl Studio {
                 // A Mac stores `ö` as two characters, and authors type it as one.
                 let path = raster_image::normalize_to_nfc(&path);
                 if let Some(name) = path.strip_prefix(TEMPLATES_FOLDER) {
-                    if is_css_or_translation_file(name) {
+                    if is_style_or_words(name) {
                         insert_or_remove_file(&mut inputs.templates.files, name, bytes);
                     } else {
                         insert_or_remove_file(&mut self.withheld, name, bytes);
@@ -178,7 +181,7 @@ impl Studio {
         let build = self.workspace.rebuild();
         if let Some(site) = &build.site {
             let live_deck = &self.live_deck;
-            self.live_deck = live_deck.with_site(site, &build.inputs, &build.diagnostics);
+            self.live_deck = live_deck.with_site(site, &build);
         }
         // Only the second worker has the build in which a search failed. Here, its errors come with
         // a build that skipped that search.
@@ -193,10 +196,14 @@ impl Studio {
             self.workspace.update_inputs(|inputs| inputs.checks = cache);
         }
 
+        let status = LiveStatus {
+            own_templates: self.untrusted_templates().into_keys().collect(),
+            search: build.search,
+            ..self.live_deck.status()
+        };
         let response = StudioResponse::Build {
-            status: self.live_deck.status(),
+            status: Box::new(status),
             title: site::parse_deck_title(self.workspace.inputs()),
-            withheld: self.untrusted_templates().into_keys().collect(),
             job: self.workspace.search_job().map(|job| job.id),
         };
         (response, files)
@@ -204,7 +211,7 @@ impl Studio {
 
     /// Handles a request from the editor. The page saves the changed files afterwards, and reverts
     /// the edit if that fails.
-    fn handle_editor_request(&mut self, body: String) -> (StudioResponse, Files) {
+    fn handle_editor_request(&mut self, body: &str) -> (StudioResponse, Files) {
         let (mut files, mut removed) = (Files::new(), Vec::new());
         let (history, mut old_files) = (self.workspace.history().clone(), Vec::new());
         let collect_changes = &mut |changes: &[FileChange]| {
@@ -225,20 +232,22 @@ impl Studio {
         };
 
         let workspace = &mut self.workspace;
-        let (response, _) = workspace.handle_request(body.as_bytes(), collect_changes);
-        self.last_edit = Some(RevertibleEdit {
-            body,
-            history,
-            old_files,
-        });
+        let (response, needs_build) = workspace.handle_request(body.as_bytes(), collect_changes);
+        self.last_edit = Some(RevertibleEdit { history, old_files });
         let body = serde_json::to_string(&response).expect("all keys are strings");
-        (StudioResponse::Edit { body, removed }, files)
+        (
+            StudioResponse::Edit {
+                body,
+                removed,
+                needs_build,
+            },
+            files,
+        )
     }
 
-    fn revert_last_edit(&mut self, message: &str) -> StudioResponse {
+    fn revert_last_edit(&mut self) {
         let Some(edit) = self.last_edit.take() else {
-            let message = message.to_string();
-            return StudioResponse::Error { message };
+            return;
         };
         self.workspace.restore_history(edit.history);
         self.workspace.update_inputs(|inputs| {
@@ -246,15 +255,6 @@ impl Studio {
                 insert_or_remove_file(&mut inputs.content.files, &name, bytes);
             }
         });
-
-        // Repeated with a failing write, the request ends as it does in `synod watch`.
-        let refuse = &mut |_: &[FileChange]| Err(EditError::from_message(message));
-        let (response, _) = self.workspace.handle_request(edit.body.as_bytes(), refuse);
-        let body = serde_json::to_string(&response).expect("all keys are strings");
-        StudioResponse::Edit {
-            body,
-            removed: Vec::new(),
-        }
     }
 
     fn respond_with_search_job(&self) -> (StudioResponse, Files) {
@@ -265,44 +265,12 @@ impl Studio {
         (response, files.unwrap_or_default())
     }
 
-    /// Builds the deck exactly as the command line does. Returns the name and bytes of the result.
-    fn export_deck(
-        &self,
-        format: ExportFormat,
-        on_progress: &mut site::ProgressCallback<'_>,
-    ) -> Result<(String, Vec<u8>), String> {
+    /// Builds the deck exactly as the command line does.
+    fn export_deck(&self, format: ExportFormat) -> Exported {
         let mut inputs = Arc::unwrap_or_clone(self.workspace.inputs_with_cached_results());
-        inputs.searches = SearchMode::Run;
-        inputs.extras = BuildOptions {
-            single: format == ExportFormat::Single,
-            ..BuildOptions::default()
-        };
         // An export is only downloaded, never shown.
         inputs.templates.files.extend(self.untrusted_templates());
-
-        let (build, _) = Build::run(Arc::new(inputs), on_progress);
-        let site = build.site;
-        let site = site.ok_or_else(|| describe_export_failure(&build.diagnostics))?;
-        let folder = archive::folder_name_for_title(&site.title);
-        match format {
-            ExportFormat::Zip => archive::pack_with_guide(&folder, &site.title, site.all_bytes())
-                .map(|bytes| (format!("{folder}.zip"), bytes))
-                .map_err(|error| error.to_string()),
-            ExportFormat::Single => {
-                let page = site.files["deck.html"].bytes().into_owned();
-                Ok((format!("{folder}.html"), page))
-            }
-        }
-    }
-
-    /// Returns the name and bytes of an archive with all files of the deck.
-    fn pack_project_as_zip(&self) -> Result<(String, Vec<u8>), String> {
-        let inputs = self.workspace.inputs();
-        let folder =
-            archive::folder_name_for_title(&site::parse_deck_title(inputs).unwrap_or_default());
-        archive::pack(&folder, &self.all_project_files(inputs))
-            .map(|bytes| (format!("{folder}.zip"), bytes))
-            .map_err(|error| error.to_string())
+        export_slides(inputs, format)
     }
 
     /// Returns the files of `inputs` and the withheld ones, by their paths in a project.
@@ -330,12 +298,6 @@ fn insert_or_remove_file(files: &mut Files, name: &str, bytes: Option<Vec<u8>>) 
     };
 }
 
-/// Returns whether a template is data that pages escape, so that it cannot add a script to them.
-fn is_css_or_translation_file(name: &str) -> bool {
-    let is_words = name.starts_with("words/") && name.ends_with(".toml");
-    is_template_path(name) && (is_words || name.ends_with(".css"))
-}
-
 fn unpack_project(attachments: Files) -> (StudioResponse, Files) {
     let bytes = attachments.into_values().next().unwrap_or_default();
     match archive::unpack(&bytes) {
@@ -347,27 +309,9 @@ fn unpack_project(attachments: Files) -> (StudioResponse, Files) {
     }
 }
 
-fn respond_with_file(file: Result<(String, Vec<u8>), String>) -> (StudioResponse, Files) {
+fn respond_with_file(file: Exported) -> (StudioResponse, Files) {
     match file {
         Ok(file) => (StudioResponse::Done, [file].into()),
         Err(message) => (StudioResponse::Error { message }, Files::new()),
     }
-}
-
-/// Returns a message with the first error. It may be in a withheld template, and then no page shows
-/// it.
-fn describe_export_failure(diagnostics: &Diagnostics) -> String {
-    let errors = diagnostics.iter();
-    let errors = errors.filter(|it| it.severity == Severity::Error);
-    let first = errors.min_by_key(|it| (&it.place.source.path, it.place.range.start));
-    let details = first.map(|error| {
-        let (path, (line, column)) = (&error.place.source.path, error.place.line_and_column());
-        let location = match error.place.cell() {
-            Some(cell) => format!("{path}, {}", cell.address()),
-            None => format!("{path}:{line}:{column}"),
-        };
-        format!("error: {}\n --> {location}", error.message)
-    });
-    let details = details.unwrap_or_default();
-    format!("Correct the mistakes in the lesson first.\n{details}")
 }

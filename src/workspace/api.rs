@@ -4,10 +4,13 @@
 //! response of the same name, as do undo and redo; an edit gets [`Response::Saved`]. Any request
 //! can get [`Response::Error`] instead.
 
-use crate::workspace::drafts::{Draft, FieldWithDraft};
+use crate::workspace::edit::animation::Animation;
+use crate::workspace::edit::cell::{SetCellRequest, SetSettingRequest};
 use crate::workspace::edit::claims::{AddClaimRequest, SuggestConditionsRequest};
+use crate::workspace::edit::fields::TextField;
+use crate::workspace::edit::file::{RenameRoleRequest, SaveFileRequest};
 use crate::workspace::edit::image::AddImageRequest;
-use crate::workspace::edit::picture::{PictureSettings, SetKeyRequest};
+use crate::workspace::edit::keys::SetKeysRequest;
 use crate::workspace::edit::question::SetQuestionRequest;
 use crate::workspace::edit::shortest_path::{FindPathRequest, PathStep};
 use crate::workspace::edit::slides::{
@@ -17,21 +20,33 @@ use crate::workspace::edit::story::{
     RecordStoryRequest, SetStartRequest, SetStoryRequest, StoryBeat,
 };
 use crate::workspace::edit::suggest::Condition;
-use crate::workspace::edit::text::{SaveFileRequest, SetTextRequest};
+use crate::workspace::edit::text::SetTextRequest;
 use crate::workspace::error::EditError;
 use crate::workspace::history::HistoryStatus;
 use crate::workspace::ide::code::{CodeRequest, CodeResponse};
+use crate::workspace::outline::Outline;
+use crate::workspace::scene_form::FormKey;
 use crate::workspace::slide_tracker::SlideId;
 use serde::{Deserialize, Serialize};
 
-/// A request, together with the slide that its author was looking at.
+/// A request, together with what any request can say.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Envelope {
-    /// The slide from the response to `texts`. It takes precedence over the `page` of the request,
+    /// The slide that it is about. This takes precedence over the `page` of the request,
     /// which another slide may have got since.
     #[cfg_attr(test, ts(optional = nullable))]
     pub slide: Option<SlideId>,
+    /// The language whose translation is being edited.
+    #[cfg_attr(test, ts(optional = nullable))]
+    pub language: Option<String>,
+    /// Edits of one group that follow each other are undone together.
+    #[cfg_attr(test, ts(optional = nullable))]
+    pub group: Option<String>,
+    /// The paths of keys to remove together with an edit, because it would break them.
+    #[serde(default)]
+    #[cfg_attr(test, ts(optional, as = "Option<Vec<Vec<String>>>"))]
+    pub remove: Vec<Vec<String>>,
     /// The request.
     #[serde(flatten)]
     pub request: Request,
@@ -43,6 +58,8 @@ pub struct Envelope {
 #[serde(tag = "do", rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the names of the fields say it")]
 pub enum Request {
+    /// Lists all slides with their cells.
+    Outline,
     /// Lists the text fields of a page.
     Texts { page: String },
     /// Lists the slides of the deck and of all lessons.
@@ -55,19 +72,29 @@ pub enum Request {
     Conditions(SuggestConditionsRequest),
     /// Finds a shortest run after which a condition holds.
     ShortestPath(FindPathRequest),
-    /// Lists the settings of the picture on a page.
-    Picture { page: String },
+    /// Lists the keys of a scene.
+    Form { scene: String },
     /// Lists the beats of the story on a page.
     Story { page: String },
-    /// Lists all drafts.
-    Drafts,
+    /// Reads an image.
+    Image { file: String },
+    /// Returns the reference of the protocol language.
+    Reference,
 
-    /// Changes a text field, or keeps the text as a draft.
+    /// Changes a cell of the slide in the envelope.
+    SetCell(SetCellRequest),
+    /// Changes a text of `deck.toml`.
+    SetSetting(SetSettingRequest),
+    /// Changes a text field.
     #[serde(alias = "change")]
     SetText(SetTextRequest),
-    /// Changes a text file, or keeps the text as a draft.
+    /// Changes a text file.
     SaveFile(SaveFileRequest),
-    /// Adds an image to a slide.
+    /// Renames a role everywhere.
+    RenameRole(RenameRoleRequest),
+    /// Gives the slide in the envelope a scene, or takes it away.
+    SetAnimation(Animation),
+    /// Adds an image to the deck.
     AddImage(AddImageRequest),
     /// Moves, copies, hides, removes or adds a slide.
     #[serde(alias = "slide")]
@@ -80,8 +107,8 @@ pub enum Request {
     SetQuestion(SetQuestionRequest),
     /// Makes a slide open at a moment of a run.
     SetStart(SetStartRequest),
-    /// Sets or removes a key of a scene or of a role.
-    SetKey(SetKeyRequest),
+    /// Sets or removes keys of scenes, roles and values.
+    SetKeys(SetKeysRequest),
     /// Replaces the beats of a story.
     SetStory(SetStoryRequest),
     /// Turns a run into the story of its slide.
@@ -91,8 +118,8 @@ pub enum Request {
     Undo,
     /// Applies the last undone edit again.
     Redo,
-    /// Discards a draft.
-    DiscardDraft { id: u32 },
+    /// Stops the searches, or starts them again.
+    Search { is_on: bool },
 }
 
 impl Request {
@@ -100,28 +127,17 @@ impl Request {
     pub fn page_mut(&mut self) -> Option<&mut String> {
         match self {
             Request::Texts { page }
-            | Request::Picture { page }
             | Request::Story { page }
             | Request::Conditions(SuggestConditionsRequest { page, .. })
             | Request::ShortestPath(FindPathRequest { page, .. })
             | Request::SetText(SetTextRequest { page, .. })
-            | Request::AddImage(AddImageRequest { page, .. })
             | Request::AddCounterexample(AddCounterexampleRequest { page, .. })
             | Request::AddClaim(AddClaimRequest { page, .. })
             | Request::SetQuestion(SetQuestionRequest { page, .. })
             | Request::SetStart(SetStartRequest { page, .. })
-            | Request::SetKey(SetKeyRequest { page, .. })
             | Request::SetStory(SetStoryRequest { page, .. })
             | Request::RecordStory(RecordStoryRequest { page, .. }) => Some(page),
-            Request::Slides
-            | Request::File { .. }
-            | Request::Code(_)
-            | Request::Drafts
-            | Request::SaveFile(_)
-            | Request::ChangeSlide(_)
-            | Request::Undo
-            | Request::Redo
-            | Request::DiscardDraft { .. } => None,
+            _ => None,
         }
     }
 }
@@ -132,10 +148,13 @@ impl Request {
 #[serde(tag = "type", rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the names of the fields say it")]
 pub enum Response {
+    Outline {
+        outline: Outline,
+    },
     Texts {
         /// The slide on the page, to be sent along with later requests.
         slide: Option<SlideId>,
-        texts: Vec<FieldWithDraft>,
+        texts: Vec<TextField>,
         history: HistoryStatus,
     },
     Slides {
@@ -146,7 +165,6 @@ pub enum Response {
     File {
         /// The saved text, if the file exists.
         text: Option<String>,
-        draft: Option<Draft>,
     },
     Code {
         result: CodeResponse,
@@ -159,15 +177,18 @@ pub enum Response {
         /// Empty if the search has found no run.
         steps: Vec<PathStep>,
     },
-    Picture {
-        /// Only a scene with a protocol has settings.
-        picture: Option<PictureSettings>,
+    Form {
+        keys: Vec<FormKey>,
     },
     Story {
         story: Vec<StoryBeat>,
     },
-    Drafts {
-        drafts: Vec<Draft>,
+    Image {
+        /// A data URL, if the deck has the image.
+        url: Option<String>,
+    },
+    Reference {
+        html: String,
     },
 
     /// An edit has been committed.
@@ -175,31 +196,29 @@ pub enum Response {
         /// Tells the author where: `slides.tsv, column title`.
         saved: String,
         /// The text fields of the edited page. Empty without a page, or if the deck has errors.
-        texts: Vec<FieldWithDraft>,
-        history: HistoryStatus,
+        texts: Vec<TextField>,
+        outline: Outline,
     },
     Undo {
         /// Tells the author where the edit was.
         undone: String,
-        history: HistoryStatus,
+        outline: Outline,
     },
     Redo {
         /// Tells the author where the edit is.
         redone: String,
-        history: HistoryStatus,
+        outline: Outline,
     },
-    DiscardDraft,
+    Search,
 
     /// The request has failed, and the deck is unchanged.
     Error {
         error: EditError,
-        /// The draft that now holds the text of the request.
-        draft: Option<Draft>,
     },
 }
 
 impl From<EditError> for Response {
     fn from(error: EditError) -> Response {
-        Response::Error { error, draft: None }
+        Response::Error { error }
     }
 }

@@ -91,6 +91,23 @@ pub fn looks_like_table(name: &str) -> bool {
     (is_table || name.eq_ignore_ascii_case("slides")) && !name.starts_with(['.', '~'])
 }
 
+/// Returns the path of a protocol within its deck.
+pub fn protocol_path(name: &str) -> String {
+    format!("{PROTOCOLS_FOLDER}{name}.protocol")
+}
+
+/// Returns the name of the protocol at a path, if there is one.
+pub fn protocol_name(path: &str) -> Option<&str> {
+    path.strip_prefix(PROTOCOLS_FOLDER)?
+        .strip_suffix(".protocol")
+}
+
+/// Returns whether a template is data that pages escape, so that it cannot add a script to them.
+pub fn is_style_or_words(path: &str) -> bool {
+    let is_words = path.starts_with("words/") && path.ends_with(".toml");
+    is_template_path(path) && (is_words || path.ends_with(".css"))
+}
+
 /// Returns whether a build reads this path in the folder of templates.
 pub fn is_template_path(path: &str) -> bool {
     !is_dotfile_or_node_modules(path) && has_extension(path, &TEMPLATE_EXTENSIONS)

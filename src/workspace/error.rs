@@ -1,6 +1,6 @@
 //! The ways in which a request from the editor can fail.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// The reason why a request has failed. The deck is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -19,26 +19,37 @@ pub enum EditError {
     },
 }
 
-/// One reason for rejecting a request. Only errors in the deck have a file.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+/// An error or a warning about the deck, or another reason for rejecting a request. Only the former
+/// have a file.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Problem {
     /// The problem, in one sentence.
     pub message: String,
     /// How to fix it.
     pub remedy: Option<String>,
+    /// Whether it is only advice.
+    pub is_warning: bool,
     /// The path of the file within the deck.
     pub file: Option<String>,
     /// The line in that file, or the row of a spreadsheet, from 1.
     pub line: Option<usize>,
-    /// The slide concerned.
+    /// In the table of slides, the row, from 0.
+    pub row: Option<usize>,
+    /// In a TOML file, the path of the key, such as `scene`, `vote`, `story`.
+    pub setting: Vec<String>,
+    /// The slide concerned, if a request has caused the problem.
     pub slide: Option<SlideLink>,
     /// A fix that takes one click.
     pub replacement: Option<Replacement>,
+    /// A scene that replays the run that breaks a claim, as TOML for `scenes.toml`.
+    pub counterexample: Option<String>,
+    /// The message as a terminal shows it.
+    pub details: String,
 }
 
 /// A reference to a slide that readers see.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SlideLink {
     /// The file name of its page.
@@ -48,7 +59,7 @@ pub struct SlideLink {
 }
 
 /// A wrong word, and the words that could replace it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Replacement {
     /// The word as it was typed.

@@ -24,6 +24,8 @@ const CONTEXT_BYTES: usize = 16;
 pub struct History {
     undo_stack: Vec<Arc<Entry>>,
     redo_stack: Vec<Arc<Entry>>,
+    /// The group of the newest edit, while more edits can join it.
+    open_group: Option<String>,
 }
 
 /// Describes the edits that undo and redo would affect next.
@@ -46,9 +48,38 @@ struct Entry {
 
 impl History {
     /// Records a new edit, which has led to `deck`, and after which nothing can be redone. Ignores
-    /// an edit without changes.
-    pub fn record_edit(&mut self, label: String, changes: Vec<FileChange>, deck: &Inputs) {
+    /// an edit without changes. Edits of one `group` that follow each other are undone together.
+    pub fn record_edit(
+        &mut self,
+        label: String,
+        mut changes: Vec<FileChange>,
+        deck: &Inputs,
+        group: Option<String>,
+    ) {
         if changes.is_empty() {
+            return;
+        }
+        // If others have changed a file in between, undoing both at once would undo that, too.
+        let follows = |last: &mut Arc<Entry>| {
+            let touches = |old: &FileChange| changes.iter().find(|new| new.name == old.name);
+            (last.changes.iter()).all(|old| touches(old).is_none_or(|new| new.before == old.after))
+        };
+        let is_same_group = group.is_some() && group == self.open_group;
+        if let Some(last) = self
+            .undo_stack
+            .pop_if(|last| is_same_group && follows(last))
+        {
+            for old in &last.changes {
+                match changes.iter_mut().find(|new| new.name == old.name) {
+                    Some(new) => new.before.clone_from(&old.before),
+                    None => changes.push(old.clone()),
+                }
+            }
+        }
+        self.open_group = group;
+        changes.retain(|it| it.before != it.after);
+        if changes.is_empty() {
+            self.open_group = None;
             return;
         }
         if self.undo_stack.len() == ENTRIES_MAX {
@@ -85,6 +116,7 @@ impl History {
         let entry = self.undo_stack.last();
         let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to undo"))?;
         let inverse = revert_entry(entry, deck, write)?;
+        self.open_group = None;
         self.redo_stack.push(Arc::new(inverse));
         Ok(self
             .undo_stack
@@ -107,6 +139,7 @@ impl History {
         let entry = self.redo_stack.last();
         let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to redo"))?;
         let inverse = revert_entry(entry, deck, write)?;
+        self.open_group = None;
         self.undo_stack.push(Arc::new(inverse));
         Ok(self
             .redo_stack
@@ -220,7 +253,8 @@ mod tests {
             let edited = transaction.edit_text("a", &[(start..start + old.len(), new.into())]);
             let changes = edited.and_then(|()| transaction.commit(&mut |_| Ok(())));
             let changes = changes.expect("the file is text");
-            self.history.record_edit(new.into(), changes, &self.deck);
+            self.history
+                .record_edit(new.into(), changes, &self.deck, None);
         }
 
         fn edit_externally(&mut self, old: &str, new: &str) {

@@ -1,27 +1,38 @@
 //! Turns the pages of a deck into pages with live reload: they show errors, reload after a change,
-//! and can be edited. `web/live.js` is the other side.
+//! and lead to the editor. `web/live.js` is the other side.
+//!
+//! **Invariant:** a script that the deck brings never gets the token with which files are changed.
+//! The editor shows pages that are built without such scripts.
 
 use crate::deck::highlight::escape_html;
-use crate::diagnostic::{Diagnostics, report};
+use crate::diagnostic::report;
 use crate::page::chunks::Contents;
 use crate::page::csp;
 use crate::site::preview::{self, Preview};
-use crate::site::{Inputs, Site};
+use crate::site::{Inputs, Progress, Site};
+use crate::workspace::deck_files::is_style_or_words;
+use crate::workspace::error::Problem;
 use crate::workspace::parsed::split_page_path;
-use crate::workspace::rebuild::ErrorReport;
+use crate::workspace::problems;
+use crate::workspace::rebuild::{Build, ErrorReport, SearchStatus};
 use anstream::adapter::strip_str;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::sync::Arc;
+use std::ops::ControlFlow;
+use std::sync::{Arc, OnceLock};
 
 /// The script that is added to every page.
 const LIVE_SCRIPT: &str = include_str!("../../web/bundles/live.js");
-/// The scripts that a page loads on demand, by path: the editor, and the editor for protocols.
+/// The scripts of the editor, by path. The one for protocols is loaded on demand.
 pub const EDITOR_SCRIPTS: [(&str, &str); 2] = [
     (".edit.js", include_str!("../../web/bundles/edit.js")),
     (".code.js", include_str!("../../web/bundles/code.js")),
 ];
+/// The path of the editor's page.
+pub const EDITOR_PAGE: &str = ".editor";
+/// The folder with the pages that the editor shows. They do not reload, and a talk has its notes.
+const PREVIEW_FOLDER: &str = ".preview/";
 /// The query in the address of a slide whose story is being recorded.
 const RECORDING_QUERY: &str = "record";
 /// The pages that offer no editing, because an audience may see them.
@@ -43,6 +54,12 @@ pub struct LiveStatus {
     pub scene: Option<String>,
     /// The warnings about the pages, as text.
     pub warnings: String,
+    /// The errors and warnings for the editor.
+    pub problems: Vec<Problem>,
+    /// How far the searches are.
+    pub search: SearchStatus,
+    /// The deck's own scripts and templates, which the editor does not use.
+    pub own_templates: Vec<String>,
 }
 
 /// The pages that are being served, with the errors of any later build. Cheap to clone.
@@ -53,6 +70,11 @@ pub struct LiveDeck {
     inputs: Arc<Inputs>,
     errors: Option<ErrorReport>,
     warnings: String,
+    /// The warnings, and the errors of a search that is being repeated.
+    problems: Vec<Problem>,
+    search: SearchStatus,
+    /// The site with built-in templates and with notes. It is built when the editor first needs it.
+    trusted_site: Arc<OnceLock<Option<Site>>>,
 }
 
 #[derive(Debug)]
@@ -62,8 +84,12 @@ struct LivePage {
 }
 
 impl LiveDeck {
-    /// Returns the deck that serves `site`, which was built from `inputs`.
-    pub fn with_site(&self, site: &Site, inputs: &Arc<Inputs>, warnings: &Diagnostics) -> LiveDeck {
+    /// Returns the deck that serves `site`, which `build` has made.
+    pub fn with_site(&self, site: &Site, build: &Build) -> LiveDeck {
+        let problems = match &build.previous_errors {
+            Some(errors) => errors.problems.clone(),
+            None => problems::describe_all(&build.inputs.content, &build.diagnostics),
+        };
         // The other files are images for link previews in chats.
         let pages = site
             .all_files()
@@ -73,9 +99,12 @@ impl LiveDeck {
             pages: pages
                 .map(|(name, page)| self.page_entry_with_hash(name, page))
                 .collect(),
-            inputs: inputs.clone(),
+            inputs: build.inputs.clone(),
             errors: None,
-            warnings: strip_str(&report::render(warnings)).to_string(),
+            warnings: strip_str(&report::render(&build.diagnostics)).to_string(),
+            problems,
+            search: build.search.clone(),
+            trusted_site: Arc::default(),
         }
     }
 
@@ -92,6 +121,7 @@ impl LiveDeck {
         deck.pages
             .extend(pages.map(|(name, page)| self.page_entry_with_hash(name.clone(), page)));
         deck.inputs = preview.inputs.clone();
+        deck.trusted_site = Arc::default();
         Some(deck)
     }
 
@@ -100,39 +130,97 @@ impl LiveDeck {
         LiveDeck {
             errors: Some(errors),
             warnings: String::new(),
+            search: SearchStatus::Done,
             ..self.clone()
         }
+    }
+
+    /// Returns this deck with the progress of its search, unless that has ended.
+    pub fn with_progress(&self, subject: String, states: u64) -> Option<LiveDeck> {
+        matches!(self.search, SearchStatus::Running { .. }).then(|| LiveDeck {
+            search: SearchStatus::Running { subject, states },
+            ..self.clone()
+        })
+    }
+
+    /// Returns the files from which the pages were built, with all known search results.
+    pub fn inputs(&self) -> &Inputs {
+        &self.inputs
+    }
+
+    fn own_templates(&self) -> impl Iterator<Item = &String> {
+        (self.inputs.templates.files.keys()).filter(|name| !is_style_or_words(name))
+    }
+
+    /// Returns whether its pages may run scripts that are not ours.
+    pub fn has_own_templates(&self) -> bool {
+        self.own_templates().next().is_some()
     }
 
     /// Returns the event for open pages.
     pub fn status(&self) -> LiveStatus {
         let pages = self.pages.iter();
         let pages = pages.map(|(name, page)| (name.clone(), page.hash.clone()));
-        let ErrorReport { text, scene } = self.errors.clone().unwrap_or_default();
+        let errors = self.errors.clone().unwrap_or_else(|| ErrorReport {
+            problems: self.problems.clone(),
+            ..ErrorReport::default()
+        });
         LiveStatus {
             pages: pages.collect(),
-            errors: text,
-            scene,
+            errors: errors.text,
+            scene: errors.scene,
             warnings: self.warnings.clone(),
+            problems: errors.problems,
+            search: self.search.clone(),
+            own_templates: self.own_templates().cloned().collect(),
         }
     }
 
-    /// Returns the HTML to serve for an address. The page is editable unless `token` is empty.
+    /// Returns the HTML to serve for an address. The page leads to the editor unless `token` is
+    /// empty.
     pub fn render_page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
+        if let Some(name) = path.strip_prefix(PREVIEW_FOLDER) {
+            return self.render_for_editor(name, query == Some(RECORDING_QUERY));
+        }
         let name = page_name_or_index(path);
         let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
             let awaits_build = self.pages.is_empty() && name == "index.html";
             return awaits_build.then(|| inject_live_reload_script(name, "", "", BLANK_PAGE));
         };
 
-        let is_recording = query == Some(RECORDING_QUERY);
-        let recording =
-            is_recording.then(|| preview::render_slide_for_story_recording(&self.inputs, name));
-        let page = recording.flatten();
-        let page = page.as_ref().unwrap_or(contents).text();
+        let attributes = match token {
+            _ if token.is_empty() || is_read_only_page(name) => String::new(),
+            _ if self.has_own_templates() => " data-editable".to_string(),
+            _ => format!(" data-editable data-token=\"{token}\""),
+        };
+        Some(inject_live_reload_script(
+            name,
+            hash,
+            &attributes,
+            &contents.text(),
+        ))
+    }
 
-        let token = if is_read_only_page(name) { "" } else { token };
-        Some(inject_live_reload_script(name, hash, token, &page))
+    fn render_for_editor(&self, name: &str, is_recording: bool) -> Option<String> {
+        let served = self.pages.get(name)?;
+        let trusted_inputs = || {
+            let mut inputs = Inputs::clone(&self.inputs);
+            (inputs.templates.files).retain(|name, _| is_style_or_words(name));
+            inputs.extras.notes = true;
+            inputs
+        };
+        if is_recording {
+            let page = preview::render_slide_for_story_recording(&trusted_inputs(), name)?;
+            return Some(page.text().to_string());
+        }
+        if !self.has_own_templates() && !is_read_only_page(name) {
+            return Some(served.contents.text().to_string());
+        }
+        let site = self.trusted_site.get_or_init(|| {
+            let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
+            Build::run(Arc::new(trusted_inputs()), on_progress).0.site
+        });
+        Some(site.as_ref()?.all_files().get(name)?.text().to_string())
     }
 
     fn find_equal_page(&self, name: &str, contents: &Contents) -> Option<&Arc<LivePage>> {
@@ -155,6 +243,12 @@ impl LiveDeck {
     }
 }
 
+/// Returns the editor's page. Drafts in the browser are stored under `deck`, which names the deck.
+pub fn render_editor_page(token: &str, deck: &str) -> String {
+    let page = include_str!("editor.html");
+    page.replace("{token}", token).replace("{deck}", deck)
+}
+
 fn is_read_only_page(path: &str) -> bool {
     READ_ONLY_PAGES.contains(&split_page_path(path).1)
 }
@@ -165,24 +259,20 @@ fn page_name_or_index(path: &str) -> &str {
 
 /// Returns the name of the page at `path`, unless that page is about the whole deck.
 pub fn slide_page_name(path: &str) -> Option<&str> {
+    let path = path.strip_prefix(PREVIEW_FOLDER).unwrap_or(path);
     let is_about_deck = is_read_only_page(path) || split_page_path(path).1 == "overview.html";
     (!is_about_deck).then(|| page_name_or_index(path))
 }
 
-/// Adds the script for live reload to a page, and allows it in the content security policy. With a
-/// token, the page may also load the editor's scripts.
-fn inject_live_reload_script(name: &str, hash: &str, token: &str, page: &str) -> String {
-    let (editor_source, token) = if token.is_empty() {
-        ("", String::new())
-    } else {
-        ("'self' ", format!(" data-token=\"{token}\""))
-    };
+/// Adds the script for live reload to a page, and allows it in the content security policy.
+fn inject_live_reload_script(name: &str, hash: &str, attributes: &str, page: &str) -> String {
     let live_source = csp::csp_hash(LIVE_SCRIPT);
-    let directives = format!("connect-src 'self'; script-src {editor_source}{live_source} ");
+    let directives = format!("connect-src 'self'; script-src {live_source} ");
     // The page of a translation is named after its file, which may have any name.
     let name = escape_html(name).replace('"', "&quot;");
-    let script =
-        format!("<script data-page=\"{name}\" data-build=\"{hash}\"{token}>{LIVE_SCRIPT}</script>");
+    let script = format!(
+        "<script data-page=\"{name}\" data-build=\"{hash}\"{attributes}>{LIVE_SCRIPT}</script>"
+    );
     // A page without scripts has `'none'`, which cannot be combined with other sources.
     let page = page
         .replacen("script-src 'none'", "script-src ", 1)

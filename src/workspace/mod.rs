@@ -5,15 +5,18 @@
 
 pub mod api;
 pub mod deck_files;
-pub mod drafts;
 pub mod edit;
 pub mod error;
+pub mod export;
 pub mod history;
 pub mod ide;
 pub mod live;
+pub mod outline;
 pub mod parsed;
+mod problems;
 pub mod rebuild;
 mod requests;
+pub mod scene_form;
 pub mod slice;
 pub mod slide_tracker;
 pub mod starter;
@@ -22,7 +25,6 @@ mod validate;
 
 use crate::site::Inputs;
 use crate::site::preview::{Preview, PreviewCache};
-use crate::workspace::drafts::Drafts;
 use crate::workspace::history::History;
 use crate::workspace::parsed::ParseCache;
 use crate::workspace::rebuild::{Build, Rebuilder, SearchJob, SearchOutcome};
@@ -39,7 +41,6 @@ pub struct Workspace {
     /// The parsed forms of `inputs`. Whatever changes the files must update it.
     parsed: ParseCache,
     history: History,
-    drafts: Drafts,
     slides: SlideTracker,
     /// The lessons from which authors can copy slides.
     lessons: Vec<Lesson>,
@@ -60,7 +61,6 @@ impl Workspace {
             previews: PreviewCache::default(),
             parsed: ParseCache::default(),
             history: History::default(),
-            drafts: Drafts::default(),
             slides: SlideTracker::default(),
             lessons: lessons.to_vec(),
         }

@@ -119,6 +119,16 @@ impl ParsedDeck {
         rows.iter().find(|row| row.span.range == slide.span.range)
     }
 
+    /// Returns the table, and the row at a position among all its slides.
+    ///
+    /// # Errors
+    ///
+    /// If there is no such row.
+    pub fn row_at(&self, index: usize) -> Result<(&SlideTable, &RawSlide), EditError> {
+        let found = (self.table.as_ref()).and_then(|table| Some((table, table.rows.get(index)?)));
+        found.ok_or_else(|| EditError::from_message("this slide is no longer in the deck"))
+    }
+
     /// Finds the slide that a row defines. A hidden row has none.
     pub fn find_slide_in_row(&self, row: &RawSlide) -> Option<&Slide> {
         let mut slides = self.slides().iter();

@@ -15,6 +15,8 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Source, report};
 use crate::site::{self, Inputs, Progress, ProgressCallback, Site};
 use crate::verify::SearchMode;
 use crate::verify::cache::ResultCache;
+use crate::workspace::error::Problem;
+use crate::workspace::problems;
 use anstream::adapter::strip_str;
 use serde::{Deserialize, Serialize};
 use std::ops::ControlFlow;
@@ -40,6 +42,27 @@ pub struct Build {
     pub previous_errors: Option<ErrorReport>,
     /// The new text of `.checks`, if all searches are done and the host should save it.
     pub new_search_cache: Option<String>,
+    /// Whether searches go on after this build.
+    pub search: SearchStatus,
+}
+
+/// How far the searches are.
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "is", rename_all = "snake_case")]
+pub enum SearchStatus {
+    /// None is left.
+    #[default]
+    Done,
+    /// One is running.
+    Running {
+        /// The protocol or scene that is being searched; empty at first.
+        subject: String,
+        /// The number of states visited so far.
+        states: u64,
+    },
+    /// The author has stopped them.
+    Stopped,
 }
 
 impl Build {
@@ -74,7 +97,8 @@ impl Build {
     pub fn error_report(&self) -> Option<ErrorReport> {
         self.site.is_none().then(|| ErrorReport {
             scene: self.diagnostics.iter().find_map(|it| it.scene.clone()),
-            ..ErrorReport::from_message(&report::render(&self.diagnostics))
+            text: strip_str(&report::render(&self.diagnostics)).to_string(),
+            problems: problems::describe_all(&self.inputs.content, &self.diagnostics),
         })
     }
 }
@@ -87,14 +111,22 @@ pub struct ErrorReport {
     pub text: String,
     /// A scene that replays the first counterexample, as TOML for `scenes.toml`.
     pub scene: Option<String>,
+    /// The same for the editor.
+    pub problems: Vec<Problem>,
 }
 
 impl ErrorReport {
     /// Creates a report from a message for the terminal.
     pub fn from_message(message: &str) -> ErrorReport {
+        let text = strip_str(message).to_string();
+        let problem = Problem {
+            message: text.trim().trim_start_matches("error: ").to_string(),
+            ..Problem::default()
+        };
         ErrorReport {
-            text: strip_str(message).to_string(),
+            text,
             scene: None,
+            problems: vec![problem],
         }
     }
 }
@@ -169,6 +201,8 @@ pub(super) struct Rebuilder {
     n_jobs: JobId,
     /// The last job that has finished, with its outcome.
     finished: Option<(SearchJob, SearchOutcome)>,
+    /// The job that the author has stopped. It stays stopped until it would search something else.
+    stopped: Option<SearchJob>,
 }
 
 impl Rebuilder {
@@ -185,6 +219,14 @@ impl Rebuilder {
             None => Build::run(cached, &mut |_| ControlFlow::Continue(())).0,
         };
         self.start_or_cancel_search_job(&build);
+        build.search = match (&self.job, &self.stopped) {
+            (Some(_), _) => SearchStatus::Running {
+                subject: String::new(),
+                states: 0,
+            },
+            (None, Some(_)) if build.pending_searches > 0 => SearchStatus::Stopped,
+            _ => SearchStatus::Done,
+        };
 
         if build.pending_searches == 0 {
             let cache = build.site.as_ref().map(|site| &site.checks);
@@ -205,6 +247,12 @@ impl Rebuilder {
 
     pub fn search_job(&self) -> Option<&SearchJob> {
         self.job.as_ref()
+    }
+
+    /// Stops the job, or lets it begin again. Either takes effect with the next rebuild.
+    pub fn set_searching(&mut self, is_on: bool) {
+        self.stopped = self.job.take().filter(|_| !is_on);
+        self.last_built = None;
     }
 
     /// Stores the outcome of a job for the next rebuild.
@@ -261,7 +309,9 @@ impl Rebuilder {
         let running = self.job.as_ref();
         let may_continue = running.is_some_and(|job| need_same_searches(&job.inputs, inputs));
 
-        if build.pending_searches == 0 || is_finished {
+        (self.stopped).take_if(|job| !need_same_searches(&job.inputs, inputs));
+
+        if build.pending_searches == 0 || is_finished || self.stopped.is_some() {
             self.job = None;
         } else if !may_continue {
             self.n_jobs += 1;

@@ -1,50 +1,72 @@
 //! Handles the requests of the editor: answers queries from the parsed deck, and runs each edit as
 //! a transaction.
 
-use crate::workspace::Workspace;
+use crate::table::toml_patch::KeyValue;
 use crate::workspace::api::{Envelope, Request, Response};
-use crate::workspace::drafts::{DeckView, DraftTarget, FieldWithDraft};
-use crate::workspace::edit::fields::{TextLocation, list_editable_fields};
+use crate::workspace::edit::animation::AnimationEdit;
+use crate::workspace::edit::cell::CellEdit;
+use crate::workspace::edit::fields::{TextField, TextLocation, list_editable_fields};
 use crate::workspace::edit::slides::{LessonSlides, SlideEdit};
-use crate::workspace::edit::text::{SaveFileRequest, SetTextRequest};
-use crate::workspace::edit::{Edit, claims, picture, shortest_path, slides, story};
+use crate::workspace::edit::{Edit, claims, image, keys, shortest_path, slides, story};
 use crate::workspace::error::EditError;
-use crate::workspace::ide::code;
+use crate::workspace::ide::{code, hover_docs};
+use crate::workspace::outline::{Outline, build_outline};
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
-use crate::workspace::slice;
 use crate::workspace::slide_tracker::SlideId;
 use crate::workspace::transaction::{FileChange, SaveChanges, Transaction};
 use crate::workspace::validate::validate_transaction;
+use crate::workspace::{Workspace, scene_form, slice};
+
+/// What an envelope says besides its request, and the host's function for saving.
+struct Context<'a, 'w> {
+    slide: Option<SlideId>,
+    language: Option<String>,
+    group: Option<String>,
+    remove: Vec<Vec<String>>,
+    write: &'a mut SaveChanges<'w>,
+}
 
 impl Workspace {
     /// Handles a request from the editor, given as JSON. If it changes files, `write` saves them
-    /// first, and can refuse. Returns the response, and whether files have changed.
+    /// first, and can refuse. Returns the response, and whether the host has to rebuild.
     pub fn handle_request(&mut self, json: &[u8], write: &mut SaveChanges<'_>) -> (Response, bool) {
         self.update_tracked_slides();
         let mut has_changed = false;
         let write = &mut |changes: &[FileChange]| write(changes).map(|()| has_changed = true);
         let response = serde_json::from_slice(json)
             .map_err(|error| EditError::from_message(error.to_string()))
-            .and_then(|envelope| self.dispatch_envelope(envelope, write));
-        (response.unwrap_or_else(Response::from), has_changed)
+            .and_then(|envelope| self.dispatch_envelope(envelope, write))
+            .unwrap_or_else(Response::from);
+        let needs_rebuild = has_changed || matches!(response, Response::Search);
+        (response, needs_rebuild)
     }
 
     fn dispatch_envelope(
         &mut self,
-        Envelope { slide, mut request }: Envelope,
+        envelope: Envelope,
         write: &mut SaveChanges<'_>,
     ) -> Result<Response, EditError> {
+        let Envelope {
+            slide,
+            language,
+            group,
+            remove,
+            mut request,
+        } = envelope;
         // An identifier from before a restart says nothing, so the page has to do.
-        let slide = slide.filter(|id| self.slides.is_known(*id));
-        let redirected = slide.map_or(Ok(()), |id| self.redirect_to_slide(&mut request, id));
-        match (redirected, request) {
-            (Ok(()), request) => self.dispatch_request(request, write),
-            (Err(error), Request::SetText(request)) => {
-                let target = self.supersede_drafts(&request, slide);
-                Ok(self.keep_draft_and_report_error(target, request.before, request.text, error))
-            }
-            (Err(error), _) => Err(error),
+        if let Some(id) = slide.filter(|id| self.slides.is_known(*id)) {
+            self.redirect_to_slide(&mut request, id)?;
         }
+        self.dispatch_request(
+            request,
+            Context {
+                slide,
+                language,
+                group,
+                remove,
+                write,
+            },
+        )
     }
 
     /// Points a request at the page and the row that its slide has now.
@@ -76,9 +98,16 @@ impl Workspace {
     fn dispatch_request(
         &mut self,
         request: Request,
-        write: &mut SaveChanges<'_>,
+        context: Context<'_, '_>,
     ) -> Result<Response, EditError> {
+        let language = context.language.as_deref();
+        let index = context.slide.and_then(|id| self.slides.find_index(id));
+        let index =
+            index.ok_or_else(|| EditError::from_message("this slide is no longer in the deck"));
         Ok(match request {
+            Request::Outline => Response::Outline {
+                outline: self.outline(language),
+            },
             Request::Texts { page } => Response::Texts {
                 slide: self.track_slide(&page),
                 texts: self.list_page_fields(&page)?,
@@ -88,7 +117,6 @@ impl Workspace {
             Request::File { file } => Response::File {
                 text: slice::decode_text_file(&self.inputs, &file)
                     .map(|source| source.text.clone()),
-                draft: self.drafts.find_for_file(&file).cloned(),
             },
             Request::Code(request) => Response::Code {
                 result: code::answer_code_editor_request(&mut self.inputs, &request),
@@ -101,59 +129,77 @@ impl Workspace {
                 let steps = shortest_path::find_shortest_path(&mut self.inputs, deck, &request)?;
                 Response::ShortestPath { steps }
             }
-            Request::Picture { page } => {
+            Request::Form { scene } => {
                 let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-                let picture = picture::picture_settings_for_page(&self.inputs, deck, &page);
-                Response::Picture { picture }
+                let keys = scene_form::build_form(&self.inputs, deck, &scene);
+                Response::Form { keys }
             }
             Request::Story { page } => Response::Story {
                 story: story::list_beats(self.parsed_deck(), &page),
             },
-            Request::Drafts => Response::Drafts {
-                drafts: self.drafts.list().to_vec(),
+            Request::Image { file } => Response::Image {
+                url: image::find_image_url(&self.inputs.content, &file),
+            },
+            Request::Reference => Response::Reference {
+                html: hover_docs::language_reference_html(),
             },
 
-            Request::SetText(request) => self.set_text_or_keep_draft(request, write),
-            Request::SaveFile(request) => self.save_file_or_keep_draft(request, write),
-            Request::AddImage(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::SetCell(request) => self.commit(&CellEdit(index?, request), context)?,
+            Request::SetSetting(request) => self.commit(&request, context)?,
+            Request::SetText(request) => self.commit(&request, context)?,
+            Request::SaveFile(request) => self.commit(&request, context)?,
+            Request::RenameRole(request) => self.commit(&request, context)?,
+            Request::SetAnimation(animation) => self.commit(
+                &AnimationEdit(index?, animation, self.lessons.clone()),
+                context,
+            )?,
+            Request::AddImage(request) => self.commit(&request, context)?,
             Request::ChangeSlide(request) => {
-                self.validate_and_commit_edit(&SlideEdit::new(request, &self.lessons), write)?
+                self.commit(&SlideEdit::new(request, &self.lessons), context)?
             }
-            Request::AddCounterexample(request) => {
-                self.validate_and_commit_edit(&request, write)?
-            }
-            Request::AddClaim(request) => self.validate_and_commit_edit(&request, write)?,
-            Request::SetQuestion(request) => self.validate_and_commit_edit(&request, write)?,
-            Request::SetStart(request) => self.validate_and_commit_edit(&request, write)?,
-            Request::SetKey(request) => self.validate_and_commit_edit(&request, write)?,
-            Request::SetStory(request) => self.validate_and_commit_edit(&request, write)?,
-            Request::RecordStory(request) => self.validate_and_commit_edit(&request, write)?,
+            Request::AddCounterexample(request) => self.commit(&request, context)?,
+            Request::AddClaim(request) => self.commit(&request, context)?,
+            Request::SetQuestion(request) => self.commit(&request, context)?,
+            Request::SetStart(request) => self.commit(&request, context)?,
+            Request::SetKeys(request) => self.commit(&request, context)?,
+            Request::SetStory(request) => self.commit(&request, context)?,
+            Request::RecordStory(request) => self.commit(&request, context)?,
 
-            Request::Undo => self.undo_edit(write)?,
-            Request::Redo => self.redo_edit(write)?,
-            Request::DiscardDraft { id } => {
-                self.drafts.discard(id);
-                Response::DiscardDraft
+            Request::Undo => {
+                let undone = self.history.undo(&mut self.inputs, context.write)?;
+                self.parsed.clear();
+                let outline = self.outline(language);
+                Response::Undo { undone, outline }
+            }
+            Request::Redo => {
+                let redone = self.history.redo(&mut self.inputs, context.write)?;
+                self.parsed.clear();
+                let outline = self.outline(language);
+                Response::Redo { redone, outline }
+            }
+            Request::Search { is_on } => {
+                self.rebuilder.set_searching(is_on);
+                Response::Search
             }
         })
     }
 
     /// Patches the files, validates the result once, and then commits or rolls back.
-    fn validate_and_commit_edit(
-        &mut self,
-        edit: &dyn Edit,
-        write: &mut SaveChanges<'_>,
-    ) -> Result<Response, EditError> {
-        let (language, page) = split_page_path(edit.page().unwrap_or_default());
-        let language = language.filter(|_| edit.applies_to_translations());
-        let before = self.parsed.get_or_parse(&mut self.inputs, language);
+    fn commit(&mut self, edit: &dyn Edit, context: Context<'_, '_>) -> Result<Response, EditError> {
+        let (of_page, page) = split_page_path(edit.page().unwrap_or_default());
+        let language = of_page.or(context.language.as_deref());
+        let edited_language = language.filter(|_| edit.applies_to_translations());
+        let before = self.parsed.get_or_parse(&mut self.inputs, edited_language);
 
         let mut transaction = Transaction::new(&mut self.inputs);
         let outcome = edit.apply(&mut transaction, before)?;
+        for path in &context.remove {
+            keys::set_key(&mut transaction, path, &KeyValue::Nothing)?;
+        }
         let after = (transaction.has_changes())
             .then(|| validate_transaction(&mut transaction, before, &outcome, page))
             .transpose()?;
-        let changes = transaction.commit(write)?;
+        let changes = transaction.commit(context.write)?;
 
         if let Some(after) = after {
             self.parsed.reset_to(after);
@@ -162,90 +208,19 @@ impl Workspace {
             let deck = self.parsed.get_or_parse(&mut self.inputs, None);
             self.slides.update_after_move(deck, moved);
         }
-        self.update_tracked_slides();
-        (self.history).record_edit(outcome.label.clone(), changes, &self.inputs);
+        (self.history).record_edit(outcome.label.clone(), changes, &self.inputs, context.group);
         let texts = edit.page().map(|page| self.list_page_fields(page));
         Ok(Response::Saved {
             saved: outcome.label,
             texts: texts.and_then(Result::ok).unwrap_or_default(),
-            history: self.history.status(),
+            outline: self.outline(language),
         })
     }
 
-    fn set_text_or_keep_draft(
-        &mut self,
-        request: SetTextRequest,
-        write: &mut SaveChanges<'_>,
-    ) -> Response {
-        let slide = self.track_slide(&request.page);
-        let target = self.supersede_drafts(&request, slide);
-        self.validate_and_commit_edit(&request, write)
-            .unwrap_or_else(|error| {
-                self.keep_draft_and_report_error(target, request.before, request.text, error)
-            })
-    }
-
-    /// Discards the drafts for the field of a request, because either the save or a new draft
-    /// replaces them. Returns the target for that draft.
-    fn supersede_drafts(&mut self, request: &SetTextRequest, id: Option<SlideId>) -> DraftTarget {
-        let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-        let slide = id.and_then(|id| self.slides.find_slide(id, deck));
-        let target = DraftTarget::Field {
-            page: request.page.clone(),
-            slide: slide.map(|slide| slide.heading_text().to_string()),
-            slide_id: id,
-            location: request.location.clone(),
-        };
-
-        let (language, _) = split_page_path(&request.page);
-        let view = DeckView {
-            parsed: self.parsed.get_or_parse(&mut self.inputs, language),
-            inputs: &self.inputs,
-            slides: &self.slides,
-        };
-        (self.drafts).discard_superseded(&target, &request.before, view);
-        target
-    }
-
-    fn save_file_or_keep_draft(
-        &mut self,
-        request: SaveFileRequest,
-        write: &mut SaveChanges<'_>,
-    ) -> Response {
-        if let Some(id) = self.drafts.find_for_file(&request.file).map(|it| it.id) {
-            self.drafts.discard(id);
-        }
-        self.validate_and_commit_edit(&request, write)
-            .unwrap_or_else(|error| {
-                let target = DraftTarget::File { file: request.file };
-                self.keep_draft_and_report_error(target, request.before, request.text, error)
-            })
-    }
-
-    fn keep_draft_and_report_error(
-        &mut self,
-        target: DraftTarget,
-        before: String,
-        text: String,
-        error: EditError,
-    ) -> Response {
-        let draft = self.drafts.add(target, before, text, error.clone());
-        let draft = Some(draft.clone());
-        Response::Error { error, draft }
-    }
-
-    fn undo_edit(&mut self, write: &mut SaveChanges<'_>) -> Result<Response, EditError> {
-        let undone = self.history.undo(&mut self.inputs, write)?;
-        self.parsed.clear();
-        let history = self.history.status();
-        Ok(Response::Undo { undone, history })
-    }
-
-    fn redo_edit(&mut self, write: &mut SaveChanges<'_>) -> Result<Response, EditError> {
-        let redone = self.history.redo(&mut self.inputs, write)?;
-        self.parsed.clear();
-        let history = self.history.status();
-        Ok(Response::Redo { redone, history })
+    fn outline(&mut self, language: Option<&str>) -> Outline {
+        let deck = self.parsed.get_or_parse(&mut self.inputs, language);
+        let ids = self.slides.track_all(deck);
+        build_outline(&self.inputs, deck, ids, self.history.status())
     }
 
     fn update_tracked_slides(&mut self) {
@@ -265,16 +240,10 @@ impl Workspace {
         self.parsed.get_or_parse(&mut self.inputs, None)
     }
 
-    fn list_page_fields(&mut self, path: &str) -> Result<Vec<FieldWithDraft>, EditError> {
+    fn list_page_fields(&mut self, path: &str) -> Result<Vec<TextField>, EditError> {
         let (language, page) = split_page_path(path);
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
-        let fields = list_editable_fields(&self.inputs, deck, page)?;
-        let view = DeckView {
-            inputs: &self.inputs,
-            parsed: deck,
-            slides: &self.slides,
-        };
-        Ok(self.drafts.attach_to_fields(fields, view))
+        list_editable_fields(&self.inputs, deck, page)
     }
 
     fn list_all_slides(&mut self) -> Response {
@@ -367,7 +336,7 @@ mod tests {
 
         let fields = workspace.list_page_fields("de/2.html");
         let labels = fields.expect("the deck is valid").into_iter();
-        let labels: Vec<String> = labels.map(|it| it.field.label).collect();
+        let labels: Vec<String> = labels.map(|it| it.label).collect();
         assert_eq!(labels, ["title: Three", "title of the deck: A"]);
     }
 

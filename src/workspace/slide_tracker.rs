@@ -20,8 +20,8 @@ pub struct SlideId(u32);
 /// A change to the order of the slides, by their indices.
 #[derive(Clone, Copy, Debug)]
 pub struct SlideMove {
-    /// Where the slide was.
-    pub from: usize,
+    /// Where the slide was, unless it is new.
+    pub from: Option<usize>,
     /// Where it is now, unless it has been removed.
     pub to: Option<usize>,
 }
@@ -57,8 +57,17 @@ impl SlideTracker {
         if rows == self.rows {
             return;
         }
+        // Typing changes one row, and looking each slide up would take quadratic time.
+        let n_changed = self
+            .rows
+            .iter()
+            .zip(&*rows)
+            .filter(|(old, new)| old != new)
+            .count();
+        let is_edit = rows.len() == self.rows.len() && n_changed == 1;
         for anchor in self.anchors.values_mut() {
-            let index = anchor.find_index_in(&rows);
+            let stays = (is_edit && !anchor.is_detached).then_some(anchor.index);
+            let index = stays.or_else(|| anchor.find_index_in(&rows).filter(|_| !is_edit));
             anchor.is_detached = index.is_none();
             if let Some(index) = index {
                 (anchor.rows, anchor.index) = (rows.clone(), index);
@@ -73,8 +82,9 @@ impl SlideTracker {
         let rows = deck.table.iter().flat_map(|table| &table.rows);
         self.rows = rows.map(identifying_cells).collect();
         for anchor in self.anchors.values_mut().filter(|it| !it.is_detached) {
-            let others_before = anchor.index - usize::from(anchor.index > from);
-            let index = if anchor.index == from {
+            let others_before =
+                anchor.index - usize::from(from.is_some_and(|it| anchor.index > it));
+            let index = if Some(anchor.index) == from {
                 to
             } else {
                 Some(others_before + usize::from(to.is_some_and(|to| to <= others_before)))
@@ -89,15 +99,29 @@ impl SlideTracker {
     /// Returns the identifier of the slide on a page, given by its file name, and follows it from
     /// now on.
     pub fn track(&mut self, deck: &ParsedDeck, page: &str) -> Option<SlideId> {
-        self.update(deck);
         let row = deck.find_row(deck.find_slide(page)?)?;
         let rows = &deck.table.as_ref()?.rows;
         let index = rows.iter().position(|it| it.row == row.row)?;
-        let mut anchors = self.anchors.iter();
-        if let Some((id, _)) = anchors.find(|(_, it)| !it.is_detached && it.index == index) {
-            return Some(*id);
-        }
+        Some(self.track_all(deck)[index])
+    }
 
+    /// Returns the identifiers of all rows of the table, in order, and follows them from now on.
+    pub fn track_all(&mut self, deck: &ParsedDeck) -> Vec<SlideId> {
+        self.update(deck);
+        let attached = self.anchors.iter().filter(|(_, it)| !it.is_detached);
+        let known: BTreeMap<usize, SlideId> = attached.map(|(id, it)| (it.index, *id)).collect();
+        let id_of = |index| {
+            known
+                .get(&index)
+                .copied()
+                .unwrap_or_else(|| self.add_anchor(index))
+        };
+        (0..deck.table.as_ref().map_or(0, |it| it.rows.len()))
+            .map(id_of)
+            .collect()
+    }
+
+    fn add_anchor(&mut self, index: usize) -> SlideId {
         // An open page can outlive `synod watch`. With a counter, its identifier would then mean
         // another slide.
         let mut hasher = DefaultHasher::new();
@@ -112,7 +136,7 @@ impl SlideTracker {
             is_detached: false,
         };
         self.anchors.insert(id, anchor);
-        Some(id)
+        id
     }
 
     /// Returns whether this tracker has issued `id`.
@@ -122,8 +146,13 @@ impl SlideTracker {
 
     /// Returns the slide in the version of the last update, unless it is removed or hidden.
     pub fn find_slide<'d>(&self, id: SlideId, deck: &'d ParsedDeck) -> Option<&'d Slide> {
+        deck.find_slide_in_row(deck.table.as_ref()?.rows.get(self.find_index(id)?)?)
+    }
+
+    /// Returns the position of a slide among all rows, unless it is removed.
+    pub fn find_index(&self, id: SlideId) -> Option<usize> {
         let anchor = self.anchors.get(&id).filter(|it| !it.is_detached)?;
-        deck.find_slide_in_row(deck.table.as_ref()?.rows.get(anchor.index)?)
+        Some(anchor.index)
     }
 }
 

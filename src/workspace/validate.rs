@@ -3,20 +3,19 @@
 //! Errors that the deck had before do not count. Otherwise a deck with two errors could not be
 //! repaired one edit at a time.
 
-use crate::deck::columns::COLUMNS;
 use crate::deck::slides::Slide;
+use crate::diagnostic::report::RENDERED_MAX;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Span, has_errors};
 use crate::scene::Scene;
 use crate::simulation::world::World;
 use crate::site::Inputs;
 use crate::site::content::translation_languages;
-use crate::table::tsv;
 use crate::workspace::edit::EditOutcome;
 use crate::workspace::edit::model_check::model_check_scene;
-use crate::workspace::error::{EditError, Problem, Replacement, SlideLink};
-use crate::workspace::ide::diagnostics::suggested_replacements;
-use crate::workspace::parsed::{ParsedDeck, path_in_deck};
-use crate::workspace::slice::{SCENES_FILE, scene_names_and_ranges};
+use crate::workspace::error::{EditError, Problem, SlideLink};
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::problems;
+use crate::workspace::slice::SCENES_FILE;
 use crate::workspace::transaction::Transaction;
 
 /// Parses the patched deck and checks it. `page` is the file name of the page being edited.
@@ -57,7 +56,10 @@ pub fn validate_transaction(
         after: &after,
         page,
     };
-    let problems = errors.iter().map(|error| locator.describe_error(error));
+    let problems = errors
+        .iter()
+        .take(RENDERED_MAX)
+        .map(|error| locator.describe_error(error));
     Err(EditError::Rejected {
         problems: problems.collect(),
     })
@@ -148,60 +150,31 @@ struct ErrorLocator<'a> {
 
 impl ErrorLocator<'_> {
     fn describe_error(&self, error: &Diagnostic) -> Problem {
-        let span = &error.place;
-        let file = path_in_deck(&self.inputs.content, &span.source.path);
-        let line = match span.cell() {
-            // A spreadsheet has no lines, so its row stands in, counted from 1.
-            Some(cell) => cell.row as usize + 1,
-            None => span.line_and_column().0,
-        };
-        let slide = self.find_affected_slide(file, span).map(|slide| SlideLink {
-            page: slide.page.clone(),
-            name: slide.heading_text().to_string(),
-        });
-
-        let help = error.help.as_ref();
-        let suggestion = help.and_then(|help| help.instead.as_ref());
-        let replacement = suggestion.map(|suggestion| Replacement {
-            word: suggestion.of.clone(),
-            candidates: suggested_replacements(suggestion.meant.as_ref(), &suggestion.known)
-                .to_vec(),
-        });
-        Problem {
-            message: error.message.clone(),
-            remedy: (help.map(|help| help.text.clone())).filter(|text| !text.is_empty()),
-            file: Some(file.to_string()),
-            line: Some(line),
-            slide,
-            replacement: replacement.filter(|it| !it.candidates.is_empty()),
-        }
+        let problem = problems::describe(&self.inputs.content, error);
+        let slide = self
+            .find_affected_slide(&problem, &error.place)
+            .map(|slide| SlideLink {
+                page: slide.page.clone(),
+                name: slide.heading_text().to_string(),
+            });
+        Problem { slide, ..problem }
     }
 
-    fn find_affected_slide(&self, file: &str, span: &Span) -> Option<&Slide> {
-        if self.after.table.as_ref().is_some_and(|it| it.file == file) {
-            return self.find_slide_by_cell(span);
+    fn find_affected_slide(&self, problem: &Problem, span: &Span) -> Option<&Slide> {
+        if let Some(index) = problem.row {
+            let rows = &self.after.table.as_ref()?.rows;
+            return self
+                .after
+                .find_slide_in_row(rows.iter().find(|it| it.row == index)?);
         }
-        if file == SCENES_FILE {
-            let scenes = scene_names_and_ranges(&span.source.text);
-            let mut scenes = scenes.iter();
-            let (name, _) = scenes.find(|(_, range)| range.contains(&span.range.start))?;
+        if problem.file.as_deref() == Some(SCENES_FILE) {
+            let name = problem.setting.get(1)?;
             return self.find_slide_by_scene(|scene| scene.name == *name);
         }
         self.find_slide_by_scene(|scene| {
             let play = scene.play.as_ref();
             play.is_some_and(|play| play.full_program.source.path == span.source.path)
         })
-    }
-
-    fn find_slide_by_cell(&self, span: &Span) -> Option<&Slide> {
-        let table = tsv::parse(&span.source, COLUMNS, &mut Diagnostics::new());
-        let index = table.rows.iter().position(|row| {
-            let mut cells = (0..COLUMNS.len()).filter_map(|column| table.cell(row, column));
-            cells.any(|cell| cell.span.range.contains(&span.range.start))
-        })?;
-        let rows = &self.after.table.as_ref()?.rows;
-        let row = rows.iter().find(|row| row.row == index)?;
-        self.after.find_slide_in_row(row)
     }
 
     /// Prefers the page being edited among the slides whose scenes match. Looks at the deck before

@@ -2,7 +2,7 @@
  * A lesson that somebody is writing: takes its files from where they are, lets the program build
  * them, and answers the pages on which it is edited.
  *
- * @import { Draft, ExportFormat, LiveStatus } from "../api.js"
+ * @import { ExportFormat, LiveStatus, SearchStatus } from "../api.js"
  * @import { Store } from "./types.js"
  */
 import { rejection } from "../errors.js";
@@ -19,9 +19,7 @@ const CLOSED = "This lesson is closed";
 /**
  * @typedef {object} View what the studio shows besides the pages
  * @property {(title: string) => void} title
- * @property {(words: string) => void} saved
- * @property {(names: string[]) => void} withheld the lesson's own templates that pages do not use
- * @property {(words: string, does?: string) => void} searches `does` can be done about them
+ * @property {(words: string) => void} say what has gone wrong with the files; empty if nothing
  */
 
 /** What browsers say about files only in technical terms, by the name of the error. */
@@ -60,23 +58,14 @@ export async function saveCopy(module, store) {
 export class Lesson {
   /** What its pages have to know, once there are any. @type {LiveStatus | undefined} */
   news;
-  /**
-   * The searches that are running. `done` says whether they have come to their end.
-   * @type {{ program: Program, job: number, done: Promise<boolean> } | undefined}
-   */
+  /** The searches that are running. @type {{ program: Program, job: number } | undefined} */
   running;
   /** The search job that the last build has asked for. @type {number | null} */
   job = null;
-  /** The program that makes what readers get. @type {Program | undefined} */
-  making;
   /** Whatever reads or writes files waits for its turn. @type {Promise<unknown>} */
   turn = Promise.resolve();
-  /** Settles when all edits so far have been stored or refused. @type {Promise<string>} */
-  edited = Promise.resolve("");
-  /** Whether the last change could not be stored. */
-  isRefused = false;
-  /** The texts that could not be saved. They end with the program. @type {Draft[]} */
-  drafts = [];
+  /** Whether the files could not be read last time. */
+  isLost = false;
 
   /**
    * @param {WebAssembly.Module} module
@@ -105,7 +94,6 @@ export class Lesson {
     this.looks = setInterval(() => {
       if (!document.hidden) this.inTurn(() => this.look()).then(this.onRead, this.onLost);
     }, LOOK);
-    this.onRead();
   }
 
   /** Makes sure that no other tab writes this lesson. */
@@ -126,7 +114,6 @@ export class Lesson {
   close() {
     clearInterval(this.looks);
     this.program.stop(CLOSED);
-    this.making?.stop("");
     this.stop();
     this.channel.close();
     this.release?.(undefined);
@@ -139,11 +126,16 @@ export class Lesson {
     return done;
   }
 
-  onRead = () => this.view.saved(
-    this.isRefused ? "The last change could not be stored" : `Saved in ${this.store.place}`);
+  onRead = () => {
+    if (this.isLost) this.view.say("");
+    this.isLost = false;
+  };
 
   /** @param {unknown} error */
-  onLost = (error) => this.view.saved(`The files cannot be read: ${reason(error)}`);
+  onLost = (error) => {
+    this.isLost = true;
+    this.view.say(`The files cannot be read: ${reason(error)}.`);
+  };
 
   /** Takes over what other programs have changed. */
   async look() {
@@ -162,8 +154,7 @@ export class Lesson {
   }
 
   async build() {
-    const { files, status, title, job, withheld } = await this.program.ask({ type: "build" });
-    this.view.withheld(withheld);
+    const { files, status, title, job } = await this.program.ask({ type: "build" });
     this.news = status;
     this.channel.postMessage(this.news);
 
@@ -187,69 +178,63 @@ export class Lesson {
    * @param {{ path: string, query: string, body?: string }} request
    */
   async answer({ path, query, body }) {
+    if (body !== undefined && path === ".export") return this.export(body);
     if (body !== undefined) {
-      this.edited = this.inTurn(() => this.edit(body).finally(() => this.updateDrafts()))
+      const text = await this.inTurn(() => this.edit(body))
         .catch((error) => refusal(`This does not work now: ${reason(error)}.`));
-      return { status: 200, type: "application/json", text: await this.edited };
+      return { status: 200, type: "application/json", text };
     }
 
     const { page } = await this.program.ask({ type: "getPage", path, query });
     return { status: page ? 200 : 404, type: "text/html", text: page ?? "There is no such page." };
   }
 
-  /** Answers somebody who edits on a page. What changes is saved first. @param {string} request */
+  /** Answers the editor. What changes is saved first. @param {string} request */
   async edit(request) {
-    await this.look();
-    const { body, files, removed } = await this.program.ask({ type: "edit", body: request });
-    if (!removed.length && !Object.keys(files).length) return body;
-
+    // If the folder is gone, the lesson can still be read here, and a copy can be saved.
+    await this.look().then(this.onRead, this.onLost);
+    const { body, files, removed, needs_build } = await this.program.ask({ type: "edit", body: request });
     try {
-      await this.store.write(files, removed);
-      this.isRefused = false;
+      if (removed.length || Object.keys(files).length) await this.store.write(files, removed);
     } catch (error) {
-      this.isRefused = true;
-      const message = `This change could not be stored: ${reason(error)}.`;
-      const reverted = await this.program.ask({ type: "revertEdit", message });
+      await this.program.ask({ type: "revertEdit" });
       // Some of the files may have been written.
       this.store.forget();
-      this.inTurn(() => this.look());
-      return reverted.body;
-    } finally {
-      this.onRead();
+      return refusal(`This change could not be stored: ${reason(error)}.`);
     }
-    this.inTurn(() => this.build());
+    if (needs_build) this.inTurn(() => this.build());
     return body;
-  }
-
-  /** Asks the program for its drafts. If it has stopped, there are none. */
-  async updateDrafts() {
-    const request = this.program.ask({ type: "edit", body: JSON.stringify({ do: "drafts" }) });
-    this.drafts = await request.then(({ body }) => JSON.parse(body).drafts, () => []);
   }
 
   /** Runs the searches that are left, if any, while everything else goes on. */
   search() {
     this.stop();
     if (this.job === null) return;
-    const program = this.newProgram();
-    this.running = { program, job: this.job, done: this.searchWith(program) };
+    const program = new Program(this.module, (subject, states) =>
+      this.tellSearch({ is: "running", subject, states }));
+    this.running = { program, job: this.job };
+    this.searchWith(program);
   }
 
-  /** Returns whether the searches have come to their end. @param {Program} program */
+  /** @param {SearchStatus} search */
+  tellSearch(search) {
+    if (this.news) this.channel.postMessage(this.news = { ...this.news, search });
+  }
+
+  /** @param {Program} program */
   async searchWith(program) {
     try {
       const { job, files } = await this.program.ask({ type: "getSearchJob" });
-      if (job === null) return true;
+      if (job === null) return;
       await program.ask({ type: "updateFiles", removed: [] }, files);
       const { outcome } = await program.ask({ type: "runSearchJob", job });
       program.stop("");
       await this.program.ask({ type: "finishSearchJob", outcome });
-      this.view.searches("");
       await this.inTurn(() => this.build());
-      return true;
     } catch (error) {
-      if (this.running?.program === program) this.view.searches(reason(error), "Check again");
-      return false;
+      if (this.running?.program !== program) return;
+      this.tellSearch({ is: "stopped" });
+      this.view.say(reason(error));
     }
   }
 
@@ -258,38 +243,17 @@ export class Lesson {
     const { running } = this;
     this.running = undefined;
     running?.program.stop("");
-    if (!this.making) this.view.searches("");
   }
 
-  /** Another program, which says how far it is. */
-  newProgram() {
-    this.view.searches("Checking…", "Stop");
-    return new Program(this.module, (subject, states) => {
-      // The first words are seen in every window.
-      this.view.searches(`Checked ${states.toLocaleString("en")} states of ${subject}`, "Stop");
-    });
-  }
-
-  /** What readers get, as a file. @param {ExportFormat} format */
-  async made(format) {
-    // What is being searched need not be searched twice.
-    if (await this.running?.done === false) return {};
-
-    const program = this.newProgram();
-    this.making = program;
+  /** Answers with the lesson as one file. @param {string} format */
+  async export(format) {
     try {
-      const { files } = await this.program.ask({ type: "getFiles" });
-      await program.ask({ type: "updateFiles", removed: [] }, files);
-      return (await program.ask({ type: "export", format })).files;
-    } finally {
-      program.stop("");
-      this.making = undefined;
-      this.view.searches("");
+      const { files } = await (format === "copy" ? this.program.ask({ type: "pack" })
+        : this.program.ask({ type: "export", format: /** @type {ExportFormat} */ (format) }));
+      const [[name, text]] = Object.entries(files);
+      return { status: 200, type: "application/octet-stream", text, name };
+    } catch (error) {
+      return { status: 422, type: "text/plain", text: reason(error) };
     }
-  }
-
-  /** All its files in an archive. */
-  async saved() {
-    return (await this.program.ask({ type: "pack" })).files;
   }
 }

@@ -1,12 +1,11 @@
 /**
- * The page on which lessons are made, without installing anything. It shows a lesson in a frame, as
- * `synod watch` does.
+ * The page on which lessons are made, without installing anything. It lists the lessons, and shows
+ * the editor of `synod watch` in a frame.
  *
  * @import { LessonSummary } from "../api.js"
  * @import { Entry, Files } from "./types.js"
  */
 import { find, make } from "../make.js";
-import { stored } from "../stored.js";
 import { FolderStore, hasDeck, isEmpty } from "./folder.js";
 import { Lesson, reason, saveCopy } from "./lesson.js";
 import { fillCache, startService } from "./offline.js";
@@ -59,23 +58,10 @@ function abbreviate(/** @type {string[]} */ names, /** @type {number} */ max) {
   return names.slice(0, max).join(", ") + more;
 }
 
-/** The templates that the notice is about, even if it has been closed. */
-let noticed = "";
-
-/** Tells the author which templates the pages do not use. @param {string[]} names */
-function showWithheld(names) {
-  const listed = abbreviate(names.map((name) => `templates/${name}`), 3);
-  if (listed === noticed) return;
-  noticed = listed;
-  find("#withheld code").textContent = listed;
-  find("#withheld").hidden = !listed;
-}
-
 navigator.serviceWorker?.addEventListener("message", async ({ data, ports: [port] }) => {
   const isOurs = open?.store.entry.id === data.id;
-  let response = isOurs || data.id === VISIT_ID ? await respondWithScript(data.path) : undefined;
-  if (isOurs) response ??= await open?.answer(data).catch(() => undefined);
-  port.postMessage(response);
+  const script = isOurs || data.id === VISIT_ID ? await respondWithScript(data.path) : undefined;
+  port.postMessage(script ?? (isOurs ? await open?.answer(data).catch(() => undefined) : undefined));
 });
 
 /** Opens a lesson. @type {(entry: Entry, page?: string) => Promise<void>} */
@@ -94,24 +80,14 @@ async function show(entry, page = "") {
   const lesson = new Lesson(await loading, store, {
     title: (title) => {
       document.title = title;
-      find("#title").textContent = title;
     },
-    saved: (words) => {
-      find("#saved").textContent = words;
-    },
-    withheld: showWithheld,
-    searches: (words, does = "") => {
-      find("#searches").textContent = words;
-      find("#stop").textContent = does;
-      find("#stop").hidden = !does;
-    },
+    say,
   });
 
   try {
     await lesson.open();
   } catch (error) {
     lesson.close();
-    showWithheld([]);
     throw error;
   }
 
@@ -119,77 +95,29 @@ async function show(entry, page = "") {
   // Slides can come from there.
   lessons.then((files) => lesson.program.ask({ type: "loadLessons" }, files)).catch(() => {});
   document.body.className = "open";
-  frame.src = `${lesson.address}${page}`;
-  focusSlide();
-  frame.addEventListener("load", focusSlide, { once: true });
+  frame.src = `${lesson.address}.editor#${page}`;
+  frame.addEventListener("load", () => frame.contentWindow?.focus(), { once: true });
 }
 
-function focusSlide() {
-  frame.contentWindow?.focus();
-}
-
-/** Saves what the author is typing on the slide. Returns whether no unsaved text is left there. */
-async function saveDrafts() {
-  /** @type {Promise<unknown>[]} */
-  const saves = [];
-  frame.contentWindow?.dispatchEvent(new CustomEvent("synod-save", { detail: saves }));
-  // The promises of a page that has been replaced never settle.
-  const replaced = new Promise((done) => frame.addEventListener("load", done, { once: true }));
-  await Promise.race([Promise.all(saves), replaced]);
-  await open?.edited;
-  const leaving = new Event("beforeunload", { cancelable: true });
-  return frame.contentWindow?.dispatchEvent(leaving) ?? true;
-}
-
-/** Names the slides and files of the open lesson that have drafts. Empty if there are none. */
-function describeDrafts() {
-  const names = (open?.drafts ?? []).map(({ target }) =>
-    target.kind === "file" ? target.file : `the slide “${target.slide || target.page}”`);
-  return abbreviate([...new Set(names)], 5);
-}
-
-/** Downloads files of the open lesson. @param {(lesson: Lesson) => Promise<Files>} pack */
-async function downloadLesson(pack) {
-  const isComplete = await saveDrafts();
-  if (open) download(await pack(open));
-  const drafts = describeDrafts();
-  const warnings = [
-    !isComplete && "The download lacks the text that you are editing, because it is not stored. " +
-      "Copy that text to another place before you leave the slide.",
-    drafts && `The download lacks your drafts in ${drafts}, because they could not be saved.`,
-  ];
-  if (!isComplete || drafts) say(warnings.filter(Boolean).join(" "));
-}
-
-async function close() {
-  const isComplete = await saveDrafts();
-  const drafts = describeDrafts();
-  const warnings = [
-    !isComplete && "The text that you are editing is not stored.",
-    drafts && `Your drafts in ${drafts} are not stored.`,
-  ].filter(Boolean);
-  const question = `${warnings.join(" ")} Leave the lesson and lose ${drafts ? "them" : "it"}?`;
-  if (warnings.length && !confirm(question)) return;
-
-  // If the frame navigated instead, its page would ask again.
+function close() {
+  // If the frame navigated instead, the browser's Back would lead to a lesson that is closed.
   frame.remove();
   frame.removeAttribute("src");
   find("main").after(frame);
   open?.close();
   open = undefined;
-  showWithheld([]);
+  say();
   document.body.className = "";
   document.title = "Synod";
   history.replaceState(null, "", location.pathname);
   list();
 }
 
-/** The address of this page leads to the slide that is shown. */
-frame.addEventListener("load", () => {
-  const address = frame.contentDocument?.URL;
-  if (!open || !address?.startsWith(open.address.href)) return;
-  const page = address.slice(open.address.href.length);
-  history.replaceState(null, "", `#${open.store.entry.id}/${page}`);
+/** The editor says when it is left, and which slide it shows, so that a reload leads there. */
+addEventListener("message", ({ source, data }) => {
+  if (!open || source !== frame.contentWindow) return;
+  if (data === "close") close();
+  else if (data.place) history.replaceState(null, "", `#${open.store.entry.id}/${data.place.slice(1)}`);
 });
 
 /**
@@ -200,8 +128,6 @@ async function begin(title, files, page = "") {
   const entry = await add(title, files);
   // Otherwise, the browser removes lessons when it has no room left. Firefox asks the author.
   navigator.storage?.persist?.();
-  // Whoever begins a lesson wants to change it.
-  stored("synod-edits", "1");
   await show(entry, page);
 }
 
@@ -234,7 +160,6 @@ async function openFolder() {
   if (isNew) {
     const { files } = await (await loaded).ask({ type: "newDeck" });
     await new FolderStore({ ...entry, folder }).write(files, []);
-    stored("synod-edits", "1");
   }
   await show(entry);
 }
@@ -283,7 +208,7 @@ async function list() {
     const { title, changed, folder } = entry;
     const opens = make("button", { type: "button" }, make("b", {}, title));
     const place = folder ? `in the folder ${folder.name}` : "in this browser";
-    const day = new Date(changed).toLocaleDateString();
+    const day = new Date(changed).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });
     opens.append(make("span", {}, `${day}, ${place}`));
     opens.addEventListener("click", () => busy(() => show(entry)));
 
@@ -320,27 +245,6 @@ const onClick = (id, does) => find(`#${id}`).addEventListener("click", () => bus
 
 onClick("new", () => create(undefined));
 onClick("folder", openFolder);
-onClick("back", close);
-onClick("save", () => downloadLesson((lesson) => lesson.saved()));
-onClick("zip", () => downloadLesson((lesson) => lesson.made("zip")));
-onClick("single", () => downloadLesson((lesson) => lesson.made("single")));
-onClick("stop", async () => {
-  if (open?.making) return open.making.stop("");
-  if (!open?.running) return open?.search();
-  open.stop();
-  open.view.searches("Not everything is checked.", "Check");
-});
-
-find("#withheld button").addEventListener("click", () => {
-  find("#withheld").hidden = true;
-});
-
-// After a mouse click, keys belong to the slide again. Keyboard users keep their place in the bar.
-for (const bar of [find("header"), find("#withheld button")]) {
-  bar.addEventListener("click", (/** @type {MouseEvent} */ { detail }) => {
-    if (detail) focusSlide();
-  });
-}
 
 const archive = find("#archive");
 archive.addEventListener("change", () => busy(async () => {
@@ -350,12 +254,6 @@ archive.addEventListener("change", () => busy(async () => {
 }));
 
 find("#folder").hidden = !browser.showDirectoryPicker;
-
-// Everything is saved except drafts and what somebody is typing.
-addEventListener("beforeunload", (event) => {
-  const desk = frame.contentDocument?.querySelector("#synod-edit")?.shadowRoot;
-  if (open?.drafts.length || desk?.querySelector("textarea.field")) event.preventDefault();
-});
 
 /** Opens the lesson that the address of this page names, if any. */
 async function openFromAddress() {

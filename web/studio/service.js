@@ -77,8 +77,12 @@ async function ask(id, path, request) {
   const [, script] = path.match(/^\.(\w+\.js)$/) ?? [];
   if (script && answer?.status !== 200) return newest(new Request(registration.scope + script));
 
-  const { status, type, text } = answer ?? closed(id, isQuestion);
-  const headers = { "content-type": `${type}; charset=utf-8`, "cache-control": "no-store" };
+  const { status, type, text, name = "" } = answer ?? closed(id, isQuestion);
+  const headers = {
+    "content-type": `${type}; charset=utf-8`,
+    "cache-control": "no-store",
+    "x-synod-name": encodeURIComponent(name),
+  };
   return new Response(text, { status, headers });
 }
 

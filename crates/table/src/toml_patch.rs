@@ -4,7 +4,7 @@
 
 use crate::toml_reader::{Spanned, escape_for_toml_string};
 use diagnostic::{Source, Span};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::sync::Arc;
 use toml::de::{DeTable, DeValue};
@@ -107,6 +107,9 @@ pub fn edit_to_set_key(source: &Source, key_path: &[&str], value: &KeyValue) -> 
 
     let mut table: &mut dyn toml_edit::TableLike = document.as_table_mut();
     for key in tables {
+        if matches!(value, KeyValue::Nothing) && !table.contains_key(key) {
+            return Some((0..0, String::new()));
+        }
         let item = table.entry(key).or_insert_with(|| {
             let mut new = Table::new();
             // `[role.client]` needs no `[role]` above it.
@@ -171,8 +174,8 @@ pub fn edit_to_append_table_copy(source: &Source, spec: &TableCopy<'_>) -> Optio
     Some((end..end, format!("{gap}{}\n", copy.trim())))
 }
 
-/// A new value for a TOML key.
-#[derive(Clone, Debug, Deserialize)]
+/// The value of a TOML key.
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum KeyValue {
     /// `true` or `false`.
@@ -183,6 +186,13 @@ pub enum KeyValue {
     Text(String),
     /// A list of strings.
     List(Vec<String>),
+    /// A list of integers.
+    Numbers(Vec<i64>),
+    /// An inline table.
+    Table {
+        /// Its keys and values, in order.
+        entries: Vec<(String, KeyValue)>,
+    },
     /// A list of inline tables, each on its own line.
     Tables(Vec<Vec<(String, KeyValue)>>),
     /// No value: removes the key.
@@ -196,14 +206,12 @@ impl KeyValue {
             KeyValue::Number(number) => (*number).into(),
             KeyValue::Text(text) => text.as_str().into(),
             KeyValue::List(texts) => texts.iter().collect::<Array>().into(),
+            KeyValue::Numbers(numbers) => numbers.iter().copied().collect::<Array>().into(),
+            KeyValue::Table { entries } => to_inline_table(entries),
             KeyValue::Tables(tables) => {
                 let mut list = Array::new();
                 for table in tables {
-                    let table: InlineTable = table
-                        .iter()
-                        .filter_map(|(key, value)| Some((key.as_str(), value.to_toml()?)))
-                        .collect();
-                    list.push_formatted(toml_edit::Value::from(table).decorated("\n  ", ""));
+                    list.push_formatted(to_inline_table(table).decorated("\n  ", ""));
                 }
                 list.set_trailing("\n");
                 list.set_trailing_comma(true);
@@ -212,6 +220,83 @@ impl KeyValue {
             KeyValue::Nothing => return None,
         })
     }
+}
+
+fn to_inline_table(entries: &[(String, KeyValue)]) -> toml_edit::Value {
+    let entries =
+        (entries.iter()).filter_map(|(key, value)| Some((key.as_str(), value.to_toml()?)));
+    entries.collect::<InlineTable>().into()
+}
+
+/// Returns the value at `key_path`. It is `Nothing` if there is none, or none of a known kind.
+pub fn read_value(source: &Source, key_path: &[&str]) -> KeyValue {
+    let (root, _) = DeTable::parse_recoverable(&source.text);
+    let root = DeValue::Table(root.into_inner());
+    let found = (key_path.iter()).try_fold(&root, |value, key| Some(value.get(*key)?.get_ref()));
+    found.and_then(from_toml).unwrap_or(KeyValue::Nothing)
+}
+
+fn from_toml(value: &DeValue<'_>) -> Option<KeyValue> {
+    let number = |value: &DeValue<'_>| {
+        let integer = value.as_integer()?;
+        i64::from_str_radix(integer.as_str(), integer.radix()).ok()
+    };
+    let table = |value: &DeValue<'_>| {
+        let mut entries: Vec<_> = value.as_table()?.iter().collect();
+        entries.sort_by_key(|(key, _)| key.span().start);
+        let entries = entries.into_iter();
+        let known =
+            entries.filter_map(|(key, it)| Some((key.to_string(), from_toml(it.get_ref())?)));
+        Some(known.collect::<Vec<_>>())
+    };
+    match value {
+        DeValue::Boolean(flag) => Some(KeyValue::Truth(*flag)),
+        DeValue::String(text) => Some(KeyValue::Text(text.to_string())),
+        DeValue::Table(_) => table(value).map(|entries| KeyValue::Table { entries }),
+        DeValue::Array(items) => {
+            let items = || items.iter().map(toml::Spanned::get_ref);
+            let texts: Option<_> = items().map(|it| it.as_str().map(String::from)).collect();
+            (texts.map(KeyValue::List))
+                .or_else(|| {
+                    items()
+                        .map(number)
+                        .collect::<Option<_>>()
+                        .map(KeyValue::Numbers)
+                })
+                .or_else(|| {
+                    items()
+                        .map(table)
+                        .collect::<Option<_>>()
+                        .map(KeyValue::Tables)
+                })
+        }
+        _ => number(value).map(KeyValue::Number),
+    }
+}
+
+/// Returns the path of the key that begins last before `offset`, with at most `depth` keys.
+pub fn find_keys_at(source: &Source, offset: usize, depth: usize) -> Vec<String> {
+    fn search(table: &DeTable<'_>, offset: usize, depth: usize) -> Option<(usize, Vec<String>)> {
+        let paths = table.iter().filter_map(|(key, value)| {
+            let inner = (value.get_ref().as_table().filter(|_| depth > 1))
+                .and_then(|inner| search(inner, offset, depth - 1));
+            let own = (key.span().start <= offset).then(|| (key.span().start, Vec::new()));
+            let (start, mut path) = inner.or(own)?;
+            path.insert(0, key.to_string());
+            Some((start, path))
+        });
+        paths.max_by_key(|(start, _)| *start)
+    }
+    // The span of a table begins at its bracket, before its key.
+    let line_end = source.text[offset..].find(['\n', ']']).unwrap_or(0);
+    let offset = offset
+        + if source.text[offset..].starts_with('[') {
+            line_end
+        } else {
+            0
+        };
+    let (root, _) = DeTable::parse_recoverable(&source.text);
+    search(root.get_ref(), offset, depth).map_or(Vec::new(), |(_, path)| path)
 }
 
 /// Returns one edit that turns `before` into `after`, leaving out their common prefix and suffix.

@@ -8,6 +8,7 @@ use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, 
 use crate::cli::watch::watch_and_serve_with_callback;
 use crate::cli::{Failure, eprint_escaped, open_in_browser, print_unless_quiet};
 use crate::site;
+use crate::workspace::live::EDITOR_PAGE;
 use crate::workspace::starter::{Lesson, LessonChoice, LessonList, LessonSummary};
 use axum::Router;
 use axum::extract::{Request, State};
@@ -92,7 +93,7 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
                         spawn_watch_server(scope, options, &deck, lessons)?,
                     );
                 }
-                open_in_browser(&addresses[&deck]);
+                open_in_browser(format!("{}{EDITOR_PAGE}", addresses[&deck]));
                 Ok(())
             });
 

@@ -162,7 +162,7 @@ impl CheckedDeck {
         let (sender, folder) = (sender.clone(), folder.to_path_buf());
         let on_finish = move |it| drop(sender.send(CheckEvent::SearchFinished(folder, it)));
         let job = self.workspace.search_job();
-        self.search_thread.switch_to_job(job, on_finish);
+        self.search_thread.switch_to_job(job, |_, _| {}, on_finish);
     }
 
     fn publish_diagnostics(&mut self, folder: &Path, send_to_editor: &impl Fn(Message)) {

@@ -11,8 +11,8 @@ use crate::cli::{
     read_build_inputs,
 };
 use crate::page::links;
-use crate::site::BuildOptions;
-use std::path::PathBuf;
+use crate::site::{BuildOptions, Site};
+use std::path::{Path, PathBuf};
 
 /// The document that contains the deck for paper.
 const PRINT_PAGE: &str = "print.html";
@@ -49,7 +49,17 @@ pub fn print_deck_to_pdf(
         .unwrap_or_else(|| format!("{}.pdf", archive::folder_name_for_title(&site.title)).into());
     check_safe_to_overwrite(&file, "a document", has_valid_checksum_trailer)?;
 
-    let mut browser = Browser::find_installed(&file)?;
+    let document = print_site(&site, layout, &file)?;
+    disk::write_atomically(&file, &document)?;
+    print_unless_quiet(
+        options,
+        &format!("{}, {} kB\n", file.display(), document.len() / 1000),
+    )
+}
+
+/// Returns a site as a PDF document. The browser gets a temporary folder beside `file`.
+pub fn print_site(site: &Site, layout: &str, file: &Path) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find_installed(file)?;
     let page = links::make_links_absolute_or_disable(&site.files[PRINT_PAGE].text(), &site.address);
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen(
@@ -58,14 +68,8 @@ pub fn print_deck_to_pdf(
         1,
     );
     browser.write_temporary_page(PRINT_PAGE, prepare_headings_for_bookmarks(&page).as_bytes())?;
-    let document =
-        append_checksum_trailer(&browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?);
-
-    disk::write_atomically(&file, &document)?;
-    print_unless_quiet(
-        options,
-        &format!("{}, {} kB\n", file.display(), document.len() / 1000),
-    )
+    let document = browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?;
+    Ok(append_checksum_trailer(&document))
 }
 
 /// Chromium makes a bookmark from the characters that it draws for a heading, and draws no space

@@ -28,6 +28,8 @@ pub enum WatchEvent {
     Files,
     /// The editor has sent a request.
     EditorRequest(EditorRequest),
+    /// The search job has visited this many states of this protocol or scene.
+    SearchProgress(String, u64),
     /// The search job has finished.
     SearchFinished(SearchOutcome),
     /// The user wants to stop watching.

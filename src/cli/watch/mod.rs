@@ -4,6 +4,7 @@
 //!
 //! The open slides are rendered and served first, so the author does not wait for the other pages.
 
+mod export;
 mod folder_watcher;
 mod save;
 pub mod serve;
@@ -83,7 +84,7 @@ pub fn watch_and_serve_with_callback(
     paths.extend(trace_files.iter().map(PathBuf::as_path));
 
     let (mut watcher, event_sender) = FolderWatcher::new(&paths, watch_options.poll);
-    let server = Server::start(watch_options.port, event_sender.clone())?;
+    let server = Server::start(watch_options.port, &options.content, event_sender.clone())?;
     let address = format!("http://127.0.0.1:{}/", server.port);
 
     let mut watch = Watch {
@@ -119,6 +120,11 @@ pub fn watch_and_serve_with_callback(
             WatchEvent::SearchFinished(outcome) => {
                 watch.workspace.finish_search(outcome);
                 watch.rebuild();
+            }
+            WatchEvent::SearchProgress(subject, states) => {
+                if let Some(deck) = watch.server.live_deck().with_progress(subject, states) {
+                    watch.server.serve_deck(deck);
+                }
             }
             WatchEvent::Stop => return Ok(()),
         }
@@ -251,8 +257,13 @@ impl Watch<'_> {
         let mut build = self.workspace.rebuild();
         let sender = self.event_sender.clone();
         let on_finish = move |outcome| drop(sender.send(WatchEvent::SearchFinished(outcome)));
+        let sender = self.event_sender.clone();
+        let on_progress = move |subject: &str, states| {
+            drop(sender.send(WatchEvent::SearchProgress(subject.to_string(), states)));
+        };
         let job = self.workspace.search_job();
-        self.search_thread.switch_to_job(job, on_finish);
+        self.search_thread
+            .switch_to_job(job, on_progress, on_finish);
 
         if let Some(errors) = build.error_report() {
             eprint_styled(&report::render(&build.diagnostics));
@@ -310,7 +321,7 @@ impl Watch<'_> {
     ) -> Result<(), Failure> {
         let changes = write_site(self.options, site)?;
         let served = self.server.live_deck();
-        self.last_good_deck = Arc::new(served.with_site(site, &build.inputs, &build.diagnostics));
+        self.last_good_deck = Arc::new(served.with_site(site, build));
         self.server.serve_deck(self.last_good_deck.clone());
 
         let written = format_count_with_noun(changes.written.len(), "file");

@@ -1,9 +1,10 @@
 //! Serves a watched deck from memory, to this machine only, and notifies its pages of changes.
 
 use crate::cli::Failure;
+use crate::cli::watch::export::export_deck;
 use crate::cli::watch::folder_watcher::WatchEvent;
 use crate::cli::watch::save::EditorRequest;
-use crate::workspace::live::{self, EDITOR_SCRIPTS, LiveDeck};
+use crate::workspace::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};
@@ -12,8 +13,11 @@ use axum::middleware::{Next, from_fn};
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use sha2::{Digest, Sha256};
 use std::fmt::Display;
 use std::net::{Ipv4Addr, TcpListener};
+use std::path::Path;
 use std::sync::mpsc::Sender;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{oneshot, watch};
@@ -29,6 +33,9 @@ const TOKEN_HEADER: &str = "x-synod-token";
 /// The maximum size of a request from the editor. An image of the maximum size has to fit, although
 /// Base64 makes it a third larger.
 const REQUEST_BYTES_MAX: usize = 1 << 25;
+
+/// The response to a request with another token.
+const WRONG_TOKEN: &str = "`synod watch` has been started again; reload the page\n";
 
 /// The response to somebody who opens the deck from another device or through a tunnel.
 const FOREIGN_HOST_HELP: &str = "\
@@ -75,13 +82,18 @@ pub struct Server {
 impl Server {
     /// Starts a server on the first free port from `port` upwards. On an interrupt, it sends
     /// [`WatchEvent::Stop`].
-    pub fn start(port: u16, event_sender: Sender<WatchEvent>) -> Result<Server, Failure> {
+    pub fn start(
+        port: u16,
+        content: &Path,
+        event_sender: Sender<WatchEvent>,
+    ) -> Result<Server, Failure> {
         let (deck, deck_updates) = watch::channel(Arc::new(LiveDeck::default()));
         let open = OpenSlides::default();
         let state = ServerState {
             deck_updates,
             open: open.clone(),
             token: generate_token()?,
+            deck_key: identify_deck(content),
             event_sender: event_sender.clone(),
         };
         let port = spawn_server(port, build_router(state), move || {
@@ -154,7 +166,17 @@ struct ServerState {
     open: OpenSlides,
     /// The secret in editable pages. Other websites cannot read our pages, so they cannot edit.
     token: String,
+    /// Tells this deck from others that are served at the same address on another day.
+    deck_key: String,
     event_sender: Sender<WatchEvent>,
+}
+
+fn identify_deck(content: &Path) -> String {
+    let path = content
+        .canonicalize()
+        .unwrap_or_else(|_| content.to_path_buf());
+    let hash = Sha256::digest(path.as_os_str().as_encoded_bytes());
+    hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Generates a random token of 128 bits.
@@ -175,6 +197,8 @@ fn build_router(state: ServerState) -> Router {
     Router::new()
         .route("/.live", get(stream_build_status))
         .route("/.edit", post(forward_editor_request))
+        .route("/.export", post(export))
+        .route(&format!("/{EDITOR_PAGE}"), get(serve_editor))
         .fallback(get(serve_page))
         .with_state(state)
         .layer(from_fn(reject_foreign_hosts))
@@ -185,9 +209,7 @@ fn build_router(state: ServerState) -> Router {
 /// another website with that website's consent.
 async fn forward_editor_request(State(state): State<ServerState>, request: Request) -> Response {
     if !has_token(request.headers(), &state.token) {
-        let message =
-            "`synod watch` has been started again; copy what you have typed, and reload the page\n";
-        return (StatusCode::FORBIDDEN, message).into_response();
+        return (StatusCode::FORBIDDEN, WRONG_TOKEN).into_response();
     }
     let Ok(body) = to_bytes(request.into_body(), REQUEST_BYTES_MAX).await else {
         let limit = REQUEST_BYTES_MAX >> 20;
@@ -209,6 +231,42 @@ async fn forward_editor_request(State(state): State<ServerState>, request: Reque
             .into_response(),
         Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
     }
+}
+
+/// Responds with the deck as one file, in the format that the body names.
+async fn export(State(state): State<ServerState>, headers: HeaderMap, format: String) -> Response {
+    if !has_token(&headers, &state.token) {
+        return (StatusCode::FORBIDDEN, WRONG_TOKEN).into_response();
+    }
+    let deck = state.deck_updates.borrow().clone();
+    match tokio::task::spawn_blocking(move || export_deck(deck.inputs(), &format)).await {
+        Ok(Ok((name, bytes))) => {
+            let name = utf8_percent_encode(&name, NON_ALPHANUMERIC).to_string();
+            ([("x-synod-name", name)], bytes).into_response()
+        }
+        Ok(Err(message)) => (StatusCode::UNPROCESSABLE_ENTITY, message).into_response(),
+        Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+    }
+}
+
+/// Serves the editor. The deck's own scripts have the same origin, and must not read its token:
+/// they can neither fetch nor frame it, and lose their hold on a window that shows it.
+async fn serve_editor(State(state): State<ServerState>, headers: HeaderMap) -> Response {
+    let is_window = (headers.get("sec-fetch-dest")).is_some_and(|it| it == "document");
+    if !is_window && state.deck_updates.borrow().has_own_templates() {
+        return (
+            StatusCode::FORBIDDEN,
+            "the editor needs a window of its own\n",
+        )
+            .into_response();
+    }
+    let page = live::render_editor_page(&state.token, &state.deck_key);
+    let page = text_response("text/html; charset=utf-8", page);
+    let headers = [
+        ("cross-origin-opener-policy", "same-origin"),
+        ("x-frame-options", "SAMEORIGIN"),
+    ];
+    (headers, page).into_response()
 }
 
 /// Rejects requests that were sent to another host name, because these could come from a malicious
@@ -264,7 +322,10 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
     let deck = state.deck_updates.borrow().clone();
     match deck.render_page(path, request.uri().query(), token) {
         Some(page) => {
-            state.open.mark_most_recently_served(path);
+            // The editor fetches thumbnails, and shows the slide itself in a frame.
+            if destination.is_none_or(|it| it != "empty") {
+                state.open.mark_most_recently_served(path);
+            }
             text_response("text/html; charset=utf-8", page)
         }
         None => (StatusCode::NOT_FOUND, "there is no such page\n").into_response(),

@@ -3,7 +3,7 @@
 use crate::diagnostic::{Diagnostics, Source, Span};
 use crate::protocol;
 use crate::protocol::format;
-use crate::protocol::program::{Program, RegisterId};
+use crate::protocol::program::{MessageId, Program, RegisterId};
 use crate::protocol::value::ActorId;
 use crate::scene::Scene;
 use crate::scene::authoring::record;
@@ -12,7 +12,8 @@ use crate::scene::schema::SceneKey;
 use crate::simulation::world::World;
 use crate::table::toml_patch::{KeyValue, find_toml_strings};
 use crate::words::capitalize_sentences;
-use crate::workspace::edit::slides::{append_scene_copy, insert_scene_slide};
+use crate::workspace::edit::scenes::append_scene_copy;
+use crate::workspace::edit::slides::insert_scene_slide;
 use crate::workspace::edit::suggest::{Condition, Suggestions, generate_conditions};
 use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
@@ -46,6 +47,9 @@ pub struct SuggestConditionsRequest {
     pub answer: String,
     /// The selected values: the name of an actor, such as `replica 1`, and that of a register.
     pub values: Vec<(String, String)>,
+    /// Whether the conditions also say that no message is under way.
+    #[serde(default)]
+    pub at_rest: bool,
 }
 
 /// A request to add a claim to the end of the protocol on a page.
@@ -74,6 +78,8 @@ pub enum ConditionPurpose {
     Possible,
     /// Some run leads to it.
     Goal,
+    /// Readers deliver the messages, and are dared to get there.
+    Game,
     /// It makes an answer right.
     Answer,
 }
@@ -100,7 +106,32 @@ pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest)
         let (register, _) = registers.find(|(_, it)| it.name == *register)?;
         Some((actor, register))
     });
-    suggest_conditions_for_values(play, &world, request.purpose, &values.collect::<Vec<_>>())
+    let values: Vec<_> = values.collect();
+    let mut conditions = suggest_conditions_for_values(play, &world, request.purpose, &values);
+    if request.at_rest {
+        conditions
+            .iter_mut()
+            .for_each(|it| restrict_to_rest(it, rules.program));
+    }
+    conditions
+}
+
+/// Adds to a condition that no message is under way.
+fn restrict_to_rest(condition: &mut Condition, program: &Program) {
+    let kinds = (0..).map(MessageId).zip(&program.messages);
+    let sent = kinds.filter(|(id, _)| program.crash != Some(*id));
+    let counts: Vec<String> = sent
+        .map(|(_, it)| format!("count({it} under way)"))
+        .collect();
+    if counts.is_empty() {
+        return;
+    }
+    // The count comes first, because a quantifier reaches to the end of the line.
+    let count = counts.join(" + ");
+    condition.expression = format!("{count} = 0 and ({})", condition.expression);
+    condition.negation = format!("{count} > 0 or ({})", condition.negation);
+    condition.description += ", and no message is under way";
+    condition.say += ", and no message is under way";
 }
 
 /// Suggests valid conditions about some values of `world`, the most likely one first.
@@ -194,9 +225,12 @@ impl Edit for AddClaimRequest {
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
         let (scene, play) = deck.find_playing_scene(&self.page)?;
+        let is_game = self.purpose == ConditionPurpose::Game;
         // A scene that leaves out a line shows what the whole protocol prevents.
         let purpose = match self.purpose {
-            ConditionPurpose::Goal if self.show_run && !play.is_protocol_unmodified() => {
+            ConditionPurpose::Goal | ConditionPurpose::Game
+                if (self.show_run || is_game) && !play.is_protocol_unmodified() =>
+            {
                 ConditionPurpose::Never
             }
             purpose => purpose,
@@ -209,7 +243,7 @@ impl Edit for AddClaimRequest {
         let mut label = format!("{file}, {claim}");
 
         let mut target = scene.name.clone();
-        if self.show_run && has_authored_run(scene) {
+        if (self.show_run || is_game) && has_authored_run(scene) {
             let omitted = SceneKey::names_where(SceneKey::narrates_or_requests_run);
             target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
             let title = capitalize_sentences(&self.condition.description);
@@ -223,7 +257,9 @@ impl Edit for AddClaimRequest {
             && play.find.is_none();
         if self.show_run {
             transaction.set_scene_key(&target, SceneKey::Find, &KeyValue::Text(claim))?;
-        } else if is_dare {
+        } else if is_dare || is_game {
+            let drive = KeyValue::Text("network".to_string());
+            transaction.set_scene_key(&target, SceneKey::Drive, &drive)?;
             transaction.set_scene_key(&target, SceneKey::Dare, &KeyValue::Text(claim))?;
         }
 
@@ -269,7 +305,7 @@ pub(super) fn append_claim(
             format!("invariant {name}\n    {negation}\n    say \"{say}.\"\n")
         }
         ConditionPurpose::Possible => format!("possible {name}\n    {expression}\n"),
-        ConditionPurpose::Goal | ConditionPurpose::Answer => {
+        ConditionPurpose::Goal | ConditionPurpose::Game | ConditionPurpose::Answer => {
             format!("goal {name}\n    {expression}\n    say \"{say}.\"\n")
         }
     };

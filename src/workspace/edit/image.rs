@@ -1,10 +1,8 @@
-//! Adds a dropped or pasted image to the files of a deck and to the text of a slide.
+//! Adds a dropped or pasted image to the files of a deck, and finds it again for the editor.
 
-use crate::deck::columns::SlideColumn;
 use crate::deck::image::{EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
+use crate::deck::raster_image::normalize_to_nfc;
 use crate::site::Folder;
-use crate::workspace::edit::fields::find_cell_field;
-use crate::workspace::edit::text::write_text_field;
 use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
@@ -13,12 +11,10 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde::Deserialize;
 
-/// A request to add an image to the end of a slide's text.
+/// A request to add an image to the deck. The response names its file, for a text to refer to.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AddImageRequest {
-    /// The path of the page.
-    pub page: String,
     /// The name of the file on the author's machine.
     pub name: String,
     /// Its contents, in Base64.
@@ -26,17 +22,11 @@ pub struct AddImageRequest {
 }
 
 impl Edit for AddImageRequest {
-    fn page(&self) -> Option<&str> {
-        Some(&self.page)
-    }
-
     fn apply(
         &self,
         transaction: &mut Transaction<'_>,
-        deck: &ParsedDeck,
+        _: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let field = find_cell_field(deck, &self.page, SlideColumn::Subtitle)
-            .ok_or_else(|| EditError::from_message("images belong on slides"))?;
         let image = BASE64_STANDARD
             .decode(&self.data)
             .map_err(|_| EditError::from_message("this image has not arrived; try again"))?;
@@ -47,12 +37,23 @@ impl Edit for AddImageRequest {
         let file = format!("{stem}.{extension}");
         check_image_size(files, &file, image.len())?;
         transaction.add_file_if_missing(&file, image);
-
-        let alt_text = stem.replace('-', " ");
-        let text = format!("{}\n\n![{alt_text}]({file})", field.source);
-        write_text_field(transaction, &[], &field.location, text.trim_start())?;
-        Ok(EditOutcome::new(field.location.to_string()))
+        Ok(EditOutcome::new(file))
     }
+}
+
+/// Returns an image of the deck as a data URL.
+pub fn find_image_url(files: &Folder, name: &str) -> Option<String> {
+    let bytes = (files.files.get(&normalize_to_nfc(name))).filter(|_| has_image_extension(name))?;
+    // Browsers recognize all other formats by their contents.
+    let kind = if name.to_lowercase().ends_with(".svg") {
+        "svg+xml"
+    } else {
+        "png"
+    };
+    Some(format!(
+        "data:image/{kind};base64,{}",
+        BASE64_STANDARD.encode(bytes)
+    ))
 }
 
 /// Applies the limits with which a build reads the folder. Validation does not see them, because
@@ -81,12 +82,13 @@ fn choose_image_stem_and_extension(
     name: &str,
     image: &[u8],
 ) -> Option<(String, &'static str)> {
+    let name = normalize_to_nfc(name);
     let (stem, extension) = name.rsplit_once('.')?;
     let extension = *EXTENSIONS
         .iter()
         .find(|known| known.eq_ignore_ascii_case(extension))?;
     let words: Vec<&str> = stem
-        .split(|letter: char| !letter.is_ascii_alphanumeric())
+        .split(|letter: char| !letter.is_alphanumeric())
         .filter(|word| !word.is_empty())
         .collect();
     let stem = if words.is_empty() {

@@ -2,12 +2,16 @@
 //!
 //! An edit only patches files. Parsing, validation, writing and undo are the same for all edits.
 
+pub mod animation;
+pub mod cell;
 pub mod claims;
 pub mod fields;
+pub mod file;
 pub mod image;
+pub mod keys;
 pub mod model_check;
-pub mod picture;
 pub mod question;
+mod scenes;
 pub mod shortest_path;
 pub mod slides;
 pub mod story;
@@ -24,7 +28,9 @@ use crate::workspace::transaction::Transaction;
 /// A request that changes the files of a deck.
 pub trait Edit {
     /// Returns the path of the page on which the edit was made, if it is about a page.
-    fn page(&self) -> Option<&str>;
+    fn page(&self) -> Option<&str> {
+        None
+    }
 
     /// Whether the edit changes the translation if its page is in another language.
     fn applies_to_translations(&self) -> bool {
@@ -51,7 +57,7 @@ pub struct EditOutcome {
     pub scene_to_search: Option<String>,
     /// The state in which the slide of the page has to open.
     pub expected_opening: Option<World>,
-    /// The slide that has been moved or removed.
+    /// The slide that has been added, moved or removed.
     pub moved_slide: Option<SlideMove>,
 }
 

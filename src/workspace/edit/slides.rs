@@ -4,14 +4,15 @@ use crate::deck::columns::{COLUMNS, SlideColumn};
 use crate::deck::image::has_image_extension;
 use crate::deck::slides::RawSlide;
 use crate::diagnostic::Source;
-use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::Change;
-use crate::table::toml_patch::{KeyValue, TableCopy, edit_to_append_table_copy, find_toml_strings};
+use crate::workspace::edit::scenes::{
+    append_scene_copy, find_scene_name, import_scene, keep_role_looks, release_scene,
+};
 use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, SlideTable};
-use crate::workspace::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
+use crate::workspace::slice::{SCENES_FILE, scene_names_and_ranges};
 use crate::workspace::slide_tracker::SlideMove;
 use crate::workspace::starter::Lesson;
 use crate::workspace::transaction::Transaction;
@@ -28,6 +29,8 @@ pub struct SlideSummary {
     pub name: String,
     /// Whether readers do not see it.
     pub hidden: bool,
+    /// Whether it names a scene.
+    pub has_scene: bool,
 }
 
 /// A lesson from which slides can be copied.
@@ -67,7 +70,7 @@ pub enum SlideAction {
     Copy,
     /// Hides it, or shows it again.
     Hide(bool),
-    /// Removes it. Its scene stays.
+    /// Removes it, and its scene unless another slide needs that.
     Remove,
     /// Inserts an empty slide after it.
     Add,
@@ -99,8 +102,9 @@ pub fn list_slides(table: Option<&SlideTable>) -> Vec<SlideSummary> {
     let rows = table.into_iter().flat_map(|table| &table.rows);
     let summaries = rows.map(|row| SlideSummary {
         row: row.row,
-        name: slide_name(row).to_string(),
+        name: row.name().to_string(),
         hidden: row.is_hidden,
+        has_scene: row.non_empty_cell(SlideColumn::Scene).is_some(),
     });
     summaries.collect()
 }
@@ -132,21 +136,17 @@ impl SlideEdit {
 }
 
 impl Edit for SlideEdit {
-    fn page(&self) -> Option<&str> {
-        None
-    }
-
     fn apply(
         &self,
         transaction: &mut Transaction<'_>,
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
-        let stale = || EditError::from_message("the slides have changed; reload the page");
+        let stale = || EditError::from_message("the slides have just changed; try again");
         let ChangeSlideRequest { row, name, action } = &self.request;
         let row = *row;
         let table = deck.table.as_ref().ok_or_else(stale)?;
         let mut rows = table.rows.iter();
-        let index = rows.position(|it| it.row == row && slide_name(it) == name);
+        let index = rows.position(|it| it.row == row && it.name() == name);
         let index = index.ok_or_else(stale)?;
 
         let changes = match action {
@@ -156,7 +156,7 @@ impl Edit for SlideEdit {
                 vec![Change::UnhideRow { row }, change_for_hidden_column(row, "")]
             }
             SlideAction::Remove => {
-                remove_slide_from_scenes(transaction, deck, &table.rows[index])?;
+                release_scene(transaction, deck, &table.rows[index])?;
                 vec![Change::RemoveRow { row }]
             }
             SlideAction::Add => {
@@ -178,13 +178,17 @@ impl Edit for SlideEdit {
         for change in &changes {
             transaction.change_table(&table.file, COLUMNS, change)?;
         }
-        let moved_to = match action {
-            SlideAction::Move(to) => Some(Some((*to).min(table.rows.len() - 1))),
-            SlideAction::Remove => Some(None),
-            _ => None,
+        if self.lesson.is_some() {
+            keep_role_looks(transaction, deck)?;
+        }
+        let (from, to) = match action {
+            SlideAction::Move(to) => (Some(index), Some((*to).min(table.rows.len() - 1))),
+            SlideAction::Remove => (Some(index), None),
+            SlideAction::Hide(_) => (Some(index), Some(index)),
+            _ => (None, Some(index + 1)),
         };
         Ok(EditOutcome {
-            moved_slide: moved_to.map(|to| SlideMove { from: index, to }),
+            moved_slide: Some(SlideMove { from, to }),
             ..EditOutcome::new(&table.file)
         })
     }
@@ -236,45 +240,6 @@ pub(super) fn insert_scene_slide(
     )
 }
 
-/// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
-/// Returns the name of the copy.
-pub(super) fn append_scene_copy(
-    transaction: &mut Transaction<'_>,
-    source: &Source,
-    name: &str,
-    omitted: &[&str],
-) -> Result<String, EditError> {
-    transaction.add_file_if_missing(SCENES_FILE, Vec::new());
-    let scenes = transaction.read_text(SCENES_FILE)?;
-    let existing = scene_names_and_ranges(&scenes.text);
-    let new_name = find_unused_name(name, |name| existing.iter().any(|(it, _)| *it == name));
-
-    let table = TableCopy {
-        source,
-        parent: "scene",
-        name,
-        new_name: &new_name,
-        // The slides that the original lists would have two scenes.
-        omitted_keys: &[omitted, &[SceneKey::Slides.name()]].concat(),
-    };
-    let edit = edit_to_append_table_copy(&scenes, &table)
-        .ok_or_else(|| EditError::from_message(format!("the scene `{name}` cannot be copied")))?;
-    transaction.edit_text(SCENES_FILE, &[edit])?;
-    Ok(new_name)
-}
-
-fn slide_name(row: &RawSlide) -> &str {
-    use SlideColumn::{Headline, Subtitle, Title};
-    let mut texts = [Headline, Title, Subtitle].into_iter();
-    let text = texts.find_map(|column| non_empty_cell(row, column));
-    text.and_then(|text| text.lines().next()).unwrap_or("")
-}
-
-fn non_empty_cell(row: &RawSlide, column: SlideColumn) -> Option<&str> {
-    let text = row.cells.get(column.name())?.trim();
-    (!text.is_empty()).then_some(text)
-}
-
 fn change_for_hidden_column(row: usize, text: &str) -> Change {
     Change::SetCell {
         row,
@@ -297,7 +262,7 @@ fn changes_to_move_slide(table: &SlideTable, from: usize, to: usize) -> Vec<Chan
 
     // If `state` sorts the slides, moving a row has no effect. So the rows are sorted first, and
     // the column becomes `page`, which keeps the numbers in the URLs but does not sort.
-    let has_state = |row| non_empty_cell(row, SlideColumn::State).is_some();
+    let has_state = |row: &RawSlide| row.non_empty_cell(SlideColumn::State).is_some();
     if table.rows.iter().all(has_state) {
         let mut rows: Vec<usize> = table.rows.iter().map(|it| it.row).collect();
         for index in 0..rows.len() {
@@ -349,18 +314,8 @@ fn import_lesson_slide(
         }
     }
 
-    if let Some((scene, scenes)) =
-        find_scene_name(lesson, row).zip(decode_text_file(inputs, SCENES_FILE))
-    {
-        let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
-        let key = SceneKey::Protocol.name();
-        let mut strings = find_toml_strings(&scenes).into_iter();
-        if let Some(protocol) = strings.find(|it| it.keys == ["scene", scene, key]) {
-            let name = import_lesson_protocol(transaction, inputs, &protocol.text.value);
-            if name != protocol.text.value {
-                transaction.set_scene_key(&copy, SceneKey::Protocol, &KeyValue::Text(name))?;
-            }
-        }
+    if let Some(scene) = find_scene_name(lesson, row) {
+        let copy = import_scene(transaction, inputs, scene)?;
         cells.insert(SlideColumn::Scene.name(), copy);
     }
     Ok(cells)
@@ -376,71 +331,4 @@ fn cells_for_duplicate_slide(row: &RawSlide) -> Cells {
         cells.insert(SlideColumn::Hidden.name(), "1".to_string());
     }
     cells
-}
-
-/// Takes the number of a slide out of the key `slides` of its scene. Otherwise the number would be
-/// an error, or give the scene to the next slide that gets it.
-fn remove_slide_from_scenes(
-    transaction: &mut Transaction<'_>,
-    deck: &ParsedDeck,
-    row: &RawSlide,
-) -> Result<(), EditError> {
-    // A hidden row has no slide, but keeps its number.
-    let mut cells = [SlideColumn::State, SlideColumn::Page].into_iter();
-    let written = cells.find_map(|column| non_empty_cell(row, column)?.parse().ok());
-    let number = deck.find_slide_in_row(row).map(|it| it.state).or(written);
-    for scene in &deck.content.scenes {
-        let Some(index) = scene.slides.iter().position(|it| Some(it.value) == number) else {
-            continue;
-        };
-        // The number goes together with the comma between it and a neighbour.
-        let range = |index: usize| Some(&scene.slides.get(index)?.span.range);
-        let own = &scene.slides[index].span.range;
-        let removed = match (range(index + 1), index.checked_sub(1).and_then(range)) {
-            (Some(next), _) => own.start..next.start,
-            (None, Some(previous)) => previous.end..own.end,
-            (None, None) => {
-                return transaction.set_scene_key(
-                    &scene.name,
-                    SceneKey::Slides,
-                    &KeyValue::Nothing,
-                );
-            }
-        };
-        return transaction.edit_text(SCENES_FILE, &[(removed, String::new())]);
-    }
-    Ok(())
-}
-
-/// Finds the scene that a row names, or else the one whose key `slides` lists it.
-fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d RawSlide) -> Option<&'d str> {
-    let named = non_empty_cell(row, SlideColumn::Scene);
-    named.or_else(|| deck.find_slide_in_row(row)?.scene.as_deref())
-}
-
-/// Copies a lesson's protocol, unless the deck has an identical one. Returns its name in the deck.
-fn import_lesson_protocol(
-    transaction: &mut Transaction<'_>,
-    lesson: &Inputs,
-    name: &str,
-) -> String {
-    let path = |name: &str| format!("protocols/{name}.protocol");
-    let Some(bytes) = lesson.content.files.get(&path(name)) else {
-        return name.to_string();
-    };
-    // A name counts as taken only if its file differs, so an identical protocol is reused.
-    let files = &transaction.inputs().content.files;
-    let name = find_unused_name(name, |it| {
-        files.get(&path(it)).is_some_and(|it| it != bytes)
-    });
-    transaction.add_file_if_missing(&path(&name), bytes.clone());
-    name
-}
-
-/// Returns the first of `name`, `name-2`, `name-3`, … that is not taken.
-fn find_unused_name(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
-    let numbered = (2..).map(|number| format!("{name}-{number}"));
-    let mut names = [name.to_string()].into_iter().chain(numbered);
-    let unused = names.find(|name| !is_taken(name));
-    unused.expect("there are enough numbers")
 }

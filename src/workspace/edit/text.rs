@@ -1,14 +1,13 @@
-//! Writes a typed text into the cell, string or file that it belongs to.
+//! Writes a typed text into the cell or string that it belongs to.
 
 use crate::deck::columns::COLUMNS;
 use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
 use crate::site::content::{self, TRANSLATIONS_DIR};
 use crate::table::change::Change;
-use crate::table::toml_patch::{
-    self, KeyValue, find_toml_strings, minimal_edit, quote_in_original_style,
-};
+use crate::table::toml_patch::{self, KeyValue, find_toml_strings, quote_in_original_style};
 use crate::table::translation;
+use crate::workspace::edit::cell::check_unchanged;
 use crate::workspace::edit::fields::{
     TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
 };
@@ -35,18 +34,6 @@ pub struct SetTextRequest {
     pub text: String,
 }
 
-/// A request to change a text file, such as a protocol.
-#[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct SaveFileRequest {
-    /// Its path within the deck.
-    pub file: String,
-    /// Its text when typing began, by which conflicts are detected.
-    pub before: String,
-    /// The new text.
-    pub text: String,
-}
-
 impl Edit for SetTextRequest {
     fn page(&self) -> Option<&str> {
         Some(&self.page)
@@ -63,42 +50,12 @@ impl Edit for SetTextRequest {
     ) -> Result<EditOutcome, EditError> {
         let fields =
             list_editable_fields(transaction.inputs(), deck, split_page_path(&self.page).1)?;
-        let field =
-            find_possibly_moved_field(&fields, &self.location, &self.before).ok_or_else(|| {
-                EditError::from_message(
-                    "this text is no longer in the deck; copy what you have typed, and reload \
-                     the page",
-                )
-            })?;
-        if field.source != self.before {
-            let current = field.source.clone();
-            return Err(EditError::Conflict { current });
-        }
+        let field = find_possibly_moved_field(&fields, &self.location, &self.before)
+            .ok_or_else(|| EditError::from_message("this text is no longer in the deck"))?;
+        check_unchanged(field.source.clone(), &self.before, &self.text)?;
 
         write_text_field(transaction, &fields, &field.location, &self.text)?;
         Ok(EditOutcome::new(field.location.to_string()))
-    }
-}
-
-impl Edit for SaveFileRequest {
-    fn page(&self) -> Option<&str> {
-        None
-    }
-
-    fn apply(
-        &self,
-        transaction: &mut Transaction<'_>,
-        _: &ParsedDeck,
-    ) -> Result<EditOutcome, EditError> {
-        let source = transaction.read_text(&self.file)?;
-        if source.text != self.before {
-            let current = source.text.clone();
-            return Err(EditError::Conflict { current });
-        }
-
-        // The editor sends line feeds only. Replacing just the difference keeps the other endings.
-        transaction.edit_text(&self.file, &[minimal_edit(&self.before, &self.text)])?;
-        Ok(EditOutcome::new(&self.file))
     }
 }
 
@@ -191,7 +148,7 @@ fn actor_names_padded_to_count(
     names
 }
 
-fn write_translation(
+pub(super) fn write_translation(
     transaction: &mut Transaction<'_>,
     language: &str,
     original: &str,

@@ -126,6 +126,22 @@ fn parse_markdown(page: &str) -> Parser<'_> {
     Parser::new_ext(page, Options::ENABLE_TABLES)
 }
 
+/// Returns the reference of the protocol language for the editor, without links to other pages.
+pub fn language_reference_html() -> String {
+    let is_link = |it: &Event<'_>| {
+        matches!(
+            it,
+            Event::Start(Tag::Link { .. }) | Event::End(pulldown_cmark::TagEnd::Link)
+        )
+    };
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(
+        &mut html,
+        language_reference().into_iter().filter(|it| !is_link(it)),
+    );
+    html
+}
+
 /// Returns the reference of the protocol language, without the tutorial before it and the grammar.
 fn language_reference() -> Vec<Event<'static>> {
     let events: Vec<Event<'static>> = parse_markdown(protocol::LANGUAGE).collect();

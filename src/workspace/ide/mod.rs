@@ -14,7 +14,7 @@ pub mod complete;
 pub mod diagnostics;
 pub mod highlight;
 pub mod hover;
-mod hover_docs;
+pub mod hover_docs;
 mod queries;
 pub mod rename;
 pub mod symbols;

@@ -1,0 +1,52 @@
+//! Sets and removes keys of `scenes.toml` and `deck.toml`.
+
+use crate::table::toml_patch::KeyValue;
+use crate::workspace::deck_files::SETTINGS_FILE;
+use crate::workspace::edit::{Edit, EditOutcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::slice::SCENES_FILE;
+use crate::workspace::transaction::Transaction;
+use serde::Deserialize;
+
+/// A request to set or remove several keys together.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SetKeysRequest {
+    /// Each path with its new value; `null` removes the key. A path that begins with `scene` is in
+    /// `scenes.toml`, and any other in `deck.toml`.
+    #[cfg_attr(test, ts(type = "Array<[Array<string>, unknown]>"))]
+    pub keys: Vec<(Vec<String>, KeyValue)>,
+}
+
+impl Edit for SetKeysRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        _: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        for (path, value) in &self.keys {
+            set_key(transaction, path, value)?;
+        }
+        let paths: Vec<String> = self.keys.iter().map(|(path, _)| path.join(".")).collect();
+        Ok(EditOutcome::new(paths.join(", ")))
+    }
+}
+
+/// Sets a key in the file that its path leads to.
+///
+/// # Errors
+///
+/// If the path is empty, or leads through something that is not a table.
+pub fn set_key(
+    transaction: &mut Transaction<'_>,
+    path: &[String],
+    value: &KeyValue,
+) -> Result<(), EditError> {
+    let path: Vec<&str> = path.iter().map(String::as_str).collect();
+    match path.first() {
+        None => Err(EditError::from_message("a key needs a name")),
+        Some(&"scene") => transaction.set_key(SCENES_FILE, &path, value),
+        Some(_) => transaction.set_key(SETTINGS_FILE, &path, value),
+    }
+}

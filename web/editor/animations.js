@@ -1,0 +1,92 @@
+/**
+ * *Add an animation*: a small protocol to make one's own, one of the deck, or a lesson's scene.
+ *
+ * @import { Animation } from "../api.js"
+ * @import { Editor } from "./types.js"
+ */
+import { make } from "../make.js";
+import { shape } from "../player/draw/shape.js";
+import { button, hint, openDialog, plainText, section } from "./widgets.js";
+
+/**
+ * The starters of `src/workspace/edit/animation.rs`, each with the points and lines of its icon.
+ * @type {[name: string, title: string, note: string, points: number[][], lines: string][]}
+ */
+const STARTERS = [
+  ["ask", "Client and server", "a request and its answer", [[25, 35], [95, 35]], "01"],
+  ["copies", "One to many", "a leader and its copies", [[25, 35], [95, 11], [95, 35], [95, 59]], "01 02 03"],
+  ["peers", "Peers", "everyone talks to everyone", [[60, 11], [92, 35], [60, 59], [28, 35]], "01 12 23 30 02 13"],
+  ["ring", "A ring", "each talks to the next", [[60, 11], [92, 35], [60, 59], [28, 35]], "01 12 23 30"],
+];
+
+/** What a tab shows on a slide without an animation. @param {Editor} editor */
+export const offerAnimation = (editor) => section("Animation",
+  hint("Let a protocol play on this slide."),
+  button("Add an animation…", () => openAnimations(editor), { class: "outlined" }));
+
+/** @type {(points: number[][], lines: string) => SVGElement} */
+function drawIcon(points, lines) {
+  const icon = shape("svg", { viewBox: "0 0 120 70", "aria-hidden": "true" });
+  const d = lines.split(" ").map(([from, to]) => `M${points[+from]}L${points[+to]}`).join("");
+  icon.append(shape("path", { d }), ...points.map(([cx, cy]) => shape("circle", { cx, cy, r: 9 })));
+  return icon;
+}
+
+/** @type {(title: string, note: string, run: () => void, icon?: Node) => HTMLElement} */
+function card(title, note, run, icon) {
+  const made = button(icon ?? "", run, { class: "card" });
+  made.append(make("b", {}, title), make("small", {}, note));
+  return made;
+}
+
+/** @type {(editor: Editor, animation: Animation, tab: string) => Promise<void>} */
+async function add(editor, animation, tab) {
+  if (await editor.deck.edit(() => ({ do: "set_animation", ...animation }))) editor.open(tab);
+}
+
+/** @param {Editor} editor */
+function openAnimations(editor) {
+  const { deck } = editor;
+  /** @type {(animation: Animation, tab: string) => () => void} */
+  const choose = (animation, tab) => () => {
+    dialog.close();
+    add(editor, animation, tab);
+  };
+  const name = plainText(deck.slide?.name ?? "").replace(/^New slide$/, "");
+  const starters = STARTERS.map(([starter, title, note, points, lines]) => card(title, note,
+    choose({ from: "starter", starter, name }, "Protocol"), drawIcon(points, lines)));
+  const own = (deck.outline?.protocols ?? []).map((name) =>
+    card(name, "a protocol of this lesson", choose({ from: "protocol", name }, "Story")));
+  const fromLesson = () => {
+    dialog.close();
+    openLessons(editor, true);
+  };
+
+  const dialog = openDialog("Add an animation",
+    make("h3", {}, "Start a new protocol. Each of these already plays."),
+    make("div", { class: "cards" }, ...starters),
+    make("h3", {}, "Or use one that exists"),
+    make("div", { class: "cards" }, ...own, card("From a lesson…", "with its story", fromLesson),
+      card("A still picture", "without a protocol", choose({ from: "still" }, "Picture"))));
+  starters[0].focus();
+}
+
+/**
+ * Lists the slides of the lessons, to insert one, or to put only its scene on the selected slide.
+ * @type {(editor: Editor, isSceneOnly: boolean) => Promise<void>}
+ */
+export async function openLessons(editor, isSceneOnly) {
+  const { deck } = editor;
+  const { lessons = [] } = await deck.ask({ do: "slides" });
+  const lists = lessons.map(({ name: lesson, title, slides }) => {
+    const offered = slides.filter((slide) => slide.name && (slide.has_scene || !isSceneOnly));
+    const items = offered.map(({ name, row }) => button(plainText(name), () => {
+      dialog.close();
+      if (isSceneOnly) add(editor, { from: "lesson", lesson, row }, "Story");
+      else deck.changeSlide({ take: { lesson, row } });
+    }, { class: "row" }));
+    return make("details", { name: "lesson" }, make("summary", {}, title), ...items);
+  });
+  const dialog = openDialog(isSceneOnly ? "An animation from a lesson" : "A slide from a lesson",
+    ...lists.length ? lists : [hint("The lessons are still being loaded. Try again in a moment.")]);
+}

@@ -1,0 +1,167 @@
+/**
+ * The middle of the editor: the slide, with fields on top of its title and its text. They belong to
+ * the editor's page, so they keep their cursor while the slide is loaded anew. A field is invisible
+ * until it has the focus, or a text that the slide does not show yet.
+ *
+ * @import { Deck } from "./deck.js"
+ * @import { SlideFrame } from "./frame.js"
+ * @import { BoundField, Inputs } from "./inputs.js"
+ * @import { Target } from "./types.js"
+ */
+import { make } from "../make.js";
+import { NEW_TITLE } from "./deck.js";
+
+export const SLIDE_WIDTH = 1280;
+const SLIDE_HEIGHT = 720;
+/** Where the fields are while there is no page to measure: left, top, width, height, font size. */
+const DEFAULTS = { title: [48, 37, 1184, 44, 37], text: [48, 100, 1184, 560, 32] };
+const COPIED_STYLES = ["font-family", "font-size", "font-weight", "line-height", "letter-spacing",
+  "color", "text-align", "direction"];
+const COPIED_COLOURS = ["--paper", "--ink", "--muted", "--line", "--quiet", "--surface"];
+
+export class Canvas {
+  element = make("div", { class: "canvas" });
+  /** The slide in its own coordinates. */
+  sheet = make("div", { class: "sheet" });
+  #note = make("p", { class: "sheet-note" });
+  /** The slide that has just been added, and is laid out for the text that it is about to get. */
+  #fresh = 0;
+  /** Whether a tool of the panel has the place of the text. */
+  isLent = false;
+
+  /** @param {Deck} deck @param {SlideFrame} frame @param {Inputs} inputs */
+  constructor(deck, frame, inputs) {
+    this.deck = deck;
+    this.frame = frame;
+    this.inputs = inputs;
+    /** @type {BoundField} */
+    this.title = inputs.rich(() => this.#keep(this.title, this.#titleTarget()), {
+      format: "line", label: "Title", placeholder: "Title",
+      onEnter: () => this.text.field.focus("end"),
+    });
+    /** @type {BoundField} */
+    this.text = inputs.rich(() => this.#keep(this.text, this.#textTarget()),
+      { format: "block", label: "Text" });
+    this.title.box.classList.add("overlay", "title");
+    this.text.box.classList.add("overlay", "text");
+    this.sheet.append(this.title.box, this.text.box, frame.element, this.#note);
+    this.element.append(make("div", { class: "paper" }, this.sheet));
+
+    new ResizeObserver(([{ contentRect: { width, height } }]) => {
+      const scale = Math.min(width / SLIDE_WIDTH, height / SLIDE_HEIGHT);
+      this.element.style.setProperty("--scale", `${scale}`);
+    }).observe(this.element);
+    for (const name of ["focusin", "focusout"]) {
+      this.sheet.addEventListener(name, () => setTimeout(() => this.draw()));
+    }
+    frame.addEventListener("update", () => this.draw());
+    deck.follow(() => this.draw());
+  }
+
+  /** Adds a slide, and puts the cursor in its title. */
+  addSlide() {
+    this.deck.addSlide();
+    this.#fresh = this.deck.selected;
+    this.title.field.focus("all");
+  }
+
+  get isCover() {
+    const { slide, slides } = this.deck;
+    // A title that is being typed anew is empty for a moment.
+    const isTyped = this.title?.field.hasFocus() && this.title.target()?.kind === "cell";
+    return !!slide && slide === slides.find(({ hidden }) => !hidden) && !slide.cells.title &&
+      !isTyped;
+  }
+
+  /**
+   * A field stays with its text while it has the focus, even if the slide shows another one now.
+   * @type {(bound: BoundField | undefined, next: Target | undefined) => Target | undefined}
+   */
+  #keep(bound, next) {
+    const old = bound?.target();
+    const isSameSlide = old && "slide" in old && old.slide === this.deck.selected;
+    return isSameSlide && bound?.field.hasFocus() ? old : next;
+  }
+
+  /** @returns {Target | undefined} */
+  #titleTarget() {
+    const { slide } = this.deck;
+    if (!slide) return undefined;
+    if (this.isCover) return { kind: "setting", key: "title" };
+    const asks = slide.cells.question && this.frame.document?.querySelector(".asks:not(.answered)");
+    const column = asks ? "question" : slide.cells.headline ? "headline" : "title";
+    return { kind: "cell", slide: slide.key, column };
+  }
+
+  /** @returns {Target | undefined} */
+  #textTarget() {
+    const { deck: { slide, current }, frame } = this;
+    if (!slide || this.isLent) return undefined;
+    if (this.isCover) return { kind: "setting", key: "description" };
+    const { beat } = frame;
+    const sentence = current?.texts.find((text) => text.beat === beat);
+    if (sentence) return { kind: "field", slide: slide.key, label: sentence.called, nth: 0 };
+    // During a run, the protocol speaks there.
+    const status = slide.scene ? frame.document?.querySelector("[role=status]") : undefined;
+    const isRunning = status && !status.querySelector(".caption") &&
+      frame.document?.querySelector(".stage.begun");
+    return isRunning ? undefined : { kind: "cell", slide: slide.key, column: "subtitle" };
+  }
+
+  draw() {
+    const { deck: { slide }, title, text } = this;
+    const page = slide?.page ? this.frame.document : undefined;
+    title.sync();
+    text.sync();
+    this.#note.textContent = slide?.hidden ? "This slide is hidden. Readers do not see it." : "";
+    if (this.#fresh !== slide?.key) this.#fresh = 0;
+    // Without a text, a title stands in the middle of the slide.
+    const expectsText = this.#fresh || text.field.hasFocus() || slide?.cells.title === NEW_TITLE;
+    if (expectsText && !slide?.cells.subtitle) page?.body.classList.remove("opens");
+
+    const root = page && getComputedStyle(page.documentElement);
+    for (const name of root ? COPIED_COLOURS : []) {
+      this.sheet.style.setProperty(name, root?.getPropertyValue(name) ?? "");
+    }
+    const heading = page?.querySelector("main > h1");
+    const body = page?.querySelector(this.isCover ? ".lead" : "[role=status]");
+    this.#place(title, heading, DEFAULTS.title);
+    this.#place(text, body, DEFAULTS.text);
+
+    text.field.setPlaceholder(this.isCover ? "What the lesson is about"
+      : slide?.scene ? "Add a sentence" : "Add text, or drop an image");
+    if (!heading || !body || !page?.body.matches(".plain")) return;
+    // Texts and images share all the room below the title.
+    const top = page.body.matches(".opens")
+      ? body.getBoundingClientRect().top : heading.getBoundingClientRect().bottom + 20;
+    const bottom = page.querySelector(".controls")?.getBoundingClientRect().top ?? SLIDE_HEIGHT;
+    const { left, width } = heading.getBoundingClientRect();
+    Object.assign(text.box.style, {
+      left: `${left}px`, top: `${top}px`, width: `${width}px`, maxHeight: "",
+      minHeight: "", height: `${Math.min(bottom, SLIDE_HEIGHT) - top}px`,
+    });
+    if (!slide?.cells.subtitle) text.box.style.fontSize = `${DEFAULTS.text[4]}px`;
+  }
+
+  /**
+   * Puts a field on top of an element of the slide, in its font.
+   * @type {(bound: BoundField, element: Element | null | undefined, fallback: number[]) => void}
+   */
+  #place({ box, field, target }, element, fallback) {
+    const place = target();
+    const isBehind = !element || !!place && !!this.inputs.drafts.find(place) ||
+      box.classList.contains("shown") && (this.frame.isLoading || this.deck.nEdits > 0);
+    box.hidden = !place;
+    box.classList.toggle("shown", field.hasFocus() || isBehind);
+
+    const rect = element?.getBoundingClientRect();
+    const [left, top, width, height] = rect ? [rect.x, rect.y, rect.width, rect.height] : fallback;
+    const style = element && getComputedStyle(element);
+    for (const name of COPIED_STYLES) box.style.setProperty(name, style?.getPropertyValue(name) ?? "");
+    if (!style) box.style.fontSize = `${fallback[4]}px`;
+    Object.assign(box.style, {
+      left: `${left}px`, top: `${top}px`, width: `${width}px`, height: "",
+      minHeight: `${height}px`, maxHeight: `${SLIDE_HEIGHT - top - 8}px`,
+    });
+  }
+}

@@ -1,0 +1,163 @@
+/**
+ * An editor for protocols: with colours, completion, and mistakes while somebody types. The answers
+ * come from the server, as for any other editor. This script is loaded when a protocol is shown.
+ *
+ * @import { CompletionContext, CompletionResult } from "@codemirror/autocomplete"
+ * @import { Diagnostic } from "@codemirror/lint"
+ * @import { Extension, Text } from "@codemirror/state"
+ * @import { DecorationSet } from "@codemirror/view"
+ */
+import { acceptCompletion, autocompletion, completionKeymap } from "@codemirror/autocomplete";
+import {
+  defaultKeymap, history, indentWithTab, insertNewlineKeepIndent, redo, undo,
+} from "@codemirror/commands";
+import { indentUnit } from "@codemirror/language";
+import { linter, lintKeymap } from "@codemirror/lint";
+import { StateEffect, StateField, Transaction } from "@codemirror/state";
+import { Decoration, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
+
+/**
+ * Sends a query about a text to `src/workspace/ide/code.rs`. If it fails, the response has none of
+ * these keys.
+ * @typedef {(query: "highlights" | "diagnostics" | { completions: number }, text: Text) =>
+ *   Promise<any>} Ask
+ */
+
+/** How long to wait for the next letter before asking, in milliseconds. */
+const PAUSE = 200;
+const INDENT = "    ";
+
+/** Colours the words. Until the server has answered, they keep their colours. @param {Ask} ask */
+function colours(ask) {
+  /** @type {import("@codemirror/state").StateEffectType<DecorationSet>} */
+  const effect = StateEffect.define();
+  /** @type {StateField<DecorationSet>} */
+  const field = StateField.define({
+    create: () => Decoration.none,
+    update: (marks, { changes, effects }) =>
+      effects.find((one) => one.is(effect))?.value ?? marks.map(changes),
+    provide: (marks) => EditorView.decorations.from(marks),
+  });
+  /** @param {EditorView} view */
+  const colour = async (view) => {
+    const { doc } = view.state;
+    const { highlights } = await ask("highlights", doc);
+    if (!highlights || !view.state.doc.eq(doc)) return;
+    const marks = highlights.map((/** @type {any} */ { from, to, class: name }) =>
+      Decoration.mark({ class: name }).range(from, to));
+    view.dispatch({ effects: effect.of(Decoration.set(marks)) });
+  };
+  const listener = EditorView.updateListener.of(({ docChanged, view }) => {
+    if (docChanged) colour(view);
+  });
+  return { extension: [field, listener], colour };
+}
+
+/** Completes names and keywords. @type {(ask: Ask) => Extension} */
+const completion = (ask) => autocompletion({
+  defaultKeymap: false,
+  override: [async (/** @type {CompletionContext} */ { state: { doc }, pos, explicit }) => {
+    const isWord = /[\w.@]/.test(doc.sliceString(pos - 1, pos));
+    if (!explicit && !isWord) return null;
+    const { completions } = await ask({ completions: pos }, doc);
+    if (!completions?.length) return null;
+    const options = completions.map((/** @type {any} */ { label, detail, change }) =>
+      ({ label, detail, apply: change.insert }));
+    return /** @type {CompletionResult} */ (
+      { from: completions[0].change.from, options, validFor: /^[\w-]*$/ });
+  }],
+});
+
+/** Shows mistakes, and offers what to write instead. @type {(ask: Ask) => Extension} */
+const mistakes = (ask) => linter(async ({ state: { doc } }) => {
+  const { diagnostics = [] } = await ask("diagnostics", doc);
+  return diagnostics.map((/** @type {any} */ { fixes, ...diagnostic }) => {
+    const actions = fixes.map((/** @type {any} */ fix) => ({
+      name: `Write “${fix.insert.trim()}”`,
+      // The text may have changed since the response, and the diagnostic has moved with it.
+      apply: (/** @type {EditorView} */ view, /** @type {number} */ from) => {
+        const shift = from - diagnostic.from;
+        view.dispatch({ changes: { ...fix, from: fix.from + shift, to: fix.to + shift } });
+      },
+    }));
+    return /** @type {Diagnostic} */ ({ ...diagnostic, actions });
+  });
+}, { delay: PAUSE });
+
+/** Enter keeps the indentation, and adds to it below a line that begins a block. @param {EditorView} view */
+function newLine(view) {
+  const { head } = view.state.selection.main;
+  const line = view.state.doc.lineAt(head);
+  const opens = /^(role|invariant|goal|possible|eventually|judge)\b|^\s+(on|action|if|else|for)\b/;
+  insertNewlineKeepIndent(view);
+  if (head === line.to && opens.test(line.text)) view.dispatch(view.state.replaceSelection(INDENT));
+  return true;
+}
+
+/**
+ * Opens an editor.
+ * @param {HTMLElement} parent
+ * @param {string} text
+ * @param {object} host
+ * @param {Ask} host.ask
+ * @param {(text: string) => void} host.onChange
+ * @param {(way: "undo" | "redo") => unknown} host.revert called when its own history is used up
+ */
+export function openCode(parent, text, { ask, onChange, revert }) {
+  const { extension, colour } = colours(ask);
+  /** @type {(way: "undo" | "redo") => (view: EditorView) => boolean} */
+  const reverter = (way) => (view) => ({ undo, redo })[way](view) || !!revert(way);
+  const keys = [
+    // Enter always begins a line: a suggestion that happens to be open must not be taken.
+    { key: "Enter", run: newLine },
+    { key: "Tab", run: acceptCompletion },
+    indentWithTab,
+    { key: "Mod-z", run: reverter("undo"), shift: reverter("redo") },
+    { key: "Mod-y", run: reverter("redo") },
+  ];
+  const listener = EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+    const isOwn = transactions.some((it) => !it.annotation(Transaction.remote));
+    if (docChanged && isOwn) onChange(`${state.doc}`);
+  });
+
+  const view = new EditorView({
+    parent,
+    doc: text,
+    extensions: [
+      lineNumbers(), history(), highlightActiveLine(), indentUnit.of(INDENT), EditorView.lineWrapping,
+      completion(ask), mistakes(ask), extension, listener,
+      EditorView.contentAttributes.of({ "aria-label": "Protocol. Escape and then Tab leaves it" }),
+      keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]),
+    ],
+  });
+  colour(view);
+
+  const currentLine = () => view.state.doc.lineAt(view.state.selection.main.head);
+  return {
+    text: () => `${view.state.doc}`,
+    /** Shows a text that has changed elsewhere. It can be undone. @param {string} insert */
+    setText(insert) {
+      const old = `${view.state.doc}`;
+      let from = 0;
+      while (from < old.length && old[from] === insert[from]) from += 1;
+      const changes = { from, to: old.length, insert: insert.slice(from) };
+      view.dispatch({ changes, annotations: Transaction.remote.of(true) });
+    },
+    currentLine: () => currentLine().text,
+    /** @param {string} insert */
+    setCurrentLine(insert) {
+      const { from, to } = currentLine();
+      view.dispatch({ changes: { from, to, insert } });
+    },
+    /** @param {number} number */
+    goToLine(number) {
+      const { doc } = view.state;
+      const anchor = doc.line(Math.min(number, doc.lines)).to;
+      view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+      view.focus();
+    },
+    close: () => view.destroy(),
+  };
+}
+
+/** @typedef {ReturnType<typeof openCode>} CodeEditor */

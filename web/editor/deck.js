@@ -1,0 +1,317 @@
+/**
+ * The editor's copy of the deck: its slides, the selected one, and the state of its build. Edits
+ * go through one queue, so each is made on the result of the one before.
+ *
+ * @import { EditError, FormKey, LiveStatus, Outline, StoryBeat, TextField } from "../api.js"
+ * @import { Ask, Slide } from "./types.js"
+ *
+ * @typedef {object} Details what the editor knows only about the selected slide
+ * @property {number} key
+ * @property {TextField[]} texts
+ * @property {StoryBeat[]} story
+ * @property {FormKey[]} form
+ */
+import { listenToBuilds } from "../listen.js";
+import { SERVER, send } from "./server.js";
+
+/** The title with which the server adds a slide. */
+export const NEW_TITLE = "New slide";
+
+/** @type {(one: { cells: object }, other: { cells: object }) => boolean} */
+export const haveSameCells = (one, other) =>
+  JSON.stringify(one.cells) === JSON.stringify(other.cells);
+
+/** @param {string} name */
+export const protocolFile = (name) => `protocols/${name}.protocol`;
+
+export class Deck extends EventTarget {
+  /** @type {Slide[]} */
+  slides = [];
+  /** @type {Outline | undefined} */
+  outline;
+  /** @type {LiveStatus | undefined} */
+  status;
+  /** @type {Details | undefined} */
+  details;
+  /** The saved texts of the protocols that have been opened. @type {Map<string, string>} */
+  files = new Map();
+  /** The key of the selected slide. */
+  selected = 0;
+  isOnline = true;
+  /** Whether pages may still have the names that they had before the slides were rearranged. */
+  isRearranged = false;
+  /** The number of tasks in the queue that change files. */
+  nEdits = 0;
+  /**
+   * The last action that was refused, and how to try it again without some keys.
+   * @type {{ error: EditError, retry: (remove: string[][]) => void } | undefined}
+   */
+  failure;
+
+  /** @type {Promise<unknown>} */
+  #queue = Promise.resolve();
+  #nKeys = 0;
+  /** New slides that the server does not have yet. @type {Set<Slide>} */
+  #pending = new Set();
+  #isRefreshQueued = false;
+  /** Sends what has been typed, so that an action comes after it. */
+  flush = () => {};
+
+  /** @param {string} language the translation that is edited; empty for the deck's own */
+  constructor(language) {
+    super();
+    this.language = language;
+  }
+
+  async load() {
+    await this.enqueue(() => this.#loadOutline());
+    listenToBuilds(SERVER, (status) => {
+      const old = this.status;
+      this.status = status;
+      // The progress of a search says nothing new about the files.
+      const isNews = (/** @type {"pages" | "problems"} */ part) =>
+        JSON.stringify(old?.[part]) !== JSON.stringify(status[part]);
+      if (isNews("pages") || isNews("problems") || status.search.is !== "running") this.refresh();
+      if (isNews("pages") && !this.nEdits) this.isRearranged = false;
+      this.changed();
+    });
+  }
+
+  changed() {
+    this.dispatchEvent(new Event("change"));
+  }
+
+  /** Calls `draw` now, and after every change. @param {() => void} draw */
+  follow(draw) {
+    this.addEventListener("change", draw);
+    draw();
+  }
+
+  /** @returns {Slide | undefined} */
+  get slide() {
+    return this.find(this.selected);
+  }
+
+  /** @param {number} key */
+  find(key) {
+    return this.slides.find((slide) => slide.key === key);
+  }
+
+  /** The path of a slide's page in the language that is edited. @param {Slide} [slide] */
+  pathOf(slide) {
+    return slide?.page ? [this.language, slide.page].filter(Boolean).join("/") : "";
+  }
+
+  /** The details of the selected slide, once they have arrived. */
+  get current() {
+    return this.details?.key === this.selected ? this.details : undefined;
+  }
+
+  /** The key of the selected scene with this name. @param {string} name */
+  sceneKey(name) {
+    return this.current?.form.find(({ path }) => path[0] === "scene" && path[2] === name);
+  }
+
+  /** @param {number} key */
+  select(key) {
+    if (key === this.selected) return;
+    this.selected = key;
+    this.failure = undefined;
+    this.refresh();
+    this.changed();
+  }
+
+  /** Sends a request at once. If the server is new, it first has to hand out identifiers. */
+  ask = /** @type {Ask} */ (async (request) => {
+    const slide = this.slides.find(({ id }) => id === request.slide);
+    /** @param {string} event */
+    const report = (event) => {
+      if (event === "stale") this.dispatchEvent(new Event("stale"));
+      if (this.isOnline === (event === "online")) return;
+      this.isOnline = event === "online";
+      this.changed();
+    };
+    const response = await send({ language: this.language || null, ...request }, report);
+    if (response.type !== "restarted") return response;
+    await this.#loadOutline();
+    return this.ask({ ...request, slide: slide && this.find(slide.key)?.id });
+  });
+
+  /** @template T @param {() => Promise<T>} task @returns {Promise<T>} */
+  enqueue(task) {
+    const done = this.#queue.then(task);
+    this.#queue = done.catch(reportError);
+    return done;
+  }
+
+  /** Like `enqueue`, for a task that changes files. @type {Deck["enqueue"]} */
+  enqueueEdit(task) {
+    this.nEdits += 1;
+    this.changed();
+    return this.enqueue(task).finally(() => {
+      this.nEdits -= 1;
+      this.changed();
+    });
+  }
+
+  /**
+   * Makes an edit that is not typed, and shows why if it fails. Returns whether it has worked.
+   * @param {(slide: Slide) => Parameters<Ask>[0]} describe called when its turn has come
+   * @param {{ key?: number, group?: string, remove?: string[][], then?: (saved: string) => void }}
+   *   [options] `key` is the slide that it is about, by default the selected one
+   * @returns {Promise<boolean>}
+   */
+  edit(describe, options = {}) {
+    const { key = this.selected, group, remove = [], then } = options;
+    this.flush();
+    return this.enqueueEdit(async () => {
+      const slide = this.find(key);
+      if (!slide) return false;
+      /** @type {import("./types.js").Answer<"set_cell">} */
+      const response = /** @type {any} */ (
+        await this.ask({ slide: slide.id, group, remove, ...describe(slide) }));
+      /** @param {string[][]} more */
+      const retry = (more) => this.edit(describe, { ...options, key, remove: [...remove, ...more] });
+      this.failure = response.error && { error: response.error, retry };
+      if (response.error) return false;
+      this.adopt(response.outline);
+      then?.(response.saved);
+      this.refresh();
+      return true;
+    });
+  }
+
+  /**
+   * Moves, copies, hides or removes a slide, or adds one after it, which is then selected.
+   * @param {import("../api.js").SlideAction} action
+   * @param {{ key?: number, group?: string }} [options]
+   */
+  changeSlide(action, { key = this.selected, group } = {}) {
+    const addsOne = action === "copy" || typeof action === "object" && "take" in action;
+    return this.edit(({ row, name }) => ({ do: "change_slide", row, name, action }),
+      { key, group, then: () => addsOne && this.selectAfter(key) });
+  }
+
+  /** @param {number} key */
+  selectAfter(key) {
+    const next = this.slides[this.slides.findIndex((slide) => slide.key === key) + 1];
+    if (next) this.select(next.key);
+  }
+
+  /** Adds a slide after the selected one. It can be typed on before the server has it. */
+  addSlide() {
+    const after = this.selected;
+    /** @type {Slide} */
+    const slide = {
+      key: ++this.#nKeys, id: -1, row: -1, name: NEW_TITLE, page: null, hidden: false,
+      cells: { title: NEW_TITLE }, scene: null, protocol: null,
+    };
+    this.edit(({ row, name }) => {
+      this.#arriving = slide;
+      return { do: "change_slide", row, name, action: "add" };
+    }, { key: after }).then(() => {
+      this.#arriving = undefined;
+      // If it was refused, what has been typed on it stays as drafts.
+      if (!this.#pending.delete(slide)) return;
+      this.slides = this.slides.filter((other) => other !== slide);
+      if (this.selected === slide.key) this.selected = after;
+      this.changed();
+    });
+    this.#pending.add(slide);
+    this.slides.splice(this.slides.findIndex(({ key }) => key === after) + 1, 0, slide);
+    this.select(slide.key);
+  }
+
+  /** The pending slide whose request is under way. @type {Slide | undefined} */
+  #arriving;
+
+  /** Undoes or redoes an edit, and goes to the slide that it was on. @param {"undo" | "redo"} way */
+  revert(way) {
+    this.flush();
+    return this.enqueueEdit(async () => {
+      if (!this.outline?.history[way]) return;
+      const [old, label] = [this.slides, this.outline.history[way]];
+      const { outline, error } = await this.ask({ do: way });
+      this.failure = error && { error, retry: () => {} };
+      if (error) return;
+      this.adopt(outline);
+      /** @type {(slide: Slide) => boolean} */
+      const isChanged = (slide) =>
+        !old.some((other) => other.key === slide.key && haveSameCells(slide, other));
+      /** @type {(slide: Slide) => boolean} */
+      const isNamed = ({ scene }) => label.split(/[., ]/).includes(`${scene}`);
+      const changed = this.slides.find(isChanged) ?? this.slides.find(isNamed);
+      if (changed) this.select(changed.key);
+      await this.#loadDetails();
+    });
+  }
+
+  /** Takes over the slides from the server, and keeps their keys. @param {Outline} outline */
+  adopt(outline) {
+    const old = this.slides;
+    const byId = new Map(old.map((slide) => [slide.id, slide]));
+    const ids = new Set(outline.slides.map(({ id }) => id));
+    const gone = old.filter((slide) =>
+      !ids.has(slide.id) && (!this.#pending.has(slide) || slide === this.#arriving));
+
+    const slides = outline.slides.map((slide) => {
+      const index = byId.has(slide.id) ? -1 : gone.findIndex((it) => haveSameCells(it, slide));
+      const known = byId.get(slide.id) ?? (index < 0 ? undefined : gone.splice(index, 1)[0]);
+      if (known) this.#pending.delete(known);
+      // While the deck has errors, the pages of the last good build are shown.
+      const page = slide.page ?? (slide.hidden ? null : known?.page ?? null);
+      return { ...slide, page, key: known?.key ?? ++this.#nKeys };
+    });
+    for (const slide of this.#pending) slides.splice(old.indexOf(slide), 0, slide);
+
+    const hasMoved = (/** @type {Slide} */ slide) =>
+      old.find(({ key }) => key === slide.key)?.page !== slide.page;
+    if (this.nEdits && slides.some(hasMoved)) this.isRearranged = true;
+    [this.outline, this.slides] = [outline, slides];
+    if (!this.slide) {
+      const index = Math.max(0, old.findIndex(({ key }) => key === this.selected));
+      this.selected = slides[Math.min(index, slides.length - 1)]?.key ?? 0;
+    }
+    this.changed();
+  }
+
+  /** Reads the slides and the details again, after everything that is queued. */
+  refresh() {
+    if (this.#isRefreshQueued) return;
+    this.#isRefreshQueued = true;
+    this.enqueue(async () => {
+      this.#isRefreshQueued = false;
+      // The server answers after its build, so the pages fit this outline.
+      await this.#loadOutline();
+      this.isRearranged = false;
+      await this.#loadDetails();
+    });
+  }
+
+  async #loadOutline() {
+    const { outline, error } = await this.ask({ do: "outline" });
+    if (outline) this.adopt(outline);
+    else this.failure = { error, retry: () => {} };
+  }
+
+  async #loadDetails() {
+    const { slide } = this;
+    if (slide) this.details = await this.fetchDetails(slide);
+    const file = slide?.protocol && protocolFile(slide.protocol);
+    const text = file && (await this.ask({ do: "file", file })).text;
+    if (file && typeof text === "string") this.files.set(file, text);
+    this.changed();
+  }
+
+  /** @type {(slide: Slide) => Promise<Details>} */
+  async fetchDetails(slide) {
+    const { key, scene, page } = slide;
+    if (!scene) return { key, texts: [], story: [], form: [] };
+    const [{ texts = [] }, { story = [] }, { keys: form = [] }] = await Promise.all([
+      this.ask({ do: "texts", page: this.pathOf(slide) }),
+      this.ask({ do: "story", page: page ?? "" }),
+      this.ask({ do: "form", scene }),
+    ]);
+    return { key, texts, story, form };
+  }
+}

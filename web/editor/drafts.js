@@ -1,0 +1,209 @@
+/**
+ * Saves what is typed. Every keystroke first becomes a draft in the browser, and a draft ends only
+ * when the files have its text, or when its author discards it.
+ *
+ * @import { Deck, Details } from "./deck.js"
+ * @import { Answer, Draft, Target } from "./types.js"
+ */
+import { rejection } from "../errors.js";
+import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
+
+/** How long to wait for the next key. Half a line of a protocol is rarely worth checking. */
+const DELAY_MS = { cell: 60, setting: 60, field: 150, key: 250, file: 450 };
+/** After such a pause, further typing is undone separately. */
+const GROUP_PAUSE_MS = 1200;
+/** The keys of a scene of which it can have only one. */
+export const VIEW_KEYS = ["picture", "grid", "ring", "bars", "chart"];
+
+/** @param {Target} target */
+export const idOf = (target) => JSON.stringify(Object.entries(target).sort());
+
+/** @type {(details: Details | undefined, target: Target) => import("../api.js").TextField | void} */
+const findField = (details, target) => target.kind === "field"
+  ? details?.texts.filter(({ called }) => called === target.label)[target.nth] : undefined;
+
+export class Drafts {
+  /** @type {Map<string, Draft>} */
+  #drafts = new Map();
+  /** The drafts that wait for their pause to end. @type {Map<Draft, number>} */
+  #timers = new Map();
+  /**
+   * The last text that was saved in each place, as typed and as the files have it. They can differ
+   * in spaces, which must not disappear under the cursor.
+   * @type {Map<string, { typed: string, saved: string }>}
+   */
+  #echoes = new Map();
+  #last = { id: "", at: 0, group: "" };
+  /** Whether the browser has all drafts. */
+  isStored = true;
+
+  /** @param {Deck} deck */
+  constructor(deck) {
+    this.deck = deck;
+    deck.flush = () => [...this.#timers.keys()].forEach((draft) => this.#enqueue(draft));
+  }
+
+  /** Takes over the drafts of an earlier page, and tries to save them. */
+  async restore() {
+    for (const draft of await takeStoredDrafts(this.deck)) {
+      // Two closed tabs may have a draft for the same place. The second then needs a new home.
+      const isTaken = this.#drafts.has(idOf(draft.target));
+      if (isTaken) draft.target = { kind: "cell", slide: -Math.random(), column: "subtitle" };
+      this.#drafts.set(idOf(draft.target), draft);
+      this.#enqueue(draft);
+    }
+    this.#store();
+  }
+
+  get all() {
+    return [...this.#drafts.values()];
+  }
+
+  /** @param {Target} target */
+  find(target) {
+    return this.#drafts.get(idOf(target));
+  }
+
+  /** The text in the files, as far as the editor knows it. @param {Target} target */
+  saved(target, details = this.deck.details) {
+    const { deck } = this;
+    const own = "slide" in target && details?.key === target.slide ? details : undefined;
+    switch (target.kind) {
+      case "cell": return deck.find(target.slide)?.cells[target.column] ?? "";
+      case "setting": return deck.outline?.settings[target.key] ?? "";
+      case "file": return deck.files.get(target.file) ?? "";
+      case "field": return findField(own, target)?.written ?? "";
+      case "key": return JSON.stringify(
+        own?.form.find(({ path }) => `${path}` === `${target.path}`)?.value ?? null);
+      default: return "";
+    }
+  }
+
+  /** The text that its author sees. @param {Target} target */
+  read(target) {
+    const [saved, echo] = [this.saved(target), this.#echoes.get(idOf(target))];
+    return this.find(target)?.text ?? (echo?.saved === saved ? echo.typed : saved);
+  }
+
+  /** Returns a group for edits, which typing joins if it follows at once. */
+  openGroup() {
+    this.#last = { id: "", at: Date.now(), group: `${Math.random()}` };
+    return this.#last.group;
+  }
+
+  /** @type {(target: Target, text: string) => void} */
+  write(target, text) {
+    const [id, now] = [idOf(target), Date.now()];
+    const isNewPlace = this.#last.id && this.#last.id !== id;
+    if (isNewPlace || now - this.#last.at > GROUP_PAUSE_MS) this.openGroup();
+    this.#last = { ...this.#last, id, at: now };
+
+    const draft = this.#drafts.get(id) ?? { target, before: this.saved(target) };
+    const written = Object.assign(draft, { text, typedAt: now, group: this.#last.group });
+    this.#drafts.set(id, written);
+    if (target.kind !== "local") {
+      clearTimeout(this.#timers.get(written));
+      this.#timers.set(written, setTimeout(() => this.#enqueue(written), DELAY_MS[target.kind]));
+    }
+    this.#store();
+  }
+
+  /** @param {Target} target */
+  discard(target) {
+    this.#drafts.delete(idOf(target));
+    this.#echoes.delete(idOf(target));
+    this.#store();
+  }
+
+  /** Tries a refused draft again. @type {(draft: Draft, changes?: Partial<Draft>) => Promise<void>} */
+  retry(draft, changes = {}) {
+    return this.#enqueue(Object.assign(draft, changes));
+  }
+
+  /** Another edit, or the end of an error elsewhere, may have made a refused draft possible. */
+  retryRefused() {
+    for (const draft of this.all.filter(({ error }) => error?.kind === "rejected")) {
+      if (!this.#timers.has(draft)) this.#enqueue(draft);
+    }
+  }
+
+  #store() {
+    this.isStored = storeDrafts(this.deck, this.all);
+    this.deck.changed();
+  }
+
+  /** @param {Draft} draft */
+  async #enqueue(draft) {
+    clearTimeout(this.#timers.get(draft));
+    this.#timers.delete(draft);
+    if (draft.target.kind !== "local") await this.deck.enqueueEdit(() => this.#save(draft));
+  }
+
+  /** @param {Draft} draft */
+  async #save(draft) {
+    const { target, text, sent } = draft;
+    if (this.find(target) !== draft) return;
+    draft.sent = text;
+    this.#store();
+    let response = await this.#send(draft, text);
+
+    // The other version is the author's own if a response was missed, or if the last thing that
+    // happened there was an undo.
+    const current = response.error?.kind === "conflict" ? response.error.current : undefined;
+    if (current !== undefined && current.trim() === sent?.trim()) {
+      draft.before = current;
+      response = await this.#send(draft, text);
+    }
+    draft.error = response.error;
+    if (!response.error) await this.#settle(draft, text, response);
+    this.#store();
+  }
+
+  /** @type {(draft: Draft, text: string) => Promise<Answer<"set_cell">>} */
+  async #send({ target, before, group, remove }, text) {
+    const { deck } = this;
+    const common = { before, text, group, remove };
+    if (target.kind === "setting") return deck.ask({ do: "set_setting", ...target, ...common });
+    if (target.kind === "file") return deck.ask({ do: "save_file", ...target, ...common });
+
+    const slide = deck.find(target.slide);
+    if (!slide) return rejection("the slide of this text is no longer in the deck");
+    if (target.kind === "cell") {
+      return deck.ask({ do: "set_cell", slide: slide.id, column: target.column, ...common });
+    }
+    if (target.kind === "key") {
+      const { path } = target;
+      const value = JSON.parse(text);
+      const rivals = VIEW_KEYS.includes(path[2]) && value !== null
+        ? VIEW_KEYS.filter((key) => key !== path[2]).map((key) => [path[0], path[1], key]) : [];
+      const keys = /** @type {[string[], unknown][]} */ ([[path, value]]);
+      return deck.ask({ do: "set_keys", keys, group, remove: [...remove ?? [], ...rivals] });
+    }
+
+    const page = deck.pathOf(slide);
+    const { texts, error } = await deck.ask({ do: "texts", page });
+    if (error) return { type: "error", error };
+    const field = findField({ key: slide.key, texts, story: [], form: [] }, target);
+    if (!field) return rejection("this text is no longer in the deck");
+    return deck.ask({ do: "set_text", slide: slide.id, page, spot: field.spot, ...common });
+  }
+
+  /**
+   * Ends a draft whose text has been saved, unless more has been typed since.
+   * @type {(draft: Draft, text: string, response: Answer<"set_cell">) => Promise<void>}
+   */
+  async #settle(draft, text, { outline }) {
+    const { deck } = this;
+    const { target } = draft;
+    if (outline) deck.adopt(outline);
+    if (target.kind === "file") deck.files.set(target.file, text);
+    const slide = (target.kind === "field" || target.kind === "key") && deck.find(target.slide);
+    const details = slide ? await deck.fetchDetails(slide) : deck.details;
+    if (details?.key === deck.selected) deck.details = details;
+
+    draft.before = this.saved(target, details);
+    draft.remove = undefined;
+    this.#echoes.set(idOf(target), { typed: text, saved: draft.before });
+    if (draft.text === text && this.find(target) === draft) this.#drafts.delete(idOf(target));
+  }
+}

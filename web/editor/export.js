@@ -1,0 +1,61 @@
+/**
+ * *Export*: downloads the deck for readers, or for editing elsewhere.
+ *
+ * @import { Editor } from "./types.js"
+ */
+import { make } from "../make.js";
+import { waitForBuild } from "./present.js";
+import { IN_STUDIO, post, previewOf } from "./server.js";
+import { openDialog, openMenu, toast } from "./widgets.js";
+
+/** @type {(editor: Editor, anchor: Element) => void} */
+export function openExportMenu(editor, anchor) {
+  openMenu(anchor, [
+    ["Website", () => download(editor, "zip"), "A ZIP archive of pages, for any web server"],
+    ["Single file", () => download(editor, "single"), "One HTML file, to send by mail"],
+    ["PDF", () => IN_STUDIO ? print(editor) : download(editor, "pdf"), "One page for each slide"],
+    ["Handout…", () => print(editor, ""), "Choose a layout, and print it"],
+    ["Editable copy", () => download(editor, "copy"),
+      "All files of the lesson, with your notes. Synod can open it again"],
+  ]);
+}
+
+/** @type {(editor: Editor, format: string) => Promise<void>} */
+async function download(editor, format) {
+  const { deck, drafts } = editor;
+  toast("Preparing the file…");
+  await waitForBuild(deck);
+  const response = await post(".export", format);
+  if (!response?.ok) {
+    // This machine may have no browser that Synod can print with.
+    if (format === "pdf") return print(editor);
+    const reason = await response?.text() ?? "Synod does not answer.";
+    openDialog("The lesson cannot be exported", make("pre", {}, reason));
+    return;
+  }
+
+  let name = decodeURIComponent(`${response.headers.get("x-synod-name")}`);
+  // Copies are backups, and must be told from each other.
+  const time = new Date().toLocaleString("sv").slice(0, 16).replace(" ", "-").replace(":", "");
+  if (format === "copy") name = name.replace(/\.zip$/, `-${time}.zip`);
+  // The address has the editor's origin, so a browser must never show it as a page.
+  const blob = new Blob([await response.arrayBuffer()], { type: "application/octet-stream" });
+  const href = URL.createObjectURL(blob);
+  make("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+
+  const notes = [`Downloaded ${name}.`];
+  if (name.includes("-draft.")) notes.push("It is a draft, because not all checks have passed.");
+  if (drafts.all.some(({ error }) => error)) notes.push("It lacks what could not be saved.");
+  toast(notes.join(" "));
+}
+
+/** Opens the deck for paper. With a layout, the print dialog opens, too. @param {Editor} editor */
+async function print({ deck }, layout = "slides") {
+  await waitForBuild(deck);
+  const path = [deck.language, "print.html"].filter(Boolean).join("/");
+  const frame = make("iframe", { title: "Pages", src: `${previewOf(path)}#${layout}` });
+  if (layout) frame.addEventListener("load", () => frame.contentWindow?.print(), { once: true });
+  const title = layout ? "Choose “Save as PDF” in the print dialog" : "Handout";
+  openDialog(title, frame).classList.add("large");
+}

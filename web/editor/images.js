@@ -1,0 +1,110 @@
+/**
+ * Puts dropped, pasted and chosen images on a slide, and says why if a file cannot be used.
+ *
+ * @import { Editor } from "./types.js"
+ */
+import { make } from "../make.js";
+import { toast } from "./widgets.js";
+
+/** The formats that slides can show, as in `src/deck/image.rs`. */
+const FORMATS = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
+/** Every reader loads an image with its page, so larger ones are scaled down. */
+const BYTES_MAX = 1 << 20;
+const SIDE_MAX = 2000;
+
+/** @param {Editor} editor */
+export function startImages(editor) {
+  editor.inputs.onFiles = (files) => addImages(editor, files);
+
+  /** @param {DragEvent | ClipboardEvent} event */
+  const take = (event) => {
+    const data = "dataTransfer" in event ? event.dataTransfer : event.clipboardData;
+    if (event.defaultPrevented || !data) return;
+    const isField = /** @type {Element} */ (event.target).closest?.("input, textarea, .cm-editor");
+    if (event.type === "paste" && isField) return;
+    if (event.type === "paste" && data.getData("text/plain").trim()) {
+      // With no cursor anywhere, a text is meant for the slide.
+      editor.canvas.text.field.focus("end");
+      const copy = new ClipboardEvent("paste", { clipboardData: data, cancelable: true });
+      event.preventDefault();
+      editor.canvas.text.field.element.dispatchEvent(copy);
+    } else if (data.types.includes("Files")) {
+      // Otherwise, the browser would open the file instead of the editor.
+      event.preventDefault();
+      if (event.type !== "dragover") addImages(editor, [...data.files]);
+    }
+  };
+  for (const name of /** @type {const} */ (["dragover", "drop", "paste"])) {
+    addEventListener(name, take);
+    editor.frame.addEventListener(name, (event) => take(/** @type {CustomEvent} */ (event).detail));
+  }
+}
+
+/** @param {Editor} editor */
+export function chooseImages(editor) {
+  const input = make("input", { type: "file", accept: "image/*", multiple: "" });
+  input.addEventListener("change", () => addImages(editor, [...input.files ?? []]));
+  input.click();
+}
+
+/** @type {(editor: Editor, files: File[]) => Promise<void>} */
+async function addImages({ deck, drafts, canvas }, files) {
+  const key = deck.selected;
+  const target = /** @type {const} */ ({ kind: "cell", slide: key, column: "subtitle" });
+  /** @param {string} file @param {string} description */
+  const insert = (file, description) => {
+    const shown = canvas.text.target();
+    if (shown?.kind === "cell" && shown.slide === key) canvas.text.field.insertImage(file, description);
+    else drafts.write(target, `${drafts.read(target)}\n\n![${description}](${file})`.trimStart());
+  };
+
+  for (const file of files) {
+    const image = await prepare(file);
+    if (!image) continue;
+    const description = file.name.replace(/\.\w+$/, "").replace(/[^\p{L}\p{M}\p{N}]+/gu, " ").trim();
+    const data = await toBase64(image);
+    await deck.edit(() => ({ do: "add_image", name: image.name, data }),
+      { key, group: drafts.openGroup(), then: (name) => insert(name, description || "Image") });
+  }
+}
+
+/** Returns a file that a slide can show, if there is one. @param {File} file */
+async function prepare(file) {
+  const extension = `${file.name.split(".").pop()}`.toLowerCase();
+  const isKnown = FORMATS.includes(extension);
+  // A copy would lose the animation or the sharpness of these.
+  if (isKnown && (file.size <= BYTES_MAX || /gif|svg/.test(extension))) return file;
+
+  const bitmap = await createImageBitmap(file).catch(() => undefined);
+  if (!bitmap) {
+    toast(extension === "pdf"
+      ? `“${file.name}” is a PDF. Take a screenshot of the page that you need, and paste that.`
+      : `“${file.name}” is not an image that this browser can read. Use PNG, JPEG or SVG.`);
+    return undefined;
+  }
+  const scale = Math.min(1, SIDE_MAX / Math.max(bitmap.width, bitmap.height));
+  const [width, height] = [bitmap.width, bitmap.height].map((it) => Math.ceil(it * scale));
+  const canvas = make("canvas", { width: `${width}`, height: `${height}` });
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+  context.imageSmoothingQuality = "high";
+  context.drawImage(bitmap, 0, 0, width, height);
+
+  const isOpaque = context.getImageData(0, 0, width, height).data
+    .every((value, index) => index % 4 < 3 || value === 255);
+  const format = isOpaque ? "jpeg" : "png";
+  /** @type {Blob?} */
+  const blob = await new Promise((resolve) => canvas.toBlob(resolve, `image/${format}`, 0.88));
+  if (!blob || isKnown && blob.size >= file.size) return file;
+  if (scale < 1) toast(`“${file.name}” was scaled down to ${width} × ${height} pixels.`);
+  return new File([blob], `${file.name.replace(/\.\w+$/, "")}.${isOpaque ? "jpg" : "png"}`);
+}
+
+/** @type {(file: Blob) => Promise<string>} */
+function toBase64(file) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(`${reader.result}`.split(",")[1] || "");
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(file);
+  });
+}

@@ -1,0 +1,123 @@
+/**
+ * Connects fields with the places that they edit: typing becomes a draft, and changes from
+ * elsewhere appear in the field.
+ *
+ * @import { Deck } from "./deck.js"
+ * @import { Drafts } from "./drafts.js"
+ * @import { Target } from "./types.js"
+ *
+ * @typedef {object} BoundField
+ * @property {TextField} field
+ * @property {HTMLElement} box the element around it
+ * @property {() => Target | undefined} target
+ * @property {() => void} sync
+ */
+import { make } from "../make.js";
+import { idOf } from "./drafts.js";
+import { TextField } from "./text/index.js";
+import { toast } from "./widgets.js";
+
+export class Inputs {
+  /** @type {Set<BoundField>} */
+  #fields = new Set();
+  /** @type {Map<Element, () => void>} */
+  #watchers = new Map();
+  /** @type {Map<string, Promise<string | undefined>>} */
+  #images = new Map();
+  /** Takes the files that are pasted or dropped. @type {(files: File[]) => void} */
+  onFiles = () => {};
+  onSelection = () => {};
+
+  /** @param {Deck} deck @param {Drafts} drafts */
+  constructor(deck, drafts) {
+    this.deck = deck;
+    this.drafts = drafts;
+    deck.addEventListener("change", () => this.sync());
+  }
+
+  sync() {
+    for (const bound of this.#fields) {
+      if (bound.box.isConnected) bound.sync();
+      // A field that has just been made is put into the page right after.
+      else queueMicrotask(() => {
+        if (!bound.box.isConnected && this.#fields.delete(bound)) bound.field.destroy();
+      });
+    }
+    for (const [element, update] of this.#watchers) {
+      if (element.isConnected) update();
+      else queueMicrotask(() => element.isConnected || this.#watchers.delete(element));
+    }
+  }
+
+  /** The rich text field that has the focus. */
+  get focused() {
+    return [...this.#fields].find(({ field }) => field.hasFocus());
+  }
+
+  /**
+   * Calls `update` now, and after each change for as long as `element` is in the page.
+   * @template {Element} T @param {T} element @param {() => void} update
+   */
+  watch(element, update) {
+    this.#watchers.set(element, update);
+    update();
+    return element;
+  }
+
+  /**
+   * Makes a field for Markdown. Its place may change, as when another slide is selected.
+   * @param {() => Target | undefined} target
+   * @param {{ format: "line" | "block" | "notes", label: string, placeholder?: string,
+   *   onEnter?: () => void }} options
+   * @returns {BoundField}
+   */
+  rich(target, options) {
+    const box = make("div", { class: `rich ${options.format}` });
+    /** @type {Target | undefined} */
+    let bound;
+    let shown = "";
+    const field = new TextField(box, {
+      ...options,
+      onChange: (text) => {
+        shown = text;
+        if (bound) this.drafts.write(bound, text);
+      },
+      onSelection: () => this.onSelection(),
+      onFiles: (files) => this.onFiles(files),
+      onNotice: toast,
+      loadImage: (name) => this.#loadImage(name),
+    });
+    const sync = () => {
+      const next = target();
+      const reset = !next || !bound || idOf(next) !== idOf(bound);
+      const text = next ? this.drafts.read(next) : "";
+      if (!next && !bound || !reset && text === shown) return;
+      [bound, shown] = [next, text];
+      field.setText(text, { reset });
+    };
+    const made = { field, box, target: () => bound, sync };
+    this.#fields.add(made);
+    sync();
+    return made;
+  }
+
+  /** Makes a field for a text without markup. @type {(target: Target) => HTMLInputElement} */
+  plain(target) {
+    const input = make("input", { type: "text" });
+    input.addEventListener("input", () => this.drafts.write(target, input.value));
+    return this.watch(input, () => {
+      const text = this.drafts.read(target);
+      if (input.value !== text) input.value = text;
+    });
+  }
+
+  /** @param {string} file */
+  #loadImage(file) {
+    const url = this.#images.get(file) ?? this.deck.ask({ do: "image", file }).then(({ url }) => {
+      if (!url) this.#images.delete(file);
+      return url ?? undefined;
+    });
+    this.#images.set(file, url);
+    return url;
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * *Present*: shows the talk on top of the editor, which is still there when it ends.
+ *
+ * @import { Editor } from "./types.js"
+ */
+import { make } from "../make.js";
+import { SERVER, previewOf } from "./server.js";
+import { button, openMenu } from "./widgets.js";
+
+/** @type {(editor: Editor, anchor: Element) => void} */
+export function openPresentMenu(editor, anchor) {
+  const { deck } = editor;
+  const talk = previewOf([deck.language, "present.html"].filter(Boolean).join("/"));
+  const page = deck.slide?.page ?? "";
+  const start = "#run=0//0";
+  openMenu(anchor, [
+    ["From this slide", () => show(editor, `${talk}#${page}${start}`, true)],
+    ["From the beginning", () => show(editor, `${talk}#index.html${start}`, true)],
+    ["Rehearse with notes", () => show(editor, `${talk}?from=${page}#presenter`, false),
+      "Your notes, the next slide and a clock"],
+    ["With a second screen", () => open(`${talk}#${page}${start}`),
+      "Opens a new tab. Press S there to get your notes in a second window"],
+  ]);
+}
+
+/** @type {(editor: Editor, address: string, isFullScreen: boolean) => Promise<void>} */
+async function show({ deck }, address, isFullScreen) {
+  const frame = make("iframe", { title: "Talk", allow: "fullscreen; screen-wake-lock" });
+  const dialog = cover(frame, "Back to the editor (Esc)");
+  if (isFullScreen) {
+    dialog.classList.add("full");
+    const content = /** @type {HTMLElement} */ (dialog.firstElementChild);
+    content.requestFullscreen?.().catch(() => {});
+    content.addEventListener("fullscreenchange", () => document.fullscreenElement || dialog.close());
+  }
+
+  // The slide is in a frame of the frame, and may have the focus.
+  const closeOnEscape = (/** @type {HTMLIFrameElement} */ inner) => {
+    const page = inner.contentDocument;
+    page?.addEventListener("keydown", ({ key }) => {
+      const isInUse = page.querySelector("dialog[open], [role=menu], [data-curtain=black]");
+      if (key === "Escape" && !isInUse) dialog.close();
+    }, true);
+    // The events of loading do not bubble.
+    page?.addEventListener("load", ({ target }) => {
+      const element = /** @type {HTMLIFrameElement} */ (target);
+      if (element.tagName === "IFRAME") closeOnEscape(element);
+    }, true);
+    page?.querySelectorAll("iframe").forEach(closeOnEscape);
+  };
+  frame.addEventListener("load", () => {
+    closeOnEscape(frame);
+    frame.focus();
+  });
+  await waitForBuild(deck);
+  frame.contentWindow?.location.replace(address);
+}
+
+/** Shows a slide with the deck's own scripts, which get no access to the editor. @param {Editor} editor */
+export function previewOwnTemplates({ deck }) {
+  const src = new URL(deck.pathOf(deck.slide), SERVER).href;
+  cover(make("iframe", { title: "Preview", sandbox: "allow-scripts", src }), "Back to the editor");
+}
+
+/** @type {(frame: HTMLIFrameElement, label: string) => HTMLDialogElement} */
+function cover(frame, label) {
+  const end = button(label, () => dialog.close(), { class: "outlined" });
+  const dialog = make("dialog", { class: "talk", "aria-label": frame.title },
+    make("div", {}, make("p", {}, end), frame));
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  return dialog;
+}
+
+/** Waits until the pages have everything that was typed. @param {Editor["deck"]} deck */
+export async function waitForBuild(deck) {
+  deck.flush();
+  await deck.enqueue(() => deck.ask({ do: "outline" }));
+}

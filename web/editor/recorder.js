@@ -1,0 +1,212 @@
+/**
+ * Records a story: an author plays on the slide, stops, and says what has happened. The server
+ * finds out what the sentences have to wait for. Until then, the recording is a draft.
+ *
+ * @import { Tool } from "./story_tab.js"
+ * @import { Editor } from "./types.js"
+ *
+ * @typedef {object} Sentence
+ * @property {string} say
+ * @property {number} at the time at which its author has stopped the run
+ * @property {string[]} clicks the clicks before it
+ * @property {string[]} happened what the slide has said since the sentence before
+ */
+import { make } from "../make.js";
+import { button, fold, hint, section } from "./widgets.js";
+
+/** The name of the draft. */
+export const RECORDING = "recording";
+
+/**
+ * @param {Editor} editor
+ * @param {string[]} oldSentences those of the story that this one replaces
+ * @param {() => void} finish
+ * @returns {Tool}
+ */
+export const startRecorder = (editor, oldSentences, finish) =>
+  new Recorder(editor, oldSentences, finish);
+
+class Recorder {
+  #list = make("ol", { class: "beats" });
+  #now = make("p", { class: "hint", role: "status" });
+  #field = make("textarea", { class: "recording", "aria-label": "What has happened?", "data-own-undo": "" });
+  #listeners = new AbortController();
+  /** @type {string[]} */
+  #happened = [];
+  /** Whether the run goes on after the sentence. */
+  #goesOn = false;
+
+  /** @param {Editor} editor @param {string[]} oldSentences @param {() => void} finish */
+  constructor(editor, oldSentences, finish) {
+    const { deck, drafts, frame, canvas } = this.editor = editor;
+    this.finish = finish;
+    this.target = /** @type {const} */ ({ kind: "local", slide: deck.selected, name: RECORDING });
+    const kept = JSON.parse(drafts.read(this.target) || "{}");
+    /** @type {Sentence[]} */
+    this.sentences = kept.sentences ?? [];
+    /** @type {string[]} */
+    this.old = kept.old ?? (oldSentences.length ? oldSentences : deck.current?.story.map(({ say }) => say));
+    this.run = `${kept.run ?? ""}`;
+    this.#field.value = kept.typed ?? "";
+
+    const discard = () => {
+      finish();
+      drafts.discard(this.target);
+    };
+    const hasFaults = !!deck.sceneKey("faults")?.value;
+    this.element = section("Recording",
+      hint("Click an actor. When something has happened, type a sentence and press Enter. Time " +
+        "stands still while you type."),
+      hasFaults ? hint("To crash an actor, click its ⋯ or the actor itself; to delay or lose a message, click it.")
+        : button("Allow crashes and lost messages", () => this.#allowFaults(), { class: "link" }),
+      this.#list, this.#now,
+      make("p", { class: "actions" }, button("■ Done", () => this.#save(), { class: "main" }),
+        button("Discard the recording", discard, { class: "outlined" })),
+      ...this.old?.length ? [fold("The old sentences", ...this.old.map(hint))] : []);
+
+    [frame.isRecording, frame.nextRun, canvas.isLent] = [true, this.run, true];
+    canvas.sheet.append(this.#field);
+    this.#listen();
+    this.#draw();
+    deck.changed();
+  }
+
+  #listen() {
+    const { frame } = this.editor;
+    const options = { signal: this.#listeners.signal };
+    const field = this.#field;
+    field.addEventListener("focus", () => this.#goesOn = frame.play(false));
+    field.addEventListener("input", () => this.#keep());
+    field.addEventListener("keydown", (event) => {
+      // Safari ends a composition before it reports the key that has ended it.
+      if (event.key !== "Enter" || event.shiftKey || event.isComposing || event.keyCode === 229) return;
+      event.preventDefault();
+      if (!this.#addSentence()) return;
+      frame.document?.defaultView?.focus();
+      if (this.#goesOn) frame.play(true);
+    });
+    frame.addEventListener("update", () => this.#hear(), options);
+
+    // A letter begins a sentence, wherever the focus is on the slide.
+    /** @param {KeyboardEvent} event */
+    const onKey = (event) => {
+      const isTyping = /** @type {Element} */ (event.target).closest("textarea, input[type=text], [role=textbox]");
+      if (isTyping || !/^\S$/u.test(event.key) || event.ctrlKey || event.metaKey) return;
+      event.preventDefault();
+      field.focus();
+      field.value += event.key;
+      this.#keep();
+    };
+    frame.addEventListener("key", (event) => onKey(/** @type {CustomEvent} */ (event).detail), options);
+    addEventListener("keydown", onKey, options);
+  }
+
+  async #allowFaults() {
+    const { deck, frame } = this.editor;
+    this.#keep();
+    const faults = ["kill", "restart", "drop", "hold"];
+    await deck.edit(({ scene }) => ({ do: "set_keys", keys: [[["scene", `${scene}`, "faults"], faults]] }));
+    await deck.enqueue(async () => {});
+    if (this.#listeners.signal.aborted) return;
+    this.finish();
+    frame.sync();
+    this.editor.open("Story", "record");
+  }
+
+  /** Notes what the page says about the run, and keeps the field on top of that. */
+  #hear() {
+    const page = this.editor.frame.document;
+    const status = page?.querySelector("[role=status]");
+    if (!status) return;
+    const { x, y, width, height } = status.getBoundingClientRect();
+    Object.assign(this.#field.style,
+      { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
+
+    // What is small is about the player, and not about the run.
+    const nodes = [...status.childNodes].filter(({ nodeName }) => nodeName !== "SMALL");
+    const words = nodes.map((node) => node.textContent).join("").trim();
+    const isNews = page?.querySelector(".stage.begun") && page.URL.includes("?record") &&
+      words && !status.querySelector(".caption") && words !== this.#field.dataset.heard;
+    if (!isNews) return;
+    this.#field.dataset.heard = words;
+    this.#happened.push(words);
+    this.#draw();
+  }
+
+  /** Takes the sentence that has been typed. Returns whether there is one. */
+  #addSentence() {
+    const say = this.#field.value.trim();
+    if (!say) return false;
+    const [, written = "", now = ""] = this.editor.frame.run.split("/");
+    // To leave a story is no click of its own: here, there is none.
+    const clicks = written.split(".").filter((click) => click && !click.includes("l"));
+    this.sentences.push({ say, clicks, at: parseInt(now, 10) || 0, happened: this.#happened });
+    this.sentences.sort((one, next) => one.at - next.at);
+    this.#happened = [];
+    this.#field.value = "";
+    this.#keep();
+    this.#draw();
+    return true;
+  }
+
+  #keep() {
+    const { drafts, frame } = this.editor;
+    if (frame.document?.URL.includes("?record")) this.run = frame.run;
+    const { sentences, run, old } = this;
+    const typed = this.#field.value;
+    if (sentences.length || typed || old?.length && !this.editor.deck.current?.story.length) {
+      drafts.write(this.target, JSON.stringify({ sentences, typed, run, old }));
+    } else drafts.discard(this.target);
+  }
+
+  /** Whether its author has gone back in time, and done something else. @param {Sentence} sentence */
+  #isOutdated({ clicks }) {
+    const now = (this.run.split("/")[1] ?? "").split(".").filter((click) => !click.includes("l"));
+    return clicks.some((click, index) => click !== now[index]);
+  }
+
+  async #save() {
+    const { deck, drafts, frame } = this.editor;
+    frame.play(false);
+    this.#addSentence();
+    this.#keep();
+    const { run } = this;
+    const sentences = this.sentences.filter((it) => !this.#isOutdated(it))
+      .map(({ at, clicks, say }) => ({ time_ms: at, n_clicks: clicks.length, say }));
+    const then = () => {
+      this.finish();
+      drafts.discard(this.target);
+    };
+    await deck.edit(({ page }) => ({ do: "record_story", page: `${page}`, run, sentences }), { then });
+  }
+
+  #draw() {
+    this.#list.replaceChildren(...this.sentences.map((sentence, index) => {
+      const input = make("textarea", { "aria-label": `Sentence ${index + 1}`, "data-own-undo": "" });
+      input.value = sentence.say;
+      input.addEventListener("input", () => {
+        sentence.say = input.value;
+        this.#keep();
+      });
+      const remove = button("✕", () => {
+        this.sentences.splice(index, 1);
+        this.#keep();
+        this.#draw();
+      }, { title: "Remove this sentence" });
+      const note = this.#isOutdated(sentence)
+        ? "This belongs to the run that you have left. “Done” leaves it out."
+        : sentence.happened.join(" ") || "Nothing happens.";
+      return make("li", {}, input, make("small", {}, note), make("div", { class: "beat-tools" }, remove));
+    }));
+    this.#now.textContent = this.#happened.slice(-6).join(" ");
+    this.#field.placeholder = this.#happened.at(-1) ?? "Click an actor. Then type what has happened.";
+  }
+
+  stop() {
+    const { frame, canvas } = this.editor;
+    this.#listeners.abort();
+    this.#field.remove();
+    [frame.isRecording, frame.nextRun, canvas.isLent] = [false, "", false];
+    frame.sync();
+  }
+}

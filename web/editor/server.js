@@ -1,0 +1,55 @@
+/** Talks to `synod watch` or to the studio, and waits for them while they are away. */
+import { rejection } from "../errors.js";
+
+/** The folder of the deck's pages. */
+export const SERVER = new URL("./", location.href);
+/** Tells this deck from all others that this browser has edited. */
+export const DECK_KEY = `${SERVER.pathname}${document.body.dataset.deck}`;
+/** Whether the editor is inside the studio's page. */
+export const IN_STUDIO = !document.body.dataset.deck;
+
+const RETRY_MS = 1000;
+let { token = "" } = document.body.dataset;
+
+/** The address of a page as the editor shows it. @param {string} path */
+export const previewOf = (path) => new URL(`.preview/${path}`, SERVER).href;
+
+/** @type {(path: string, body: string) => Promise<Response | undefined>} */
+export const post = (path, body) =>
+  fetch(new URL(path, SERVER), { method: "POST", headers: { "X-Synod-Token": token }, body })
+    .catch(() => undefined);
+
+/** Gets the token of a server that was started again. Returns false if only a reload can. */
+async function renewToken() {
+  const response = await fetch(new URL(".editor", SERVER)).catch(() => undefined);
+  if (response?.status === 403) return false;
+  const page = new DOMParser().parseFromString(await response?.text() ?? "", "text/html");
+  // Another deck may have got the same port.
+  if (page.body.dataset.deck === document.body.dataset.deck) token = `${page.body.dataset.token}`;
+  return true;
+}
+
+/**
+ * Sends a request until the server answers.
+ * @param {object} request
+ * @param {(event: "offline" | "online" | "restarted" | "stale") => void} report
+ * @returns {Promise<any>}
+ */
+export async function send(request, report) {
+  for (;;) {
+    const used = token;
+    const response = await post(".edit", JSON.stringify(request));
+    const text = await response?.text().catch(() => undefined);
+    if (response && text !== undefined && ![403, 404, 503].includes(response.status)) {
+      report("online");
+      return response.ok ? JSON.parse(text) : rejection(text);
+    }
+    if (response?.status === 403 && !await renewToken()) report("stale");
+    if (token !== used) {
+      report("restarted");
+      return { type: "restarted" };
+    }
+    report("offline");
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  }
+}

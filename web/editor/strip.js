@@ -1,0 +1,223 @@
+/**
+ * The thumbnails on the left, with which slides are selected, moved, copied, hidden and deleted.
+ *
+ * @import { Editor, Slide } from "./types.js"
+ */
+import { make } from "../make.js";
+import { SLIDE_WIDTH } from "./canvas.js";
+import { previewOf } from "./server.js";
+import { button, openMenu, plainText, toast } from "./widgets.js";
+
+/** Thumbnails wait for a pause, so that they do not slow the slide itself. */
+const THUMBNAIL_DELAY_MS = 350;
+
+/** @type {(editor: Editor, slide: Slide) => string} */
+export function nameOf({ deck }, slide) {
+  const isCover = slide === deck.slides[0] && !slide.cells.title;
+  return plainText(isCover ? deck.outline?.settings.title ?? "" : slide.name) || "Untitled";
+}
+
+/** Deletes a slide, and says what has gone with it. @type {(editor: Editor, slide: Slide) => void} */
+export async function deleteSlide(editor, slide) {
+  const { deck } = editor;
+  if (deck.slides.length === 1) return toast("A lesson needs at least one slide.");
+  const what = `“${nameOf(editor, slide)}”${slide.scene ? " and its animation" : ""}`;
+  if (await deck.changeSlide("remove", { key: slide.key })) {
+    toast(`Deleted ${what}.`, button("Undo", () => deck.revert("undo")));
+  }
+}
+
+/** @param {Editor} editor */
+export function makeStrip(editor) {
+  const { deck, canvas } = editor;
+  const list = make("ol", {});
+  /** @type {Map<number, Thumbnail>} */
+  const thumbnails = new Map();
+  let [timer, selected] = [0, 0];
+
+  const loadVisible = () => {
+    const { top, bottom } = list.getBoundingClientRect();
+    for (const thumbnail of thumbnails.values()) {
+      const rect = thumbnail.element.getBoundingClientRect();
+      thumbnail.load(rect.bottom > top - 200 && rect.top < bottom + 200);
+    }
+  };
+  const schedule = () => {
+    clearTimeout(timer);
+    timer = setTimeout(loadVisible, THUMBNAIL_DELAY_MS);
+  };
+  list.addEventListener("scroll", schedule);
+  new ResizeObserver(([{ contentRect }]) => {
+    list.style.setProperty("--scale", `${(contentRect.width - 26) / SLIDE_WIDTH}`);
+    schedule();
+  }).observe(list);
+
+  deck.follow(() => {
+    const hadFocus = list.contains(document.activeElement);
+    for (const [key, { element }] of thumbnails) {
+      if (!deck.find(key) && thumbnails.delete(key)) element.remove();
+    }
+    deck.slides.forEach((slide, index) => {
+      const thumbnail = thumbnails.get(slide.key) ?? new Thumbnail(editor, slide.key);
+      thumbnails.set(slide.key, thumbnail);
+      const there = list.children[index];
+      if (there !== thumbnail.element) list.insertBefore(thumbnail.element, there ?? null);
+      thumbnail.draw(slide, index);
+    });
+    const current = thumbnails.get(deck.selected);
+    if (selected !== deck.selected) current?.element.scrollIntoView({ block: "nearest" });
+    const isLost = hadFocus && !list.contains(document.activeElement);
+    if (isLost || hadFocus && selected !== deck.selected) current?.button.focus();
+    selected = deck.selected;
+    schedule();
+  });
+
+  list.addEventListener("keydown", (event) => onKey(editor, event));
+  const add = button("+ New slide", () => canvas.addSlide(), { title: "Ctrl+M", class: "add" });
+  return make("nav", { class: "strip", "aria-label": "Slides" }, add, list);
+}
+
+/** @type {(editor: Editor, event: KeyboardEvent) => void} */
+function onKey(editor, event) {
+  const { deck, canvas } = editor;
+  const { slide, slides } = deck;
+  if (!slide || !(/** @type {Element} */ (event.target).matches(".thumbnail"))) return;
+  const index = slides.indexOf(slide);
+  const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+  const to = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: slides.length - 1 }[event.key];
+
+  if (to !== undefined && slides[to]) {
+    if (hasModifier) deck.changeSlide({ move: to });
+    else deck.select(slides[to].key);
+  } else if (event.key === "Delete" || event.key === "Backspace") deleteSlide(editor, slide);
+  else if (event.key === "Enter") canvas.title.field.focus("end");
+  else if (hasModifier && event.code === "KeyD") deck.changeSlide("copy");
+  else return;
+  event.preventDefault();
+}
+
+/** The key of the slide that is being dragged. */
+let dragged = 0;
+
+class Thumbnail {
+  #number = make("span", { class: "number" });
+  #picture = make("span", { class: "picture" });
+  #name = make("span", { class: "name" });
+  /** The version of the page that it shows. */
+  #loaded = "";
+
+  /** @param {Editor} editor @param {number} key */
+  constructor(editor, key) {
+    this.editor = editor;
+    this.key = key;
+    this.#picture.append(this.#name);
+    this.button = button(this.#picture, () => {
+      editor.deck.select(key);
+      // Safari gives a button no focus when it is clicked.
+      this.button.focus();
+    }, { class: "thumbnail" });
+    this.more = button("⋯", () => this.#openMenu(), { title: "Actions for this slide", class: "more" });
+    this.element = make("li", { draggable: "true" }, this.#number, this.button, this.more);
+    this.element.addEventListener("contextmenu", (event) => {
+      event.preventDefault();
+      this.#openMenu();
+    });
+    this.#listenToDragging();
+  }
+
+  #listenToDragging() {
+    const { element, editor: { deck } } = this;
+    /** @param {DragEvent} event */
+    const isBelow = ({ clientY }) => {
+      const { top, height } = element.getBoundingClientRect();
+      return clientY > top + height / 2;
+    };
+    element.addEventListener("dragstart", (event) => {
+      dragged = this.key;
+      event.dataTransfer?.setData("application/x-synod-slide", "");
+    });
+    element.addEventListener("dragend", () => dragged = 0);
+    element.addEventListener("dragover", (event) => {
+      if (!dragged) return;
+      event.preventDefault();
+      element.dataset.drop = isBelow(event) ? "below" : "above";
+    });
+    element.addEventListener("dragleave", () => delete element.dataset.drop);
+    element.addEventListener("drop", (event) => {
+      delete element.dataset.drop;
+      if (!dragged) return deck.select(this.key);
+      const others = deck.slides.filter(({ key }) => key !== dragged);
+      const index = others.findIndex(({ key }) => key === this.key);
+      if (index >= 0) deck.changeSlide({ move: index + Number(isBelow(event)) }, { key: dragged });
+    });
+  }
+
+  #openMenu() {
+    const { editor, key } = this;
+    const { deck } = editor;
+    deck.select(key);
+    const slide = /** @type {Slide} */ (deck.slide);
+    const index = deck.slides.indexOf(slide);
+    /** @type {[string, () => unknown][]} */
+    const moves = [];
+    if (index > 0) moves.push(["Move up", () => deck.changeSlide({ move: index - 1 })]);
+    if (deck.slides[index + 1]) moves.push(["Move down", () => deck.changeSlide({ move: index + 1 })]);
+    openMenu(this.more, [
+      ["New slide below", () => editor.canvas.addSlide()],
+      ["Duplicate", () => deck.changeSlide("copy")],
+      ...moves,
+      [slide.hidden ? "Show" : "Hide", () => deck.changeSlide({ hide: !slide.hidden })],
+      ["Delete", () => deleteSlide(editor, slide)],
+    ]);
+  }
+
+  /** @type {(slide: Slide, index: number) => void} */
+  draw(slide, index) {
+    const isSelected = slide.key === this.editor.deck.selected;
+    const name = nameOf(this.editor, slide);
+    const label = `${index + 1}: ${name}${slide.hidden ? " (hidden)" : ""}`;
+    if (this.button.getAttribute("aria-label") !== label) {
+      this.button.setAttribute("aria-label", label);
+      this.#number.textContent = `${index + 1}`;
+      this.#name.textContent = name;
+      this.element.classList.toggle("is-hidden", slide.hidden);
+    }
+    if (this.button.getAttribute("aria-current") === `${isSelected}`) return;
+    this.button.setAttribute("aria-current", `${isSelected}`);
+    this.button.tabIndex = this.more.tabIndex = isSelected ? 0 : -1;
+  }
+
+  /** Shows the current page of its slide, or frees the memory for it. @param {boolean} isVisible */
+  async load(isVisible) {
+    const { deck } = this.editor;
+    const path = deck.pathOf(deck.find(this.key));
+    const version = isVisible && path && deck.status?.pages[path] || "";
+    if (version === this.#loaded || deck.isRearranged) return;
+    this.#loaded = version;
+    const old = [...this.#picture.querySelectorAll("iframe")];
+    const response = version ? await fetch(previewOf(path)).catch(() => undefined) : undefined;
+    const html = response?.ok && await response.text();
+    if (this.#loaded !== version) return;
+    if (!html) return old.forEach((frame) => frame.remove());
+
+    const frame = make("iframe",
+      { srcdoc: withoutPlayer(html), tabindex: "-1", inert: "", title: "Thumbnail" });
+    frame.addEventListener("load", () => {
+      frame.className = "ready";
+      old.forEach((frame) => frame.remove());
+    });
+    this.#picture.append(frame);
+  }
+}
+
+/** Makes a page that stands still. Its policy goes, too: that of the editor applies. @param {string} html */
+function withoutPlayer(html) {
+  const page = new DOMParser().parseFromString(html, "text/html");
+  for (const element of page.querySelectorAll("script, meta[http-equiv], link")) element.remove();
+  page.documentElement.dataset.tab = "closed";
+  page.head.append(make("style", {}, `html { overflow: hidden; }
+    .controls, #explore, #menu, header, .skip { visibility: hidden; }
+    [data-points] li { visibility: visible !important; }
+    .plain .images img { max-height: 45vh; max-width: 40vw; }`));
+  return `<!doctype html>${page.documentElement.outerHTML}`;
+}

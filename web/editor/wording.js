@@ -1,0 +1,94 @@
+/** The words with which the editor offers the keys of a scene. Others get the schema's label. */
+
+/** The label of a key or of a field in it, and what it is for. @type {Record<string, string[]>} */
+const KEYS = {
+  cast: ["Number of actors"],
+  "cast.name": ["Role"],
+  "cast.value": ["Number"],
+  faults: ["Readers, and you while recording, may"],
+  drive: ["How it runs"],
+  without: ["Lines left out on this slide", "Choose a line in the tab Protocol, or label it there: @name."],
+  with: ["Wrong lines put in on this slide"],
+  switches: ["Lines that readers can strike out"],
+  show: ["Values in the picture"],
+  fill: ["The value that colours an actor"],
+  limits: ["Limits of the protocol"],
+  numbers: ["Numbers that readers can change", "List the values from which they choose."],
+  dare: ["What readers have to reach or break"],
+  waits: ["Messages that wait for a click", "If none is ticked, all wait."],
+  never: ["What the slide says if that is impossible"],
+  find: ["Let Synod find a run that reaches or breaks"],
+  start: ["Clicks before the slide opens", "One on each line."],
+  demo: ["Clicks that play instead of a story", "One on each line."],
+  story: ["The story, with what each sentence waits for"],
+  guess: ["The answers, with what makes each right"],
+  "guess.right": ["Right, because I say so"],
+  "guess.when": ["Right if this holds at the end"],
+  "guess.always": ["Right if no run breaks"],
+  "guess.breaks": ["Right if some run breaks"],
+  dead: ["Crashed from the start"],
+  lit: ["Highlighted"],
+  says: ["Speech bubbles"],
+  cluster: ["A box around roles"],
+  registers: ["What actors hold"],
+  "registers.name": ["Actor or role"],
+  "registers.value": ["Name and value, one on each line"],
+  messages: ["Messages under way", "One on each line."],
+  channels: ["Lines between actors", "Two roles or actors on each line."],
+  description: ["Description for screen readers"],
+  values: ["Values in a table beside the picture"],
+  endings: ["List how runs end, after this word"],
+  seeds: ["Seeds of other runs"],
+  slides: ["Numbers of other slides that show it"],
+  grid: ["Grid of lists"],
+  "grid.list": ["The list"],
+  "grid.colour": ["Field that colours an entry"],
+  "grid.solid": ["Register up to which entries are solid"],
+  ring: ["Ring"],
+  "ring.size": ["Number of places"],
+  "ring.at": ["Register with an actor’s place"],
+  "ring.from": ["Register where its arc begins"],
+  "ring.first": ["Number of the first place"],
+  bars: ["Bars", "Fill in “while”, or else “from” and “to”."],
+  chart: ["Chart", "Add one title with its number. A second entry called “target” is a dashed line."],
+  "chart.name": ["Title"],
+  "chart.value": ["Number"],
+  "role.name": ["Name that readers see"],
+  "role.names": ["Names of single actors, one on each line"],
+};
+
+/** @type {Record<string, Record<string, string>>} */
+const OPTIONS = {
+  faults: {
+    kill: "crash an actor",
+    restart: "restart a crashed actor",
+    drop: "lose a message",
+    hold: "delay a message",
+    duplicate: "send a message twice",
+    isolate: "cut an actor off",
+    split: "split the network",
+    heal: "connect an actor again",
+  },
+  drive: {
+    "": "One step for each click (default)",
+    step: "One step for each click",
+    auto: "By itself, after a click",
+    network: "Readers deliver the messages",
+  },
+  "role.colour": {
+    "": "Automatic", client: "Blue", server: "Teal", replica: "Olive", proposer: "Brown",
+    acceptor: "Purple", learner: "Green",
+  },
+  "role.shape": { "": "Automatic" },
+  "value.": { "": "Automatic", plain: "no colour" },
+};
+
+/** @type {(name: string, label: string) => [label: string, help?: string]} */
+export function describeKey(name, label) {
+  const [title = label.charAt(0).toUpperCase() + label.slice(1), help] = KEYS[name] ?? [];
+  return [title, help];
+}
+
+/** @type {(name: string, option: string) => string} */
+export const describeOption = (name, option) => OPTIONS[name]?.[option] ??
+  (option.replaceAll("_", " ") || (name.startsWith("fill") ? "Automatic" : "None"));
