@@ -72,7 +72,7 @@ export class Inputs {
    * @returns {BoundField}
    */
   rich(target, options) {
-    const box = make("div", { class: `rich ${options.format}` });
+    const box = make("div", { class: "rich", "data-format": options.format });
     /** @type {Target | undefined} */
     let bound;
     let shown = "";
