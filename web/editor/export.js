@@ -23,9 +23,10 @@ export function openExportMenu(editor, anchor) {
 /** @type {(editor: Editor, format: string) => Promise<void>} */
 async function download(editor, format) {
   const { deck, drafts } = editor;
-  toast("Preparing the file…");
+  const slow = setTimeout(() => toast("Preparing the file…"), 600);
   await waitForBuild(deck);
   const response = await post(".export", format);
+  clearTimeout(slow);
   if (!response?.ok) {
     // This machine may have no browser that Synod can print with.
     if (format === "pdf") return print(editor);

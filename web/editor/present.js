@@ -16,7 +16,7 @@ export function openPresentMenu(editor, anchor) {
   openMenu(anchor, [
     ["From this slide", () => show(editor, `${talk}#${page}${start}`, true)],
     ["From the beginning", () => show(editor, `${talk}#index.html${start}`, true)],
-    ["Rehearse with notes", () => show(editor, `${talk}?from=${page}#presenter`, false),
+    ["Rehearse with notes", () => show(editor, `${talk}#${page}${start}`, false),
       "Your notes, the next slide and a clock"],
     ["With a second screen", () => open(`${talk}#${page}${start}`),
       "Opens a new tab. Press S there to get your notes in a second window"],
@@ -25,7 +25,8 @@ export function openPresentMenu(editor, anchor) {
 
 /** @type {(editor: Editor, address: string, isFullScreen: boolean) => Promise<void>} */
 async function show({ deck }, address, isFullScreen) {
-  const frame = make("iframe", { title: "Talk", allow: "fullscreen; screen-wake-lock" });
+  const allow = "fullscreen; screen-wake-lock";
+  const frame = make("iframe", { title: "Talk", name: "synod-rehearsal", allow });
   const dialog = cover(frame, "Back to the editor (Esc)");
   if (isFullScreen) {
     dialog.classList.add("full");
@@ -53,7 +54,14 @@ async function show({ deck }, address, isFullScreen) {
     frame.focus();
   });
   await waitForBuild(deck);
-  frame.contentWindow?.location.replace(address);
+  if (isFullScreen) return frame.contentWindow?.location.replace(address);
+
+  // The presenter's window follows that of the audience, and knows it as its opener.
+  const audience = make("iframe", { src: address, class: "audience", inert: "", title: "Audience" });
+  const presenter = new URL("#presenter", address);
+  audience.addEventListener("load", () => audience.contentWindow?.open(presenter, frame.name),
+    { once: true });
+  frame.after(audience);
 }
 
 /** Shows a slide with the deck's own scripts, which get no access to the editor. @param {Editor} editor */

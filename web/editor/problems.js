@@ -48,7 +48,7 @@ export function listProblems(editor) {
   if (failure) {
     /** @type {Entry["fixes"][0]} */
     const dismiss = ["Never mind", () => { deck.failure = undefined; deck.changed(); }];
-    const problems = failure.error.kind === "rejected" ? failure.error.problems : [];
+    const problems = failure.error.kind === "rejected" ? distinct(failure.error.problems) : [];
     const refused = problems.map((problem) => describe(editor, problem, failure.retry));
     if (!problems.length) refused.push({ message: "This has just changed. Try again.", fixes: [] });
     entries.push(...refused.map((entry) => ({
@@ -60,7 +60,18 @@ export function listProblems(editor) {
 
   /** @param {string[][]} paths */
   const remove = (paths) => deck.edit(() => ({ do: "set_keys", keys: paths.map((it) => [it, null]) }));
-  return [...entries, ...deck.status?.problems.map((it) => describe(editor, it, remove)) ?? []];
+  const built = distinct(deck.status?.problems ?? []);
+  return [...entries, ...built.map((it) => describe(editor, it, remove))];
+}
+
+/**
+ * A key with several errors is one problem to an author, with one fix.
+ * @param {Problem[]} problems
+ */
+function distinct(problems) {
+  const keys = problems.map(({ setting, is_warning, message, line, file }) =>
+    `${setting[2] && !is_warning ? setting : [file, line, message]}`);
+  return problems.filter((_, index) => keys.indexOf(keys[index]) === index);
 }
 
 /** @type {(editor: Editor, draft: Draft) => Entry[]} */
@@ -92,7 +103,7 @@ function describeDraft(editor, draft) {
   /** @param {string[][]} paths */
   const remove = (paths) => drafts.retry(draft, { remove: [...draft.remove ?? [], ...paths] });
   const renamed = file && findRenamedRole(draft.before, text);
-  const problems = renamed ? [] : error.problems;
+  const problems = renamed ? [] : distinct(error.problems);
   const entries = problems.map((problem) => {
     const entry = describe(editor, problem, remove);
     const { word = "", candidates = [] } = problem.replacement ?? {};

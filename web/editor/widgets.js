@@ -106,7 +106,8 @@ export function openMenu(anchor, items) {
   menu.style.top = `${Math.max(4, Math.min(bottom + 4, innerHeight - menu.offsetHeight - 4))}px`;
 }
 
-const TOAST_MS = 8000;
+const TOAST_MS = 7000;
+let toastedAt = 0;
 const toasts = make("div", { class: "toasts", role: "status" });
 document.body.append(toasts);
 
@@ -114,8 +115,10 @@ document.body.append(toasts);
 export function toast(message, ...actions) {
   const shown = make("p", {}, make("span", {}, message), ...actions);
   shown.addEventListener("click", () => shown.remove());
+  // Those about one action, such as dropping several files, stay together.
+  if (Date.now() - toastedAt > 1500 || toasts.children.length > 3) toasts.replaceChildren();
+  toastedAt = Date.now();
   toasts.append(shown);
-  if (toasts.children.length > 3) toasts.firstChild?.remove();
   setTimeout(() => shown.remove(), TOAST_MS);
 }
 

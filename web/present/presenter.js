@@ -10,11 +10,9 @@ import { presenterOf } from "./agreement.js";
 import { hearSlide, showSlide, tellSlide } from "../framed.js";
 import { keyName } from "../keyboard.js";
 import { knownToken, newToken, stored } from "../stored.js";
-import { DECK, isPage, load, nameFrame } from "./frame.js";
+import { DECK, load, nameFrame } from "./frame.js";
 import { asTime, paceOf, stepsTo } from "./pace.js";
 
-/** The slide at which a rehearsal begins. */
-const FIRST = new URLSearchParams(location.search).get("from") ?? "";
 
 /**
  * The clock of the talk, which survives a reload: the time that has passed, and when the clock was
@@ -171,7 +169,7 @@ export function startPresenter() {
     drawTimes(clock, shown.nth, shown.beat);
     find(".desk .gone").hidden = isThere();
     // Without an audience's window, we still show the deck.
-    if (!isThere() && !shown.name) show({ ...shown, name: isPage(FIRST) ? FIRST : DECK.pages[0].name });
+    if (!isThere() && !shown.name) show({ ...shown, name: DECK.pages[0].name });
   };
 
   const { want, isThere, reopen } = presenterOf(knownToken(), show, newToken);
