@@ -39,7 +39,7 @@ async function show({ deck }, address, isFullScreen) {
   const closeOnEscape = (/** @type {HTMLIFrameElement} */ inner) => {
     const page = inner.contentDocument;
     page?.addEventListener("keydown", ({ key }) => {
-      const isInUse = page.querySelector("dialog[open], [role=menu], [data-curtain=black]");
+      const isInUse = page.activeElement?.closest("dialog, [popover], [role=menu]");
       if (key === "Escape" && !isInUse) dialog.close();
     }, true);
     // The events of loading do not bubble.
@@ -59,8 +59,10 @@ async function show({ deck }, address, isFullScreen) {
   // The presenter's window follows that of the audience, and knows it as its opener.
   const audience = make("iframe", { src: address, class: "audience", inert: "", title: "Audience" });
   const presenter = new URL("#presenter", address);
-  audience.addEventListener("load", () => audience.contentWindow?.open(presenter, frame.name),
-    { once: true });
+  audience.addEventListener("load", () => {
+    closeOnEscape(audience);
+    audience.contentWindow?.open(presenter, frame.name);
+  }, { once: true });
   frame.after(audience);
 }
 
