@@ -6,7 +6,7 @@
  */
 import { make } from "../make.js";
 import { shape } from "../player/draw/shape.js";
-import { button, hint, openDialog, plainText, section } from "./widgets.js";
+import { button, hint, labelled, openDialog, plainText, section } from "./widgets.js";
 
 /**
  * The starters of `src/workspace/edit/animation.rs`, each with the points and lines of its icon.
@@ -52,9 +52,9 @@ function openAnimations(editor) {
     dialog.close();
     add(editor, animation, tab);
   };
-  const name = plainText(deck.slide?.name ?? "").replace(/^New slide$/, "");
+  const name = make("input", { type: "text", placeholder: "e.g. heartbeat" });
   const starters = STARTERS.map(([starter, title, note, points, lines]) => card(title, note,
-    choose({ from: "starter", starter, name }, "Protocol"), drawIcon(points, lines)));
+    () => choose({ from: "starter", starter, name: name.value }, "Protocol")(), drawIcon(points, lines)));
   const own = (deck.outline?.protocols ?? []).map((name) =>
     card(name, "a protocol of this lesson", choose({ from: "protocol", name }, "Story")));
   const fromLesson = () => {
@@ -64,11 +64,12 @@ function openAnimations(editor) {
 
   const dialog = openDialog("Add an animation",
     make("h3", {}, "Start a new protocol. Each of these already plays."),
+    labelled("Its name (optional)", name),
     make("div", { class: "cards" }, ...starters),
     make("h3", {}, "Or use one that exists"),
     make("div", { class: "cards" }, ...own, card("From a lesson…", "with its story", fromLesson),
       card("A still picture", "without a protocol", choose({ from: "still" }, "Picture"))));
-  starters[0].focus();
+  name.focus();
 }
 
 /**

@@ -9,6 +9,7 @@
  * @import { Target } from "./types.js"
  */
 import { make } from "../make.js";
+import { findSameLetter } from "./caret.js";
 import { NEW_TITLE } from "./deck.js";
 
 export const SLIDE_WIDTH = 1280;
@@ -54,6 +55,12 @@ export class Canvas {
     for (const name of ["focusin", "focusout"]) {
       this.sheet.addEventListener(name, () => setTimeout(() => this.draw()));
     }
+    this.text.box.addEventListener("mousedown", (event) => this.#pointAtLetter(event), true);
+    frame.addEventListener("press", (event) => {
+      const { target } = /** @type {CustomEvent} */ (event).detail;
+      // Images are changed where they are written, and so is a text that there is room for.
+      if (target.closest(".plain main") && !target.closest(".controls")) this.text.field.focus("end");
+    });
     frame.addEventListener("update", () => this.draw());
     deck.follow(() => this.draw());
   }
@@ -130,8 +137,11 @@ export class Canvas {
 
     text.field.setPlaceholder(this.isCover ? "What the lesson is about"
       : slide?.scene ? "Add a sentence" : "Add text, or drop an image");
+    const hasImages = !!page?.querySelector(".plain .images");
+    text.box.classList.toggle("beside", hasImages);
     if (!heading || !body || !page?.body.matches(".plain")) return;
-    // Texts and images share all the room below the title.
+    if (hasImages) return this.#placeBesideImages(page);
+    // The text has all the room below the title.
     const top = page.body.matches(".opens")
       ? body.getBoundingClientRect().top : heading.getBoundingClientRect().bottom + 20;
     const bottom = page.querySelector(".controls")?.getBoundingClientRect().top ?? SLIDE_HEIGHT;
@@ -141,6 +151,34 @@ export class Canvas {
       minHeight: "", height: `${Math.min(bottom, SLIDE_HEIGHT) - top}px`,
     });
     if (!slide?.cells.subtitle) text.box.style.fontSize = `${DEFAULTS.text[4]}px`;
+  }
+
+  /** The text has the column that the images leave, or else a band above the controls. @param {Document} page */
+  #placeBesideImages(page) {
+    const { style } = this.text.box;
+    const room = /** @type {Element} */ (page.querySelector(".under")).getBoundingClientRect();
+    const isAlone = page.querySelector("main")?.dataset.room === "alone";
+    const [left, , width] = isAlone ? DEFAULTS.text : [room.left, 0, room.width];
+    const top = isAlone ? 600 : parseFloat(style.top);
+    Object.assign(style, { left: `${left}px`, width: `${width}px`, top: `${top}px`,
+      maxHeight: `${SLIDE_HEIGHT - top - 8}px` });
+  }
+
+  /**
+   * An invisible field can wrap its lines differently from the slide. So a click into it puts the
+   * cursor at the letter that the slide shows there.
+   * @param {MouseEvent} event
+   */
+  #pointAtLetter(event) {
+    const [page, { box, field }] = [this.frame.document, this.text];
+    if (box.classList.contains("shown") || !page || event.button) return;
+    const { left, top, width } = this.sheet.getBoundingClientRect();
+    const [x, y] = [event.clientX - left, event.clientY - top].map((it) => it * SLIDE_WIDTH / width);
+    const offset = findSameLetter(page, x, y, field.element);
+    if (!offset) return;
+    event.preventDefault();
+    field.focus();
+    getSelection()?.collapse(...offset);
   }
 
   /**
@@ -158,7 +196,11 @@ export class Canvas {
     const [left, top, width, height] = rect ? [rect.x, rect.y, rect.width, rect.height] : fallback;
     const style = element && getComputedStyle(element);
     for (const name of COPIED_STYLES) box.style.setProperty(name, style?.getPropertyValue(name) ?? "");
-    if (!style) box.style.fontSize = `${fallback[4]}px`;
+    // A text without letters, such as an empty table, has no size on the slide.
+    if (!style || parseFloat(style.fontSize) < 12) {
+      box.style.lineHeight = "";
+      box.style.fontSize = `${fallback[4]}px`;
+    }
     Object.assign(box.style, {
       left: `${left}px`, top: `${top}px`, width: `${width}px`, height: "",
       minHeight: `${height}px`, maxHeight: `${SLIDE_HEIGHT - top - 8}px`,

@@ -13,7 +13,7 @@ import {
 } from "@codemirror/commands";
 import { indentUnit } from "@codemirror/language";
 import { linter, lintKeymap } from "@codemirror/lint";
-import { StateEffect, StateField, Transaction } from "@codemirror/state";
+import { EditorState, StateEffect, StateField, Transaction } from "@codemirror/state";
 import { Decoration, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 
 /**
@@ -94,6 +94,21 @@ function newLine(view) {
   return true;
 }
 
+/** Lines that begin like this have a fixed indentation, which they get as soon as that is clear. */
+const INDENTATIONS = /** @type {const} */ ([
+  [/^\s+(role|invariant|goal|possible|eventually|never|judge|search|limit|record|channels|outcome) \w$/, ""],
+  [/^\s*(on|action) [a-z]$/, INDENT],
+]);
+
+const outdenting = EditorState.transactionFilter.of((transaction) => {
+  if (!transaction.isUserEvent("input.type")) return transaction;
+  const { from, text } = transaction.newDoc.lineAt(transaction.newSelection.main.head);
+  const [, insert] = INDENTATIONS.find(([pattern]) => pattern.test(text)) ?? [];
+  if (insert === undefined) return transaction;
+  const changes = { from, to: from + text.search(/\S/), insert };
+  return [transaction, { changes, sequential: true }];
+});
+
 /**
  * Opens an editor.
  * @param {HTMLElement} parent
@@ -125,12 +140,15 @@ export function openCode(parent, text, { ask, onChange, revert }) {
     doc: text,
     extensions: [
       lineNumbers(), history(), highlightActiveLine(), indentUnit.of(INDENT), EditorView.lineWrapping,
-      completion(ask), mistakes(ask), extension, listener,
+      completion(ask), mistakes(ask), extension, listener, outdenting,
       EditorView.contentAttributes.of({ "aria-label": "Protocol. Escape and then Tab leaves it" }),
       keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]),
     ],
   });
   colour(view);
+  // A message below the editor takes some of its room, but must not hide the cursor.
+  const observer = new ResizeObserver(() => view.hasFocus && view.dispatch({ scrollIntoView: true }));
+  observer.observe(parent);
 
   const currentLine = () => view.state.doc.lineAt(view.state.selection.main.head);
   return {
@@ -156,7 +174,10 @@ export function openCode(parent, text, { ask, onChange, revert }) {
       view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
       view.focus();
     },
-    close: () => view.destroy(),
+    close() {
+      observer.disconnect();
+      view.destroy();
+    },
   };
 }
 

@@ -13,6 +13,7 @@
  */
 import { listenToBuilds } from "../listen.js";
 import { SERVER, send } from "./server.js";
+import { clearToasts } from "./widgets.js";
 
 /** The title with which the server adds a slide. */
 export const NEW_TITLE = "New slide";
@@ -227,6 +228,7 @@ export class Deck extends EventTarget {
 
   /** Undoes or redoes an edit, and goes to the slide that it was on. @param {"undo" | "redo"} way */
   revert(way) {
+    clearToasts();
     this.flush();
     return this.enqueueEdit(async () => {
       if (!this.outline?.history[way]) return;

@@ -13,7 +13,7 @@ export function openExportMenu(editor, anchor) {
   openMenu(anchor, [
     ["Website", () => download(editor, "zip"), "A ZIP archive of pages, for any web server"],
     ["Single file", () => download(editor, "single"), "One HTML file, to send by mail"],
-    ["PDF", () => IN_STUDIO ? print(editor) : download(editor, "pdf"), "One page for each slide"],
+    ["PDF", () => IN_STUDIO ? print(editor) : download(editor, "pdf"), "Each slide with the steps of its story"],
     ["Handout…", () => print(editor, ""), "Choose a layout, and print it"],
     ["Editable copy", () => download(editor, "copy"),
       "All files of the lesson, with your notes. Synod can open it again"],
@@ -52,7 +52,7 @@ async function download(editor, format) {
 }
 
 /** Opens the deck for paper. With a layout, the print dialog opens, too. @param {Editor} editor */
-async function print({ deck }, layout = "slides") {
+async function print({ deck }, layout = "stories") {
   await waitForBuild(deck);
   const path = [deck.language, "print.html"].filter(Boolean).join("/");
   const frame = make("iframe", { title: "Pages", src: `${previewOf(path)}#${layout}` });

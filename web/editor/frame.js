@@ -23,6 +23,14 @@ html { overflow: hidden; }
 [data-points-at] .value[data-pointed] { outline: 4px solid var(--client); }
 `;
 
+/** Adds a style in a way that the policy of a page allows. @type {(page: Document, style: string) => void} */
+export function addStyle(page, style) {
+  const window = /** @type {Window & typeof globalThis} */ (page.defaultView);
+  const sheet = new window.CSSStyleSheet();
+  sheet.replaceSync(style);
+  page.adoptedStyleSheets = [sheet];
+}
+
 export class SlideFrame extends EventTarget {
   element = make("div", { class: "frames" });
   /** Whether the slide is shown without its story, to record another. */
@@ -64,7 +72,9 @@ export class SlideFrame extends EventTarget {
     const window = this.document?.defaultView;
     // The page writes it there before it is left.
     window?.dispatchEvent(new Event("pagehide"));
-    return window?.location.hash ?? "";
+    // Without any click, it writes nothing, although timers may have run.
+    const time = this.document?.querySelector("svg.stage")?.getAttribute("data-time");
+    return window?.location.hash || (Number(time) ? `#run=0//${time}` : "");
   }
 
   /** @param {number} beat */
@@ -121,10 +131,7 @@ export class SlideFrame extends EventTarget {
   /** @param {Document} page */
   #connect(page) {
     const window = /** @type {Window & typeof globalThis} */ (page.defaultView);
-    // The page's policy allows no other style element.
-    const sheet = new window.CSSStyleSheet();
-    sheet.replaceSync(STYLE);
-    page.adoptedStyleSheets = [sheet];
+    addStyle(page, STYLE);
 
     const update = () => this.dispatchEvent(new Event("update"));
     const main = /** @type {HTMLElement} */ (page.querySelector("main"));
@@ -132,6 +139,12 @@ export class SlideFrame extends EventTarget {
     const status = /** @type {Element} */ (page.querySelector("[role=status]"));
     new MutationObserver(update).observe(status, { childList: true, subtree: true });
     new window.ResizeObserver(() => requestAnimationFrame(update)).observe(status);
+
+    // The menu of an actor must not be covered by the fields on top of the slide.
+    const markMenu = () => this.element.classList.toggle("has-menu", !!page.querySelector("dialog[open]"));
+    new MutationObserver(markMenu).observe(page.body, { attributeFilter: ["open"], subtree: true });
+    window.addEventListener("close", markMenu, true);
+    markMenu();
 
     /** @type {(name: string) => (event: Event) => void} */
     const pass = (name) => (detail) => this.dispatchEvent(new CustomEvent(name, { detail }));

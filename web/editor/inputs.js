@@ -54,6 +54,12 @@ export class Inputs {
     return [...this.#fields].find(({ field }) => field.hasFocus());
   }
 
+  /** @param {string} label */
+  findField(label) {
+    const fields = [...this.#fields].map(({ field }) => field);
+    return fields.find(({ element }) => element.getAttribute("aria-label") === label);
+  }
+
   /**
    * Calls `update` now, and after each change for as long as `element` is in the page.
    * @template {Element} T @param {T} element @param {() => void} update

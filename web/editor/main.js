@@ -5,6 +5,7 @@
  * @import { Editor } from "./types.js"
  */
 import { make } from "../make.js";
+import { stored } from "../stored.js";
 import { Canvas } from "./canvas.js";
 import { Deck } from "./deck.js";
 import { Drafts } from "./drafts.js";
@@ -53,6 +54,7 @@ async function start() {
   startProblems(editor);
   keepPlace(editor);
   deck.changed();
+  keepFocus(editor);
 }
 
 /** @param {Editor} editor */
@@ -89,6 +91,15 @@ function keepPlace({ deck, drafts }) {
     const isQuiet = drafts.all.every(({ typedAt }) => Date.now() - typedAt > 2000);
     if (isQuiet && drafts.isStored) location.reload();
   });
+}
+
+/** After a reload, typing goes on in the same field. @param {Editor} editor */
+function keepFocus({ inputs }) {
+  const name = "synod-editor-focus";
+  const label = stored(name);
+  if (label) inputs.findField(label)?.focus("end");
+  addEventListener("pagehide", () =>
+    stored(name, inputs.focused?.field.element.getAttribute("aria-label") ?? ""));
 }
 
 start();

@@ -17,8 +17,8 @@ const WORDING = {
   possible: ["This can always still happen",
     "Play to a moment that must stay within reach, and click the values that matter."],
   game: ["Make it a game",
-    "Readers deliver the messages, and try to reach a goal. Play to that goal, and click the " +
-    "values that show it."],
+    "Messages now wait until somebody clicks them. Play to the goal as your readers will, and " +
+    "then click the values that show it."],
 };
 /** How many conditions are offered at first. */
 const N_FIRST = 3;
@@ -45,6 +45,32 @@ export function startOpening({ deck, frame }, finish) {
     button("Start here", begin, { class: "main" }));
   element.prepend(backButton(finish));
   return { element, stop() {} };
+}
+
+/**
+ * Lets readers deliver the messages of the selected slide, so that its author can play to the goal
+ * as they will. A story stays on its slide, and the game gets a copy. Returns whether it has worked.
+ * @param {Editor} editor
+ */
+export async function prepareGame({ deck, drafts, frame }) {
+  const isCopied = NARRATING_KEYS.some((name) => deck.sceneKey(name)?.value);
+  if (!isCopied && deck.sceneKey("drive")?.value === "network") return true;
+  const group = drafts.openGroup();
+  if (isCopied && !await deck.changeSlide("copy", { group })) return false;
+
+  /** @param {string} key */
+  const path = (key) => ["scene", `${deck.slide?.scene}`, key];
+  frame.nextRun = "";
+  const isMade = await deck.edit(() => ({ do: "set_keys", keys: [[path("drive"), "network"]] }),
+    { group, remove: NARRATING_KEYS.map(path) });
+  if (isMade && isCopied) {
+    await deck.edit(({ cells }) =>
+      ({ do: "set_cell", column: "question", before: cells.question ?? "", text: "" }), { group });
+    toast("The game is on a copy of the slide, so that the story stays.");
+  }
+  // The details of the slide have to arrive.
+  await deck.enqueue(async () => {});
+  return isMade;
 }
 
 /** @type {(editor: Editor, purpose: keyof typeof WORDING, finish: () => void) => Tool} */
@@ -98,21 +124,10 @@ class ClaimTool {
         button(claim.replaceAll("_", " "), () => this.#dare(claim), { class: "row" }))] : [];
   }
 
-  /** A story stays on its slide, and the game gets a copy. @param {string} claim */
-  async #dare(claim) {
-    const { deck, drafts } = this.editor;
-    const group = drafts.openGroup();
-    const isCopied = NARRATING_KEYS.some((name) => deck.sceneKey(name)?.value);
-    if (isCopied && !await deck.changeSlide("copy", { group })) return;
-    /** @param {string} key */
-    const path = (key) => ["scene", `${deck.slide?.scene}`, key];
-    const isMade = await deck.edit(
-      () => ({ do: "set_keys", keys: [[path("drive"), "network"], [path("dare"), claim]] }),
-      { group, remove: NARRATING_KEYS.map(path), then: this.finish });
-    if (!isMade || !isCopied) return;
-    deck.edit(({ cells }) =>
-      ({ do: "set_cell", column: "question", before: cells.question ?? "", text: "" }), { group });
-    toast("The game is on a copy of the slide, so that the story stays.");
+  /** @param {string} claim */
+  #dare(claim) {
+    this.editor.deck.edit(({ scene }) => ({ do: "set_keys", keys: [[["scene", `${scene}`, "dare"], claim]] }),
+      { then: this.finish });
   }
 
   async #offer(isForced = false) {
@@ -164,7 +179,7 @@ class ClaimTool {
 
   /** With `show_run`, a slide shows a run that leads there. @param {Condition} condition */
   async #save(condition, show_run = false) {
-    const { deck, frame } = this.editor;
+    const { deck, drafts, frame } = this.editor;
     const [key, nSlides] = [deck.selected, deck.slides.length];
     const purpose = show_run ? "goal" : this.purpose;
     this.#show(hint("Synod is checking this…"));
@@ -174,7 +189,12 @@ class ClaimTool {
       if (deck.slides.length > nSlides) {
         deck.selectAfter(key);
         toast("It is on a new slide, so that the story of the other one stays.");
-      } else if (purpose !== "game" && !show_run) {
+      } else if (purpose === "game") {
+        // Readers have to be told what to do.
+        const caption = /** @type {const} */ ({ kind: "cell", slide: key, column: "subtitle" });
+        const goal = `Can you get to a moment at which ${condition.description}?`;
+        if (!drafts.read(caption)) drafts.write(caption, goal);
+      } else if (!show_run) {
         toast("Added to the end of the protocol. Synod now checks it after every change.");
       }
     };

@@ -17,7 +17,7 @@ export function makeProtocolTab(editor) {
   const { deck, drafts } = editor;
   const box = make("div", { class: "code" });
   const about = make("p", { class: "hint" });
-  const reference = make("div", { class: "reference", hidden: "", tabindex: "0", role: "region",
+  const reference = make("div", { class: "reference", tabindex: "0", role: "region",
     "aria-label": "Reference of the language" });
   const offer = make("div", {});
   const redrawOffer = redrawer(offer);
@@ -26,17 +26,28 @@ export function makeProtocolTab(editor) {
   let shown = /** @type {{ file: string, text: string, code?: CodeEditor } | undefined} */ (undefined);
   let line = 0;
 
+  /** It is below the slide, so that the protocol keeps all its room. @param {boolean} isShown */
+  const showReference = (isShown) => {
+    if (isShown) editor.canvas.element.after(reference);
+    else reference.remove();
+    toggleReference.ariaExpanded = `${isShown}`;
+  };
   const toggleReference = button("Language reference", async () => {
-    reference.hidden = !reference.hidden;
-    toggleReference.ariaExpanded = `${!reference.hidden}`;
+    showReference(!reference.isConnected);
+    if (reference.firstChild) return;
     // The text is the program's own.
-    reference.innerHTML ||= (await deck.ask({ do: "reference" })).html ?? "";
+    reference.innerHTML = (await deck.ask({ do: "reference" })).html ?? "";
+    const links = [...reference.querySelectorAll("h3")].map((heading) =>
+      button(`${heading.textContent}`, () => heading.scrollIntoView(), { class: "link" }));
+    reference.prepend(make("nav", { "aria-label": "Parts of the reference" }, ...links));
   }, { class: "outlined", "aria-expanded": "false" });
   const leaveOut = button("Leave this line out", () => shown?.code && leaveLineOut(editor, shown.code),
     { class: "outlined", title: "Only this slide then plays the protocol without the line at the cursor" });
-  const problems = makeProblemList(editor, ({ file }) => !!file && file === shown?.file);
+  const problems = makeProblemList(editor, ({ file, isWarning }) => !!file && file === shown?.file &&
+    // Advice is about the saved text, and its lines may not be those of a draft.
+    !(isWarning && drafts.find({ kind: "file", file })?.error));
   const work = make("div", { class: "protocol" },
-    make("div", { class: "actions" }, about, leaveOut, toggleReference), box, problems, reference);
+    make("div", { class: "actions" }, about, leaveOut, toggleReference), box, problems);
 
   /** @param {string} file */
   const open = async (file) => {
@@ -72,7 +83,8 @@ export function makeProtocolTab(editor) {
     if (line) shown.code.goToLine(line);
     line = 0;
   };
-  return { element: make("div", {}, offer, work), draw, open: (view) => line = Number(view) };
+  return { element: make("div", {}, offer, work), draw, open: (view) => line = Number(view),
+    close: () => showReference(false) };
 }
 
 /** Labels the line at the cursor, and adds the label to `without`. @type {(editor: Editor, code: CodeEditor) => void} */

@@ -96,7 +96,7 @@ export function startQuestion(editor, finish) {
   const question = input("Question", form.question, (it) => form.question = it);
   question.placeholder = "What will happen?";
   const element = section("Ask a question",
-    hint(hasRun ? "Readers choose an answer, and then watch the story."
+    hint(hasRun ? "The question stands in place of the title until the story has ended. Readers choose an answer first."
       : "First play the run that answers it. That run becomes the story of this slide."),
     labelled("Question", question),
     make("fieldset", {}, make("legend", {}, "Answers: tick the right one"), ...answers),

@@ -55,8 +55,8 @@ class Recorder {
     };
     const hasFaults = !!deck.sceneKey("faults")?.value;
     this.element = section("Recording",
-      hint("Click an actor. When something has happened, type a sentence and press Enter. Time " +
-        "stands still while you type."),
+      hint("Click an actor, or Play if the protocol has timers. When something has happened, type " +
+        "a sentence and press Enter. Time stands still while you type."),
       hasFaults ? hint("To crash an actor, click its ⋯ or the actor itself; to delay or lose a message, click it.")
         : button("Allow crashes and lost messages", () => this.#allowFaults(), { class: "link" }),
       this.#list, this.#now,
@@ -91,7 +91,8 @@ class Recorder {
     /** @param {KeyboardEvent} event */
     const onKey = (event) => {
       const isTyping = /** @type {Element} */ (event.target).closest("textarea, input[type=text], [role=textbox]");
-      if (isTyping || !/^\S$/u.test(event.key) || event.ctrlKey || event.metaKey) return;
+      const isText = /^\S$/u.test(event.key) || event.key === " " && field.value;
+      if (isTyping || !isText || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       field.focus();
       field.value += event.key;
@@ -195,11 +196,11 @@ class Recorder {
       }, { title: "Remove this sentence" });
       const note = this.#isOutdated(sentence)
         ? "This belongs to the run that you have left. “Done” leaves it out."
-        : sentence.happened.join(" ") || "Nothing happens.";
+        : sentence.happened.join(" ") || `Until ${(sentence.at / 1000).toFixed(1)} s.`;
       return make("li", {}, input, make("small", {}, note), make("div", { class: "beat-tools" }, remove));
     }));
     this.#now.textContent = this.#happened.slice(-6).join(" ");
-    this.#field.placeholder = this.#happened.at(-1) ?? "Click an actor. Then type what has happened.";
+    this.#field.placeholder = this.#happened.at(-1) ?? "Click an actor or Play. Then type what has happened.";
   }
 
   stop() {

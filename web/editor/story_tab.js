@@ -12,7 +12,7 @@
 import { make } from "../make.js";
 import { offerAnimation } from "./animations.js";
 import { makeKeyControl } from "./form.js";
-import { startClaim, startOpening } from "./moment.js";
+import { prepareGame, startClaim, startOpening } from "./moment.js";
 import { startQuestion } from "./question.js";
 import { RECORDING, startRecorder } from "./recorder.js";
 import { button, fold, hint, labelled, redrawer, section, toast } from "./widgets.js";
@@ -39,8 +39,9 @@ export function makeStoryTab(editor) {
     list.querySelector("button")?.focus({ preventScroll: true });
   };
   /** @param {string} view the name of a tool, and in further lines what it begins with */
-  const open = (view) => {
+  const open = async (view) => {
     const [name, ...lines] = view.split("\n");
+    if (name === "game" && !await prepareGame(editor)) return;
     close();
     tool = name === "record" ? startRecorder(editor, lines, finish)
       : name === "question" ? startQuestion(editor, finish)

@@ -5,11 +5,14 @@
  */
 import { make } from "../make.js";
 import { SLIDE_WIDTH } from "./canvas.js";
+import { addStyle } from "./frame.js";
 import { previewOf } from "./server.js";
 import { button, openMenu, plainText, toast } from "./widgets.js";
 
 /** Thumbnails wait for a pause, so that they do not slow the slide itself. */
 const THUMBNAIL_DELAY_MS = 350;
+const THUMBNAIL_STYLE = `.controls, #explore, #menu, header, .skip { visibility: hidden; }
+  [data-points] li { visibility: visible !important; }`;
 
 /** @type {(editor: Editor, slide: Slide) => string} */
 export function nameOf({ deck }, slide) {
@@ -195,14 +198,19 @@ class Thumbnail {
     if (version === this.#loaded || deck.isRearranged) return;
     this.#loaded = version;
     const old = [...this.#picture.querySelectorAll("iframe")];
-    const response = version ? await fetch(previewOf(path)).catch(() => undefined) : undefined;
+    const address = `${previewOf(path)}?thumbnail`;
+    // A page without a picture is light, and needs its script to arrange text and images.
+    const isLight = !deck.find(this.key)?.scene;
+    const response = version && !isLight ? await fetch(address).catch(() => undefined) : undefined;
     const html = response?.ok && await response.text();
     if (this.#loaded !== version) return;
-    if (!html) return old.forEach((frame) => frame.remove());
+    if (!version || !isLight && !html) return old.forEach((frame) => frame.remove());
 
-    const frame = make("iframe",
-      { srcdoc: withoutPlayer(html), tabindex: "-1", inert: "", title: "Thumbnail" });
+    const frame = make("iframe", { tabindex: "-1", inert: "", title: "Thumbnail", scrolling: "no" });
+    if (html) frame.srcdoc = withoutPlayer(html);
+    else frame.src = address;
     frame.addEventListener("load", () => {
+      if (frame.contentDocument) addStyle(frame.contentDocument, THUMBNAIL_STYLE);
       frame.className = "ready";
       old.forEach((frame) => frame.remove());
     });
@@ -215,9 +223,5 @@ function withoutPlayer(html) {
   const page = new DOMParser().parseFromString(html, "text/html");
   for (const element of page.querySelectorAll("script, meta[http-equiv], link")) element.remove();
   page.documentElement.dataset.tab = "closed";
-  page.head.append(make("style", {}, `html { overflow: hidden; }
-    .controls, #explore, #menu, header, .skip { visibility: hidden; }
-    [data-points] li { visibility: visible !important; }
-    .plain .images img { max-height: 45vh; max-width: 40vw; }`));
   return `<!doctype html>${page.documentElement.outerHTML}`;
 }

@@ -35,7 +35,7 @@ export function makeToolbar(editor) {
   const saved = make("span", { class: "saved" });
   const undo = button("↶", () => deck.revert("undo"), { title: "Undo (Ctrl+Z)" });
   const redo = button("↷", () => deck.revert("redo"), { title: "Redo (Ctrl+Y)" });
-  const checks = button("", () => openProblems(editor), { class: "checks" });
+  const checks = button("", () => openProblems(editor), { class: "checks", title: "Show details" });
   const exports = button("Export ▾", () => openExportMenu(editor, exports), { class: "outlined" });
   const present = button("▶ Present", () => openPresentMenu(editor, present), { class: "main" });
   const back = button("←", () => leave(editor), { title: IN_STUDIO ? "All lessons" : "Close the editor" });
@@ -101,10 +101,7 @@ function describeChecks(editor) {
   const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
   if (nErrors) return [counted(nErrors, "problem"), "error"];
-  if (search?.is === "running") {
-    const states = search.states.toLocaleString("en", { notation: "compact" });
-    return [search.states ? `Checking… ${states}` : "Checking…", "running"];
-  }
+  if (search?.is === "running") return ["Checking runs…", "running"];
   if (search?.is === "stopped") return ["Not fully checked", "warning"];
   return all.length ? [counted(all.length, "hint"), "warning"] : ["✓ All checks pass", "fine"];
 }

@@ -111,6 +111,8 @@ let toastedAt = 0;
 const toasts = make("div", { class: "toasts", role: "status" });
 document.body.append(toasts);
 
+export const clearToasts = () => toasts.replaceChildren();
+
 /** Shows a message for a while. @type {(message: string, ...actions: Node[]) => void} */
 export function toast(message, ...actions) {
   const shown = make("p", {}, make("span", {}, message), ...actions);

@@ -22,7 +22,7 @@ pub fn export_deck(inputs: &Inputs, format: &str) -> Exported {
                 "{}{suffix}.pdf",
                 archive::folder_name_for_title(&site.title)
             );
-            let document = print_site(&site, "slides", &env::temp_dir().join(&name));
+            let document = print_site(&site, "stories", &env::temp_dir().join(&name));
             Ok((name, document.map_err(Failure::into_message)?))
         }
         _ => Err("there is no such format".to_string()),

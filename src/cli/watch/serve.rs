@@ -28,6 +28,8 @@ use tokio_stream::wrappers::WatchStream;
 const PORT_RETRIES: u16 = 50;
 /// The number of slides that count as open: a presenter sees two.
 const OPEN_MAX: usize = 2;
+/// The query with which the editor asks for a slide that nobody is working on.
+const THUMBNAIL_QUERY: &str = "thumbnail";
 /// The header with the token of a page.
 const TOKEN_HEADER: &str = "x-synod-token";
 /// The maximum size of a request from the editor. An image of the maximum size has to fit, although
@@ -322,8 +324,7 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
     let deck = state.deck_updates.borrow().clone();
     match deck.render_page(path, request.uri().query(), token) {
         Some(page) => {
-            // The editor fetches thumbnails, and shows the slide itself in a frame.
-            if destination.is_none_or(|it| it != "empty") {
+            if request.uri().query() != Some(THUMBNAIL_QUERY) {
                 state.open.mark_most_recently_served(path);
             }
             text_response("text/html; charset=utf-8", page)

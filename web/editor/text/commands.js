@@ -19,8 +19,8 @@ export const COMMANDS = {
   code: toggleCode,
   table: insertTable,
   columns: toggleColumns,
-  addRow: tables.addRowAfter,
-  addColumn: tables.addColumnAfter,
+  addRow: addToTable(tables.addRowAfter, "vert"),
+  addColumn: addToTable(tables.addColumnAfter, "horiz"),
   removeRow: removeFromTable(tables.deleteRow, "height"),
   removeColumn: removeFromTable(tables.deleteColumn, "width"),
   removeTable: tables.deleteTable,
@@ -128,6 +128,18 @@ function insertTable(state, dispatch) {
   const { tr, start } = insertBlocks(state, [nodes.table.create(null, [row, row, row])]);
   dispatch?.(tr.setSelection(Selection.near(tr.doc.resolve(start))).scrollIntoView());
   return true;
+}
+
+/**
+ * Adds a row or a column, and moves the cursor into it.
+ * @type {(add: Command, axis: "vert" | "horiz") => Command}
+ */
+function addToTable(add, axis) {
+  return (state, dispatch) => add(state, dispatch && ((tr) => {
+    const cell = tables.cellAround(tr.selection.$head);
+    const next = cell && tables.nextCell(cell, axis, 1);
+    dispatch(next ? tr.setSelection(Selection.near(next)) : tr);
+  }));
 }
 
 /** @type {Command} */
