@@ -247,8 +247,9 @@ impl Workspace {
     }
 
     fn list_all_slides(&mut self) -> Response {
+        let deck = self.parsed.get_or_parse(&mut self.inputs, None);
         Response::Slides {
-            slides: slides::list_slides(self.parsed_deck().table.as_ref()),
+            slides: slides::list_slides(&self.inputs, deck.table.as_ref()),
             lessons: self.lessons.iter().map(LessonSlides::new).collect(),
             history: self.history.status(),
         }

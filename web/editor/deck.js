@@ -43,6 +43,8 @@ export class Deck extends EventTarget {
   isRearranged = false;
   /** The number of tasks in the queue that change files. */
   nEdits = 0;
+  /** The number of those that undo or redo. */
+  nReverts = 0;
   /**
    * The last action that was refused, and how to try it again without some keys.
    * @type {{ error: EditError, retry: (remove: string[][]) => void } | undefined}
@@ -52,6 +54,8 @@ export class Deck extends EventTarget {
   /** @type {Promise<unknown>} */
   #queue = Promise.resolve();
   #nKeys = 0;
+  /** The key for each identifier, so that a slide that comes back finds its drafts. */
+  #keys = new Map();
   /** New slides that the server does not have yet. @type {Set<Slide>} */
   #pending = new Set();
   #isRefreshQueued = false;
@@ -230,10 +234,13 @@ export class Deck extends EventTarget {
   revert(way) {
     clearToasts();
     this.flush();
+    this.nReverts += 1;
     return this.enqueueEdit(async () => {
-      if (!this.outline?.history[way]) return;
-      const [old, label] = [this.slides, this.outline.history[way]];
-      const { outline, error } = await this.ask({ do: way });
+      const [old, label] = [this.slides, this.outline?.history[way]];
+      const response = label ? await this.ask({ do: way }) : undefined;
+      this.nReverts -= 1;
+      if (!label || !response) return;
+      const { outline, error } = response;
       this.failure = error && { error, retry: () => {} };
       if (error) return;
       this.adopt(outline);
@@ -262,8 +269,9 @@ export class Deck extends EventTarget {
       if (known) this.#pending.delete(known);
       // While the deck has errors, the pages of the last good build are shown.
       const page = slide.page ?? (slide.hidden ? null : known?.page ?? null);
-      return { ...slide, page, key: known?.key ?? ++this.#nKeys };
+      return { ...slide, page, key: known?.key ?? this.#keys.get(slide.id) ?? ++this.#nKeys };
     });
+    for (const { id, key } of slides) this.#keys.set(id, key);
     for (const slide of this.#pending) slides.splice(old.indexOf(slide), 0, slide);
 
     const hasMoved = (/** @type {Slide} */ slide) =>

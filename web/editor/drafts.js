@@ -7,6 +7,7 @@
  */
 import { rejection } from "../errors.js";
 import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
+import { rebase } from "./rebase.js";
 
 /** How long to wait for the next key. Half a line of a protocol is rarely worth checking. */
 const DELAY_MS = { cell: 60, setting: 60, field: 150, key: 250, file: 450 };
@@ -20,7 +21,9 @@ export const idOf = (target) => JSON.stringify(Object.entries(target).sort());
 
 /** @type {(details: Details | undefined, target: Target) => import("../api.js").TextField | void} */
 const findField = (details, target) => target.kind === "field"
-  ? details?.texts.filter(({ called }) => called === target.label)[target.nth] : undefined;
+  ? details?.texts.filter(({ called }) =>
+    // In a translation, the original follows the label.
+    called === target.label || called.startsWith(`${target.label}: `))[target.nth] : undefined;
 
 export class Drafts {
   /** @type {Map<string, Draft>} */
@@ -99,7 +102,10 @@ export class Drafts {
     this.#last = { ...this.#last, id, at: now };
 
     const draft = this.#drafts.get(id) ?? { target, before: this.saved(target) };
-    const written = Object.assign(draft, { text, typedAt: now, group: this.#last.group });
+    // The field still shows the text from before the undo.
+    const shownAtUndo = this.deck.nReverts ? this.#drafts.get(id)?.shownAtUndo ?? this.read(target)
+      : this.#drafts.get(id)?.shownAtUndo;
+    const written = Object.assign(draft, { text, shownAtUndo, typedAt: now, group: this.#last.group });
     this.#drafts.set(id, written);
     if (target.kind !== "local") {
       clearTimeout(this.#timers.get(written));
@@ -139,21 +145,25 @@ export class Drafts {
     if (draft.target.kind !== "local") await this.deck.enqueueEdit(() => this.#save(draft));
   }
 
-  /** @param {Draft} draft */
+  /** @type {(draft: Draft) => Promise<void>} */
   async #save(draft) {
     const { target, text, sent } = draft;
+    // What was typed during an undo has to wait for that.
     if (this.find(target) !== draft) return;
+    if (draft.shownAtUndo !== undefined && this.deck.nReverts) return void this.#enqueue(draft);
     draft.sent = text;
     this.#store();
-    let response = await this.#send(draft, text);
+    const response = await this.#send(draft, text);
 
-    // The other version is the author's own if a response was missed, or if the last thing that
-    // happened there was an undo.
+    // The other version is the author's own if a response was missed, or an undo was under way.
     const current = response.error?.kind === "conflict" ? response.error.current : undefined;
-    if (current !== undefined && current.trim() === sent?.trim()) {
-      draft.before = current;
-      response = await this.#send(draft, text);
+    if (current !== undefined && (current.trim() === sent?.trim() || draft.shownAtUndo !== undefined)) {
+      if (draft.shownAtUndo !== undefined) draft.text = rebase(draft.shownAtUndo, draft.text, current);
+      [draft.before, draft.shownAtUndo] = [current, undefined];
+      this.#store();
+      return this.#save(draft);
     }
+    draft.shownAtUndo = undefined;
     draft.error = response.error;
     if (!response.error) await this.#settle(draft, text, response);
     this.#store();

@@ -4,15 +4,17 @@ use crate::deck::columns::{COLUMNS, SlideColumn};
 use crate::deck::image::has_image_extension;
 use crate::deck::slides::RawSlide;
 use crate::diagnostic::Source;
+use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
 use crate::table::change::Change;
+use crate::table::toml_patch::{KeyValue, read_value};
 use crate::workspace::edit::scenes::{
     append_scene_copy, find_scene_name, import_scene, keep_role_looks, release_scene,
 };
 use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::{ParsedDeck, SlideTable};
-use crate::workspace::slice::{SCENES_FILE, scene_names_and_ranges};
+use crate::workspace::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
 use crate::workspace::slide_tracker::SlideMove;
 use crate::workspace::starter::Lesson;
 use crate::workspace::transaction::Transaction;
@@ -29,7 +31,7 @@ pub struct SlideSummary {
     pub name: String,
     /// Whether readers do not see it.
     pub hidden: bool,
-    /// Whether it names a scene.
+    /// Whether it has a scene.
     pub has_scene: bool,
 }
 
@@ -98,24 +100,48 @@ pub struct AddCounterexampleRequest {
 type Cells = BTreeMap<&'static str, String>;
 
 /// Lists the slides of a table in their order, including hidden ones.
-pub fn list_slides(table: Option<&SlideTable>) -> Vec<SlideSummary> {
+pub fn list_slides(inputs: &Inputs, table: Option<&SlideTable>) -> Vec<SlideSummary> {
+    let listed = list_numbers_with_scene(inputs);
+    let is_listed = |row: &RawSlide| {
+        let mut cells = [SlideColumn::State, SlideColumn::Page].into_iter();
+        let number = cells.find_map(|column| row.non_empty_cell(column)?.parse().ok());
+        number.is_some_and(|it| listed.contains(&it))
+    };
     let rows = table.into_iter().flat_map(|table| &table.rows);
     let summaries = rows.map(|row| SlideSummary {
         row: row.row,
         name: row.name().to_string(),
         hidden: row.is_hidden,
-        has_scene: row.non_empty_cell(SlideColumn::Scene).is_some(),
+        has_scene: row.non_empty_cell(SlideColumn::Scene).is_some() || is_listed(row),
     });
     summaries.collect()
+}
+
+/// Reads the key `slides` of all scenes. Parsing the scenes of every lesson would take seconds.
+fn list_numbers_with_scene(inputs: &Inputs) -> Vec<i64> {
+    let scenes = decode_text_file(inputs, SCENES_FILE).map(|it| read_value(&it, &["scene"]));
+    let Some(KeyValue::Table { entries: scenes }) = scenes else {
+        return Vec::new();
+    };
+    let keys = scenes.into_iter().flat_map(|(_, scene)| match scene {
+        KeyValue::Table { entries } => entries,
+        _ => Vec::new(),
+    });
+    let numbers = keys.flat_map(|(key, value)| match value {
+        KeyValue::Numbers(numbers) if key == SceneKey::Slides.name() => numbers,
+        _ => Vec::new(),
+    });
+    numbers.collect()
 }
 
 impl LessonSlides {
     /// Lists the slides of a lesson.
     pub fn new(lesson: &Lesson) -> LessonSlides {
+        let inputs = lesson.to_inputs();
         LessonSlides {
             name: lesson.name,
             title: lesson.title(),
-            slides: list_slides(SlideTable::parse(&lesson.to_inputs().content).as_ref()),
+            slides: list_slides(&inputs, SlideTable::parse(&inputs.content).as_ref()),
         }
     }
 }
