@@ -5,7 +5,7 @@ use crate::deck::make_inputs;
 use crate::suite::quick_or_full;
 use crate::watch_process::WatchProcess;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -31,11 +31,12 @@ pub fn first_problem(response: &Value) -> &str {
 
 impl WatchProcess {
     /// Sends an HTTP request, and returns the whole response.
-    fn send_http(&self, line: &str, headers: &str, body: &str) -> String {
+    pub fn send_http(&self, line: &str, headers: &str, body: &str) -> String {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it listens");
         let length = body.len();
         let request = format!(
-            "{line} HTTP/1.1\r\nConnection: close\r\nContent-Length: {length}\r\n{headers}\r\n{body}"
+            "{line} HTTP/1.1\r\nConnection: close\r\nContent-Length: {length}\r\n\
+             {headers}\r\n{body}"
         );
         stream.write_all(request.as_bytes()).expect("it reads");
         let mut response = Vec::new();
@@ -44,20 +45,24 @@ impl WatchProcess {
     }
 
     /// Loads a page, and returns its token if it can be edited.
-    fn fetch_token(&self, page: &str, headers: &str) -> Option<String> {
+    pub fn fetch_token(&self, page: &str, headers: &str) -> Option<String> {
         let page = self.send_http(&format!("GET /{page}"), headers, "");
         let rest = page.split("data-token=\"").nth(1)?;
         Some(rest.split('"').next()?.to_string())
     }
 
-    /// Sends a request as the editor does, and returns the response.
-    fn send_request(&self, request: &Value) -> Value {
+    /// Posts a body as the editor does, and returns the whole response.
+    pub fn post_with_token(&self, path: &str, body: &str) -> String {
         let host = format!("Host: 127.0.0.1:{}\r\n", self.port);
-        let token = self
-            .fetch_token("index.html", &host)
-            .expect("it can be edited");
+        let token = self.fetch_token(".editor", &format!("{host}Sec-Fetch-Dest: document\r\n"));
+        let token = token.expect("it can be edited");
         let headers = format!("{host}X-Synod-Token: {token}\r\n");
-        let response = self.send_http("POST /.edit", &headers, &request.to_string());
+        self.send_http(&format!("POST /{path}"), &headers, body)
+    }
+
+    /// Sends a request as the editor does, and returns the response.
+    pub fn send_request(&self, request: &Value) -> Value {
+        let response = self.post_with_token(".edit", &request.to_string());
         let body = response.split("\r\n\r\n").nth(1).expect("it has a body");
         serde_json::from_str(body).unwrap_or_else(|_| panic!("{response}"))
     }
@@ -83,34 +88,14 @@ impl WatchProcess {
 
     fn set_text(&self, page: &str, it: &Value, text: &str) -> Value {
         self.send_request(&json!({
-            "do": "set_text", "page": page, "spot": it["spot"], "before": it["written"], "text": text,
+            "do": "set_text", "page": page, "spot": it["spot"],
+            "before": it["written"], "text": text,
         }))
-    }
-
-    /// Reads all files of the deck, except the search cache.
-    fn read_files(&self) -> BTreeMap<String, Vec<u8>> {
-        let mut files = BTreeMap::new();
-        let mut folders = vec![self.content_path("")];
-        while let Some(folder) = folders.pop() {
-            for entry in fs::read_dir(folder).expect("it is there") {
-                let path = entry.expect("it can be read").path();
-                if path.is_dir() {
-                    folders.push(path);
-                } else if !path.ends_with(".checks") {
-                    let name = path
-                        .strip_prefix(self.content_path(""))
-                        .expect("it is in there");
-                    let bytes = fs::read(&path).expect("it can be read");
-                    files.insert(name.display().to_string(), bytes);
-                }
-            }
-        }
-        files
     }
 }
 
 /// A deck with every kind of text, in files as people save them.
-fn sample_files() -> Vec<(&'static str, &'static str)> {
+pub fn sample_files() -> Vec<(&'static str, &'static str)> {
     vec![
         (
             "deck.toml",
@@ -123,14 +108,16 @@ fn sample_files() -> Vec<(&'static str, &'static str)> {
         ),
         (
             "scenes.toml",
-            "# The first\n[scene.one]\nprotocol = \"ask\" # this one\ncast = { client = 2, server = 1 }\n\
+            "# The first\n[scene.one]\nprotocol = \"ask\" # this one\n\
+             cast = { client = 2, server = 1 }\n\
              story = [\n  { say = 'Client 1 *asks*.', do = \"client 1\" }, # why\n]\n",
         ),
         (
             "protocols/ask.protocol",
             "role client\n    action ask by hand\n        send ask() to servers\n        \
              say \"{self} asks.\"\n\nrole server\n    state = idle or busy \"state\"\n    \
-             on ask()\n        state = busy\n\nsearch every order of 1 client, 1 server, clicks 2\n",
+             on ask()\n        state = busy\n\n\
+             search every order of 1 client, 1 server, clicks 2\n",
         ),
         (
             "translations/de.tsv",
@@ -316,15 +303,14 @@ fn nobody_else_can_change_a_deck() {
         !request.to_lowercase().contains("access-control"),
         "{request}"
     );
+    let export = watched.send_http("POST /.export", &host, "copy");
+    assert!(export.starts_with("HTTP/1.1 403"), "{export}");
     assert!(watched.read_files() == before);
 
-    // Pages in frames and those for an audience cannot be edited, and the written ones neither.
+    // Pages in frames and those for an audience cannot be edited.
     let frame = format!("{host}Sec-Fetch-Dest: iframe\r\n");
     assert_eq!(watched.fetch_token("1.html", &frame), None);
     assert_eq!(watched.fetch_token("present.html", &host), None);
-    let written = fs::read_to_string(watched.folder.path().join("dist/1.html"));
-    let written = written.expect("it is written");
-    assert!(!written.contains("synod-edit") && !written.contains(".edit"));
 }
 
 #[test]
@@ -465,7 +451,7 @@ fn slides_are_moved_copied_hidden_removed_and_added() {
 #[test]
 fn a_run_becomes_the_story_of_its_slide() {
     let watched = WatchProcess::from_files(&sample_files());
-    let page = watched.send_http("GET /one.html?record", "Host: localhost\r\n", "");
+    let page = watched.send_http("GET /.preview/one.html?record", "Host: localhost\r\n", "");
     let scene = page.split("id=\"scene\">").nth(1).expect("it has a scene");
     let scene = scene.split("</script>").next().unwrap_or_default();
     assert!(
@@ -474,7 +460,9 @@ fn a_run_becomes_the_story_of_its_slide() {
     );
 
     // The author has clicked client 2, then client 1, and has stopped twice.
-    let sentences = json!([{ "time_ms": 3000, "say": "Eve asks." }, { "time_ms": 9000, "say": "\"Me, too!\"" }]);
+    let sentences = json!([
+        { "time_ms": 3000, "say": "Eve asks." }, { "time_ms": 9000, "say": "\"Me, too!\"" },
+    ]);
     for (sentences, expected) in [
         (
             sentences,
@@ -503,24 +491,26 @@ fn a_run_becomes_the_story_of_its_slide() {
 }
 
 #[test]
-fn an_image_is_added_to_its_slide() {
+fn an_image_is_stored_under_a_plain_name() {
     let watched = WatchProcess::from_files(&sample_files());
     let before = watched.read_files();
     let image = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiLz4=";
-    let dropped = json!({ "do": "add_image", "page": "index.html", "name": "My photo (1).SVG", "data": image });
+    let dropped = json!({ "do": "add_image", "name": "My photo (1).SVG", "data": image });
     let response = watched.send_request(&dropped);
-    assert!(response["saved"].is_string(), "{response}");
+    assert_eq!(response["saved"], "my-photo-1.svg", "{response}");
 
-    let files = watched.read_files();
-    assert!(files["my-photo-1.svg"].starts_with(b"<svg"));
-    let table = String::from_utf8_lossy(&files["slides.csv"]);
-    assert!(table.contains("![my photo 1](my-photo-1.svg)"), "{table}");
+    let mut files = watched.read_files();
+    let stored = files.remove("my-photo-1.svg").expect("it is there");
+    assert!(stored.starts_with(b"<svg") && files == before);
+    let shown = watched.send_request(&json!({ "do": "image", "file": "my-photo-1.svg" }));
+    assert_eq!(shown["url"], format!("data:image/svg+xml;base64,{image}"));
+    let no_image = watched.send_request(&json!({ "do": "image", "file": "deck.toml" }));
+    assert_eq!(no_image, json!({ "type": "image", "url": null }));
     watched.send_request(&json!({ "do": "undo" }));
     assert!(watched.read_files() == before, "the image goes, too");
 
     for name in ["slides.tsv", "a.sh", "png", "a./../b"] {
-        let dropped =
-            json!({ "do": "add_image", "page": "index.html", "name": name, "data": image });
+        let dropped = json!({ "do": "add_image", "name": name, "data": image });
         let response = watched.send_request(&dropped);
         assert!(
             first_problem(&response).contains("this kind of file"),
@@ -621,7 +611,8 @@ fn selected_values_become_a_claim() {
     let watched = WatchProcess::from_files(&sample_files());
     let readings = |run: &str, meaning: &str, values: &[(&str, &str)]| {
         let request = json!({
-            "do": "conditions", "page": "one.html", "run": run, "purpose": meaning, "values": values,
+            "do": "conditions", "page": "one.html", "run": run, "purpose": meaning,
+            "values": values,
         });
         let response = watched.send_request(&request);
         let readings = response["conditions"].as_array();
@@ -713,10 +704,14 @@ story = [
 
 /// A workspace with the deck of [`sample_files`].
 fn sample_workspace() -> Workspace {
+    make_workspace(&sample_files())
+}
+
+/// Returns a workspace with these files in memory.
+pub fn make_workspace(files: &[(&str, &str)]) -> Workspace {
     let mut deck = Inputs::default();
-    let files = sample_files().into_iter();
-    deck.content.files = files
-        .map(|(name, text)| (name.into(), text.into()))
+    deck.content.files = (files.iter())
+        .map(|&(name, text)| (name.into(), text.into()))
         .collect();
     let mut workspace = Workspace::new(&[]);
     workspace.set_inputs(deck);
@@ -726,8 +721,21 @@ fn sample_workspace() -> Workspace {
 /// Returns an edit of any kind. It may well be impossible, or break the deck.
 fn random_edit(workspace: &mut Workspace, chance: &mut SeededRng) -> Value {
     let mut pick = |n: usize| chance.next_below(n as u32) as usize;
-    let mut request = match pick(4) {
+    let mut request = match pick(6) {
         0 => add_drawing_request(3 * pick(3)),
+        kind @ (4 | 5) => {
+            let slides =
+                respond(workspace, &json!({ "do": "outline" }))["outline"]["slides"].take();
+            let slide = &slides[pick(slides.as_array().map_or(0, Vec::len))];
+            let column = ["title", "subtitle", "notes", "more"][pick(4)];
+            let before = slide["cells"][column].as_str().unwrap_or_default();
+            let from = ["starter", "protocol", "still", "nowhere"][pick(4)];
+            json!({
+                "do": if kind == 4 { "set_cell" } else { "set_animation" }, "slide": slide["id"],
+                "column": column, "before": before, "text": format!("{before};\"a"),
+                "from": from, "starter": "ring", "name": "ask",
+            })
+        }
         1 => {
             let slides = respond(workspace, &json!({ "do": "slides" }))["slides"].clone();
             let count = slides.as_array().map_or(0, Vec::len);
@@ -893,8 +901,8 @@ fn a_moment_becomes_a_question_an_opening_or_a_shortest_path() {
 
     // Synod finds out which value the answer names.
     let request = json!({
-        "do": "conditions", "page": "one.html", "run": "#beat=1", "purpose": "answer", "values": [],
-        "answer": "It is busy",
+        "do": "conditions", "page": "one.html", "run": "#beat=1", "purpose": "answer",
+        "values": [], "answer": "It is busy",
     });
     let readings = watched.send_request(&request);
     let when = readings["conditions"][0]["expression"].as_str();
@@ -952,7 +960,8 @@ fn a_moment_becomes_a_question_an_opening_or_a_shortest_path() {
     // Readers see this run on a new slide, because this one has a story and a question.
     let before = scenes();
     let shown = json!({
-        "do": "add_claim", "page": "one.html", "condition": reading, "purpose": "goal", "show_run": true,
+        "do": "add_claim", "page": "one.html", "condition": reading, "purpose": "goal",
+        "show_run": true,
     });
     let response = watched.send_request(&shown);
     let place = response["saved"].as_str().unwrap_or_default();
@@ -1043,8 +1052,10 @@ fn sample_edit_requests() -> Vec<Value> {
         json!({ "do": "set_start", "run": run }),
         json!({ "do": "set_story", "before": sample_story(), "story": story }),
         json!({ "do": "add_claim", "condition": reading, "purpose": "goal", "show_run": true }),
-        json!({ "do": "set_key", "key": "faults", "value": ["kill"] }),
-        json!({ "do": "set_key", "key": { "shape": "client" }, "value": "disc" }),
+        json!({ "do": "set_keys", "keys": [[["scene", "one", "faults"], ["kill"]]] }),
+        json!({ "do": "set_keys", "keys": [[["role", "client", "shape"], "disc"]] }),
+        json!({ "do": "set_setting", "key": "author", "before": "", "text": "Ada" }),
+        json!({ "do": "rename_role", "file": file, "role": "client", "name": "buyer" }),
         json!({ "do": "save_file", "file": file, "before": code, "text": format!("# A\n{code}") }),
         json!({
             "do": "set_question", "run": run, "question": "Why?", "answers": ["A", "B"], "right": 1,
@@ -1089,12 +1100,12 @@ fn sample_story() -> Value {
     json!([{ "say": "Client 1 *asks*.", "does": ["client 1"], "until": [] }])
 }
 
-/// A request that adds a drawing of about this many bytes to the first slide.
+/// A request that adds a drawing of about this many bytes to the deck.
 fn add_drawing_request(size: usize) -> Value {
     // The opening tag, spaces and the closing tag each have a multiple of three bytes.
     let start = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiICA+";
     let data = format!("{start}{}PC9zdmc+", "ICAg".repeat(size / 3));
-    json!({ "do": "add_image", "page": "index.html", "name": "a.svg", "data": data })
+    json!({ "do": "add_image", "name": "a.svg", "data": data })
 }
 
 #[test]
@@ -1110,8 +1121,9 @@ fn a_list_is_edited_as_lines_and_stays_a_list() {
     assert_eq!(texts[0]["written"], "A<br>B");
     assert_eq!(texts[3]["written"], "Ask:\n- one\n- two");
 
-    watched.set_text_by_label("index.html", "text", "Ask:\n- one\n- two\n- three");
     watched.send_request(&add_drawing_request(0));
+    let text = "Ask:\n- one\n- two\n- three\n\n![a](a.svg)";
+    watched.set_text_by_label("index.html", "text", text);
     assert_eq!(
         fs::read_to_string(watched.content_path("slides.tsv")).expect("it is there"),
         "title\tsubtitle\nA<br>B\tAsk:<br>- one<br>- two<br>- three<br><br>![a](a.svg)\n"

@@ -25,6 +25,9 @@ mod differential;
 #[cfg(unix)]
 mod docs;
 mod edit;
+mod edit_cells;
+mod edit_scenes;
+mod edit_server;
 mod editor;
 mod equivocation;
 mod extreme_inputs;

@@ -415,6 +415,14 @@ fn verdicts_come_after_the_pages() {
 const SEARCH: &str =
     "\nsearch every order of 2 clients, 2 proposers, 3 acceptors, 1 learner, tries 1\n";
 
+/// Returns the status that open pages get.
+pub fn read_status(watched: &WatchProcess) -> serde_json::Value {
+    let event = read_first_event(watched);
+    let json = event.split("data: ").nth(1);
+    let json = json.and_then(|data| data.lines().next());
+    serde_json::from_str(json.unwrap_or_default()).unwrap_or_default()
+}
+
 fn read_first_event(watched: &WatchProcess) -> String {
     let mut stream = open_event_stream(watched);
     stream
@@ -535,7 +543,8 @@ fn a_watch_says_what_a_fresh_build_says() {
     const LOCK: &str = include_str!("../src/workspace/starter/lock.protocol");
     const FOUND: &str = "[scene.one]\nslides = [1]\nprotocol = \"lock\"\n\
         cast = { client = 2, server = 1 }\nwithout = [\"free\"]\nfind = \"one_at_a_time\"\n\
-        guess = [{ say = \"One\", when = \"one_at_a_time\" }, { say = \"Both\", when = \"WHEN\" }]\n";
+        guess = [{ say = \"One\", when = \"one_at_a_time\" }, \
+        { say = \"Both\", when = \"WHEN\" }]\n";
     let both = "some a, b in clients: a != b and a.state = working and b.state = working";
     let wrong = "one_at_a_time or 1 = 1";
     let lock = |old: &str, new: &str| LOCK.replace(old, new);
@@ -624,13 +633,7 @@ fn matches_fresh_build(
     site: Option<&Site>,
     [mistakes, warnings]: &[String; 2],
 ) -> bool {
-    let event = read_first_event(watched);
-    let json = event
-        .split("data: ")
-        .nth(1)
-        .and_then(|data| data.lines().next());
-    let said: serde_json::Value =
-        serde_json::from_str(json.unwrap_or_default()).unwrap_or_default();
+    let said = read_status(watched);
     let is_written = |(name, page): (String, Cow<'_, [u8]>)| {
         let path = watched.folder.path().join("dist").join(name);
         fs::read(path).is_ok_and(|written| written == *page)

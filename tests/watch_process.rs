@@ -1,9 +1,10 @@
 //! A test helper that runs `synod watch` on a deck in a temporary folder and collects its output.
 
 use crate::binary::synod_binary;
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -22,36 +23,14 @@ pub struct WatchProcess {
 
 impl Drop for WatchProcess {
     fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        self.stop();
     }
 }
 
 impl WatchProcess {
     /// Watches the deck in `folder`.
     pub fn start(folder: TempDir, arguments: &[&str]) -> WatchProcess {
-        let mut child = Command::new(synod_binary())
-            .args(["watch", "--port", "0"])
-            .args(arguments)
-            .current_dir(folder.path())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn()
-            .expect("synod starts");
-        let said = Arc::new(Mutex::new(Vec::new()));
-        let pipes: [Box<dyn Read + Send>; 2] = [
-            Box::new(child.stdout.take().expect("it is piped")),
-            Box::new(child.stderr.take().expect("it is piped")),
-        ];
-        // Each pipe needs its own reader, or the process would block once one of them is full.
-        for pipe in pipes {
-            let said = Arc::clone(&said);
-            std::thread::spawn(move || {
-                for line in BufReader::new(pipe).lines().map_while(Result::ok) {
-                    said.lock().expect("nobody panics here").push(line);
-                }
-            });
-        }
+        let (child, said) = spawn_watch(folder.path(), 0, arguments);
         let mut watched = WatchProcess {
             child,
             output_lines: said,
@@ -87,9 +66,57 @@ impl WatchProcess {
         WatchProcess::start(folder, &[])
     }
 
+    /// Ends the process without a warning.
+    pub fn stop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+
+    /// Starts a stopped process again, on the same port.
+    pub fn restart(&mut self) {
+        // Another test may have the port for a moment, and then Synod takes the next one.
+        let address = format!("127.0.0.1:{}/", self.port);
+        let began = Instant::now();
+        loop {
+            (self.child, self.output_lines) = spawn_watch(self.folder.path(), self.port, &[]);
+            self.wait_until("a port", |it| it.count_output_lines("watching ") == 1);
+            if self.count_output_lines(&address) > 0 {
+                return;
+            }
+            self.stop();
+            assert!(began.elapsed() < TIMEOUT, "{address} stays taken");
+        }
+    }
+
     /// Returns the path of a file of the deck.
     pub fn content_path(&self, name: &str) -> PathBuf {
         self.folder.path().join("content").join(name)
+    }
+
+    /// Reads a file of the deck.
+    pub fn read_file(&self, name: &str) -> String {
+        fs::read_to_string(self.content_path(name)).expect("it is there")
+    }
+
+    /// Reads all files of the deck, except the search cache.
+    pub fn read_files(&self) -> BTreeMap<String, Vec<u8>> {
+        let mut files = BTreeMap::new();
+        let mut folders = vec![self.content_path("")];
+        while let Some(folder) = folders.pop() {
+            for entry in fs::read_dir(folder).expect("it is there") {
+                let path = entry.expect("it can be read").path();
+                if path.is_dir() {
+                    folders.push(path);
+                } else if !path.ends_with(".checks") {
+                    let name = path
+                        .strip_prefix(self.content_path(""))
+                        .expect("it is in there");
+                    let bytes = fs::read(&path).expect("it can be read");
+                    files.insert(name.display().to_string(), bytes);
+                }
+            }
+        }
+        files
     }
 
     /// Saves a file of the deck.
@@ -126,4 +153,31 @@ impl WatchProcess {
             std::thread::sleep(Duration::from_millis(3));
         }
     }
+}
+
+/// Starts `synod watch`, and returns it with the lines that it prints.
+fn spawn_watch(folder: &Path, port: u16, arguments: &[&str]) -> (Child, Arc<Mutex<Vec<String>>>) {
+    let mut child = Command::new(synod_binary())
+        .args(["watch", "--port", &port.to_string()])
+        .args(arguments)
+        .current_dir(folder)
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("synod starts");
+    let said = Arc::new(Mutex::new(Vec::new()));
+    let pipes: [Box<dyn Read + Send>; 2] = [
+        Box::new(child.stdout.take().expect("it is piped")),
+        Box::new(child.stderr.take().expect("it is piped")),
+    ];
+    // Each pipe needs its own reader, or the process would block once one of them is full.
+    for pipe in pipes {
+        let said = Arc::clone(&said);
+        std::thread::spawn(move || {
+            for line in BufReader::new(pipe).lines().map_while(Result::ok) {
+                said.lock().expect("nobody panics here").push(line);
+            }
+        });
+    }
+    (child, said)
 }
