@@ -183,7 +183,12 @@ const offerEdit = () => {
   button.style.fontSize = "var(--unit, inherit)";
   menu?.before(button);
 
-  const begin = () => location.assign(new URL(`.editor#${page}`, server));
+  const begin = () => {
+    // The editor takes no part in the transitions between slides.
+    addEventListener("pageswap", (/** @type {any} */ event) =>
+      event.viewTransition?.skipTransition());
+    location.assign(new URL(`.editor#${page}`, server));
+  };
   button.addEventListener("click", begin);
   // Where nobody can edit, this key shows the steps.
   addEventListener("keydown", (event) => {

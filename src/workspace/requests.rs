@@ -59,7 +59,7 @@ impl Workspace {
         }
         self.dispatch_request(
             request,
-            Context {
+            &mut Context {
                 slide,
                 language,
                 group,
@@ -98,9 +98,10 @@ impl Workspace {
     fn dispatch_request(
         &mut self,
         request: Request,
-        context: Context<'_, '_>,
+        context: &mut Context<'_, '_>,
     ) -> Result<Response, EditError> {
-        let language = context.language.as_deref();
+        let language = context.language.clone();
+        let language = language.as_deref();
         let index = context.slide.and_then(|id| self.slides.find_index(id));
         let index =
             index.ok_or_else(|| EditError::from_message("this slide is no longer in the deck"));
@@ -158,7 +159,10 @@ impl Workspace {
                 self.commit(&SlideEdit::new(request, &self.lessons), context)?
             }
             Request::AddCounterexample(request) => self.commit(&request, context)?,
-            Request::AddClaim(request) => self.commit(&request, context)?,
+            Request::AddClaim(mut request) => self.commit(&request, context).or_else(|_| {
+                request.is_reachable = true;
+                self.commit(&request, context)
+            })?,
             Request::SetQuestion(request) => self.commit(&request, context)?,
             Request::SetStart(request) => self.commit(&request, context)?,
             Request::SetKeys(request) => self.commit(&request, context)?,
@@ -185,7 +189,11 @@ impl Workspace {
     }
 
     /// Patches the files, validates the result once, and then commits or rolls back.
-    fn commit(&mut self, edit: &dyn Edit, context: Context<'_, '_>) -> Result<Response, EditError> {
+    fn commit(
+        &mut self,
+        edit: &dyn Edit,
+        context: &mut Context<'_, '_>,
+    ) -> Result<Response, EditError> {
         let (of_page, page) = split_page_path(edit.page().unwrap_or_default());
         let language = of_page.or(context.language.as_deref());
         let edited_language = language.filter(|_| edit.applies_to_translations());
@@ -208,7 +216,12 @@ impl Workspace {
             let deck = self.parsed.get_or_parse(&mut self.inputs, None);
             self.slides.update_after_move(deck, moved);
         }
-        (self.history).record_edit(outcome.label.clone(), changes, &self.inputs, context.group);
+        (self.history).record_edit(
+            outcome.label.clone(),
+            changes,
+            &self.inputs,
+            context.group.clone(),
+        );
         let texts = edit.page().map(|page| self.list_page_fields(page));
         Ok(Response::Saved {
             saved: outcome.label,

@@ -94,6 +94,8 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
 
     let applies = |key: &&SceneKey| match key.spec().protocol {
         _ if value_of(**key).is_some() => true,
+        // With a protocol, it can only hide all values, which `show` does, too.
+        _ if **key == SceneKey::Registers => !has_protocol,
         ProtocolUse::Optional => true,
         ProtocolUse::Required | ProtocolUse::Expected => has_protocol,
         ProtocolUse::Forbidden => !has_protocol,

@@ -63,7 +63,7 @@ export function makeProtocolTab(editor) {
       onChange: (text) => drafts.write(target, opened.text = text),
       revert: (way) => deck.revert(way),
     });
-    draw();
+    deck.changed();
   };
 
   const draw = () => {

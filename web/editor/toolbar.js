@@ -35,7 +35,7 @@ export function makeToolbar(editor) {
   const saved = make("span", { class: "saved" });
   const undo = button("↶", () => deck.revert("undo"), { title: "Undo (Ctrl+Z)" });
   const redo = button("↷", () => deck.revert("redo"), { title: "Redo (Ctrl+Y)" });
-  const checks = button("", () => openProblems(editor), { class: "checks", title: "Show details" });
+  const checks = button("", () => openProblems(editor), { class: "checks" });
   const exports = button("Export ▾", () => openExportMenu(editor, exports), { class: "outlined" });
   const present = button("▶ Present", () => openPresentMenu(editor, present), { class: "main" });
   const back = button("←", () => leave(editor), { title: IN_STUDIO ? "All lessons" : "Close the editor" });

@@ -65,6 +65,9 @@ pub struct AddClaimRequest {
     /// Whether readers see a shortest run to it: on a new slide, if this one already has a run.
     #[serde(default)]
     pub show_run: bool,
+    /// Whether the whole protocol is known to get there, and not only the scene's variant of it.
+    #[serde(skip)]
+    pub is_reachable: bool,
 }
 
 /// The ways in which an author can use a condition.
@@ -229,7 +232,9 @@ impl Edit for AddClaimRequest {
         // A scene that leaves out a line shows what the whole protocol prevents.
         let purpose = match self.purpose {
             ConditionPurpose::Goal | ConditionPurpose::Game
-                if (self.show_run || is_game) && !play.is_protocol_unmodified() =>
+                if (self.show_run || is_game)
+                    && !play.is_protocol_unmodified()
+                    && !self.is_reachable =>
             {
                 ConditionPurpose::Never
             }

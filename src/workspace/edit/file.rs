@@ -3,7 +3,7 @@
 use crate::protocol;
 use crate::scene::schema::SceneKey;
 use crate::table::toml_patch::{KeyValue, find_toml_strings, minimal_edit, read_value};
-use crate::workspace::deck_files::protocol_name;
+use crate::workspace::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::workspace::edit::animation::default_count;
 use crate::workspace::edit::cell::check_unchanged;
 use crate::workspace::edit::scenes::keep_role_looks;
@@ -115,10 +115,15 @@ impl Edit for RenameRoleRequest {
         let role = names.find(|it| it.kind == "role" && source.text[it.range.clone()] == self.role);
         let role = role.ok_or_else(|| EditError::from_message("the protocol has no such role"))?;
 
-        // Pages show the underscores of a name as spaces.
-        let name = self.name.trim().to_lowercase().replace(' ', "_");
+        let typed = self.name.trim().to_lowercase();
+        let name: String = typed.chars().filter(char::is_ascii_alphanumeric).collect();
         let edits = rename_symbol_at(transaction.inputs(), &self.file, role.range.start, &name);
         transaction.edit_spans(edits.map_err(EditError::from_message)?)?;
+        // The language has no spaces or accents in the name of a role, but readers can see them.
+        if name != typed {
+            let shown = KeyValue::Text(self.name.trim().to_string());
+            transaction.set_key(SETTINGS_FILE, &["role", &name, "name"], &shown)?;
+        }
         Ok(EditOutcome::new(&self.file))
     }
 }

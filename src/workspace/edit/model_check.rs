@@ -14,7 +14,7 @@ use std::ops::ControlFlow;
 
 /// The maximum number of states in one search. More take longer than an author wants to wait; the
 /// next build finishes the search in the background.
-const STATES_MAX: u64 = 300_000;
+const STATES_MAX: u64 = 100_000;
 
 /// Searches a scene. Returns it with the results, and the diagnostics. `inputs` is unchanged
 /// afterwards; it only lends its images.

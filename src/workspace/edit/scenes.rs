@@ -6,7 +6,9 @@ use crate::diagnostic::Source;
 use crate::draw::look::SHAPES;
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
-use crate::table::toml_patch::{KeyValue, TableCopy, edit_to_append_table_copy, find_toml_strings};
+use crate::table::toml_patch::{
+    KeyValue, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
+};
 use crate::workspace::deck_files::{SETTINGS_FILE, protocol_path};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
@@ -164,7 +166,7 @@ pub(super) fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d RawSlide) -> Op
 }
 
 /// Writes down the look of each role that new roles have displaced, so that other slides stay as
-/// they were.
+/// they were. Forgets the looks of roles that have left the deck, which would be errors.
 pub(super) fn keep_role_looks(
     transaction: &mut Transaction<'_>,
     before: &ParsedDeck,
@@ -174,6 +176,17 @@ pub(super) fn keep_role_looks(
         let casts = deck.content.scenes.iter().flat_map(|it| &it.cast.roles);
         casts.map(|(role, _)| role.clone()).collect()
     };
+    for role in roles(before).difference(&roles(&after)) {
+        let settings = transaction.read_text(SETTINGS_FILE)?;
+        // Names are an author's texts, and go only if the author agrees.
+        if let KeyValue::Table { entries } = read_value(&settings, &["role", role])
+            && entries
+                .iter()
+                .all(|(key, _)| key == "colour" || key == "shape")
+        {
+            transaction.set_key(SETTINGS_FILE, &["role", role], &KeyValue::Nothing)?;
+        }
+    }
     let kept: Vec<String> = roles(before)
         .intersection(&roles(&after))
         .cloned()

@@ -204,7 +204,7 @@ impl Edit for SlideEdit {
         for change in &changes {
             transaction.change_table(&table.file, COLUMNS, change)?;
         }
-        if self.lesson.is_some() {
+        if matches!(action, SlideAction::Take { .. } | SlideAction::Remove) {
             keep_role_looks(transaction, deck)?;
         }
         let (from, to) = match action {

@@ -158,6 +158,8 @@ export class TextField {
     const { selection, tr } = this.#view.state;
     const end = selection.$to.depth > 0 ? selection.$to.after(1) : selection.to;
     tr.insert(end, nodes.paragraph.create(null, nodes.image.create({ name, description })));
+    // The next image, or the next word, comes after this one.
+    tr.setSelection(Selection.near(tr.doc.resolve(end + 2)));
     this.#view.dispatch(closeHistory(tr));
   }
 
