@@ -5,14 +5,13 @@ use crate::checker::spec::SearchSpec;
 use crate::protocol::claim::ClaimKind;
 use crate::scene::authoring::story_source::{self, Sentence};
 use crate::simulation::moves;
-use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{Event, RunConfig};
 use crate::simulation::timing::Timing;
 use crate::story::record::{RecordedBeat, derive_scripts_from_recording};
-use crate::verify::violations::{narrate_event, narrate_moves};
+use crate::verify::violations::narrate_moves;
 use crate::words::capitalize_sentences;
 
-/// Returns the TOML of a scene that replays `counterexample`, with one sentence per move. Returns
+/// Returns the TOML of a scene that shows `counterexample`, with one sentence per move. Returns
 /// `None` if the run is empty, violates no invariant, or cannot be expressed as a story.
 pub fn counterexample_to_toml(
     spec: &SearchSpec<'_>,
@@ -28,32 +27,11 @@ pub fn counterexample_to_toml(
         return None;
     }
 
-    let is_timed = counterexample.moves.is_empty();
-    let (parts, sentences) = if is_timed {
-        split_timed_run(spec, &counterexample.events)?
+    let run = if counterexample.events.is_empty() {
+        story_source::format_story_as_toml(&narrate_as_story(spec, counterexample)?)
     } else {
-        let (sentences, _) = narrate_moves(rules, &spec.start, &counterexample.moves, spec.drive);
-        (split_into_moves(spec, counterexample)?, sentences)
+        format_search_keys(spec, &claim.name)
     };
-
-    let config = RunConfig {
-        rules,
-        drive: if is_timed { Drive::Auto } else { spec.drive },
-        opening: &spec.start,
-        timing: &Timing::from_seed(1),
-        has_timers: true,
-        story: None,
-        randomizes_initial_values: false,
-    };
-    let scripts = derive_scripts_from_recording(config, false, &parts).ok()?;
-    let story: Vec<Sentence> = sentences
-        .into_iter()
-        .zip(scripts)
-        .map(|(say, wording)| Sentence {
-            say: capitalize_sentences(&say),
-            wording,
-        })
-        .collect();
 
     let roles = rules.program.role_ids();
     let cast = roles.map(|id| {
@@ -70,21 +48,21 @@ pub fn counterexample_to_toml(
         .zip(&rules.cluster.limits);
     let mut scene = format!("[scene.{}]\nprotocol = \"{protocol}\"\n", claim.name);
     scene += &format!("cast = {}\n", format_inline_table(cast));
-    if is_timed {
-        scene += "drive = \"auto\"\n";
-    }
     if !rules.cluster.limits.is_empty() {
         scene += &format!("limits = {}\n", format_inline_table(limits));
     }
-    Some(scene + &story_source::format_story_as_toml(&story) + "\n")
+    Some(scene + &run + "\n")
 }
 
-/// Each move becomes one beat. Moves have an order but no times, so all times are 0.
-fn split_into_moves(
+fn narrate_as_story(
     spec: &SearchSpec<'_>,
     counterexample: &Counterexample,
-) -> Option<Vec<RecordedBeat>> {
+) -> Option<Vec<Sentence>> {
     let rules = spec.rules;
+    if counterexample.moves.is_empty() {
+        return None;
+    }
+    // Each move becomes one beat. A counterexample has an order but no times, so all times are 0.
     let mut world = spec.start.clone();
     let mut parts = Vec::new();
     for next_move in &counterexample.moves {
@@ -105,25 +83,37 @@ fn split_into_moves(
             existing: None,
         });
     }
-    Some(parts)
+
+    let config = RunConfig {
+        rules,
+        drive: spec.drive,
+        opening: &spec.start,
+        timing: &Timing::from_seed(1),
+        has_timers: true,
+        story: None,
+        randomizes_initial_values: false,
+    };
+    let scripts = derive_scripts_from_recording(config, false, &parts).ok()?;
+    let (sentences, _) = narrate_moves(rules, &spec.start, &counterexample.moves, spec.drive);
+    let story = sentences
+        .into_iter()
+        .zip(scripts)
+        .map(|(say, wording)| Sentence {
+            say: capitalize_sentences(&say),
+            wording,
+        });
+    Some(story.collect())
 }
 
-/// The events of one moment become one beat, which has the sentence of the last one.
-fn split_timed_run(
-    spec: &SearchSpec<'_>,
-    events: &[Event],
-) -> Option<(Vec<RecordedBeat>, Vec<String>)> {
-    let moments = events.chunk_by(|one, next| one.time_ms == next.time_ms);
-    let beats = moments.filter_map(|events| {
-        let last = events.last()?;
-        let beat = RecordedBeat {
-            events: events.to_vec(),
-            end_ms: last.time_ms,
-            existing: None,
-        };
-        Some((beat, narrate_event(spec.rules, last)))
-    });
-    (!events.is_empty()).then(|| beats.unzip())
+/// A run on a clock depends on times that a story cannot state. So its scene searches for one.
+fn format_search_keys(spec: &SearchSpec<'_>, claim: &str) -> String {
+    let faults = [
+        (spec.faults.crashes, "\"kill\", \"restart\", "),
+        (spec.faults.isolates, "\"isolate\", "),
+        (spec.faults.duplicates, "\"duplicate\", "),
+    ];
+    let faults: String = faults.iter().filter(|it| it.0).map(|it| it.1).collect();
+    format!("drive = \"auto\"\nfaults = [{faults}\"drop\"]\nfind = \"{claim}\"")
 }
 
 /// Formats an inline TOML table: `{ client = 1, server = 3 }`.

@@ -122,13 +122,19 @@ fn describe_timed_run(spec: &SearchSpec<'_>, events: &[Event]) -> RunDescription
     let mut end = spec.start.clone();
     let mut sentences = Vec::new();
 
-    for event in events {
-        sentences.push(format!(
-            "{} ms: {}",
-            event.time_ms,
-            narrate_event(rules, event)
-        ));
-        end.apply(rules, event.step).expect("it was taken before");
+    for Event {
+        time_ms: at,
+        step,
+        outcome,
+    } in events
+    {
+        let sentence = if outcome.sentence.is_empty() {
+            default_event_sentence(rules, *step, outcome)
+        } else {
+            outcome.sentence.clone()
+        };
+        sentences.push(format!("{at} ms: {sentence}"));
+        end.apply(rules, *step).expect("it was taken before");
     }
 
     let crashed = events.iter().filter_map(|event| match event.step {
@@ -142,15 +148,6 @@ fn describe_timed_run(spec: &SearchSpec<'_>, events: &[Event]) -> RunDescription
         sentences,
         end,
         crashed: crashed.collect(),
-    }
-}
-
-/// Returns the protocol's sentence for an event, or else a plain one.
-pub(super) fn narrate_event(rules: Rules<'_>, Event { step, outcome, .. }: &Event) -> String {
-    if outcome.sentence.is_empty() {
-        default_event_sentence(rules, *step, outcome)
-    } else {
-        outcome.sentence.clone()
     }
 }
 

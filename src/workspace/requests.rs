@@ -5,6 +5,7 @@ use crate::table::toml_patch::KeyValue;
 use crate::workspace::api::{Envelope, Request, Response};
 use crate::workspace::edit::animation::AnimationEdit;
 use crate::workspace::edit::cell::CellEdit;
+use crate::workspace::edit::claims::AddClaimRequest;
 use crate::workspace::edit::fields::{TextField, TextLocation, list_editable_fields};
 use crate::workspace::edit::slides::{LessonSlides, SlideEdit};
 use crate::workspace::edit::{Edit, claims, image, keys, shortest_path, slides, story};
@@ -159,10 +160,7 @@ impl Workspace {
                 self.commit(&SlideEdit::new(request, &self.lessons), context)?
             }
             Request::AddCounterexample(request) => self.commit(&request, context)?,
-            Request::AddClaim(mut request) => self.commit(&request, context).or_else(|_| {
-                request.is_reachable = true;
-                self.commit(&request, context)
-            })?,
+            Request::AddClaim(request) => self.add_claim(request, context)?,
             Request::SetQuestion(request) => self.commit(&request, context)?,
             Request::SetStart(request) => self.commit(&request, context)?,
             Request::SetKeys(request) => self.commit(&request, context)?,
@@ -171,14 +169,12 @@ impl Workspace {
 
             Request::Undo => {
                 let undone = self.history.undo(&mut self.inputs, context.write)?;
-                self.parsed.clear();
-                let outline = self.outline(language);
+                let outline = self.reparse_outline(language);
                 Response::Undo { undone, outline }
             }
             Request::Redo => {
                 let redone = self.history.redo(&mut self.inputs, context.write)?;
-                self.parsed.clear();
-                let outline = self.outline(language);
+                let outline = self.reparse_outline(language);
                 Response::Redo { redone, outline }
             }
             Request::Search { is_on } => {
@@ -228,6 +224,23 @@ impl Workspace {
             texts: texts.and_then(Result::ok).unwrap_or_default(),
             outline: self.outline(language),
         })
+    }
+
+    /// Only a search shows whether the whole protocol reaches what a variant of it does.
+    fn add_claim(
+        &mut self,
+        mut request: AddClaimRequest,
+        context: &mut Context<'_, '_>,
+    ) -> Result<Response, EditError> {
+        self.commit(&request, context).or_else(|_| {
+            request.is_reachable = true;
+            self.commit(&request, context)
+        })
+    }
+
+    fn reparse_outline(&mut self, language: Option<&str>) -> Outline {
+        self.parsed.clear();
+        self.outline(language)
     }
 
     fn outline(&mut self, language: Option<&str>) -> Outline {

@@ -13,21 +13,69 @@ import { button, hint, labelled, openDialog, plainText, section } from "./widget
  * @type {[name: string, title: string, note: string, points: number[][], lines: string][]}
  */
 const STARTERS = [
-  ["ask", "Client and server", "a request and its answer", [[25, 35], [95, 35]], "01"],
-  ["copies", "One to many", "a leader and its copies", [[25, 35], [95, 11], [95, 35], [95, 59]], "01 02 03"],
-  ["peers", "Peers", "everyone talks to everyone", [[60, 11], [92, 35], [60, 59], [28, 35]], "01 12 23 30 02 13"],
-  ["ring", "A ring", "each talks to the next", [[60, 11], [92, 35], [60, 59], [28, 35]], "01 12 23 30"],
+  [
+    "ask",
+    "Client and server",
+    "a request and its answer",
+    [
+      [25, 35],
+      [95, 35],
+    ],
+    "01",
+  ],
+  [
+    "copies",
+    "One to many",
+    "a leader and its copies",
+    [
+      [25, 35],
+      [95, 11],
+      [95, 35],
+      [95, 59],
+    ],
+    "01 02 03",
+  ],
+  [
+    "peers",
+    "Peers",
+    "everyone talks to everyone",
+    [
+      [60, 11],
+      [92, 35],
+      [60, 59],
+      [28, 35],
+    ],
+    "01 12 23 30 02 13",
+  ],
+  [
+    "ring",
+    "A ring",
+    "each talks to the next",
+    [
+      [60, 11],
+      [92, 35],
+      [60, 59],
+      [28, 35],
+    ],
+    "01 12 23 30",
+  ],
 ];
 
 /** What a tab shows on a slide without an animation. @param {Editor} editor */
-export const offerAnimation = (editor) => section("Animation",
-  hint("Let a protocol play on this slide."),
-  button("Add an animation…", () => openAnimations(editor), { class: "outlined" }));
+export const offerAnimation = (editor) =>
+  section(
+    "Animation",
+    hint("Let a protocol play on this slide."),
+    button("Add an animation…", () => openAnimations(editor), { class: "outlined" }),
+  );
 
 /** @type {(points: number[][], lines: string) => SVGElement} */
 function drawIcon(points, lines) {
   const icon = shape("svg", { viewBox: "0 0 120 70", "aria-hidden": "true" });
-  const d = lines.split(" ").map(([from, to]) => `M${points[+from]}L${points[+to]}`).join("");
+  const d = lines
+    .split(" ")
+    .map(([from, to]) => `M${points[+from]}L${points[+to]}`)
+    .join("");
   icon.append(shape("path", { d }), ...points.map(([cx, cy]) => shape("circle", { cx, cy, r: 9 })));
   return icon;
 }
@@ -53,22 +101,36 @@ function openAnimations(editor) {
     add(editor, animation, tab);
   };
   const name = make("input", { type: "text", placeholder: "e.g. heartbeat" });
-  const starters = STARTERS.map(([starter, title, note, points, lines]) => card(title, note,
-    () => choose({ from: "starter", starter, name: name.value }, "Protocol")(), drawIcon(points, lines)));
+  const starters = STARTERS.map(([starter, title, note, points, lines]) =>
+    card(
+      title,
+      note,
+      () => choose({ from: "starter", starter, name: name.value }, "Protocol")(),
+      drawIcon(points, lines),
+    ),
+  );
   const own = (deck.outline?.protocols ?? []).map((name) =>
-    card(name, "a protocol of this lesson", choose({ from: "protocol", name }, "Story")));
+    card(name, "a protocol of this lesson", choose({ from: "protocol", name }, "Story")),
+  );
   const fromLesson = () => {
     dialog.close();
     openLessons(editor, true);
   };
 
-  const dialog = openDialog("Add an animation",
+  const dialog = openDialog(
+    "Add an animation",
     make("h3", {}, "Start a new protocol. Each of these already plays."),
     labelled("Its name (optional)", name),
     make("div", { class: "cards" }, ...starters),
     make("h3", {}, "Or use one that exists"),
-    make("div", { class: "cards" }, ...own, card("From a lesson…", "with its story", fromLesson),
-      card("A still picture", "without a protocol", choose({ from: "still" }, "Picture"))));
+    make(
+      "div",
+      { class: "cards" },
+      ...own,
+      card("From a lesson…", "with its story", fromLesson),
+      card("A still picture", "without a protocol", choose({ from: "still" }, "Picture")),
+    ),
+  );
   name.focus();
 }
 
@@ -81,13 +143,23 @@ export async function openLessons(editor, isSceneOnly) {
   const { lessons = [] } = await deck.ask({ do: "slides" });
   const lists = lessons.map(({ name: lesson, title, slides }) => {
     const offered = slides.filter((slide) => slide.name && (slide.has_scene || !isSceneOnly));
-    const items = offered.map(({ name, row }) => button(plainText(name), () => {
-      dialog.close();
-      if (isSceneOnly) add(editor, { from: "lesson", lesson, row }, "Story");
-      else deck.changeSlide({ take: { lesson, row } });
-    }, { class: "row" }));
+    const items = offered.map(({ name, row }) =>
+      button(
+        plainText(name),
+        () => {
+          dialog.close();
+          if (isSceneOnly) add(editor, { from: "lesson", lesson, row }, "Story");
+          else deck.changeSlide({ take: { lesson, row } });
+        },
+        { class: "row" },
+      ),
+    );
     return make("details", { name: "lesson" }, make("summary", {}, title), ...items);
   });
-  const dialog = openDialog(isSceneOnly ? "An animation from a lesson" : "A slide from a lesson",
-    ...lists.length ? lists : [hint("The lessons are still being loaded. Try again in a moment.")]);
+  const dialog = openDialog(
+    isSceneOnly ? "An animation from a lesson" : "A slide from a lesson",
+    ...(lists.length
+      ? lists
+      : [hint("The lessons are still being loaded. Try again in a moment.")]),
+  );
 }

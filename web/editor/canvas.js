@@ -11,13 +11,22 @@
 import { make } from "../make.js";
 import { findSameLetter } from "./caret.js";
 import { NEW_TITLE } from "./deck.js";
+import { toast } from "./widgets.js";
 
 export const SLIDE_WIDTH = 1280;
 const SLIDE_HEIGHT = 720;
 /** Where the fields are while there is no page to measure: left, top, width, height, font size. */
 const DEFAULTS = { title: [48, 37, 1184, 44, 37], text: [48, 100, 1184, 560, 32] };
-const COPIED_STYLES = ["font-family", "font-size", "font-weight", "line-height", "letter-spacing",
-  "color", "text-align", "direction"];
+const COPIED_STYLES = [
+  "font-family",
+  "font-size",
+  "font-weight",
+  "line-height",
+  "letter-spacing",
+  "color",
+  "text-align",
+  "direction",
+];
 const COPIED_COLOURS = ["--paper", "--ink", "--muted", "--line", "--quiet", "--surface"];
 
 export class Canvas {
@@ -37,29 +46,42 @@ export class Canvas {
     this.inputs = inputs;
     /** @type {BoundField} */
     this.title = inputs.rich(() => this.#keep(this.title, this.#titleTarget()), {
-      format: "line", label: "Title", placeholder: "Title",
+      format: "line",
+      label: "Title",
+      placeholder: "Title",
       onEnter: () => this.text.field.focus("end"),
     });
     /** @type {BoundField} */
-    this.text = inputs.rich(() => this.#keep(this.text, this.#textTarget()),
-      { format: "block", label: "Text" });
+    this.text = inputs.rich(() => this.#keep(this.text, this.#textTarget()), {
+      format: "block",
+      label: "Text",
+    });
     this.title.box.classList.add("overlay", "title");
     this.text.box.classList.add("overlay", "text");
     this.sheet.append(this.title.box, this.text.box, frame.element, this.#note);
     this.element.append(make("div", { class: "paper" }, this.sheet));
 
-    new ResizeObserver(([{ contentRect: { width, height } }]) => {
-      const scale = Math.min(width / SLIDE_WIDTH, height / SLIDE_HEIGHT);
-      this.element.style.setProperty("--scale", `${scale}`);
-    }).observe(this.element);
+    new ResizeObserver(
+      ([
+        {
+          contentRect: { width, height },
+        },
+      ]) => {
+        const scale = Math.min(width / SLIDE_WIDTH, height / SLIDE_HEIGHT);
+        this.element.style.setProperty("--scale", `${scale}`);
+      },
+    ).observe(this.element);
     for (const name of ["focusin", "focusout"]) {
       this.sheet.addEventListener(name, () => setTimeout(() => this.draw()));
     }
     this.text.box.addEventListener("mousedown", (event) => this.#pointAtLetter(event), true);
     frame.addEventListener("press", (event) => {
       const { target } = /** @type {CustomEvent} */ (event).detail;
+      if (target.closest(".motif"))
+        toast("To replace this drawing, drop an image, or add an animation.");
       // Images are changed where they are written, and so is a text that there is room for.
-      if (target.closest(".plain main") && !target.closest(".controls")) this.text.field.focus("end");
+      if (target.closest(".plain main") && !target.closest(".controls"))
+        this.text.field.focus("end");
     });
     frame.addEventListener("update", () => this.draw());
     deck.follow(() => this.draw());
@@ -76,8 +98,9 @@ export class Canvas {
     const { slide, slides } = this.deck;
     // A title that is being typed anew is empty for a moment.
     const isTyped = this.title?.field.hasFocus() && this.title.target()?.kind === "cell";
-    return !!slide && slide === slides.find(({ hidden }) => !hidden) && !slide.cells.title &&
-      !isTyped;
+    return (
+      !!slide && slide === slides.find(({ hidden }) => !hidden) && !slide.cells.title && !isTyped
+    );
   }
 
   /**
@@ -102,7 +125,10 @@ export class Canvas {
 
   /** @returns {Target | undefined} */
   #textTarget() {
-    const { deck: { slide, current }, frame } = this;
+    const {
+      deck: { slide, current },
+      frame,
+    } = this;
     if (!slide || this.isLent) return undefined;
     if (this.isCover) return { kind: "setting", key: "description" };
     const { beat } = frame;
@@ -110,13 +136,17 @@ export class Canvas {
     if (sentence) return { kind: "field", slide: slide.key, label: sentence.called, nth: 0 };
     // During a run, the protocol speaks there.
     const status = slide.scene ? frame.document?.querySelector("[role=status]") : undefined;
-    const isRunning = status && !status.querySelector(".caption") &&
-      frame.document?.querySelector(".stage.begun");
+    const isRunning =
+      status && !status.querySelector(".caption") && frame.document?.querySelector(".stage.begun");
     return isRunning ? undefined : { kind: "cell", slide: slide.key, column: "subtitle" };
   }
 
   draw() {
-    const { deck: { slide }, title, text } = this;
+    const {
+      deck: { slide },
+      title,
+      text,
+    } = this;
     const page = slide?.page ? this.frame.document : undefined;
     title.sync();
     text.sync();
@@ -135,33 +165,50 @@ export class Canvas {
     this.#place(title, heading, DEFAULTS.title);
     this.#place(text, body, DEFAULTS.text);
 
-    text.field.setPlaceholder(this.isCover ? "What the lesson is about"
-      : slide?.scene ? "Add a sentence" : "Add text, or drop an image");
+    text.field.setPlaceholder(
+      this.isCover
+        ? "What the lesson is about"
+        : slide?.scene
+          ? "Add a sentence"
+          : "Add text, or drop an image",
+    );
     const hasImages = !!page?.querySelector(".plain .images");
     text.box.classList.toggle("beside", hasImages);
     if (!heading || !body || !page?.body.matches(".plain")) return;
     if (hasImages) return this.#placeBesideImages(page);
     // The text has all the room below the title.
     const top = page.body.matches(".opens")
-      ? body.getBoundingClientRect().top : heading.getBoundingClientRect().bottom + 20;
+      ? body.getBoundingClientRect().top
+      : heading.getBoundingClientRect().bottom + 20;
     const bottom = page.querySelector(".controls")?.getBoundingClientRect().top ?? SLIDE_HEIGHT;
     const { left, width } = heading.getBoundingClientRect();
     Object.assign(text.box.style, {
-      left: `${left}px`, top: `${top}px`, width: `${width}px`, maxHeight: "",
-      minHeight: "", height: `${Math.min(bottom, SLIDE_HEIGHT) - top}px`,
+      left: `${left}px`,
+      top: `${top}px`,
+      width: `${width}px`,
+      maxHeight: "",
+      minHeight: "",
+      height: `${Math.min(bottom, SLIDE_HEIGHT) - top}px`,
     });
     if (!slide?.cells.subtitle) text.box.style.fontSize = `${DEFAULTS.text[4]}px`;
   }
 
-  /** The text has the column that the images leave, or else a band above the controls. @param {Document} page */
+  /**
+   * The text has the column that the images leave, or else a band above the controls.
+   * @param {Document} page
+   */
   #placeBesideImages(page) {
     const { style } = this.text.box;
     const room = /** @type {Element} */ (page.querySelector(".under")).getBoundingClientRect();
     const isAlone = page.querySelector("main")?.dataset.room === "alone";
     const [left, , width] = isAlone ? DEFAULTS.text : [room.left, 0, room.width];
     const top = isAlone ? 600 : parseFloat(style.top);
-    Object.assign(style, { left: `${left}px`, width: `${width}px`, top: `${top}px`,
-      maxHeight: `${SLIDE_HEIGHT - top - 8}px` });
+    Object.assign(style, {
+      left: `${left}px`,
+      width: `${width}px`,
+      top: `${top}px`,
+      maxHeight: `${SLIDE_HEIGHT - top - 8}px`,
+    });
   }
 
   /**
@@ -173,7 +220,9 @@ export class Canvas {
     const [page, { box, field }] = [this.frame.document, this.text];
     if (box.classList.contains("shown") || !page || event.button) return;
     const { left, top, width } = this.sheet.getBoundingClientRect();
-    const [x, y] = [event.clientX - left, event.clientY - top].map((it) => it * SLIDE_WIDTH / width);
+    const [x, y] = [event.clientX - left, event.clientY - top].map(
+      (it) => (it * SLIDE_WIDTH) / width,
+    );
     const offset = findSameLetter(page, x, y, field.element);
     if (!offset) return;
     event.preventDefault();
@@ -187,23 +236,30 @@ export class Canvas {
    */
   #place({ box, field, target }, element, fallback) {
     const place = target();
-    const isBehind = !element || !!place && !!this.inputs.drafts.find(place) ||
-      box.classList.contains("shown") && (this.frame.isLoading || this.deck.nEdits > 0);
+    const isBehind =
+      !element ||
+      (!!place && !!this.inputs.drafts.find(place)) ||
+      (box.classList.contains("shown") && (this.frame.isLoading || this.deck.nEdits > 0));
     box.hidden = !place;
     box.classList.toggle("shown", field.hasFocus() || isBehind);
 
     const rect = element?.getBoundingClientRect();
     const [left, top, width, height] = rect ? [rect.x, rect.y, rect.width, rect.height] : fallback;
     const style = element && getComputedStyle(element);
-    for (const name of COPIED_STYLES) box.style.setProperty(name, style?.getPropertyValue(name) ?? "");
+    for (const name of COPIED_STYLES)
+      box.style.setProperty(name, style?.getPropertyValue(name) ?? "");
     // A text without letters, such as an empty table, has no size on the slide.
     if (!style || parseFloat(style.fontSize) < 12) {
       box.style.lineHeight = "";
       box.style.fontSize = `${fallback[4]}px`;
     }
     Object.assign(box.style, {
-      left: `${left}px`, top: `${top}px`, width: `${width}px`, height: "",
-      minHeight: `${height}px`, maxHeight: `${SLIDE_HEIGHT - top - 8}px`,
+      left: `${left}px`,
+      top: `${top}px`,
+      width: `${width}px`,
+      height: "",
+      minHeight: `${height}px`,
+      maxHeight: `${SLIDE_HEIGHT - top - 8}px`,
     });
   }
 }

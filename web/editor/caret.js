@@ -26,7 +26,7 @@ export function findSameLetter(page, x, y, field) {
     if (node.parentElement?.closest(".text-image")) continue;
     const text = `${node.textContent}`;
     const letters = lettersOf(text);
-    if (rest.length > letters.length || isAtStart && rest) {
+    if (rest.length > letters.length || (isAtStart && rest)) {
       if (!rest.startsWith(letters)) return undefined;
       rest = rest.slice(letters.length);
     } else {

@@ -9,7 +9,12 @@
  */
 import { acceptCompletion, autocompletion, completionKeymap } from "@codemirror/autocomplete";
 import {
-  defaultKeymap, history, indentWithTab, insertNewlineKeepIndent, redo, undo,
+  defaultKeymap,
+  history,
+  indentWithTab,
+  insertNewlineKeepIndent,
+  redo,
+  undo,
 } from "@codemirror/commands";
 import { indentUnit } from "@codemirror/language";
 import { linter, lintKeymap } from "@codemirror/lint";
@@ -26,6 +31,8 @@ import { Decoration, EditorView, highlightActiveLine, keymap, lineNumbers } from
 /** How long to wait for the next letter before asking, in milliseconds. */
 const PAUSE = 200;
 const INDENT = "    ";
+const AT_THE_MARGIN =
+  "role invariant goal possible eventually never judge search limit record channels outcome";
 
 /** Colours the words. Until the server has answered, they keep their colours. @param {Ask} ask */
 function colours(ask) {
@@ -44,7 +51,8 @@ function colours(ask) {
     const { highlights } = await ask("highlights", doc);
     if (!highlights || !view.state.doc.eq(doc)) return;
     const marks = highlights.map((/** @type {any} */ { from, to, class: name }) =>
-      Decoration.mark({ class: name }).range(from, to));
+      Decoration.mark({ class: name }).range(from, to),
+    );
     view.dispatch({ effects: effect.of(Decoration.set(marks)) });
   };
   const listener = EditorView.updateListener.of(({ docChanged, view }) => {
@@ -54,37 +62,53 @@ function colours(ask) {
 }
 
 /** Completes names and keywords. @type {(ask: Ask) => Extension} */
-const completion = (ask) => autocompletion({
-  defaultKeymap: false,
-  override: [async (/** @type {CompletionContext} */ { state: { doc }, pos, explicit }) => {
-    const isWord = /[\w.@]/.test(doc.sliceString(pos - 1, pos));
-    if (!explicit && !isWord) return null;
-    const { completions } = await ask({ completions: pos }, doc);
-    if (!completions?.length) return null;
-    const options = completions.map((/** @type {any} */ { label, detail, change }) =>
-      ({ label, detail, apply: change.insert }));
-    return /** @type {CompletionResult} */ (
-      { from: completions[0].change.from, options, validFor: /^[\w-]*$/ });
-  }],
-});
+const completion = (ask) =>
+  autocompletion({
+    defaultKeymap: false,
+    override: [
+      async (/** @type {CompletionContext} */ { state: { doc }, pos, explicit }) => {
+        const isWord = /[\w.@]/.test(doc.sliceString(pos - 1, pos));
+        if (!explicit && !isWord) return null;
+        const { completions } = await ask({ completions: pos }, doc);
+        if (!completions?.length) return null;
+        const options = completions.map((/** @type {any} */ { label, detail, change }) => ({
+          label,
+          detail,
+          apply: change.insert,
+        }));
+        return /** @type {CompletionResult} */ ({
+          from: completions[0].change.from,
+          options,
+          validFor: /^[\w-]*$/,
+        });
+      },
+    ],
+  });
 
 /** Shows mistakes, and offers what to write instead. @type {(ask: Ask) => Extension} */
-const mistakes = (ask) => linter(async ({ state: { doc } }) => {
-  const { diagnostics = [] } = await ask("diagnostics", doc);
-  return diagnostics.map((/** @type {any} */ { fixes, ...diagnostic }) => {
-    const actions = fixes.map((/** @type {any} */ fix) => ({
-      name: `Write “${fix.insert.trim()}”`,
-      // The text may have changed since the response, and the diagnostic has moved with it.
-      apply: (/** @type {EditorView} */ view, /** @type {number} */ from) => {
-        const shift = from - diagnostic.from;
-        view.dispatch({ changes: { ...fix, from: fix.from + shift, to: fix.to + shift } });
-      },
-    }));
-    return /** @type {Diagnostic} */ ({ ...diagnostic, actions });
-  });
-}, { delay: PAUSE });
+const mistakes = (ask) =>
+  linter(
+    async ({ state: { doc } }) => {
+      const { diagnostics = [] } = await ask("diagnostics", doc);
+      return diagnostics.map((/** @type {any} */ { fixes, ...diagnostic }) => {
+        const actions = fixes.map((/** @type {any} */ fix) => ({
+          name: `Write “${fix.insert.trim()}”`,
+          // The text may have changed since the response, and the diagnostic has moved with it.
+          apply: (/** @type {EditorView} */ view, /** @type {number} */ from) => {
+            const shift = from - diagnostic.from;
+            view.dispatch({ changes: { ...fix, from: fix.from + shift, to: fix.to + shift } });
+          },
+        }));
+        return /** @type {Diagnostic} */ ({ ...diagnostic, actions });
+      });
+    },
+    { delay: PAUSE },
+  );
 
-/** Enter keeps the indentation, and adds to it below a line that begins a block. @param {EditorView} view */
+/**
+ * Enter keeps the indentation, and adds to it below a line that begins a block.
+ * @param {EditorView} view
+ */
 function newLine(view) {
   const { head } = view.state.selection.main;
   const line = view.state.doc.lineAt(head);
@@ -96,7 +120,7 @@ function newLine(view) {
 
 /** Lines that begin like this have a fixed indentation, which they get as soon as that is clear. */
 const INDENTATIONS = /** @type {const} */ ([
-  [/^\s+(role|invariant|goal|possible|eventually|never|judge|search|limit|record|channels|outcome) \w$/, ""],
+  [new RegExp(`^\\s+(${AT_THE_MARGIN.replaceAll(" ", "|")}) \\w$`), ""],
   [/^\s*(on|action) [a-z]$/, INDENT],
 ]);
 
@@ -139,15 +163,25 @@ export function openCode(parent, text, { ask, onChange, revert }) {
     parent,
     doc: text,
     extensions: [
-      lineNumbers(), history(), highlightActiveLine(), indentUnit.of(INDENT), EditorView.lineWrapping,
-      completion(ask), mistakes(ask), extension, listener, outdenting,
+      lineNumbers(),
+      history(),
+      highlightActiveLine(),
+      indentUnit.of(INDENT),
+      EditorView.lineWrapping,
+      completion(ask),
+      mistakes(ask),
+      extension,
+      listener,
+      outdenting,
       EditorView.contentAttributes.of({ "aria-label": "Protocol. Escape and then Tab leaves it" }),
       keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]),
     ],
   });
   colour(view);
   // A message below the editor takes some of its room, but must not hide the cursor.
-  const observer = new ResizeObserver(() => view.hasFocus && view.dispatch({ scrollIntoView: true }));
+  const observer = new ResizeObserver(
+    () => view.hasFocus && view.dispatch({ scrollIntoView: true }),
+  );
   observer.observe(parent);
 
   const currentLine = () => view.state.doc.lineAt(view.state.selection.main.head);
@@ -171,7 +205,10 @@ export function openCode(parent, text, { ask, onChange, revert }) {
     goToLine(number) {
       const { doc } = view.state;
       const anchor = doc.line(Math.min(number, doc.lines)).to;
-      view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+      view.dispatch({
+        selection: { anchor },
+        effects: EditorView.scrollIntoView(anchor, { y: "center" }),
+      });
       view.focus();
     },
     close() {

@@ -127,20 +127,22 @@ export class Deck extends EventTarget {
   }
 
   /** Sends a request at once. If the server is new, it first has to hand out identifiers. */
-  ask = /** @type {Ask} */ (async (request) => {
-    const slide = this.slides.find(({ id }) => id === request.slide);
-    /** @param {string} event */
-    const report = (event) => {
-      if (event === "stale") this.dispatchEvent(new Event("stale"));
-      if (this.isOnline === (event === "online")) return;
-      this.isOnline = event === "online";
-      this.changed();
-    };
-    const response = await send({ language: this.language || null, ...request }, report);
-    if (response.type !== "restarted") return response;
-    await this.#loadOutline();
-    return this.ask({ ...request, slide: slide && this.find(slide.key)?.id });
-  });
+  ask = /** @type {Ask} */ (
+    async (request) => {
+      const slide = this.slides.find(({ id }) => id === request.slide);
+      /** @param {string} event */
+      const report = (event) => {
+        if (event === "stale") this.dispatchEvent(new Event("stale"));
+        if (this.isOnline === (event === "online")) return;
+        this.isOnline = event === "online";
+        this.changed();
+      };
+      const response = await send({ language: this.language || null, ...request }, report);
+      if (response.type !== "restarted") return response;
+      await this.#loadOutline();
+      return this.ask({ ...request, slide: slide && this.find(slide.key)?.id });
+    }
+  );
 
   /** @template T @param {() => Promise<T>} task @returns {Promise<T>} */
   enqueue(task) {
@@ -174,9 +176,11 @@ export class Deck extends EventTarget {
       if (!slide) return false;
       /** @type {import("./types.js").Answer<"set_cell">} */
       const response = /** @type {any} */ (
-        await this.ask({ slide: slide.id, group, remove, ...describe(slide) }));
+        await this.ask({ slide: slide.id, group, remove, ...describe(slide) })
+      );
       /** @param {string[][]} more */
-      const retry = (more) => this.edit(describe, { ...options, key, remove: [...remove, ...more] });
+      const retry = (more) =>
+        this.edit(describe, { ...options, key, remove: [...remove, ...more] });
       this.failure = response.error && { error: response.error, retry };
       if (response.error) return false;
       this.adopt(response.outline);
@@ -192,9 +196,12 @@ export class Deck extends EventTarget {
    * @param {{ key?: number, group?: string }} [options]
    */
   changeSlide(action, { key = this.selected, group } = {}) {
-    const addsOne = action === "copy" || typeof action === "object" && "take" in action;
-    return this.edit(({ row, name }) => ({ do: "change_slide", row, name, action }),
-      { key, group, then: () => addsOne && this.selectAfter(key) });
+    const addsOne = action === "copy" || (typeof action === "object" && "take" in action);
+    return this.edit(({ row, name }) => ({ do: "change_slide", row, name, action }), {
+      key,
+      group,
+      then: () => addsOne && this.selectAfter(key),
+    });
   }
 
   /** @param {number} key */
@@ -208,13 +215,23 @@ export class Deck extends EventTarget {
     const after = this.selected;
     /** @type {Slide} */
     const slide = {
-      key: ++this.#nKeys, id: -1, row: -1, name: NEW_TITLE, page: null, hidden: false,
-      cells: { title: NEW_TITLE }, scene: null, protocol: null,
+      key: ++this.#nKeys,
+      id: -1,
+      row: -1,
+      name: NEW_TITLE,
+      page: null,
+      hidden: false,
+      cells: { title: NEW_TITLE },
+      scene: null,
+      protocol: null,
     };
-    this.edit(({ row, name }) => {
-      this.#arriving = slide;
-      return { do: "change_slide", row, name, action: "add" };
-    }, { key: after }).then(() => {
+    this.edit(
+      ({ row, name }) => {
+        this.#arriving = slide;
+        return { do: "change_slide", row, name, action: "add" };
+      },
+      { key: after },
+    ).then(() => {
       this.#arriving = undefined;
       // If it was refused, what has been typed on it stays as drafts.
       if (!this.#pending.delete(slide)) return;
@@ -230,7 +247,10 @@ export class Deck extends EventTarget {
   /** The pending slide whose request is under way. @type {Slide | undefined} */
   #arriving;
 
-  /** Undoes or redoes an edit, and goes to the slide that it was on. @param {"undo" | "redo"} way */
+  /**
+   * Undoes or redoes an edit, and goes to the slide that it was on.
+   * @param {"undo" | "redo"} way
+   */
   revert(way) {
     clearToasts();
     this.flush();
@@ -260,15 +280,16 @@ export class Deck extends EventTarget {
     const old = this.slides;
     const byId = new Map(old.map((slide) => [slide.id, slide]));
     const ids = new Set(outline.slides.map(({ id }) => id));
-    const gone = old.filter((slide) =>
-      !ids.has(slide.id) && (!this.#pending.has(slide) || slide === this.#arriving));
+    const gone = old.filter(
+      (slide) => !ids.has(slide.id) && (!this.#pending.has(slide) || slide === this.#arriving),
+    );
 
     const slides = outline.slides.map((slide) => {
       const index = byId.has(slide.id) ? -1 : gone.findIndex((it) => haveSameCells(it, slide));
       const known = byId.get(slide.id) ?? (index < 0 ? undefined : gone.splice(index, 1)[0]);
       if (known) this.#pending.delete(known);
       // While the deck has errors, the pages of the last good build are shown.
-      const page = slide.page ?? (slide.hidden ? null : known?.page ?? null);
+      const page = slide.page ?? (slide.hidden ? null : (known?.page ?? null));
       return { ...slide, page, key: known?.key ?? this.#keys.get(slide.id) ?? ++this.#nKeys };
     });
     for (const { id, key } of slides) this.#keys.set(id, key);
@@ -279,7 +300,10 @@ export class Deck extends EventTarget {
     if (this.nEdits && slides.some(hasMoved)) this.isRearranged = true;
     [this.outline, this.slides] = [outline, slides];
     if (!this.slide) {
-      const index = Math.max(0, old.findIndex(({ key }) => key === this.selected));
+      const index = Math.max(
+        0,
+        old.findIndex(({ key }) => key === this.selected),
+      );
       this.selected = slides[Math.min(index, slides.length - 1)]?.key ?? 0;
     }
     this.changed();

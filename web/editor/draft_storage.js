@@ -44,7 +44,7 @@ export function storeDrafts(deck, drafts) {
  */
 export async function takeStoredDrafts(deck) {
   const prefix = prefixOf(deck);
-  const { held = [] } = await navigator.locks?.query() ?? {};
+  const { held = [] } = (await navigator.locks?.query()) ?? {};
   navigator.locks?.request(prefix + TAB, { mode: "shared" }, () => new Promise(() => {}));
   const isFree = (/** @type {string} */ name) =>
     name === prefix + TAB || !held.some((lock) => lock.name === name);
@@ -70,8 +70,12 @@ export async function takeStoredDrafts(deck) {
 /** @type {(slides: Slide[], owner: Pick<Slide, "id" | "cells">) => Slide | undefined} */
 function findSlide(slides, owner) {
   const { title, headline } = owner.cells;
-  const similar = slides.filter(({ cells }) => cells.title === title && cells.headline === headline);
-  return slides.find(({ id }) => id === owner.id) ??
+  const similar = slides.filter(
+    ({ cells }) => cells.title === title && cells.headline === headline,
+  );
+  return (
+    slides.find(({ id }) => id === owner.id) ??
     slides.find((slide) => haveSameCells(slide, owner)) ??
-    (similar.length === 1 ? similar[0] : undefined);
+    (similar.length === 1 ? similar[0] : undefined)
+  );
 }

@@ -19,11 +19,17 @@ export const VIEW_KEYS = ["picture", "grid", "ring", "bars", "chart"];
 /** @param {Target} target */
 export const idOf = (target) => JSON.stringify(Object.entries(target).sort());
 
-/** @type {(details: Details | undefined, target: Target) => import("../api.js").TextField | void} */
-const findField = (details, target) => target.kind === "field"
-  ? details?.texts.filter(({ called }) =>
-    // In a translation, the original follows the label.
-    called === target.label || called.startsWith(`${target.label}: `))[target.nth] : undefined;
+/**
+ * @type {(details: Details | undefined, target: Target) => import("../api.js").TextField | void}
+ */
+const findField = (details, target) =>
+  target.kind === "field"
+    ? details?.texts.filter(
+        ({ called }) =>
+          // In a translation, the original follows the label.
+          called === target.label || called.startsWith(`${target.label}: `),
+      )[target.nth]
+    : undefined;
 
 export class Drafts {
   /** @type {Map<string, Draft>} */
@@ -72,13 +78,20 @@ export class Drafts {
     const { deck } = this;
     const own = "slide" in target && details?.key === target.slide ? details : undefined;
     switch (target.kind) {
-      case "cell": return deck.find(target.slide)?.cells[target.column] ?? "";
-      case "setting": return deck.outline?.settings[target.key] ?? "";
-      case "file": return deck.files.get(target.file) ?? "";
-      case "field": return findField(own, target)?.written ?? "";
-      case "key": return JSON.stringify(
-        own?.form.find(({ path }) => `${path}` === `${target.path}`)?.value ?? null);
-      default: return "";
+      case "cell":
+        return deck.find(target.slide)?.cells[target.column] ?? "";
+      case "setting":
+        return deck.outline?.settings[target.key] ?? "";
+      case "file":
+        return deck.files.get(target.file) ?? "";
+      case "field":
+        return findField(own, target)?.written ?? "";
+      case "key":
+        return JSON.stringify(
+          own?.form.find(({ path }) => `${path}` === `${target.path}`)?.value ?? null,
+        );
+      default:
+        return "";
     }
   }
 
@@ -103,13 +116,22 @@ export class Drafts {
 
     const draft = this.#drafts.get(id) ?? { target, before: this.saved(target) };
     // The field still shows the text from before the undo.
-    const shownAtUndo = this.deck.nReverts ? this.#drafts.get(id)?.shownAtUndo ?? this.read(target)
+    const shownAtUndo = this.deck.nReverts
+      ? (this.#drafts.get(id)?.shownAtUndo ?? this.read(target))
       : this.#drafts.get(id)?.shownAtUndo;
-    const written = Object.assign(draft, { text, shownAtUndo, typedAt: now, group: this.#last.group });
+    const written = Object.assign(draft, {
+      text,
+      shownAtUndo,
+      typedAt: now,
+      group: this.#last.group,
+    });
     this.#drafts.set(id, written);
     if (target.kind !== "local") {
       clearTimeout(this.#timers.get(written));
-      this.#timers.set(written, setTimeout(() => this.#enqueue(written), DELAY_MS[target.kind]));
+      this.#timers.set(
+        written,
+        setTimeout(() => this.#enqueue(written), DELAY_MS[target.kind]),
+      );
     }
     this.#store();
   }
@@ -121,7 +143,10 @@ export class Drafts {
     this.#store();
   }
 
-  /** Tries a refused draft again. @type {(draft: Draft, changes?: Partial<Draft>) => Promise<void>} */
+  /**
+   * Tries a refused draft again.
+   * @type {(draft: Draft, changes?: Partial<Draft>) => Promise<void>}
+   */
   retry(draft, changes = {}) {
     return this.#enqueue(Object.assign(draft, changes));
   }
@@ -157,8 +182,12 @@ export class Drafts {
 
     // The other version is the author's own if a response was missed, or an undo was under way.
     const current = response.error?.kind === "conflict" ? response.error.current : undefined;
-    if (current !== undefined && (current.trim() === sent?.trim() || draft.shownAtUndo !== undefined)) {
-      if (draft.shownAtUndo !== undefined) draft.text = rebase(draft.shownAtUndo, draft.text, current);
+    if (
+      current !== undefined &&
+      (current.trim() === sent?.trim() || draft.shownAtUndo !== undefined)
+    ) {
+      if (draft.shownAtUndo !== undefined)
+        draft.text = rebase(draft.shownAtUndo, draft.text, current);
       [draft.before, draft.shownAtUndo] = [current, undefined];
       this.#store();
       return this.#save(draft);
@@ -184,10 +213,12 @@ export class Drafts {
     if (target.kind === "key") {
       const { path } = target;
       const value = JSON.parse(text);
-      const rivals = VIEW_KEYS.includes(path[2]) && value !== null
-        ? VIEW_KEYS.filter((key) => key !== path[2]).map((key) => [path[0], path[1], key]) : [];
+      const rivals =
+        VIEW_KEYS.includes(path[2]) && value !== null
+          ? VIEW_KEYS.filter((key) => key !== path[2]).map((key) => [path[0], path[1], key])
+          : [];
       const keys = /** @type {[string[], unknown][]} */ ([[path, value]]);
-      return deck.ask({ do: "set_keys", keys, group, remove: [...remove ?? [], ...rivals] });
+      return deck.ask({ do: "set_keys", keys, group, remove: [...(remove ?? []), ...rivals] });
     }
 
     const page = deck.pathOf(slide);

@@ -13,10 +13,17 @@ export function openExportMenu(editor, anchor) {
   openMenu(anchor, [
     ["Website", () => download(editor, "zip"), "A ZIP archive of pages, for any web server"],
     ["Single file", () => download(editor, "single"), "One HTML file, to send by mail"],
-    ["PDF", () => IN_STUDIO ? print(editor) : download(editor, "pdf"), "Each slide with the steps of its story"],
+    [
+      "PDF",
+      () => (IN_STUDIO ? print(editor) : download(editor, "pdf")),
+      "Each slide with the steps of its story",
+    ],
     ["Handout…", () => print(editor, ""), "Choose a layout, and print it"],
-    ["Editable copy", () => download(editor, "copy"),
-      "All files of the lesson, with your notes. Synod can open it again"],
+    [
+      "Editable copy",
+      () => download(editor, "copy"),
+      "All files of the lesson, with your notes. Synod can open it again",
+    ],
   ]);
 }
 
@@ -30,7 +37,7 @@ async function download(editor, format) {
   if (!response?.ok) {
     // This machine may have no browser that Synod can print with.
     if (format === "pdf") return print(editor);
-    const reason = await response?.text() ?? "Synod does not answer.";
+    const reason = (await response?.text()) ?? "Synod does not answer.";
     openDialog("The lesson cannot be exported", make("pre", {}, reason));
     return;
   }

@@ -29,7 +29,7 @@ export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key
   /** @type {OnChange} */
   const onChange = (value) => {
     // Without the key, a picture shows all values; with an empty list, none.
-    shown = JSON.stringify(name === "show" ? value ?? [] : value);
+    shown = JSON.stringify(name === "show" ? (value ?? []) : value);
     drafts.write(target, shown);
   };
   return inputs.watch(box, () => {
@@ -41,7 +41,7 @@ export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key
     shown = text;
     redraw(++version, () => [
       withLabel(label ?? title, drawControl(control, value, onChange, name)),
-      ...help ? [hint(help)] : [],
+      ...(help ? [hint(help)] : []),
     ]);
   });
 }
@@ -67,27 +67,44 @@ function drawControl(control, value, onChange, name) {
       return textInput("input", value ?? "", control.example, (text) => onChange(text || null));
     case "lines":
       return textInput("textarea", list.join("\n"), control.example, (text) =>
-        onChange(orNull(text.split("\n").map((line) => line.trim()).filter(Boolean))));
+        onChange(
+          orNull(
+            text
+              .split("\n")
+              .map((line) => line.trim())
+              .filter(Boolean),
+          ),
+        ),
+      );
     case "numbers":
       return textInput("input", list.join(", "), "2, 3, 5", (text) =>
-        onChange(orNull((text.match(/\d+/g) ?? []).map(Number))));
+        onChange(orNull((text.match(/\d+/g) ?? []).map(Number))),
+      );
     case "number": {
       const input = textInput("input", `${value ?? ""}`, "", (text) =>
-        onChange(text ? Math.round(Number(text)) : null));
+        onChange(text ? Math.round(Number(text)) : null),
+      );
       return Object.assign(input, { type: "number", min: "0" });
     }
     case "flag":
       return toggle("checkbox", "", !!value, (isOn) => onChange(isOn || null));
     case "choice": {
       const options = ["", ...new Set([...control.options, ...list])];
-      return select(options.map((it) => [it, describeOption(name, it)]), value ?? "",
-        (option) => onChange(option || null));
+      return select(
+        options.map((it) => [it, describeOption(name, it)]),
+        value ?? "",
+        (option) => onChange(option || null),
+      );
     }
     case "toggles":
       return drawToggles(control.options, value === true ? control.options : list, onChange, name);
     case "fields":
-      return drawFields(control.fields, value?.entries ?? [],
-        (entries) => onChange(entries.length ? { entries } : null), name);
+      return drawFields(
+        control.fields,
+        value?.entries ?? [],
+        (entries) => onChange(entries.length ? { entries } : null),
+        name,
+      );
     case "entries":
       return drawEntries(control, value?.entries ?? [], onChange, name);
     case "items":
@@ -96,7 +113,7 @@ function drawControl(control, value, onChange, name) {
 }
 
 /** @param {unknown[]} list */
-const orNull = (list) => list.length ? list : null;
+const orNull = (list) => (list.length ? list : null);
 
 /**
  * @type {(tag: "input" | "textarea", text: string, example: string,
@@ -110,17 +127,24 @@ function textInput(tag, text, example, onInput) {
   return input;
 }
 
-/** @type {(options: string[], chosen: string[], onChange: OnChange, name: string) => HTMLElement} */
+/**
+ * @type {(options: string[], chosen: string[], onChange: OnChange, name: string) => HTMLElement}
+ */
 function drawToggles(options, chosen, onChange, name) {
   const on = new Set(chosen);
   const all = [...new Set([...options, ...chosen])];
   if (!all.length) return hint("There are none.");
-  return make("div", {}, ...all.map((option) =>
-    toggle("checkbox", describeOption(name, option), on.has(option), (isOn) => {
-      if (isOn) on.add(option);
-      else on.delete(option);
-      onChange(orNull([...on]));
-    })));
+  return make(
+    "div",
+    {},
+    ...all.map((option) =>
+      toggle("checkbox", describeOption(name, option), on.has(option), (isOn) => {
+        if (isOn) on.add(option);
+        else on.delete(option);
+        onChange(orNull([...on]));
+      }),
+    ),
+  );
 }
 
 /**
@@ -131,16 +155,22 @@ function drawToggles(options, chosen, onChange, name) {
 function drawFields(fields, entries, onChange, name) {
   const values = new Map(entries);
   if (!fields.length) return hint("There are none.");
-  return make("div", { class: "fields" }, ...fields.map(([field, control]) => {
-    /** @type {OnChange} */
-    const set = (value) => {
-      values.set(field, value);
-      onChange([...values].filter(([, value]) => value !== null));
-    };
-    const inner = `${name}.${field}`;
-    return withLabel(describeKey(inner, field.replaceAll("_", " "))[0],
-      drawControl(control, values.get(field), set, inner));
-  }));
+  return make(
+    "div",
+    { class: "fields" },
+    ...fields.map(([field, control]) => {
+      /** @type {OnChange} */
+      const set = (value) => {
+        values.set(field, value);
+        onChange([...values].filter(([, value]) => value !== null));
+      };
+      const inner = `${name}.${field}`;
+      return withLabel(
+        describeKey(inner, field.replaceAll("_", " "))[0],
+        drawControl(control, values.get(field), set, inner),
+      );
+    }),
+  );
 }
 
 /**
@@ -154,22 +184,30 @@ function drawFields(fields, entries, onChange, name) {
 function drawRows(rows, makeRow, drawRow, onRemove) {
   /** @param {Row} row */
   const draw = (row) => {
-    const remove = button("✕", () => {
-      rows.splice(rows.indexOf(row), 1);
-      item.remove();
-      add.focus();
-      onRemove();
-    }, { title: "Remove this entry", class: "quiet" });
+    const remove = button(
+      "✕",
+      () => {
+        rows.splice(rows.indexOf(row), 1);
+        item.remove();
+        add.focus();
+        onRemove();
+      },
+      { title: "Remove this entry", class: "quiet" },
+    );
     const item = make("div", { class: "entry" }, drawRow(row), remove);
     return item;
   };
-  const add = button("+ Add", () => {
-    const row = makeRow();
-    rows.push(row);
-    const item = draw(row);
-    add.before(item);
-    item.querySelector("input")?.focus();
-  }, { class: "link" });
+  const add = button(
+    "+ Add",
+    () => {
+      const row = makeRow();
+      rows.push(row);
+      const item = draw(row);
+      add.before(item);
+      item.querySelector("input")?.focus();
+    },
+    { class: "link" },
+  );
   return make("div", {}, ...rows.map(draw), add);
 }
 
@@ -187,18 +225,45 @@ function drawEntries({ example, value: control }, entries, onChange, name) {
     row[index] = value;
     save();
   };
-  return drawRows(entries, () => /** @type {Entries[0]} */ (["", null]), (row) => make("div", {},
-    labelled(describeKey(`${name}.name`, "Name")[0], textInput("input", row[0], example, setter(row, 0))),
-    withLabel(describeKey(`${name}.value`, "Value")[0],
-      drawControl(control, row[1], setter(row, 1), name))), save);
+  return drawRows(
+    entries,
+    () => /** @type {Entries[0]} */ (["", null]),
+    (row) =>
+      make(
+        "div",
+        {},
+        labelled(
+          describeKey(`${name}.name`, "Name")[0],
+          textInput("input", row[0], example, setter(row, 0)),
+        ),
+        withLabel(
+          describeKey(`${name}.value`, "Value")[0],
+          drawControl(control, row[1], setter(row, 1), name),
+        ),
+      ),
+    save,
+  );
 }
 
-/** @type {(fields: [string, Control][], items: Entries[], onChange: OnChange, name: string) => HTMLElement} */
+/**
+ * @type {(fields: [string, Control][], items: Entries[], onChange: OnChange, name: string) =>
+ *   HTMLElement}
+ */
 function drawItems(fields, items, onChange, name) {
   const save = () => onChange(orNull(items.filter((entries) => entries.length)));
-  return drawRows(items, () => /** @type {Entries} */ ([]), (item) =>
-    drawFields(fields, item, (entries) => {
-      item.splice(0, item.length, ...entries);
-      save();
-    }, name), save);
+  return drawRows(
+    items,
+    () => /** @type {Entries} */ ([]),
+    (item) =>
+      drawFields(
+        fields,
+        item,
+        (entries) => {
+          item.splice(0, item.length, ...entries);
+          save();
+        },
+        name,
+      ),
+    save,
+  );
 }

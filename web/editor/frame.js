@@ -1,5 +1,6 @@
 /**
- * Shows the page of the selected slide. A new version loads behind the old one, so nothing flickers,
+ * Shows the page of the selected slide. A new version loads behind the old one, so nothing
+ * flickers,
  * and continues at the same moment of its run.
  *
  * Events: `load` when another page is shown, `update` when its run or its layout has moved on, and
@@ -13,7 +14,7 @@ import { previewOf } from "./server.js";
 /** What a slide looks like while it is edited. */
 const STYLE = `
 html { overflow: hidden; }
-.hint, .notice, #menu :is(a, [data-do=presenter], [data-do=fullscreen], [data-do=link],
+.hint, .notice, .score, #menu :is(a, [data-do=presenter], [data-do=fullscreen], [data-do=link],
   [data-do=help]) { display: none !important; }
 [data-points] li { visibility: visible !important; }
 [data-edits] { cursor: text; }
@@ -23,7 +24,10 @@ html { overflow: hidden; }
 [data-points-at] .value[data-pointed] { outline: 4px solid var(--client); }
 `;
 
-/** Adds a style in a way that the policy of a page allows. @type {(page: Document, style: string) => void} */
+/**
+ * Adds a style in a way that the policy of a page allows.
+ * @type {(page: Document, style: string) => void}
+ */
 export function addStyle(page, style) {
   const window = /** @type {Window & typeof globalThis} */ (page.defaultView);
   const sheet = new window.CSSStyleSheet();
@@ -54,7 +58,7 @@ export class SlideFrame extends EventTarget {
   /** The document of the selected slide, once it is there. */
   get document() {
     const isCurrent = this.#shownKey === this.deck.selected;
-    return isCurrent && this.#shown?.contentDocument || undefined;
+    return (isCurrent && this.#shown?.contentDocument) || undefined;
   }
 
   /** Whether a newer version is on its way. */
@@ -109,7 +113,7 @@ export class SlideFrame extends EventTarget {
     this.nextRun = null;
     this.#loading?.remove();
     const src = `${previewOf(path)}${this.isRecording ? "?record" : ""}${run}`;
-    const frame = this.#loading = make("iframe", { title: "Slide", class: "loading", src });
+    const frame = (this.#loading = make("iframe", { title: "Slide", class: "loading", src }));
     frame.addEventListener("load", () => this.#show(frame, key), { once: true });
     this.element.append(frame);
   }
@@ -141,7 +145,8 @@ export class SlideFrame extends EventTarget {
     new window.ResizeObserver(() => requestAnimationFrame(update)).observe(status);
 
     // The menu of an actor must not be covered by the fields on top of the slide.
-    const markMenu = () => this.element.classList.toggle("has-menu", !!page.querySelector("dialog[open]"));
+    const markMenu = () =>
+      this.element.classList.toggle("has-menu", !!page.querySelector("dialog[open]"));
     new MutationObserver(markMenu).observe(page.body, { attributeFilter: ["open"], subtree: true });
     window.addEventListener("close", markMenu, true);
     markMenu();

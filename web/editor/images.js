@@ -43,7 +43,7 @@ export function startImages(editor) {
 /** @param {Editor} editor */
 export function chooseImages(editor) {
   const input = make("input", { type: "file", accept: "image/*", multiple: "" });
-  input.addEventListener("change", () => addImages(editor, [...input.files ?? []]));
+  input.addEventListener("change", () => addImages(editor, [...(input.files ?? [])]));
   input.click();
 }
 
@@ -54,17 +54,24 @@ async function addImages({ deck, drafts, canvas }, files) {
   /** @param {string} file @param {string} description */
   const insert = (file, description) => {
     const shown = canvas.text.target();
-    if (shown?.kind === "cell" && shown.slide === key) canvas.text.field.insertImage(file, description);
+    if (shown?.kind === "cell" && shown.slide === key)
+      canvas.text.field.insertImage(file, description);
     else drafts.write(target, `${drafts.read(target)}\n\n![${description}](${file})`.trimStart());
   };
 
   for (const file of files) {
     const image = await prepare(file);
     if (!image) continue;
-    const description = file.name.replace(/\.\w+$/, "").replace(/[^\p{L}\p{M}\p{N}]+/gu, " ").trim();
+    const description = file.name
+      .replace(/\.\w+$/, "")
+      .replace(/[^\p{L}\p{M}\p{N}]+/gu, " ")
+      .trim();
     const data = await toBase64(image);
-    await deck.edit(() => ({ do: "add_image", name: image.name, data }),
-      { key, group: drafts.openGroup(), then: (name) => insert(name, description || "Image") });
+    await deck.edit(() => ({ do: "add_image", name: image.name, data }), {
+      key,
+      group: drafts.openGroup(),
+      then: (name) => insert(name, description || "Image"),
+    });
   }
 }
 
@@ -77,9 +84,11 @@ async function prepare(file) {
 
   const bitmap = await createImageBitmap(file).catch(() => undefined);
   if (!bitmap) {
-    toast(extension === "pdf"
-      ? `“${file.name}” is a PDF. Take a screenshot of the page that you need, and paste that.`
-      : `“${file.name}” is not an image that this browser can read. Use PNG, JPEG or SVG.`);
+    toast(
+      extension === "pdf"
+        ? `“${file.name}” is a PDF. Take a screenshot of the page that you need, and paste that.`
+        : `“${file.name}” is not an image that this browser can read. Use PNG, JPEG or SVG.`,
+    );
     return undefined;
   }
   const scale = Math.min(1, SIDE_MAX / Math.max(bitmap.width, bitmap.height));
@@ -89,12 +98,13 @@ async function prepare(file) {
   context.imageSmoothingQuality = "high";
   context.drawImage(bitmap, 0, 0, width, height);
 
-  const isOpaque = context.getImageData(0, 0, width, height).data
-    .every((value, index) => index % 4 < 3 || value === 255);
+  const isOpaque = context
+    .getImageData(0, 0, width, height)
+    .data.every((value, index) => index % 4 < 3 || value === 255);
   const format = isOpaque ? "jpeg" : "png";
   /** @type {Blob?} */
   const blob = await new Promise((resolve) => canvas.toBlob(resolve, `image/${format}`, 0.88));
-  if (!blob || isKnown && blob.size >= file.size) return file;
+  if (!blob || (isKnown && blob.size >= file.size)) return file;
   if (scale < 1) toast(`“${file.name}” was scaled down to ${width} × ${height} pixels.`);
   return new File([blob], `${file.name.replace(/\.\w+$/, "")}.${isOpaque ? "jpg" : "png"}`);
 }

@@ -39,9 +39,10 @@ export class Inputs {
     for (const bound of this.#fields) {
       if (bound.box.isConnected) bound.sync();
       // A field that has just been made is put into the page right after.
-      else queueMicrotask(() => {
-        if (!bound.box.isConnected && this.#fields.delete(bound)) bound.field.destroy();
-      });
+      else
+        queueMicrotask(() => {
+          if (!bound.box.isConnected && this.#fields.delete(bound)) bound.field.destroy();
+        });
     }
     for (const [element, update] of this.#watchers) {
       if (element.isConnected) update();
@@ -97,7 +98,7 @@ export class Inputs {
       const next = target();
       const reset = !next || !bound || idOf(next) !== idOf(bound);
       const text = next ? this.drafts.read(next) : "";
-      if (!next && !bound || !reset && text === shown) return;
+      if ((!next && !bound) || (!reset && text === shown)) return;
       [bound, shown] = [next, text];
       field.setText(text, { reset });
     };
@@ -119,10 +120,12 @@ export class Inputs {
 
   /** @param {string} file */
   #loadImage(file) {
-    const url = this.#images.get(file) ?? this.deck.ask({ do: "image", file }).then(({ url }) => {
-      if (!url) this.#images.delete(file);
-      return url ?? undefined;
-    });
+    const url =
+      this.#images.get(file) ??
+      this.deck.ask({ do: "image", file }).then(({ url }) => {
+        if (!url) this.#images.delete(file);
+        return url ?? undefined;
+      });
     this.#images.set(file, url);
     return url;
   }

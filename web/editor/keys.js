@@ -1,13 +1,19 @@
 /**
- * The shortcuts of the editor. Each needs Ctrl or Cmd, or is a function key: letters are for typing.
+ * The shortcuts of the editor. Each needs Ctrl or Cmd, or is a function key: letters are for
+ * typing.
  *
  * @import { Editor } from "./types.js"
  */
 import { toast } from "./widgets.js";
 
 /** The parts between which F6 moves. */
-const REGIONS = [".toolbar button", ".thumbnail[aria-current=true]", ".overlay.title [role=textbox]",
-  ".notes [role=textbox]", "[role=tab][aria-selected=true]"];
+const REGIONS = [
+  ".toolbar button",
+  ".thumbnail[aria-current=true]",
+  ".overlay.title [role=textbox]",
+  ".notes [role=textbox]",
+  "[role=tab][aria-selected=true]",
+];
 
 /** @param {Editor} editor */
 export function startKeys(editor) {
@@ -23,10 +29,14 @@ export function startKeys(editor) {
     if (event.key === " ") event.preventDefault();
   });
   // The menu of a browser or a touch keyboard sends no key.
-  addEventListener("beforeinput", (event) => {
-    const way = { historyUndo: "undo", historyRedo: "redo" }[event.inputType];
-    if (way && editor.inputs.focused) revert(editor, /** @type {any} */ (way), event);
-  }, true);
+  addEventListener(
+    "beforeinput",
+    (event) => {
+      const way = { historyUndo: "undo", historyRedo: "redo" }[event.inputType];
+      if (way && editor.inputs.focused) revert(editor, /** @type {any} */ (way), event);
+    },
+    true,
+  );
 }
 
 /** The letter of a key, or on other alphabets that of its place. @param {KeyboardEvent} event */
@@ -38,7 +48,7 @@ function onKey(editor, event) {
   if (event.isComposing || document.querySelector("dialog[open]")) return;
   if (event.key === "F6") return moveToRegion(event);
   // On many keyboards, Ctrl and Alt together type a character.
-  if (!event.ctrlKey && !event.metaKey || event.altKey) return;
+  if ((!event.ctrlKey && !event.metaKey) || event.altKey) return;
 
   const letter = letterOf(event);
   if (letter === "z") return revert(editor, event.shiftKey ? "redo" : "undo", event);

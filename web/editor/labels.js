@@ -20,14 +20,18 @@ export function startLabels(editor) {
     for (const element of shown.keys()) element.removeAttribute("data-edits");
     const page = canvas.isLent ? undefined : frame.document;
     // Titles, captions and the sentences of a story have fields of their own.
-    const texts = deck.current?.texts.filter(({ spot, beat, group }) =>
-      spot.in !== "cell" && !beat && group !== "deck");
-    shown = page && texts && !page.querySelector("[data-points-at]")
-      ? shownTexts(page, texts) : new Map();
+    const texts = deck.current?.texts.filter(
+      ({ spot, beat, group }) => spot.in !== "cell" && !beat && group !== "deck",
+    );
+    shown =
+      page && texts && !page.querySelector("[data-points-at]")
+        ? shownTexts(page, texts)
+        : new Map();
     for (const element of shown.keys()) element.setAttribute("data-edits", "");
   };
   frame.addEventListener("load", () =>
-    frame.document?.documentElement.addEventListener("pointerenter", mark));
+    frame.document?.documentElement.addEventListener("pointerenter", mark),
+  );
 
   frame.addEventListener("press", (event) => {
     const click = /** @type {CustomEvent<MouseEvent>} */ (event).detail;
@@ -57,9 +61,17 @@ function openLabel({ deck, drafts }, text) {
     if (event.key === "Enter" && !event.isComposing) dialog.close();
   });
 
-  const name = label === "protocol" ? "Text in the protocol" : label[0].toUpperCase() + label.slice(1);
-  const dialog = openDialog("Change this text", labelled(name, input),
-    make("p", { class: "actions" }, button("Done", () => dialog.close(), { class: "main" })));
+  const name =
+    label === "protocol" ? "Text in the protocol" : label[0].toUpperCase() + label.slice(1);
+  const dialog = openDialog(
+    "Change this text",
+    labelled(name, input),
+    make(
+      "p",
+      { class: "actions" },
+      button("Done", () => dialog.close(), { class: "main" }),
+    ),
+  );
   dialog.classList.add("small");
   input.select();
   addEventListener("pagehide", save);

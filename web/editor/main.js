@@ -38,12 +38,24 @@ async function start() {
   const frame = new SlideFrame(deck);
   const canvas = new Canvas(deck, frame, inputs);
   /** @type {Editor} */
-  const editor = { deck, drafts, inputs, frame, canvas, open: (tab, view) => panel.open(tab, view) };
+  const editor = {
+    deck,
+    drafts,
+    inputs,
+    frame,
+    canvas,
+    open: (tab, view) => panel.open(tab, view),
+  };
   const panel = new Panel(editor);
 
   // The protocol's tab shows what concerns its text.
-  const problems = makeProblemList(editor, ({ isWarning, slide, from, file }) =>
-    !isWarning && !panel.shows(file) && (from === deck.selected || !slide || slide === deck.slide));
+  const problems = makeProblemList(
+    editor,
+    ({ isWarning, slide, from, file }) =>
+      !isWarning &&
+      !panel.shows(file) &&
+      (from === deck.selected || !slide || slide === deck.slide),
+  );
   const middle = make("main", {}, canvas.element, problems, makeNotes(editor));
   document.body.prepend(makeToolbar(editor), makeStrip(editor), middle, panel.element);
   if (!deck.slides.length) middle.prepend(hint("The table of slides cannot be read."));
@@ -59,8 +71,10 @@ async function start() {
 
 /** @param {Editor} editor */
 function makeNotes({ deck, inputs }) {
-  const { box } = inputs.rich(() => deck.slide && { kind: "cell", slide: deck.selected, column: "notes" },
-    { format: "notes", label: "Speaker notes", placeholder: "Notes that only you see" });
+  const { box } = inputs.rich(
+    () => deck.slide && { kind: "cell", slide: deck.selected, column: "notes" },
+    { format: "notes", label: "Speaker notes", placeholder: "Notes that only you see" },
+  );
   return make("section", { class: "notes" }, make("h2", {}, "Speaker notes"), box);
 }
 
@@ -72,7 +86,7 @@ function keepPlace({ deck, drafts }) {
     const place = slide && (slide.page ?? deck.slides.indexOf(slide) + 1);
     const next = `#${[deck.language, place].filter(Boolean).join("/")}`;
     if (next !== address) {
-      history.replaceState(null, "", address = next);
+      history.replaceState(null, "", (address = next));
       if (parent !== window) parent.postMessage({ place: address }, location.origin);
     }
     // What another edit has changed may be just what a refused draft was waiting for.
@@ -99,7 +113,8 @@ function keepFocus({ inputs }) {
   const label = stored(name);
   if (label) inputs.findField(label)?.focus("end");
   addEventListener("pagehide", () =>
-    stored(name, inputs.focused?.field.element.getAttribute("aria-label") ?? ""));
+    stored(name, inputs.focused?.field.element.getAttribute("aria-label") ?? ""),
+  );
 }
 
 start();

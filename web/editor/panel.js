@@ -34,7 +34,8 @@ export class Panel {
     };
     const names = Object.keys(this.tabs);
     this.buttons = names.map((name) =>
-      button(name, () => this.open(name), { role: "tab", "aria-controls": "tab" }));
+      button(name, () => this.open(name), { role: "tab", "aria-controls": "tab" }),
+    );
     const list = make("div", { role: "tablist" }, ...this.buttons);
     list.addEventListener("keydown", ({ key }) => {
       const step = { ArrowRight: 1, ArrowLeft: -1 }[key];

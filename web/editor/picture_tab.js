@@ -15,8 +15,13 @@ import { fold, hint, labelled, redrawer, section, select } from "./widgets.js";
 
 /** @type {[string, string][]} */
 const VIEWS = [
-  ["", "Shapes"], ["lines", "Time lines"], ["cards", "Cards"], ["grid", "Grid of lists"],
-  ["ring", "Ring"], ["bars", "Bars for operations"], ["chart", "Chart of a number"],
+  ["", "Shapes"],
+  ["lines", "Time lines"],
+  ["cards", "Cards"],
+  ["grid", "Grid of lists"],
+  ["ring", "Ring"],
+  ["bars", "Bars for operations"],
+  ["chart", "Chart of a number"],
   ["shapes", "Shapes, never with a chart"],
 ];
 /** What a picture without a protocol consists of. */
@@ -34,12 +39,13 @@ export function makePictureTab(editor) {
     const { slide, current } = deck;
     if (!slide?.scene) return redraw(slide?.key, () => [offerAnimation(editor)]);
     // While a text is typed, the controls stay, even if it changes the choices of others.
-    const isTyping = element.contains(document.activeElement) &&
+    const isTyping =
+      element.contains(document.activeElement) &&
       document.activeElement?.matches("textarea, input:not([type=checkbox])");
-    if (!current || isTyping && drawnKey === slide.key) return;
+    if (!current || (isTyping && drawnKey === slide.key)) return;
     drawnKey = slide.key;
     const saved = VIEW_KEYS.find((name) => deck.sceneKey(name)?.value);
-    const view = chosen || (saved === "picture" ? `${deck.sceneKey(saved)?.value}` : saved ?? "");
+    const view = chosen || (saved === "picture" ? `${deck.sceneKey(saved)?.value}` : (saved ?? ""));
     if (chosen === saved) chosen = "";
 
     const controls = current.form.map(({ path, control }) => [path, control]);
@@ -55,46 +61,81 @@ export function makePictureTab(editor) {
     }
     chosen = VIEW_KEYS.includes(view) ? view : "";
     if (chosen) return draw();
-    const keys = VIEW_KEYS.map((name) =>
-      /** @type {[string[], unknown]} */ ([["scene", scene, name], name === "picture" && view || null]));
+    const keys = VIEW_KEYS.map(
+      (name) =>
+        /** @type {[string[], unknown]} */ ([
+          ["scene", scene, name],
+          (name === "picture" && view) || null,
+        ]),
+    );
     deck.edit(() => ({ do: "set_keys", keys }));
   };
-  return { element, draw, close: () => chosen = "" };
+  return { element, draw, close: () => (chosen = "") };
 }
 
-/** @type {(editor: Editor, form: FormKey[], view: string, choose: (view: string) => void) => Node[]} */
+/**
+ * @type {(editor: Editor, form: FormKey[], view: string, choose: (view: string) => void) => Node[]}
+ */
 function drawForm(editor, form, view, choose) {
   const { protocol } = editor.deck.slide ?? {};
   const left = new Set(form.filter(({ path, group }) => path[0] === "scene" && group !== "story"));
   /** @param {string[]} names */
-  const take = (names) => [...left].filter((key) => names.includes(key.path[2]) && left.delete(key));
+  const take = (names) =>
+    [...left].filter((key) => names.includes(key.path[2]) && left.delete(key));
   /** @param {string[]} names */
   const controls = (...names) => take(names).map((key) => makeKeyControl(editor, key));
 
-  const roles = [...new Set(form.flatMap(({ path }) => path[0] === "role" ? path[1] : []))];
-  const looks = roles.map((role) => fold(`Name and look of “${role}”`,
-    ...protocol ? [makeRenamer(editor, protocol, role)] : [],
-    ...form.filter(({ path }) => path[0] === "role" && path[1] === role)
-      .map((key) => makeKeyControl(editor, key))));
+  const roles = [...new Set(form.flatMap(({ path }) => (path[0] === "role" ? path[1] : [])))];
+  const looks = roles.map((role) =>
+    fold(
+      `Name and look of “${role}”`,
+      ...(protocol ? [makeRenamer(editor, protocol, role)] : []),
+      ...form
+        .filter(({ path }) => path[0] === "role" && path[1] === role)
+        .map((key) => makeKeyControl(editor, key)),
+    ),
+  );
   const views = protocol ? VIEWS : VIEWS.filter(([name]) => !name || name === "cards");
   const diagram = take(VIEW_KEYS).filter(({ path }) => path[2] === view);
   const values = form.filter(({ path }) => path[0] === "value");
 
   return [
     section("Who takes part", ...controls("cast"), ...looks),
-    protocol ? section("What can happen", ...controls("drive"), ...controls("faults"))
+    protocol
+      ? section("What can happen", ...controls("drive"), ...controls("faults"))
       : section("What the picture shows", ...controls(...STILL_KEYS)),
-    section("View", labelled("Kind of picture", select(views, view, choose)),
-      ...diagram.map((key) => makeKeyControl(editor, key))),
-    ...protocol ? [
-      fold("Lines left out", ...controls("without"), ...controls("switches"), ...controls("with")),
-      fold("Numbers", ...controls("numbers"), ...controls("limits")),
-    ] : [],
-    fold("Values and colours", ...controls("show", "fill"),
-      ...values.length ? [hint("A value has the same colour on all slides."),
-        make("div", { class: "fields" }, ...values.map((key) => makeKeyControl(editor, key)))] : []),
-    fold("More about the picture", ...[...left].filter(({ path }) => path[2] !== "waits")
-      .map((key) => makeKeyControl(editor, key))),
+    section(
+      "View",
+      labelled("Kind of picture", select(views, view, choose)),
+      ...diagram.map((key) => makeKeyControl(editor, key)),
+    ),
+    ...(protocol
+      ? [
+          fold(
+            "Lines left out",
+            ...controls("without"),
+            ...controls("switches"),
+            ...controls("with"),
+          ),
+          fold("Numbers", ...controls("numbers"), ...controls("limits")),
+        ]
+      : []),
+    fold(
+      "Values and colours",
+      ...controls("show", "fill"),
+      ...(values.length
+        ? [
+            hint("A value has the same colour on all slides."),
+            make("div", { class: "fields" }, ...values.map((key) => makeKeyControl(editor, key))),
+          ]
+        : []),
+    ),
+    fold(
+      "More about the picture",
+      ...[...left]
+        .filter(({ path }) => path[2] !== "waits")
+        .map((key) => makeKeyControl(editor, key)),
+    ),
   ];
 }
 

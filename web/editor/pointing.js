@@ -1,5 +1,6 @@
 /**
- * Lets an author choose values of the picture: by clicking them there, or by ticking them in a list.
+ * Lets an author choose values of the picture: by clicking them there, or by ticking them in a
+ * list.
  *
  * @import { Editor } from "./types.js"
  */
@@ -9,8 +10,10 @@ import { fold, toggle } from "./widgets.js";
 const VALUES = "svg.stage .value[data-register]";
 
 /** The actor and the register of a value. @param {Element} value */
-const nameOf = (value) =>
-  `${value.closest("[data-actor]")?.getAttribute("data-actor")}: ${value.getAttribute("data-register")}`;
+function nameOf(value) {
+  const actor = value.closest("[data-actor]")?.getAttribute("data-actor");
+  return `${actor}: ${value.getAttribute("data-register")}`;
+}
 
 export class Pointing {
   /** @type {Set<string>} */
@@ -29,20 +32,28 @@ export class Pointing {
     const options = { signal: this.#listeners.signal };
     frame.addEventListener("load", () => this.#draw(), options);
     let timer = 0;
-    frame.addEventListener("update", () => {
-      clearTimeout(timer);
-      timer = setTimeout(() => this.#listeners.signal.aborted || onChange(), 400);
-    }, options);
-    frame.addEventListener("press", (event) => {
-      const click = /** @type {CustomEvent<MouseEvent>} */ (event).detail;
-      const value = /** @type {Element} */ (click.target).closest(VALUES);
-      // Everything else can be clicked as by a reader, to get to a moment that matters.
-      if (!value) return;
-      click.preventDefault();
-      click.stopPropagation();
-      this.#toggle(nameOf(value));
-      this.#draw();
-    }, options);
+    frame.addEventListener(
+      "update",
+      () => {
+        clearTimeout(timer);
+        timer = setTimeout(() => this.#listeners.signal.aborted || onChange(), 400);
+      },
+      options,
+    );
+    frame.addEventListener(
+      "press",
+      (event) => {
+        const click = /** @type {CustomEvent<MouseEvent>} */ (event).detail;
+        const value = /** @type {Element} */ (click.target).closest(VALUES);
+        // Everything else can be clicked as by a reader, to get to a moment that matters.
+        if (!value) return;
+        click.preventDefault();
+        click.stopPropagation();
+        this.#toggle(nameOf(value));
+        this.#draw();
+      },
+      options,
+    );
     this.#draw();
   }
 
@@ -64,7 +75,7 @@ export class Pointing {
   #mark(isOn) {
     const page = this.frame.document;
     page?.body.toggleAttribute("data-points-at", isOn);
-    const values = [...page?.querySelectorAll(VALUES) ?? []];
+    const values = [...(page?.querySelectorAll(VALUES) ?? [])];
     for (const value of values) {
       value.toggleAttribute("data-pointed", isOn && this.#chosen.has(nameOf(value)));
     }
@@ -73,8 +84,11 @@ export class Pointing {
 
   #draw() {
     const names = [...new Set(this.#mark(true).map(nameOf))];
-    this.#list.replaceChildren(...names.map((name) =>
-      toggle("checkbox", name, this.#chosen.has(name), () => this.#toggle(name))));
+    this.#list.replaceChildren(
+      ...names.map((name) =>
+        toggle("checkbox", name, this.#chosen.has(name), () => this.#toggle(name)),
+      ),
+    );
   }
 
   stop() {

@@ -16,10 +16,16 @@ export function openPresentMenu(editor, anchor) {
   openMenu(anchor, [
     ["From this slide", () => show(editor, `${talk}#${page}${start}`, true)],
     ["From the beginning", () => show(editor, `${talk}#index.html${start}`, true)],
-    ["Rehearse with notes", () => show(editor, `${talk}#${page}${start}`, false),
-      "Your notes, the next slide and a clock"],
-    ["With a second screen", () => open(`${talk}#${page}${start}`),
-      "Opens a new tab. Press S there to get your notes in a second window"],
+    [
+      "Rehearse with notes",
+      () => show(editor, `${talk}#${page}${start}`, false),
+      "Your notes, the next slide and a clock",
+    ],
+    [
+      "With a second screen",
+      () => open(`${talk}#${page}${start}`),
+      "Opens a new tab. Press S there to get your notes in a second window",
+    ],
   ]);
 }
 
@@ -32,41 +38,75 @@ async function show({ deck }, address, isFullScreen) {
     dialog.classList.add("full");
     const content = /** @type {HTMLElement} */ (dialog.firstElementChild);
     content.requestFullscreen?.().catch(() => {});
-    content.addEventListener("fullscreenchange", () => document.fullscreenElement || dialog.close());
+    content.addEventListener(
+      "fullscreenchange",
+      () => document.fullscreenElement || dialog.close(),
+    );
   }
 
   // The slide is in a frame of the frame, and may have the focus.
   const closeOnEscape = (/** @type {HTMLIFrameElement} */ inner) => {
     const page = inner.contentDocument;
-    page?.addEventListener("keydown", ({ key }) => {
-      const isInUse = page.activeElement?.closest("dialog, [popover], [role=menu]");
-      if (key === "Escape" && !isInUse) dialog.close();
-    }, true);
+    page?.addEventListener(
+      "keydown",
+      ({ key }) => {
+        const isInUse = page.activeElement?.closest("dialog, [popover], [role=menu]");
+        if (key === "Escape" && !isInUse) dialog.close();
+      },
+      true,
+    );
     // The events of loading do not bubble.
-    page?.addEventListener("load", ({ target }) => {
-      const element = /** @type {HTMLIFrameElement} */ (target);
-      if (element.tagName === "IFRAME") closeOnEscape(element);
-    }, true);
+    page?.addEventListener(
+      "load",
+      ({ target }) => {
+        const element = /** @type {HTMLIFrameElement} */ (target);
+        if (element.tagName === "IFRAME") closeOnEscape(element);
+      },
+      true,
+    );
     page?.querySelectorAll("iframe").forEach(closeOnEscape);
   };
   frame.addEventListener("load", () => {
     closeOnEscape(frame);
     frame.focus();
   });
+  // The audience's window has the current slide in its address.
+  dialog.addEventListener(
+    "close",
+    () => {
+      const { hash = "" } =
+        [...dialog.querySelectorAll("iframe")].at(-1)?.contentWindow?.location ?? {};
+      const slide = deck.slides.find(({ page }) => hash.split("#")[1] === page);
+      if (slide) deck.select(slide.key);
+    },
+    true,
+  );
   await waitForBuild(deck);
   if (isFullScreen) return frame.contentWindow?.location.replace(address);
 
   // The presenter's window follows that of the audience, and knows it as its opener.
-  const audience = make("iframe", { src: address, class: "audience", inert: "", title: "Audience" });
+  const audience = make("iframe", {
+    src: address,
+    class: "audience",
+    inert: "",
+    title: "Audience",
+  });
   const presenter = new URL("#presenter", address);
-  audience.addEventListener("load", () => {
-    closeOnEscape(audience);
-    audience.contentWindow?.open(presenter, frame.name);
-  }, { once: true });
+  audience.addEventListener(
+    "load",
+    () => {
+      closeOnEscape(audience);
+      audience.contentWindow?.open(presenter, frame.name);
+    },
+    { once: true },
+  );
   frame.after(audience);
 }
 
-/** Shows a slide with the deck's own scripts, which get no access to the editor. @param {Editor} editor */
+/**
+ * Shows a slide with the deck's own scripts, which get no access to the editor.
+ * @param {Editor} editor
+ */
 export function previewOwnTemplates({ deck }) {
   const src = new URL(deck.pathOf(deck.slide), SERVER).href;
   cover(make("iframe", { title: "Preview", sandbox: "allow-scripts", src }), "Back to the editor");
@@ -75,8 +115,11 @@ export function previewOwnTemplates({ deck }) {
 /** @type {(frame: HTMLIFrameElement, label: string) => HTMLDialogElement} */
 function cover(frame, label) {
   const end = button(label, () => dialog.close(), { class: "outlined" });
-  const dialog = make("dialog", { class: "talk", "aria-label": frame.title },
-    make("div", {}, make("p", {}, end), frame));
+  const dialog = make(
+    "dialog",
+    { class: "talk", "aria-label": frame.title },
+    make("div", {}, make("p", {}, end), frame),
+  );
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();

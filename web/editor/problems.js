@@ -27,9 +27,15 @@ import { button, hint, openDialog, redrawer } from "./widgets.js";
 const QUIET_MS = 900;
 /** What the keys of a scene are to an author. @type {Record<string, string>} */
 const KEY_NAMES = {
-  story: "the story", guess: "the question", dare: "the game", find: "the run that Synod finds",
-  start: "the starting point", without: "“lines left out”", switches: "“lines that readers remove”",
-  show: "“values shown”", fill: "“colour of actors”",
+  story: "the story",
+  guess: "the question",
+  dare: "the game",
+  find: "the run that Synod finds",
+  start: "the starting point",
+  without: "“lines left out”",
+  switches: "“lines that readers remove”",
+  show: "“values shown”",
+  fill: "“colour of actors”",
 };
 /** A scene cannot do without these. */
 const NEEDED_KEYS = ["cast", "protocol"];
@@ -43,23 +49,41 @@ export function listProblems(editor) {
   if (!deck.isOnline) {
     const remedy = IN_STUDIO ? "Reload this page." : "Start it again, and everything is saved.";
     const note = "You can go on typing: your text is kept in this browser.";
-    entries.push({ message: "Synod is not running.", remedy, note, from: deck.selected, fixes: [] });
+    entries.push({
+      message: "Synod is not running.",
+      remedy,
+      note,
+      from: deck.selected,
+      fixes: [],
+    });
   }
   if (failure) {
     /** @type {Entry["fixes"][0]} */
-    const dismiss = ["Never mind", () => { deck.failure = undefined; deck.changed(); }];
+    const dismiss = [
+      "Never mind",
+      () => {
+        deck.failure = undefined;
+        deck.changed();
+      },
+    ];
     const problems = failure.error.kind === "rejected" ? distinct(failure.error.problems) : [];
     const refused = problems.map((problem) => describe(editor, problem, failure.retry));
     if (!problems.length) refused.push({ message: "This has just changed. Try again.", fixes: [] });
-    entries.push(...refused.map((entry) => ({
-      ...entry, from: deck.selected, note: "Nothing was changed.", fixes: [...entry.fixes, dismiss],
-    })));
+    entries.push(
+      ...refused.map((entry) => ({
+        ...entry,
+        from: deck.selected,
+        note: "Nothing was changed.",
+        fixes: [...entry.fixes, dismiss],
+      })),
+    );
   }
   const settled = drafts.all.filter(({ typedAt }) => Date.now() - typedAt >= QUIET_MS);
   entries.push(...settled.flatMap((draft) => describeDraft(editor, draft)));
 
   /** @param {string[][]} paths */
-  const remove = (paths) => deck.edit(() => ({ do: "set_keys", keys: paths.map((it) => [it, null]) }));
+  const remove = (paths) =>
+    deck.edit(() => ({ do: "set_keys", keys: paths.map((it) => [it, null]) }));
   const built = distinct(deck.status?.problems ?? []);
   return [...entries, ...built.map((it) => describe(editor, it, remove))];
 }
@@ -69,8 +93,10 @@ export function listProblems(editor) {
  * @param {Problem[]} problems
  */
 function distinct(problems) {
-  const keys = problems.map(({ setting, is_warning, message, line, file }) =>
-    `${setting[2] && !is_warning ? setting : [file, line, message]}`);
+  const keys = problems.map(
+    ({ setting, is_warning, message, line, file }) =>
+      `${setting[2] && !is_warning ? setting : [file, line, message]}`,
+  );
   return problems.filter((_, index) => keys.indexOf(keys[index]) === index);
 }
 
@@ -90,25 +116,45 @@ function describeDraft(editor, draft) {
       drafts.write({ kind: "cell", slide: deck.selected, column }, text);
       discard();
     };
-    return [{ message: "The slide on which you typed this is gone.", quote: text,
-      fixes: [["Put it on a new slide", rescue], ["Discard it", discard]] }];
+    return [
+      {
+        message: "The slide on which you typed this is gone.",
+        quote: text,
+        fixes: [
+          ["Put it on a new slide", rescue],
+          ["Discard it", discard],
+        ],
+      },
+    ];
   }
   const from = slide?.key ?? (file ? undefined : deck.selected);
   if (error.kind === "conflict") {
     const keep = () => drafts.retry(draft, { before: error.current });
-    return [{ message: "This text was also changed elsewhere. There, it now says:", slide, file, from,
-      quote: error.current, fixes: [["Keep mine", keep], ["Use the other one", discard]] }];
+    return [
+      {
+        message: "This text was also changed elsewhere. There, it now says:",
+        slide,
+        file,
+        from,
+        quote: error.current,
+        fixes: [
+          ["Keep mine", keep],
+          ["Use the other one", discard],
+        ],
+      },
+    ];
   }
 
   /** @param {string[][]} paths */
-  const remove = (paths) => drafts.retry(draft, { remove: [...draft.remove ?? [], ...paths] });
+  const remove = (paths) => drafts.retry(draft, { remove: [...(draft.remove ?? []), ...paths] });
   const renamed = file && findRenamedRole(draft.before, text);
   const problems = renamed ? [] : distinct(error.problems);
   const entries = problems.map((problem) => {
     const entry = describe(editor, problem, remove);
     const { word = "", candidates = [] } = problem.replacement ?? {};
     const isOwn = target.kind !== "key" && (!file || problem.file === file) && text.includes(word);
-    for (const candidate of isOwn ? candidates.slice(0, 3) : []) {
+    // Several candidates are just all names that there are.
+    for (const candidate of isOwn && candidates.length === 1 ? candidates : []) {
       const line = file ? problem.line : null;
       const fix = () => drafts.write(target, replaceWord(draft.text, line, word, candidate));
       entry.fixes.unshift([`Write “${candidate}”`, fix]);
@@ -117,9 +163,15 @@ function describeDraft(editor, draft) {
   });
   if (renamed) {
     const [role, name] = renamed;
-    const rename = () => deck.edit(() => ({ do: "rename_role", file, role, name }), { then: discard });
-    entries.push({ message: `The rest of the lesson still says \`${role}\`.`, slide, from, file,
-      fixes: [[`Rename “${role}” to “${name}” everywhere`, rename]] });
+    const rename = () =>
+      deck.edit(() => ({ do: "rename_role", file, role, name }), { then: discard });
+    entries.push({
+      message: `The rest of the lesson still says \`${role}\`.`,
+      slide,
+      from,
+      file,
+      fixes: [[`Rename “${role}” to “${name}” everywhere`, rename]],
+    });
   }
   const last = entries[entries.length - 1];
   last.note = "Your draft is kept. The slides show the last version that worked.";
@@ -127,10 +179,14 @@ function describeDraft(editor, draft) {
   return entries;
 }
 
-/** The old and the new name of a role, if nothing else differs. @param {string} before @param {string} text */
+/**
+ * The old and the new name of a role, if nothing else differs.
+ * @param {string} before
+ * @param {string} text
+ */
 function findRenamedRole(before, text) {
   const [old, now] = [before, text].map((it) => it.split("\n"));
-  const changed = old.flatMap((line, index) => line === now[index] ? [] : [[line, now[index]]]);
+  const changed = old.flatMap((line, index) => (line === now[index] ? [] : [[line, now[index]]]));
   if (old.length !== now.length || changed.length !== 1) return undefined;
   const [role, name] = changed[0].map((line) => /^role (\w+)/.exec(line)?.[1]);
   return role && name && role !== name ? [role, name] : undefined;
@@ -141,7 +197,7 @@ function replaceWord(text, line, word, other) {
   const pattern = new RegExp(`(?<!\\w)${word.replace(/\W/g, "\\$&")}(?!\\w)`);
   const lines = text.split("\n");
   const index = line ? line - 1 : lines.findIndex((it) => pattern.test(it));
-  return lines.map((it, nth) => nth === index ? it.replace(pattern, () => other) : it).join("\n");
+  return lines.map((it, nth) => (nth === index ? it.replace(pattern, () => other) : it)).join("\n");
 }
 
 /**
@@ -154,33 +210,50 @@ function describe(editor, problem, remove) {
   const { deck } = editor;
   const { setting, file, line, row, counterexample } = problem;
   const [table, scene, key] = setting;
-  const isAbout = (/** @type {Slide} */ slide) => table === "scene" ? slide.scene === scene
-    : slide.row === row || !!slide.protocol && protocolFile(slide.protocol) === file;
+  const isAbout = (/** @type {Slide} */ slide) =>
+    table === "scene"
+      ? slide.scene === scene
+      : slide.row === row || (!!slide.protocol && protocolFile(slide.protocol) === file);
   const slide = [deck.slide, ...deck.slides].find((it) => it && isAbout(it));
 
   /** @type {Entry["fixes"]} */
   const fixes = [];
   if (counterexample && slide) {
-    fixes.push(["Show it on a new slide", () => deck.edit(
-      ({ page }) => ({ do: "add_counterexample", page: page ?? "", scene: counterexample }),
-      { key: slide.key, then: () => deck.selectAfter(slide.key) })]);
+    fixes.push([
+      "Show it on a new slide",
+      () =>
+        deck.edit(
+          ({ page }) => ({ do: "add_counterexample", page: page ?? "", scene: counterexample }),
+          { key: slide.key, then: () => deck.selectAfter(slide.key) },
+        ),
+    ]);
   }
   if (table === "scene" && key && !NEEDED_KEYS.includes(key) && !problem.is_warning) {
     fixes.push(...fixesForKey(editor, setting, slide, remove));
   } else if (table === "scene" && !slide) fixes.push(["Remove it", () => remove([[table, scene]])]);
-  else if (/^(role|value)$/.test(table)) fixes.push(["Remove this setting", () => remove([setting])]);
+  else if (/^(role|value)$/.test(table))
+    fixes.push(["Remove this setting", () => remove([setting])]);
   if (file?.endsWith(".protocol") && slide) {
-    fixes.push([`Go to line ${line}`, () => {
-      deck.select(slide.key);
-      editor.open("Protocol", `${line}`);
-    }]);
+    fixes.push([
+      `Go to line ${line}`,
+      () => {
+        deck.select(slide.key);
+        editor.open("Protocol", `${line}`);
+      },
+    ]);
   }
 
   const isBroken = key === "story" && !problem.is_warning;
   const message = `${isBroken ? "The story does not fit: " : ""}${problem.message}`;
   // Remedies are also written for a terminal. Nobody in the editor needs a command.
-  const remedy = problem.remedy?.split(/(?<=[;.]) /).filter((it) => !it.includes("`synod")).join(" ");
-  const details = problem.details.split("\n").filter((it) => !it.includes("`synod")).join("\n");
+  const remedy = problem.remedy
+    ?.split(/(?<=[;.]) /)
+    .filter((it) => !it.includes("`synod"))
+    .join(" ");
+  const details = problem.details
+    .split("\n")
+    .filter((it) => !it.includes("`synod"))
+    .join("\n");
   return { message, remedy, slide, file, fixes, details, isWarning: problem.is_warning };
 }
 
@@ -203,14 +276,20 @@ function fixesForKey(editor, path, slide, remove) {
     deck.select(slide.key);
     editor.open("Story", `record\n${story.map(({ say }) => say).join("\n")}`);
   };
-  return [[`Remove ${what}, and record it again`, recordAgain], [`Remove ${what}`, () => remove(paths)]];
+  return [
+    [`Remove ${what}, and record it again`, recordAgain],
+    [`Remove ${what}`, () => remove(paths)],
+  ];
 }
 
 /** A message as a sentence, with its names set as code. @param {string} text */
 function toSentence(text) {
-  const sentence = text.trim().replace(/^[a-z]/, (letter) => letter.toUpperCase())
-    .replace(/[;,]$/, "").replace(/[^.?!:]$/, "$&.");
-  return sentence.split("`").map((part, nth) => nth % 2 ? make("code", {}, part) : part);
+  const sentence = text
+    .trim()
+    .replace(/^[a-z]/, (letter) => letter.toUpperCase())
+    .replace(/[;,]$/, "")
+    .replace(/[^.?!:]$/, "$&.");
+  return sentence.split("`").map((part, nth) => (nth % 2 ? make("code", {}, part) : part));
 }
 
 /** @type {(editor: Editor, entry: Entry, onFix?: () => void) => HTMLElement} */
@@ -220,14 +299,37 @@ function drawEntry(editor, entry, onFix) {
   const item = make("li", { class: entry.isWarning ? "problem warning" : "problem" });
   if (slide && (onFix || slide !== deck.slide)) {
     const name = `Slide ${deck.slides.indexOf(slide) + 1}: ${nameOf(editor, slide)}`;
-    item.append(button(name, () => { onFix?.(); deck.select(slide.key); }, { class: "link" }));
+    item.append(
+      button(
+        name,
+        () => {
+          onFix?.();
+          deck.select(slide.key);
+        },
+        { class: "link" },
+      ),
+    );
   }
   item.append(make("p", { class: "message" }, ...toSentence(message)));
   if (quote !== undefined) item.append(make("pre", {}, quote));
   if (remedy) item.append(make("p", { class: "remedy" }, ...toSentence(remedy)));
   if (note) item.append(hint(note));
-  item.append(make("p", { class: "actions" }, ...fixes.map(([label, run]) =>
-    button(label, () => { onFix?.(); run(); }, { class: "outlined" }))));
+  item.append(
+    make(
+      "p",
+      { class: "actions" },
+      ...fixes.map(([label, run]) =>
+        button(
+          label,
+          () => {
+            onFix?.();
+            run();
+          },
+          { class: "outlined" },
+        ),
+      ),
+    ),
+  );
   if (details && onFix) {
     item.append(make("details", {}, make("summary", {}, "Details"), make("pre", {}, details)));
   }
@@ -244,7 +346,9 @@ export function makeProblemList(editor, isShown, onFix) {
   return editor.inputs.watch(list, () => {
     const entries = listProblems(editor).filter(isShown);
     const signature = entries.map((it) => ({ ...it, slide: it.slide?.key }));
-    redraw([signature, editor.deck.selected], () => entries.map((it) => drawEntry(editor, it, onFix)));
+    redraw([signature, editor.deck.selected], () =>
+      entries.map((it) => drawEntry(editor, it, onFix)),
+    );
   });
 }
 
@@ -262,25 +366,44 @@ export function startProblems({ deck, drafts }) {
 export function openProblems(editor) {
   const { deck, inputs } = editor;
   const state = make("span", {});
-  const toggle = button("", () => {
-    deck.enqueue(() => deck.ask({ do: "search", is_on: deck.status?.search.is !== "running" }));
-  }, { class: "outlined" });
+  const toggle = button(
+    "",
+    () => {
+      deck.enqueue(() => deck.ask({ do: "search", is_on: deck.status?.search.is !== "running" }));
+    },
+    { class: "outlined" },
+  );
   const search = inputs.watch(make("p", { class: "search" }, state, toggle), () => {
     const status = deck.status?.search ?? { is: "done" };
     toggle.hidden = status.is === "done";
     toggle.textContent = status.is === "running" ? "Stop" : "Check again";
     const isFine = !listProblems(editor).length;
-    state.textContent = status.is === "stopped" ? "The search was stopped."
-      : status.is === "done" ? isFine ? "Synod has checked your slides, and found nothing wrong." : ""
-        : describeSearch(status.subject, status.states);
+    state.textContent =
+      status.is === "stopped"
+        ? "The search was stopped."
+        : status.is === "done"
+          ? isFine
+            ? "Synod has checked your slides, and found nothing wrong."
+            : ""
+          : describeSearch(status.subject, status.states);
   });
-  const dialog = openDialog("Problems", search, makeProblemList(editor, () => true, () => dialog.close()));
+  const dialog = openDialog(
+    "Problems",
+    search,
+    makeProblemList(
+      editor,
+      () => true,
+      () => dialog.close(),
+    ),
+  );
 }
 
 /** @type {(subject: string, states: number) => string} */
 function describeSearch(subject, states) {
   if (!states) return "Synod is searching all runs of your protocols. You can go on working.";
   const progress = `Synod has searched ${states.toLocaleString("en")} states of ${subject}.`;
-  return states < 500_000 ? progress : `${progress} A search never ends if an action can be ` +
-    "repeated for ever. Give such an action a line with “when”, or use fewer actors.";
+  return states < 500_000
+    ? progress
+    : `${progress} A search never ends if an action can be ` +
+        "repeated for ever. Give such an action a line with “when”, or use fewer actors.";
 }

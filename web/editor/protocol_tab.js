@@ -17,13 +17,19 @@ export function makeProtocolTab(editor) {
   const { deck, drafts } = editor;
   const box = make("div", { class: "code" });
   const about = make("p", { class: "hint" });
-  const reference = make("div", { class: "reference", tabindex: "0", role: "region",
-    "aria-label": "Reference of the language" });
+  const reference = make("div", {
+    class: "reference",
+    tabindex: "0",
+    role: "region",
+    "aria-label": "Reference of the language",
+  });
   const offer = make("div", {});
   const redrawOffer = redrawer(offer);
 
   /** The open editor, with the text that it was last given. */
-  let shown = /** @type {{ file: string, text: string, code?: CodeEditor } | undefined} */ (undefined);
+  let shown = /** @type {{ file: string, text: string, code?: CodeEditor } | undefined} */ (
+    undefined
+  );
   let line = 0;
 
   /** It is below the slide, so that the protocol keeps all its room. @param {boolean} isShown */
@@ -32,35 +38,57 @@ export function makeProtocolTab(editor) {
     else reference.remove();
     toggleReference.ariaExpanded = `${isShown}`;
   };
-  const toggleReference = button("Language reference", async () => {
-    showReference(!reference.isConnected);
-    if (reference.firstChild) return;
-    // The text is the program's own.
-    reference.innerHTML = (await deck.ask({ do: "reference" })).html ?? "";
-    const links = [...reference.querySelectorAll("h3")].map((heading) =>
-      button(`${heading.textContent}`, () => heading.scrollIntoView(), { class: "link" }));
-    reference.prepend(make("nav", { "aria-label": "Parts of the reference" }, ...links));
-  }, { class: "outlined", "aria-expanded": "false" });
-  const leaveOut = button("Leave this line out", () => shown?.code && leaveLineOut(editor, shown.code),
-    { class: "outlined", title: "Only this slide then plays the protocol without the line at the cursor" });
-  const problems = makeProblemList(editor, ({ file, isWarning }) => !!file && file === shown?.file &&
-    // Advice is about the saved text, and its lines may not be those of a draft.
-    !(isWarning && drafts.find({ kind: "file", file })?.error));
-  const work = make("div", { class: "protocol" },
-    make("div", { class: "actions" }, about, leaveOut, toggleReference), box, problems);
+  const toggleReference = button(
+    "Language reference",
+    async () => {
+      showReference(!reference.isConnected);
+      if (reference.firstChild) return;
+      // The text is the program's own.
+      reference.innerHTML = (await deck.ask({ do: "reference" })).html ?? "";
+      const links = [...reference.querySelectorAll("h3")].map((heading) =>
+        button(`${heading.textContent}`, () => heading.scrollIntoView(), { class: "link" }),
+      );
+      reference.prepend(make("nav", { "aria-label": "Parts of the reference" }, ...links));
+    },
+    { class: "outlined", "aria-expanded": "false" },
+  );
+  const leaveOut = button(
+    "Leave this line out",
+    () => shown?.code && leaveLineOut(editor, shown.code),
+    {
+      class: "outlined",
+      title: "Only this slide then plays the protocol without the line at the cursor",
+    },
+  );
+  const problems = makeProblemList(
+    editor,
+    ({ file, isWarning }) =>
+      !!file &&
+      file === shown?.file &&
+      // Advice is about the saved text, and its lines may not be those of a draft.
+      !(isWarning && drafts.find({ kind: "file", file })?.error),
+  );
+  const work = make(
+    "div",
+    { class: "protocol" },
+    make("div", { class: "actions" }, about, leaveOut, toggleReference),
+    box,
+    problems,
+  );
 
   /** @param {string} file */
   const open = async (file) => {
     shown?.code?.close();
     const target = /** @type {const} */ ({ kind: "file", file });
-    const opened = shown = /** @type {NonNullable<typeof shown>} */ ({ file, text: "" });
+    const opened = (shown = /** @type {NonNullable<typeof shown>} */ ({ file, text: "" }));
     const { openCode } = /** @type {typeof import("./code.js")} */ (
-      await import(`${new URL(".code.js", SERVER)}`));
+      await import(`${new URL(".code.js", SERVER)}`)
+    );
     if (shown !== opened) return;
-    opened.code = openCode(box, opened.text = drafts.read(target), {
+    opened.code = openCode(box, (opened.text = drafts.read(target)), {
       ask: async (query, text) =>
         (await deck.ask({ do: "code", file, text: `${text}`, query })).result ?? {},
-      onChange: (text) => drafts.write(target, opened.text = text),
+      onChange: (text) => drafts.write(target, (opened.text = text)),
       revert: (way) => deck.revert(way),
     });
     deck.changed();
@@ -70,40 +98,68 @@ export function makeProtocolTab(editor) {
     const { slide } = deck;
     const file = slide?.protocol ? protocolFile(slide.protocol) : "";
     work.hidden = !file || !deck.files.has(file);
-    redrawOffer([slide?.key, slide?.scene, file], () => file ? []
-      : [slide?.scene ? hint("This picture stands still. It has no protocol.") : offerAnimation(editor)]);
+    redrawOffer([slide?.key, slide?.scene, file], () =>
+      file
+        ? []
+        : [
+            slide?.scene
+              ? hint("This picture stands still. It has no protocol.")
+              : offerAnimation(editor),
+          ],
+    );
     if (work.hidden) return;
     if (shown?.file !== file) return void open(file);
 
-    const users = deck.slides.flatMap((it, index) => it.protocol === slide?.protocol ? index + 1 : []);
-    about.textContent = `“${slide?.protocol}” plays on slide${users[1] ? "s" : ""} ${users.join(", ")}`;
+    const users = deck.slides.flatMap((it, index) =>
+      it.protocol === slide?.protocol ? index + 1 : [],
+    );
+    const noun = users.length > 1 ? "slides" : "slide";
+    about.textContent = `“${slide?.protocol}” plays on ${noun} ${users.join(", ")}`;
     const text = drafts.read({ kind: "file", file });
     if (!shown.code) return;
-    if (text !== shown.text) shown.code.setText(shown.text = text);
+    if (text !== shown.text) shown.code.setText((shown.text = text));
     if (line) shown.code.goToLine(line);
     line = 0;
   };
-  return { element: make("div", {}, offer, work), draw, open: (view) => line = Number(view),
-    close: () => showReference(false) };
+  return {
+    element: make("div", {}, offer, work),
+    draw,
+    open: (view) => (line = Number(view)),
+    close: () => showReference(false),
+  };
 }
 
-/** Labels the line at the cursor, and adds the label to `without`. @type {(editor: Editor, code: CodeEditor) => void} */
+/**
+ * Labels the line at the cursor, and adds the label to `without`.
+ * @type {(editor: Editor, code: CodeEditor) => void}
+ */
 async function leaveLineOut({ deck }, code) {
   const text = code.currentLine();
   if (!/^\s+[^\s#]/.test(text)) {
-    return toast("First put the cursor on the line to leave out, such as one with “when” or “send”.");
+    return toast(
+      "First put the cursor on the line to leave out, such as one with “when” or “send”.",
+    );
   }
   let label = /@([\w-]+)\s*(#.*)?$/.exec(text.replace(/"[^"]*"/g, ""))?.[1];
   if (!label) {
     const words = (text.replace(/#.*|"[^"]*"/g, "").match(/[a-z]+/g) ?? []).slice(0, 2).join("-");
     label = words;
     for (let number = 2; code.text().includes(`@${label}`); number++) label = `${words}-${number}`;
-    code.setCurrentLine(text.replace(/^((?:"[^"]*"|[^#"])*?)\s*(#.*)?$/, `$1  @${label} $2`).trimEnd());
+    code.setCurrentLine(
+      text.replace(/^((?:"[^"]*"|[^#"])*?)\s*(#.*)?$/, `$1  @${label} $2`).trimEnd(),
+    );
   }
   const others = /** @type {string[]} */ (deck.sceneKey("without")?.value ?? []);
   const labels = [...new Set([...others, label])];
-  if (await deck.edit(({ scene }) => ({ do: "set_keys", keys: [[["scene", `${scene}`, "without"], labels]] }))) {
-    toast(`This slide now plays without the line @${label}. To put it back, see “Lines left out” ` +
-      "in the tab Picture.");
+  if (
+    await deck.edit(({ scene }) => ({
+      do: "set_keys",
+      keys: [[["scene", `${scene}`, "without"], labels]],
+    }))
+  ) {
+    toast(
+      `This slide now plays without the line @${label}. To put it back, see “Lines left out” ` +
+        "in the tab Picture.",
+    );
   }
 }

@@ -1,5 +1,6 @@
 /**
- * Asks readers about the story: an author types a question and its answers, ticks the right one, and
+ * Asks readers about the story: an author types a question and its answers, ticks the right one,
+ * and
  * chooses what makes it right. The form is a draft until it is sent.
  *
  * @import { Tool } from "./story_tab.js"
@@ -22,7 +23,10 @@ function readQuestion({ deck }) {
   return {
     question: deck.slide?.cells.question ?? "",
     answers: tables.map((entries) => Object.fromEntries(entries).say),
-    right: Math.max(0, tables.findIndex((entries) => entries.length > 1)),
+    right: Math.max(
+      0,
+      tables.findIndex((entries) => entries.length > 1),
+    ),
   };
 }
 
@@ -39,22 +43,36 @@ export function startQuestion(editor, finish) {
   let [when, offered, turn] = ["", "", 0];
   const explain = async () => {
     const own = ++turn;
-    const { conditions = [] } = await deck.ask({ do: "conditions", page: `${deck.slide?.page}`,
-      run: frame.run, purpose: "answer", values: pointing.values, at_rest: false,
-      answer: form.answers[form.right] ?? "" });
+    const { conditions = [] } = await deck.ask({
+      do: "conditions",
+      page: `${deck.slide?.page}`,
+      run: frame.run,
+      purpose: "answer",
+      values: pointing.values,
+      at_rest: false,
+      answer: form.answers[form.right] ?? "",
+    });
     const options = conditions.slice(0, REASONS_MAX).map((it) => [it.description, it.expression]);
     options.push(["I say so: the question is about an idea", ""]);
     if (own !== turn || offered === (offered = `${options}`)) return;
     when = options[0][1];
-    reasons.replaceChildren(make("legend", {}, "The ticked answer is right because, at the end,"),
+    reasons.replaceChildren(
+      make("legend", {}, "The ticked answer is right because, at the end,"),
       ...options.map(([label, condition]) =>
-        toggle("radio", label, condition === when, () => when = condition, "when")));
+        toggle("radio", label, condition === when, () => (when = condition), "when"),
+      ),
+    );
   };
   const pointing = new Pointing(editor, explain);
 
   /** @type {(label: string, text: string, set: (text: string) => void) => HTMLInputElement} */
   const input = (label, text, set) => {
-    const made = make("input", { type: "text", "aria-label": label, value: text, "data-own-undo": "" });
+    const made = make("input", {
+      type: "text",
+      "aria-label": label,
+      value: text,
+      "data-own-undo": "",
+    });
     made.addEventListener("input", () => {
       set(made.value);
       drafts.write(target, JSON.stringify(form));
@@ -62,10 +80,18 @@ export function startQuestion(editor, finish) {
     return made;
   };
   const answers = Array.from({ length: ANSWERS_MAX }, (_, index) => {
-    const text = input(`Answer ${index + 1}`, form.answers[index] ?? "", (it) => form.answers[index] = it);
+    const text = input(
+      `Answer ${index + 1}`,
+      form.answers[index] ?? "",
+      (it) => (form.answers[index] = it),
+    );
     text.placeholder = index < 2 ? `Answer ${index + 1}` : "Another answer (optional)";
     text.addEventListener("change", () => index === form.right && explain());
-    const tick = make("input", { type: "radio", name: "right", "aria-label": `Answer ${index + 1} is right` });
+    const tick = make("input", {
+      type: "radio",
+      name: "right",
+      "aria-label": `Answer ${index + 1} is right`,
+    });
     tick.checked = index === form.right;
     tick.addEventListener("change", () => {
       form.right = index;
@@ -80,10 +106,14 @@ export function startQuestion(editor, finish) {
     if (!form.question.trim() || !typed[form.right] || typed.filter(Boolean).length < 2) {
       return toast("Type a question and at least two answers, and tick the right one.");
     }
-    const request = { question: form.question.trim(), answers: typed.filter(Boolean), when,
+    const request = {
+      question: form.question.trim(),
+      answers: typed.filter(Boolean),
+      when,
       right: typed.slice(0, form.right).filter(Boolean).length,
       // Another run would replace the story.
-      run: hasRun ? "" : frame.run };
+      run: hasRun ? "" : frame.run,
+    };
     const then = () => {
       frame.nextRun = "";
       frame.goToBeat(0);
@@ -93,15 +123,22 @@ export function startQuestion(editor, finish) {
     deck.edit(({ page }) => ({ do: "set_question", page: `${page}`, ...request }), { then });
   };
 
-  const question = input("Question", form.question, (it) => form.question = it);
+  const question = input("Question", form.question, (it) => (form.question = it));
   question.placeholder = "What will happen?";
-  const element = section("Ask a question",
-    hint(hasRun ? "The question stands in place of the title until the story has ended. Readers choose an answer first."
-      : "First play the run that answers it. That run becomes the story of this slide."),
+  const element = section(
+    "Ask a question",
+    hint(
+      hasRun
+        ? "The question replaces the title until the story has ended. Synod shuffles the answers."
+        : "First play the run that answers it. That run becomes the story of this slide.",
+    ),
     labelled("Question", question),
     make("fieldset", {}, make("legend", {}, "Answers: tick the right one"), ...answers),
-    reasons, hint("For other reasons, click values in the picture."), pointing.element,
-    make("p", { class: "actions" }, button("Ask this", save, { class: "main" })));
+    reasons,
+    hint("For other reasons, click values in the picture."),
+    pointing.element,
+    make("p", { class: "actions" }, button("Ask this", save, { class: "main" })),
+  );
   element.prepend(backButton(finish));
   setTimeout(() => question.focus());
   explain();

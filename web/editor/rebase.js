@@ -21,6 +21,8 @@ export function rebase(before, typed, current) {
   const [own, other] = [findChange(before, typed), findChange(before, current)];
   /** @param {number} offset */
   const map = (offset) =>
-    offset < other.from ? offset : other.from + other.insert.length + Math.max(0, offset - other.to);
+    offset < other.from
+      ? offset
+      : other.from + other.insert.length + Math.max(0, offset - other.to);
   return current.slice(0, map(own.from)) + own.insert + current.slice(map(own.to));
 }

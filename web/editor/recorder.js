@@ -29,40 +29,60 @@ export const startRecorder = (editor, oldSentences, finish) =>
 class Recorder {
   #list = make("ol", { class: "beats" });
   #now = make("p", { class: "hint", role: "status" });
-  #field = make("textarea", { class: "recording", "aria-label": "What has happened?", "data-own-undo": "" });
+  #field = make("textarea", {
+    class: "recording",
+    "aria-label": "What has happened?",
+    "data-own-undo": "",
+  });
   #listeners = new AbortController();
   /** @type {string[]} */
   #happened = [];
+  /** The last of these, which the page repeats when it is loaded again. */
+  #heard = "";
   /** Whether the run goes on after the sentence. */
   #goesOn = false;
 
   /** @param {Editor} editor @param {string[]} oldSentences @param {() => void} finish */
   constructor(editor, oldSentences, finish) {
-    const { deck, drafts, frame, canvas } = this.editor = editor;
+    const { deck, drafts, frame, canvas } = (this.editor = editor);
     this.finish = finish;
     this.target = /** @type {const} */ ({ kind: "local", slide: deck.selected, name: RECORDING });
     const kept = JSON.parse(drafts.read(this.target) || "{}");
     /** @type {Sentence[]} */
     this.sentences = kept.sentences ?? [];
     /** @type {string[]} */
-    this.old = kept.old ?? (oldSentences.length ? oldSentences : deck.current?.story.map(({ say }) => say));
+    this.old =
+      kept.old ?? (oldSentences.length ? oldSentences : deck.current?.story.map(({ say }) => say));
     this.run = `${kept.run ?? ""}`;
     this.#field.value = kept.typed ?? "";
+    [this.#happened, this.#heard] = [kept.happened ?? [], kept.heard ?? ""];
 
     const discard = () => {
       finish();
       drafts.discard(this.target);
     };
     const hasFaults = !!deck.sceneKey("faults")?.value;
-    this.element = section("Recording",
-      hint("Click an actor, or Play if the protocol has timers. When something has happened, type " +
-        "a sentence and press Enter. Time stands still while you type."),
-      hasFaults ? hint("To crash an actor, click its ⋯ or the actor itself; to delay or lose a message, click it.")
+    this.element = section(
+      "Recording",
+      hint(
+        "Click an actor, or Play if the protocol has timers. When something has happened, type " +
+          "a sentence and press Enter. Time stands still while you type.",
+      ),
+      hasFaults
+        ? hint(
+            "To crash an actor, click it or its ⋯. To delay or lose a message, pause and click it.",
+          )
         : button("Allow crashes and lost messages", () => this.#allowFaults(), { class: "link" }),
-      this.#list, this.#now,
-      make("p", { class: "actions" }, button("■ Done", () => this.#save(), { class: "main" }),
-        button("Discard the recording", discard, { class: "outlined" })),
-      ...this.old?.length ? [fold("The old sentences", ...this.old.map(hint))] : []);
+      this.#list,
+      this.#now,
+      make(
+        "p",
+        { class: "actions" },
+        button("■ Done", () => this.#save(), { class: "main" }),
+        button("Discard the recording", discard, { class: "outlined" }),
+      ),
+      ...(this.old?.length ? [fold("The old sentences", ...this.old.map(hint))] : []),
+    );
 
     [frame.isRecording, frame.nextRun, canvas.isLent] = [true, this.run, true];
     canvas.sheet.append(this.#field);
@@ -75,11 +95,12 @@ class Recorder {
     const { frame } = this.editor;
     const options = { signal: this.#listeners.signal };
     const field = this.#field;
-    field.addEventListener("focus", () => this.#goesOn = frame.play(false));
+    field.addEventListener("focus", () => (this.#goesOn = frame.play(false)));
     field.addEventListener("input", () => this.#keep());
     field.addEventListener("keydown", (event) => {
       // Safari ends a composition before it reports the key that has ended it.
-      if (event.key !== "Enter" || event.shiftKey || event.isComposing || event.keyCode === 229) return;
+      if (event.key !== "Enter" || event.shiftKey || event.isComposing || event.keyCode === 229)
+        return;
       event.preventDefault();
       if (!this.#addSentence()) return;
       frame.document?.defaultView?.focus();
@@ -90,15 +111,21 @@ class Recorder {
     // A letter begins a sentence, wherever the focus is on the slide.
     /** @param {KeyboardEvent} event */
     const onKey = (event) => {
-      const isTyping = /** @type {Element} */ (event.target).closest("textarea, input[type=text], [role=textbox]");
-      const isText = /^\S$/u.test(event.key) || event.key === " " && field.value;
+      const isTyping = /** @type {Element} */ (event.target).closest(
+        "textarea, input[type=text], [role=textbox]",
+      );
+      const isText = /^\S$/u.test(event.key) || (event.key === " " && field.value);
       if (isTyping || !isText || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       field.focus();
       field.value += event.key;
       this.#keep();
     };
-    frame.addEventListener("key", (event) => onKey(/** @type {CustomEvent} */ (event).detail), options);
+    frame.addEventListener(
+      "key",
+      (event) => onKey(/** @type {CustomEvent} */ (event).detail),
+      options,
+    );
     addEventListener("keydown", onKey, options);
   }
 
@@ -106,7 +133,10 @@ class Recorder {
     const { deck, frame } = this.editor;
     this.#keep();
     const faults = ["kill", "restart", "drop", "hold"];
-    await deck.edit(({ scene }) => ({ do: "set_keys", keys: [[["scene", `${scene}`, "faults"], faults]] }));
+    await deck.edit(({ scene }) => ({
+      do: "set_keys",
+      keys: [[["scene", `${scene}`, "faults"], faults]],
+    }));
     await deck.enqueue(async () => {});
     if (this.#listeners.signal.aborted) return;
     this.finish();
@@ -120,16 +150,27 @@ class Recorder {
     const status = page?.querySelector("[role=status]");
     if (!status) return;
     const { x, y, width, height } = status.getBoundingClientRect();
-    Object.assign(this.#field.style,
-      { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
+    Object.assign(this.#field.style, {
+      left: `${x}px`,
+      top: `${y}px`,
+      width: `${width}px`,
+      height: `${height}px`,
+    });
 
     // What is small is about the player, and not about the run.
     const nodes = [...status.childNodes].filter(({ nodeName }) => nodeName !== "SMALL");
-    const words = nodes.map((node) => node.textContent).join("").trim();
-    const isNews = page?.querySelector(".stage.begun") && page.URL.includes("?record") &&
-      words && !status.querySelector(".caption") && words !== this.#field.dataset.heard;
+    const words = nodes
+      .map((node) => node.textContent)
+      .join("")
+      .trim();
+    const isNews =
+      page?.querySelector(".stage.begun") &&
+      page.URL.includes("?record") &&
+      words &&
+      !status.querySelector(".caption") &&
+      words !== this.#heard;
     if (!isNews) return;
-    this.#field.dataset.heard = words;
+    this.#heard = words;
     this.#happened.push(words);
     this.#draw();
   }
@@ -154,13 +195,21 @@ class Recorder {
     const { drafts, frame } = this.editor;
     if (frame.document?.URL.includes("?record")) this.run = frame.run;
     const { sentences, run, old } = this;
-    const typed = this.#field.value;
-    if (sentences.length || typed || old?.length && !this.editor.deck.current?.story.length) {
-      drafts.write(this.target, JSON.stringify({ sentences, typed, run, old }));
+    const [typed, happened, heard] = [this.#field.value, this.#happened, this.#heard];
+    if (
+      sentences.length ||
+      typed ||
+      happened.length ||
+      (old?.length && !this.editor.deck.current?.story.length)
+    ) {
+      drafts.write(this.target, JSON.stringify({ sentences, typed, run, old, happened, heard }));
     } else drafts.discard(this.target);
   }
 
-  /** Whether its author has gone back in time, and done something else. @param {Sentence} sentence */
+  /**
+   * Whether its author has gone back in time, and done something else.
+   * @param {Sentence} sentence
+   */
   #isOutdated({ clicks }) {
     const now = (this.run.split("/")[1] ?? "").split(".").filter((click) => !click.includes("l"));
     return clicks.some((click, index) => click !== now[index]);
@@ -172,35 +221,54 @@ class Recorder {
     this.#addSentence();
     this.#keep();
     const { run } = this;
-    const sentences = this.sentences.filter((it) => !this.#isOutdated(it))
+    const sentences = this.sentences
+      .filter((it) => !this.#isOutdated(it))
       .map(({ at, clicks, say }) => ({ time_ms: at, n_clicks: clicks.length, say }));
     const then = () => {
       this.finish();
       drafts.discard(this.target);
     };
-    await deck.edit(({ page }) => ({ do: "record_story", page: `${page}`, run, sentences }), { then });
+    await deck.edit(({ page }) => ({ do: "record_story", page: `${page}`, run, sentences }), {
+      then,
+    });
   }
 
   #draw() {
-    this.#list.replaceChildren(...this.sentences.map((sentence, index) => {
-      const input = make("textarea", { "aria-label": `Sentence ${index + 1}`, "data-own-undo": "" });
-      input.value = sentence.say;
-      input.addEventListener("input", () => {
-        sentence.say = input.value;
-        this.#keep();
-      });
-      const remove = button("✕", () => {
-        this.sentences.splice(index, 1);
-        this.#keep();
-        this.#draw();
-      }, { title: "Remove this sentence" });
-      const note = this.#isOutdated(sentence)
-        ? "This belongs to the run that you have left. “Done” leaves it out."
-        : sentence.happened.join(" ") || `Until ${(sentence.at / 1000).toFixed(1)} s.`;
-      return make("li", {}, input, make("small", {}, note), make("div", { class: "beat-tools" }, remove));
-    }));
+    this.#list.replaceChildren(
+      ...this.sentences.map((sentence, index) => {
+        const input = make("textarea", {
+          "aria-label": `Sentence ${index + 1}`,
+          "data-own-undo": "",
+        });
+        input.value = sentence.say;
+        input.addEventListener("input", () => {
+          sentence.say = input.value;
+          this.#keep();
+        });
+        const remove = button(
+          "✕",
+          () => {
+            this.sentences.splice(index, 1);
+            this.#keep();
+            this.#draw();
+          },
+          { title: "Remove this sentence" },
+        );
+        const note = this.#isOutdated(sentence)
+          ? "This belongs to the run that you have left. “Done” leaves it out."
+          : sentence.happened.join(" ") || `Until ${(sentence.at / 1000).toFixed(1)} s.`;
+        return make(
+          "li",
+          {},
+          input,
+          make("small", {}, note),
+          make("div", { class: "beat-tools" }, remove),
+        );
+      }),
+    );
     this.#now.textContent = this.#happened.slice(-6).join(" ");
-    this.#field.placeholder = this.#happened.at(-1) ?? "Click an actor or Play. Then type what has happened.";
+    this.#field.placeholder =
+      this.#happened.at(-1) ?? "Click an actor or Play. Then type what has happened.";
   }
 
   stop() {

@@ -16,14 +16,15 @@ export const previewOf = (path) => new URL(`.preview/${path}`, SERVER).href;
 
 /** @type {(path: string, body: string) => Promise<Response | undefined>} */
 export const post = (path, body) =>
-  fetch(new URL(path, SERVER), { method: "POST", headers: { "X-Synod-Token": token }, body })
-    .catch(() => undefined);
+  fetch(new URL(path, SERVER), { method: "POST", headers: { "X-Synod-Token": token }, body }).catch(
+    () => undefined,
+  );
 
 /** Gets the token of a server that was started again. Returns false if only a reload can. */
 async function renewToken() {
   const response = await fetch(new URL(".editor", SERVER)).catch(() => undefined);
   if (response?.status === 403) return false;
-  const page = new DOMParser().parseFromString(await response?.text() ?? "", "text/html");
+  const page = new DOMParser().parseFromString((await response?.text()) ?? "", "text/html");
   // Another deck may have got the same port.
   if (page.body.dataset.deck === document.body.dataset.deck) token = `${page.body.dataset.token}`;
   return true;
@@ -44,7 +45,7 @@ export async function send(request, report) {
       report("online");
       return response.ok ? JSON.parse(text) : rejection(text);
     }
-    if (response?.status === 403 && !await renewToken()) report("stale");
+    if (response?.status === 403 && !(await renewToken())) report("stale");
     if (token !== used) {
       report("restarted");
       return { type: "restarted" };

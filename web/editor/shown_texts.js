@@ -39,7 +39,7 @@ export function shownTexts(page, texts) {
 
   for (const text of texts) {
     for (const words of text.rendered.map(wordsIn).filter(Boolean)) {
-      known.set(words, [...known.get(words) || [], text]);
+      known.set(words, [...(known.get(words) || []), text]);
       const filled = pattern(words);
       if (filled) patterns.push([filled, text]);
     }
@@ -51,8 +51,8 @@ export function shownTexts(page, texts) {
     const words = key(element.textContent);
     if (!words || element.querySelector(".caption")) continue;
     const same = known.get(words) || [];
-    const text = same[0] ||
-      element.closest(SAID) && patterns.find(([filled]) => filled.test(words))?.[1];
+    const text =
+      same[0] || (element.closest(SAID) && patterns.find(([filled]) => filled.test(words))?.[1]);
     if (text) shown.set(element, text);
   }
   return shown;

@@ -9,10 +9,22 @@ import { offerAnimation, openLessons } from "./animations.js";
 import { previewOwnTemplates } from "./present.js";
 import { IN_STUDIO } from "./server.js";
 import { deleteSlide } from "./strip.js";
-import { button, fold, hint, labelled, redrawer, section, select, toast, toggle } from "./widgets.js";
+import {
+  button,
+  fold,
+  hint,
+  labelled,
+  redrawer,
+  section,
+  select,
+  toast,
+  toggle,
+} from "./widgets.js";
 
 const SETTINGS = [
-  ["title", "Title"], ["description", "What it is about"], ["author", "Author"],
+  ["title", "Title"],
+  ["description", "What it is about"],
+  ["author", "Author"],
   ["footer", "Line on every slide"],
 ];
 const LANGUAGES = ["en", "de", "es", "fr"];
@@ -29,9 +41,19 @@ export function makeSlideTab(editor) {
     if (document.activeElement?.matches(".panel [role=textbox]") && drawnKey === slide?.key) return;
     drawnKey = deck.selected;
     const flags = outline?.flags.map(([column]) => slide?.cells[column]);
-    const signature = [slide?.key, slide?.hidden, slide?.scene, !!headline, !headline && !title,
-      !!question, flags, canvas.isCover, outline?.settings.language, status?.own_templates];
-    redraw(signature, () => slide ? [...drawSlide(editor, slide), ...drawDeck(editor)] : []);
+    const signature = [
+      slide?.key,
+      slide?.hidden,
+      slide?.scene,
+      !!headline,
+      !headline && !title,
+      !!question,
+      flags,
+      canvas.isCover,
+      outline?.settings.language,
+      status?.own_templates,
+    ];
+    redraw(signature, () => (slide ? [...drawSlide(editor, slide), ...drawDeck(editor)] : []));
   };
   let drawnKey = 0;
   return { element, draw };
@@ -50,42 +72,66 @@ function drawSlide(editor, slide) {
   const addSection = () => {
     const group = drafts.openGroup();
     /** @type {(column: string, text: (slide: Slide) => string) => Promise<boolean>} */
-    const set = (column, text) => deck.edit((now) =>
-      ({ do: "set_cell", column, before: now.cells[column] ?? "", text: text(now) }), { group });
+    const set = (column, text) =>
+      deck.edit(
+        (now) => ({ do: "set_cell", column, before: now.cells[column] ?? "", text: text(now) }),
+        { group },
+      );
     set("headline", ({ cells }) => cells.title ?? "");
     set("title", () => "Section");
   };
   const flags = (deck.outline?.flags ?? []).map(([column, label, byDefault]) => {
     const text = slide.cells[column];
     const isOn = text ? !/^(0|0\.0|false|no)$/i.test(text.trim()) : byDefault;
-    return toggle("checkbox", label[0].toUpperCase() + label.slice(1), isOn,
-      (isOn) => drafts.write(cell(column), isOn ? "1" : "0"));
+    return toggle("checkbox", label[0].toUpperCase() + label.slice(1), isOn, (isOn) =>
+      drafts.write(cell(column), isOn ? "1" : "0"),
+    );
   });
   const removeAnimation = async () => {
-    if (!await deck.edit(() => ({ do: "set_animation", from: "nowhere" }))) return;
+    if (!(await deck.edit(() => ({ do: "set_animation", from: "nowhere" })))) return;
     const undo = button("Undo", () => deck.revert("undo"));
     toast("Removed the animation with its story and question. Its protocol stays.", undo);
   };
 
   return [
     slide.scene
-      ? section("Animation", make("p", { class: "actions" },
-        button("Edit its story", () => editor.open("Story"), { class: "outlined" }),
-        button("Remove it", removeAnimation, { class: "outlined" })))
+      ? section(
+          "Animation",
+          make(
+            "p",
+            { class: "actions" },
+            button("Edit its story", () => editor.open("Story"), { class: "outlined" }),
+            button("Remove it", removeAnimation, { class: "outlined" }),
+          ),
+        )
       : offerAnimation(editor),
-    section("This slide",
-      ...canvas.isCover ? [field("subtitle", "More text on the cover", "block")]
-        : slide.cells.headline ? [field("title", "Section", "line"), field("headline", "Title", "line")]
-          : [button("Add a section name above the title", addSection, { class: "link" })],
-      ...slide.cells.question ? [field("question", "Question", "line")] : [],
+    section(
+      "This slide",
+      ...(canvas.isCover
+        ? [
+            field("subtitle", "More text on the cover", "block"),
+            hint("An image or an animation takes the place of the drawing."),
+          ]
+        : slide.cells.headline
+          ? [field("title", "Section", "line"), field("headline", "Title", "line")]
+          : [button("Add a section name above the title", addSection, { class: "link" })]),
+      ...(slide.cells.question ? [field("question", "Question", "line")] : []),
       ...flags.slice(-1),
       toggle("checkbox", "Hide this slide", slide.hidden, (hide) => deck.changeSlide({ hide })),
-      fold("Further reading", hint("Readers find it under “Explore”."), field("more", "Text", "block")),
+      fold(
+        "Further reading",
+        hint("Readers find it under “Explore”."),
+        field("more", "Text", "block"),
+      ),
       fold("Navigation", ...flags.slice(0, -1)),
-      make("p", { class: "actions" },
+      make(
+        "p",
+        { class: "actions" },
         button("Duplicate", () => deck.changeSlide("copy"), { class: "outlined" }),
-        button("Delete", () => deleteSlide(editor, slide), { class: "outlined" })),
-      button("Insert a slide from a lesson…", () => openLessons(editor, false), { class: "link" })),
+        button("Delete", () => deleteSlide(editor, slide), { class: "outlined" }),
+      ),
+      button("Insert a slide from a lesson…", () => openLessons(editor, false), { class: "link" }),
+    ),
   ];
 }
 
@@ -95,26 +141,52 @@ function drawDeck(editor) {
   const { settings = {}, languages = [] } = deck.outline ?? {};
   const names = new Intl.DisplayNames("en", { type: "language" });
   /** @type {(tag: string) => [string, string]} */
-  const option = (tag) => [tag, /^[a-z]{2,3}$/.test(tag) && names.of(tag) || tag];
+  const option = (tag) => [tag, (/^[a-z]{2,3}$/.test(tag) && names.of(tag)) || tag];
   const own = settings.language ?? "en";
 
-  const parts = SETTINGS.map(([key, label]) => labelled(label, inputs.plain({ kind: "setting", key })));
+  const parts = SETTINGS.map(([key, label]) =>
+    labelled(label, inputs.plain({ kind: "setting", key })),
+  );
   if (!deck.language) {
-    parts.push(labelled("Language of the buttons", select([...new Set([...LANGUAGES, own])].map(option),
-      own, (tag) => drafts.write({ kind: "setting", key: "language" }, tag))));
+    parts.push(
+      labelled(
+        "Language of the buttons",
+        select([...new Set([...LANGUAGES, own])].map(option), own, (tag) =>
+          drafts.write({ kind: "setting", key: "language" }, tag),
+        ),
+      ),
+    );
   }
   if (languages.length) {
-    parts.push(labelled("Edit the texts in", select([["", "The original"], ...languages.map(option)],
-      deck.language, (tag) => location.hash = `#${tag}/${deck.slide?.page ?? ""}`)));
+    parts.push(
+      labelled(
+        "Edit the texts in",
+        select(
+          [["", "The original"], ...languages.map(option)],
+          deck.language,
+          (tag) => (location.hash = `#${tag}/${deck.slide?.page ?? ""}`),
+        ),
+      ),
+    );
   }
 
   const templates = deck.status?.own_templates ?? [];
-  const notice = section("Your own templates",
-    hint("The editor does not run this lesson’s own scripts and templates, because they could " +
-      "change your files. Exported slides have them:"),
-    make("pre", { class: "own-templates" }, templates.map((name) => `templates/${name}`).join("\n")));
+  const notice = section(
+    "Your own templates",
+    hint(
+      "The editor does not run this lesson’s own scripts and templates, because they could " +
+        "change your files. Exported slides have them:",
+    ),
+    make(
+      "pre",
+      { class: "own-templates" },
+      templates.map((name) => `templates/${name}`).join("\n"),
+    ),
+  );
   if (!IN_STUDIO) {
-    notice.append(button("Preview with them", () => previewOwnTemplates(editor), { class: "outlined" }));
+    notice.append(
+      button("Preview with them", () => previewOwnTemplates(editor), { class: "outlined" }),
+    );
   }
-  return [...templates.length ? [notice] : [], fold("The whole lesson", ...parts)];
+  return [...(templates.length ? [notice] : []), fold("The whole lesson", ...parts)];
 }

@@ -1,5 +1,6 @@
 /**
- * The tab *Story*: the sentences of a slide, its question or its game, and the tools that make them.
+ * The tab *Story*: the sentences of a slide, its question or its game, and the tools that make
+ * them.
  *
  * @import { StoryBeat } from "../api.js"
  * @import { Tab } from "./panel.js"
@@ -41,12 +42,16 @@ export function makeStoryTab(editor) {
   /** @param {string} view the name of a tool, and in further lines what it begins with */
   const open = async (view) => {
     const [name, ...lines] = view.split("\n");
-    if (name === "game" && !await prepareGame(editor)) return;
+    if (name === "game" && !(await prepareGame(editor))) return;
     close();
-    tool = name === "record" ? startRecorder(editor, lines, finish)
-      : name === "question" ? startQuestion(editor, finish)
-        : name === "opening" ? startOpening(editor, finish)
-          : startClaim(editor, /** @type {"never"} */ (name), finish);
+    tool =
+      name === "record"
+        ? startRecorder(editor, lines, finish)
+        : name === "question"
+          ? startQuestion(editor, finish)
+          : name === "opening"
+            ? startOpening(editor, finish)
+            : startClaim(editor, /** @type {"never"} */ (name), finish);
     list.hidden = true;
     element.append(tool.element);
     if (!document.activeElement?.closest(".canvas")) tool.element.querySelector("button")?.focus();
@@ -55,22 +60,29 @@ export function makeStoryTab(editor) {
   const draw = () => {
     const { slide, current } = deck;
     if (!slide?.protocol || !slide.page) {
-      const note = slide?.hidden ? "Show this slide to edit its story."
+      const note = slide?.hidden
+        ? "Show this slide to edit its story."
         : "This picture stands still, so it has no story.";
-      return redraw([slide?.key, slide?.scene], () => [slide?.scene ? hint(note) : offerAnimation(editor)]);
+      return redraw([slide?.key, slide?.scene], () => [
+        slide?.scene ? hint(note) : offerAnimation(editor),
+      ]);
     }
     if (!current) return redraw("loading", () => []);
     const steps = current.story.map(({ does, until, happens }) => [does, until, happens]);
     const answers = current.texts.filter(({ called }) => called.startsWith("answer ")).length;
-    const keys = current.form.filter(({ group }) => group === "story")
+    const keys = current.form
+      .filter(({ group }) => group === "story")
       .map(({ control, value }) => [control, value === null]);
     const isUnfinished = !!drafts.find({ kind: "local", slide: slide.key, name: RECORDING });
-    redraw([slide.key, steps, answers, keys, isUnfinished],
-      () => drawStory(editor, slide, current.story, isUnfinished, open));
+    redraw([slide.key, steps, answers, keys, isUnfinished], () =>
+      drawStory(editor, slide, current.story, isUnfinished, open),
+    );
     markBeat();
   };
-  const markBeat = () => list.querySelectorAll(".beats > li").forEach((item, index) =>
-    item.classList.toggle("current", index + 1 === frame.beat));
+  const markBeat = () =>
+    list
+      .querySelectorAll(".beats > li")
+      .forEach((item, index) => item.classList.toggle("current", index + 1 === frame.beat));
   frame.addEventListener("update", markBeat);
   return { element, draw, open, close };
 }
@@ -88,28 +100,52 @@ function drawStory(editor, slide, story, isUnfinished, open) {
     frame.nextRun = "";
     deck.edit(({ page }) => ({ do: "record_story", page: `${page}`, run }));
   };
-  const record = isUnfinished ? "● Go on recording" : story.length ? "● Record a new story" : "● Record a story";
-  const told = section("Story",
-    story.length ? drawBeats(editor, story)
+  const record = isUnfinished
+    ? "● Go on recording"
+    : story.length
+      ? "● Record a new story"
+      : "● Record a story";
+  const told = section(
+    "Story",
+    story.length
+      ? drawBeats(editor, story)
       : hint("Play the protocol, and say what happens. Readers then step through your sentences."),
-    make("p", { class: "actions" }, button(record, () => open("record"), { class: "main" }),
-      ...story.length ? [] : [button("Keep this run", keepRun,
-        { class: "outlined", title: "Turns what you have just played into a story, in the protocol’s words" })]));
+    make(
+      "p",
+      { class: "actions" },
+      button(record, () => open("record"), { class: "main" }),
+      ...(story.length
+        ? []
+        : [
+            button("Keep this run", keepRun, {
+              class: "outlined",
+              title: "Turns what you have just played into a story, in the protocol’s words",
+            }),
+          ]),
+    ),
+  );
 
   /** @type {[string, string][]} */
   const tools = [
-    ["question", "Ask a question"], ["game", "Make it a game"], ["never", "This must never happen"],
-    ["possible", "This can always still happen"], ["opening", "Start the slide here"],
+    ["question", "Ask a question"],
+    ["game", "Make it a game"],
+    ["never", "This must never happen"],
+    ["possible", "This can always still happen"],
+    ["opening", "Start the slide here"],
   ];
   const offered = tools.filter(([name]) => !(name === "question" && (hasQuestion || isGame)));
   const shownKeys = isGame ? ["dare", "never"] : [];
-  const others = deck.current?.form.filter(({ group, path }) =>
-    group === "story" && !shownKeys.includes(path[2])) ?? [];
+  const others =
+    deck.current?.form.filter(
+      ({ group, path }) => group === "story" && !shownKeys.includes(path[2]),
+    ) ?? [];
   return [
-    ...isGame ? [drawGame(editor)] : [told],
-    ...hasQuestion ? [drawQuestion(editor, slide, open)] : [],
-    section("More to do",
-      ...offered.map(([name, label]) => button(label, () => open(name), { class: "row" }))),
+    ...(isGame ? [drawGame(editor)] : [told]),
+    ...(hasQuestion ? [drawQuestion(editor, slide, open)] : []),
+    section(
+      "More to do",
+      ...offered.map(([name, label]) => button(label, () => open(name), { class: "row" })),
+    ),
     fold("All settings of the story", ...others.map((key) => makeKeyControl(editor, key))),
   ];
 }
@@ -119,17 +155,20 @@ function drawBeats(editor, story) {
   const { deck, frame, inputs } = editor;
   const slide = deck.selected;
   /** @param {(beats: StoryBeat[]) => unknown} change */
-  const rearrange = (change) => deck.edit(({ page }) => {
-    const before = deck.current?.story ?? story;
-    const after = [...before];
-    change(after);
-    return { do: "set_story", page: `${page}`, before, story: after };
-  });
+  const rearrange = (change) =>
+    deck.edit(({ page }) => {
+      const before = deck.current?.story ?? story;
+      const after = [...before];
+      change(after);
+      return { do: "set_story", page: `${page}`, before, story: after };
+    });
 
   const items = story.map(({ say, happens }, index) => {
     const label = `sentence ${index + 1}`;
-    const { box, field } = inputs.rich(() => ({ kind: "field", slide, label, nth: 0 }),
-      { format: say.includes("\n") ? "block" : "line", label: `Sentence ${index + 1}` });
+    const { box, field } = inputs.rich(() => ({ kind: "field", slide, label, nth: 0 }), {
+      format: say.includes("\n") ? "block" : "line",
+      label: `Sentence ${index + 1}`,
+    });
     if (focusAfterAdding === index) {
       focusAfterAdding = -1;
       queueMicrotask(() => field.focus("all"));
@@ -138,17 +177,25 @@ function drawBeats(editor, story) {
     const move = (to) => rearrange((beats) => beats.splice(to, 0, ...beats.splice(index, 1)));
     const add = () => {
       focusAfterAdding = index + 1;
-      rearrange((beats) => beats.splice(index + 1, 0, { say: "…", does: [], until: [], happens: [] }));
+      rearrange((beats) =>
+        beats.splice(index + 1, 0, { say: "…", does: [], until: [], happens: [] }),
+      );
     };
     const tools = [
-      ...index ? [button("↑", () => move(index - 1), { title: "Earlier" })] : [],
-      ...story[index + 1] ? [button("↓", () => move(index + 1), { title: "Later" })] : [],
+      ...(index ? [button("↑", () => move(index - 1), { title: "Earlier" })] : []),
+      ...(story[index + 1] ? [button("↓", () => move(index + 1), { title: "Later" })] : []),
       button("+", add, { title: "New sentence after this one" }),
-      button("✕", () => rearrange((beats) => beats.splice(index, 1)),
-        { title: "Remove this sentence, and what happens during it" }),
+      button("✕", () => rearrange((beats) => beats.splice(index, 1)), {
+        title: "Remove this sentence, and what happens during it",
+      }),
     ];
-    const item = make("li", {}, box, make("small", {}, happens.join(" ") || "Nothing happens."),
-      make("div", { class: "beat-tools" }, ...tools));
+    const item = make(
+      "li",
+      {},
+      box,
+      make("small", {}, happens.join(" ") || "Nothing happens."),
+      make("div", { class: "beat-tools" }, ...tools),
+    );
     for (const name of ["focusin", "click"]) {
       item.addEventListener(name, () => frame.beat === index + 1 || frame.goToBeat(index + 1));
     }
@@ -162,39 +209,67 @@ let focusAfterAdding = -1;
 
 /** @type {(editor: Editor, slide: Slide, open: (view: string) => void) => HTMLElement} */
 function drawQuestion({ deck, drafts, inputs }, { key, scene }, open) {
-  const question = inputs.rich(() => ({ kind: "cell", slide: key, column: "question" }),
-    { format: "line", label: "Question" });
+  const question = inputs.rich(() => ({ kind: "cell", slide: key, column: "question" }), {
+    format: "line",
+    label: "Question",
+  });
   const tables = /** @type {[string, unknown][][]} */ (deck.sceneKey("guess")?.value);
   const answers = tables.map((entries, index) => {
     const label = `answer ${index + 1}`;
     // With several conditions, only the build knows which one holds.
     const isRight = entries.length > 1 && tables.filter((it) => it.length > 1).length === 1;
-    return labelled(`Answer ${index + 1}${isRight ? " (right)" : ""}`,
-      inputs.rich(() => ({ kind: "field", slide: key, label, nth: 0 }), { format: "line", label }).box);
+    return labelled(
+      `Answer ${index + 1}${isRight ? " (right)" : ""}`,
+      inputs.rich(() => ({ kind: "field", slide: key, label, nth: 0 }), { format: "line", label })
+        .box,
+    );
   });
   const remove = async () => {
     const options = { group: drafts.openGroup(), remove: [["scene", `${scene}`, "guess"]] };
-    const isRemoved = await deck.edit(({ cells }) =>
-      ({ do: "set_cell", column: "question", before: cells.question ?? "", text: "" }), options);
-    if (isRemoved) toast("Removed the question and its answers.", button("Undo", () => deck.revert("undo")));
+    const isRemoved = await deck.edit(
+      ({ cells }) => ({
+        do: "set_cell",
+        column: "question",
+        before: cells.question ?? "",
+        text: "",
+      }),
+      options,
+    );
+    if (isRemoved)
+      toast(
+        "Removed the question and its answers.",
+        button("Undo", () => deck.revert("undo")),
+      );
   };
-  return section("Question", labelled("Question", question.box), ...answers,
-    make("p", { class: "actions" },
+  return section(
+    "Question",
+    labelled("Question", question.box),
+    ...answers,
+    make(
+      "p",
+      { class: "actions" },
       button("Change the answers…", () => open("question"), { class: "outlined" }),
-      button("Remove the question", remove, { class: "outlined" })));
+      button("Remove the question", remove, { class: "outlined" }),
+    ),
+  );
 }
 
 /** @param {Editor} editor */
 function drawGame(editor) {
   const { deck } = editor;
   const keys = ["dare", "waits", "never"].flatMap((name) => deck.sceneKey(name) ?? []);
-  const end = () => deck.edit(({ scene }) => ({
-    do: "set_keys",
-    keys: [[["scene", `${scene}`, "drive"], "auto"],
-      ...keys.map(({ path }) => /** @type {[string[], null]} */ ([path, null]))],
-  }));
-  return section("Game",
+  const end = () =>
+    deck.edit(({ scene }) => ({
+      do: "set_keys",
+      keys: [
+        [["scene", `${scene}`, "drive"], "auto"],
+        ...keys.map(({ path }) => /** @type {[string[], null]} */ ([path, null])),
+      ],
+    }));
+  return section(
+    "Game",
     hint("Readers click actors, and decide which message arrives next. Try it on the slide."),
     ...keys.map((key) => makeKeyControl(editor, key)),
-    button("Remove the game", end, { class: "outlined" }));
+    button("Remove the game", end, { class: "outlined" }),
+  );
 }

@@ -11,22 +11,28 @@ import { button, openMenu, plainText, toast } from "./widgets.js";
 
 /** Thumbnails wait for a pause, so that they do not slow the slide itself. */
 const THUMBNAIL_DELAY_MS = 350;
-const THUMBNAIL_STYLE = `.controls, #explore, #menu, header, .skip { visibility: hidden; }
+const THUMBNAIL_STYLE = `.controls, #explore, #menu, header, .skip, .score { visibility: hidden; }
   [data-points] li { visibility: visible !important; }`;
 
 /** @type {(editor: Editor, slide: Slide) => string} */
 export function nameOf({ deck }, slide) {
   const isCover = slide === deck.slides[0] && !slide.cells.title;
-  return plainText(isCover ? deck.outline?.settings.title ?? "" : slide.name) || "Untitled";
+  return plainText(isCover ? (deck.outline?.settings.title ?? "") : slide.name) || "Untitled";
 }
 
-/** Deletes a slide, and says what has gone with it. @type {(editor: Editor, slide: Slide) => void} */
+/**
+ * Deletes a slide, and says what has gone with it.
+ * @type {(editor: Editor, slide: Slide) => void}
+ */
 export async function deleteSlide(editor, slide) {
   const { deck } = editor;
   if (deck.slides.length === 1) return toast("A lesson needs at least one slide.");
   const what = `“${nameOf(editor, slide)}”${slide.scene ? " and its animation" : ""}`;
   if (await deck.changeSlide("remove", { key: slide.key })) {
-    toast(`Deleted ${what}.`, button("Undo", () => deck.revert("undo")));
+    toast(
+      `Deleted ${what}.`,
+      button("Undo", () => deck.revert("undo")),
+    );
   }
 }
 
@@ -70,7 +76,7 @@ export function makeStrip(editor) {
     const current = thumbnails.get(deck.selected);
     if (selected !== deck.selected) current?.element.scrollIntoView({ block: "nearest" });
     const isLost = hadFocus && !list.contains(document.activeElement);
-    if (isLost || hadFocus && selected !== deck.selected) current?.button.focus();
+    if (isLost || (hadFocus && selected !== deck.selected)) current?.button.focus();
     selected = deck.selected;
     schedule();
   });
@@ -87,7 +93,9 @@ function onKey(editor, event) {
   if (!slide || !(/** @type {Element} */ (event.target).matches(".thumbnail"))) return;
   const index = slides.indexOf(slide);
   const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
-  const to = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: slides.length - 1 }[event.key];
+  const to = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: slides.length - 1 }[
+    event.key
+  ];
 
   if (to !== undefined && slides[to]) {
     if (hasModifier) deck.changeSlide({ move: to });
@@ -114,12 +122,19 @@ class Thumbnail {
     this.editor = editor;
     this.key = key;
     this.#picture.append(this.#name);
-    this.button = button(this.#picture, () => {
-      editor.deck.select(key);
-      // Safari gives a button no focus when it is clicked.
-      this.button.focus();
-    }, { class: "thumbnail" });
-    this.more = button("⋯", () => this.#openMenu(), { title: "Actions for this slide", class: "more" });
+    this.button = button(
+      this.#picture,
+      () => {
+        editor.deck.select(key);
+        // Safari gives a button no focus when it is clicked.
+        this.button.focus();
+      },
+      { class: "thumbnail" },
+    );
+    this.more = button("⋯", () => this.#openMenu(), {
+      title: "Actions for this slide",
+      class: "more",
+    });
     this.element = make("li", { draggable: "true" }, this.#number, this.button, this.more);
     this.element.addEventListener("contextmenu", (event) => {
       event.preventDefault();
@@ -129,7 +144,10 @@ class Thumbnail {
   }
 
   #listenToDragging() {
-    const { element, editor: { deck } } = this;
+    const {
+      element,
+      editor: { deck },
+    } = this;
     /** @param {DragEvent} event */
     const isBelow = ({ clientY }) => {
       const { top, height } = element.getBoundingClientRect();
@@ -139,7 +157,7 @@ class Thumbnail {
       dragged = this.key;
       event.dataTransfer?.setData("application/x-synod-slide", "");
     });
-    element.addEventListener("dragend", () => dragged = 0);
+    element.addEventListener("dragend", () => (dragged = 0));
     element.addEventListener("dragover", (event) => {
       if (!dragged) return;
       event.preventDefault();
@@ -164,7 +182,8 @@ class Thumbnail {
     /** @type {[string, () => unknown][]} */
     const moves = [];
     if (index > 0) moves.push(["Move up", () => deck.changeSlide({ move: index - 1 })]);
-    if (deck.slides[index + 1]) moves.push(["Move down", () => deck.changeSlide({ move: index + 1 })]);
+    if (deck.slides[index + 1])
+      moves.push(["Move down", () => deck.changeSlide({ move: index + 1 })]);
     openMenu(this.more, [
       ["New slide below", () => editor.canvas.addSlide()],
       ["Duplicate", () => deck.changeSlide("copy")],
@@ -194,7 +213,7 @@ class Thumbnail {
   async load(isVisible) {
     const { deck } = this.editor;
     const path = deck.pathOf(deck.find(this.key));
-    const version = isVisible && path && deck.status?.pages[path] || "";
+    const version = (isVisible && path && deck.status?.pages[path]) || "";
     if (version === this.#loaded || deck.isRearranged) return;
     this.#loaded = version;
     const old = [...this.#picture.querySelectorAll("iframe")];
@@ -202,11 +221,16 @@ class Thumbnail {
     // A page without a picture is light, and needs its script to arrange text and images.
     const isLight = !deck.find(this.key)?.scene;
     const response = version && !isLight ? await fetch(address).catch(() => undefined) : undefined;
-    const html = response?.ok && await response.text();
+    const html = response?.ok && (await response.text());
     if (this.#loaded !== version) return;
-    if (!version || !isLight && !html) return old.forEach((frame) => frame.remove());
+    if (!version || (!isLight && !html)) return old.forEach((frame) => frame.remove());
 
-    const frame = make("iframe", { tabindex: "-1", inert: "", title: "Thumbnail", scrolling: "no" });
+    const frame = make("iframe", {
+      tabindex: "-1",
+      inert: "",
+      title: "Thumbnail",
+      scrolling: "no",
+    });
     if (html) frame.srcdoc = withoutPlayer(html);
     else frame.src = address;
     frame.addEventListener("load", () => {
@@ -218,7 +242,10 @@ class Thumbnail {
   }
 }
 
-/** Makes a page that stands still. Its policy goes, too: that of the editor applies. @param {string} html */
+/**
+ * Makes a page that stands still. Its policy goes, too: that of the editor applies.
+ * @param {string} html
+ */
 function withoutPlayer(html) {
   const page = new DOMParser().parseFromString(html, "text/html");
   for (const element of page.querySelectorAll("script, meta[http-equiv], link")) element.remove();

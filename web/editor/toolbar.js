@@ -9,14 +9,14 @@ import { chooseImages } from "./images.js";
 import { openPresentMenu } from "./present.js";
 import { listProblems, openProblems } from "./problems.js";
 import { IN_STUDIO } from "./server.js";
-import { button, openMenu, plainText } from "./widgets.js";
+import { button, openMenu, plainText, toast } from "./widgets.js";
 
 /** The command, the text and the name of each button that formats. */
 const FORMATS = /** @type {const} */ ([
   ["bold", "B", "Bold (Ctrl+B)"],
   ["italic", "I", "Italic (Ctrl+I)"],
   ["bullets", "• List", "List with bullets"],
-  ["numbers", "1.", "Numbered list"],
+  ["numbers", "1.", "1. Numbered list"],
   ["link", "Link", "Link (Ctrl+K)"],
   ["formula", "Formula", "Formula in LaTeX"],
   ["code", "Code", "Code"],
@@ -24,8 +24,11 @@ const FORMATS = /** @type {const} */ ([
   ["columns", "Columns", "Two columns"],
 ]);
 const TABLE_ACTIONS = /** @type {const} */ ([
-  ["addRow", "Add a row"], ["addColumn", "Add a column"], ["removeRow", "Delete this row"],
-  ["removeColumn", "Delete this column"], ["removeTable", "Delete the table"],
+  ["addRow", "Add a row"],
+  ["addColumn", "Add a column"],
+  ["removeRow", "Delete this row"],
+  ["removeColumn", "Delete this column"],
+  ["removeTable", "Delete the table"],
 ]);
 
 /** @param {Editor} editor */
@@ -38,7 +41,9 @@ export function makeToolbar(editor) {
   const checks = button("", () => openProblems(editor), { class: "checks" });
   const exports = button("Export ▾", () => openExportMenu(editor, exports), { class: "outlined" });
   const present = button("▶ Present", () => openPresentMenu(editor, present), { class: "main" });
-  const back = button("←", () => leave(editor), { title: IN_STUDIO ? "All lessons" : "Close the editor" });
+  const back = button("←", () => leave(editor), {
+    title: IN_STUDIO ? "All lessons" : "Close the editor",
+  });
 
   const draw = () => {
     document.title = title.textContent = plainText(deck.outline?.settings.title ?? "Synod");
@@ -51,12 +56,22 @@ export function makeToolbar(editor) {
   };
   deck.follow(draw);
 
-  const tools = make("div", { class: "tools", role: "group", "aria-label": "Editing" },
-    undo, redo, ...makeFormatButtons(editor));
+  const tools = make(
+    "div",
+    { class: "tools", role: "group", "aria-label": "Editing" },
+    undo,
+    redo,
+    ...makeFormatButtons(editor),
+  );
   // The cursor stays in the text.
   tools.addEventListener("mousedown", (event) => event.preventDefault());
-  return make("header", { class: "toolbar" }, make("div", { class: "deck" }, back, title, saved),
-    tools, make("div", { class: "finish" }, checks, exports, present));
+  return make(
+    "header",
+    { class: "toolbar" },
+    make("div", { class: "deck" }, back, title, saved),
+    tools,
+    make("div", { class: "finish" }, checks, exports, present),
+  );
 }
 
 /** @param {Editor} editor */
@@ -65,12 +80,23 @@ function makeFormatButtons(editor) {
   /** The field that had the cursor last, which it keeps when the keyboard goes to a button. */
   let last = canvas.text;
   const buttons = FORMATS.map(([command, text, title]) => {
-    const made = button(text, () => {
-      const { field } = last.box.isConnected && last.field.can(command) ? last : canvas.text;
-      field.focus();
-      if (command !== "table" || !field.can("addRow")) return field.run(command);
-      openMenu(made, TABLE_ACTIONS.map(([action, label]) => [label, () => field.run(action)]));
-    }, { title, "data-command": command });
+    const made = button(
+      text,
+      () => {
+        const { field } = last.box.isConnected && last.field.can(command) ? last : canvas.text;
+        field.focus();
+        if (command !== "table") return field.run(command);
+        if (!field.can("addRow")) {
+          field.run(command);
+          return toast("Tab moves through the cells. For more columns, click Table again.");
+        }
+        openMenu(
+          made,
+          TABLE_ACTIONS.map(([action, label]) => [label, () => field.run(action)]),
+        );
+      },
+      { title, "data-command": command },
+    );
     return made;
   });
   inputs.onSelection = () => {
@@ -79,7 +105,7 @@ function makeFormatButtons(editor) {
       buttons[nth].ariaPressed = `${!!inputs.focused?.field.isActive(command)}`;
     });
   };
-  editor.deck.addEventListener("change", () => last = inputs.focused ?? canvas.text);
+  editor.deck.addEventListener("change", () => (last = inputs.focused ?? canvas.text));
   const image = button("Image", () => chooseImages(editor), { title: "Add an image" });
   return [...buttons.slice(0, 5), image, ...buttons.slice(5)];
 }

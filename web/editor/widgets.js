@@ -40,8 +40,11 @@ export function toggle(type, label, isOn, onChange, name = "") {
  * @param {(value: string) => unknown} onChange
  */
 export function select(options, value, onChange) {
-  const made = make("select", {},
-    ...options.map(([value, label]) => make("option", { value }, label)));
+  const made = make(
+    "select",
+    {},
+    ...options.map(([value, label]) => make("option", { value }, label)),
+  );
   made.value = value;
   made.addEventListener("change", () => onChange(made.value));
   return made;
@@ -60,15 +63,24 @@ const openFolds = new Set();
 export function fold(title, ...parts) {
   const made = make("details", {}, make("summary", {}, title), ...parts);
   made.open = openFolds.has(title);
-  made.addEventListener("toggle", () => made.open ? openFolds.add(title) : openFolds.delete(title));
+  made.addEventListener("toggle", () =>
+    made.open ? openFolds.add(title) : openFolds.delete(title),
+  );
   return made;
 }
 
-/** Opens a dialog, which removes itself. @type {(title: string, ...parts: Node[]) => HTMLDialogElement} */
+/**
+ * Opens a dialog, which removes itself.
+ * @type {(title: string, ...parts: Node[]) => HTMLDialogElement}
+ */
 export function openDialog(title, ...parts) {
   const close = button("✕", () => dialog.close(), { title: "Close", class: "quiet" });
-  const dialog = make("dialog", { "aria-label": title },
-    make("header", {}, make("h2", {}, title), close), make("div", {}, ...parts));
+  const dialog = make(
+    "dialog",
+    { "aria-label": title },
+    make("div", { class: "heading" }, make("h2", {}, title), close),
+    make("div", {}, ...parts),
+  );
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("pointerdown", ({ target }) => target === dialog && dialog.close());
   document.body.append(dialog);
@@ -82,15 +94,22 @@ export function openDialog(title, ...parts) {
  */
 export function openMenu(anchor, items) {
   const buttons = items.map(([label, run, note]) => {
-    const item = button(label, () => {
-      menu.close();
-      run();
-    }, { role: "menuitem" });
+    const item = button(
+      label,
+      () => {
+        menu.close();
+        run();
+      },
+      { role: "menuitem" },
+    );
     if (note) item.append(make("small", {}, note));
     return item;
   });
-  const menu = make("dialog", { class: "menu", "aria-label": "Menu" },
-    make("div", { role: "menu" }, ...buttons));
+  const menu = make(
+    "dialog",
+    { class: "menu", "aria-label": "Menu" },
+    make("div", { role: "menu" }, ...buttons),
+  );
   menu.addEventListener("close", () => menu.remove());
   menu.addEventListener("pointerdown", ({ target }) => target === menu && menu.close());
   menu.addEventListener("keydown", (event) => {
@@ -131,8 +150,10 @@ export function toast(message, ...actions) {
  */
 export function redrawer(parent) {
   let drawn = "";
-  const controls = () => /** @type {HTMLElement[]} */ (
-    [...parent.querySelectorAll("button, input, select, textarea, summary, [contenteditable]")]);
+  const controls = () =>
+    /** @type {HTMLElement[]} */ ([
+      ...parent.querySelectorAll("button, input, select, textarea, summary, [contenteditable]"),
+    ]);
   return (signature, draw) => {
     const text = JSON.stringify([signature]);
     if (text === drawn) return;
@@ -148,5 +169,9 @@ export function redrawer(parent) {
 }
 
 /** A text without its Markdown, for lists and labels. @param {string} markdown */
-export const plainText = (markdown) => markdown.replace(/<br\s*\/?>/g, " ")
-  .replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1").replace(/<[^>]+>|[*`\\]/g, "").trim();
+export const plainText = (markdown) =>
+  markdown
+    .replace(/<br\s*\/?>/g, " ")
+    .replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1")
+    .replace(/<[^>]+>|[*`\\]/g, "")
+    .trim();

@@ -7,7 +7,10 @@ const KEYS = {
   "cast.value": ["Number"],
   faults: ["Readers, and you while recording, may"],
   drive: ["How it runs"],
-  without: ["Lines left out on this slide", "Choose a line in the tab Protocol, or label it there: @name."],
+  without: [
+    "Lines left out on this slide",
+    "Choose a line in the tab Protocol, or label it there: @name.",
+  ],
   with: ["Wrong lines put in on this slide"],
   switches: ["Lines that readers can strike out"],
   show: ["Values in the picture"],
@@ -50,7 +53,10 @@ const KEYS = {
   "ring.from": ["Register where its arc begins"],
   "ring.first": ["Number of the first place"],
   bars: ["Bars", "Fill in “while”, or else “from” and “to”."],
-  chart: ["Chart", "Add one title with its number. A second entry called “target” is a dashed line."],
+  chart: [
+    "Chart",
+    "Add one title with its number. A second entry called “target” is a dashed line.",
+  ],
   "chart.name": ["Title"],
   "chart.value": ["Number"],
   "role.name": ["Name that readers see"],
@@ -76,8 +82,13 @@ const OPTIONS = {
     network: "Readers deliver the messages",
   },
   "role.colour": {
-    "": "Automatic", client: "Blue", server: "Teal", replica: "Olive", proposer: "Brown",
-    acceptor: "Purple", learner: "Green",
+    "": "Automatic",
+    client: "Blue",
+    server: "Teal",
+    replica: "Olive",
+    proposer: "Brown",
+    acceptor: "Purple",
+    learner: "Green",
   },
   "role.shape": { "": "Automatic" },
   "value.": { "": "Automatic", plain: "no colour" },
@@ -90,5 +101,6 @@ export function describeKey(name, label) {
 }
 
 /** @type {(name: string, option: string) => string} */
-export const describeOption = (name, option) => OPTIONS[name]?.[option] ??
+export const describeOption = (name, option) =>
+  OPTIONS[name]?.[option] ??
   (option.replaceAll("_", " ") || (name.startsWith("fill") ? "Automatic" : "None"));
