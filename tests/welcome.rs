@@ -139,6 +139,31 @@ fn a_double_click_opens_a_page_with_the_lessons_around_the_program() {
 }
 
 #[test]
+fn an_empty_lesson_opens_in_the_editor() {
+    let started = WelcomeProcess::new();
+    started.wait_for_opened_urls(1);
+    assert_eq!(started.post_choice("{\"new\":\"empty\"}"), "");
+    assert!(started.wait_for_opened_urls(2)[1].ends_with("/.editor"));
+    let lesson = started.folder.path().join("lesson");
+    assert!(lesson.join("dist/index.html").exists());
+    assert!(!lesson.join("content/scenes.toml").exists());
+}
+
+#[test]
+fn every_built_in_lesson_has_a_picture() {
+    let started = WelcomeProcess::new();
+    let get = |path: &str| send_http_request(&started.port, &format!("GET {path}"), "", "");
+    let lists: Value = serde_json::from_str(&get("/lessons")).expect("JSON");
+    let lessons = lists["lessons"].as_array().expect("it is a list");
+    assert!(!lessons.is_empty());
+    for name in lessons.iter().filter_map(|lesson| lesson["name"].as_str()) {
+        let picture = get(&format!("/pictures/{name}"));
+        assert!(picture.starts_with("<svg xmlns"), "{name}: {picture}");
+    }
+    assert_eq!(get("/pictures/mine"), "");
+}
+
+#[test]
 fn a_lesson_that_is_opened_twice_is_watched_once() {
     let started = WelcomeProcess::new();
     started.wait_for_opened_urls(1);

@@ -855,7 +855,7 @@ name: string,
  */
 hidden: boolean,
 /**
- * Whether it names a scene.
+ * Whether it has a scene.
  */
 has_scene: boolean, };
 
@@ -900,9 +900,13 @@ message: string, };
 /**
  * A request from the studio's page.
  */
-export type StudioRequest = { "type": "loadLessons" } | { "type": "newDeck",
+export type StudioRequest = { "type": "loadLessons" } | { "type": "drawLesson",
 /**
- * The built-in lesson to copy. Without one, the deck is the small starter deck.
+ * The name of the lesson.
+ */
+lesson: string, } | { "type": "newDeck",
+/**
+ * The built-in lesson to copy, or `empty`. Without one, the deck is the starter deck.
  */
 lesson?: string, } | { "type": "updateFiles",
 /**
@@ -945,7 +949,11 @@ message: string, } | { "type": "loadLessons",
 /**
  * The lessons from which a deck can start.
  */
-lessons: Array<LessonSummary>, } | { "type": "build",
+lessons: Array<LessonSummary>, } | { "type": "drawLesson",
+/**
+ * An SVG file, if the lesson has a picture.
+ */
+svg: string | null, } | { "type": "build",
 /**
  * The event to send to open pages.
  */

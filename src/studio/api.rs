@@ -16,9 +16,14 @@ use serde::{Deserialize, Serialize};
 pub enum StudioRequest {
     /// Stores the attached built-in lessons, which are downloaded separately from the program.
     LoadLessons,
+    /// Returns the picture of a built-in lesson.
+    DrawLesson {
+        /// The name of the lesson.
+        lesson: String,
+    },
     /// Returns the files of a new deck.
     NewDeck {
-        /// The built-in lesson to copy. Without one, the deck is the small starter deck.
+        /// The built-in lesson to copy, or `empty`. Without one, the deck is the starter deck.
         #[cfg_attr(test, ts(optional))]
         lesson: Option<String>,
     },
@@ -82,6 +87,11 @@ pub enum StudioResponse {
     LoadLessons {
         /// The lessons from which a deck can start.
         lessons: Vec<LessonSummary>,
+    },
+    /// A lesson has been drawn.
+    DrawLesson {
+        /// An SVG file, if the lesson has a picture.
+        svg: Option<String>,
     },
     /// The deck has been built, with or without errors.
     Build {

@@ -88,6 +88,11 @@ impl Studio {
 
         let response = match request {
             StudioRequest::LoadLessons => self.load_lessons(files),
+            StudioRequest::DrawLesson { lesson } => {
+                let lesson = starter::find_lesson(&self.lessons, &lesson);
+                let svg = lesson.and_then(|lesson| lesson.draw_picture());
+                StudioResponse::DrawLesson { svg }
+            }
             StudioRequest::RevertEdit => {
                 self.revert_last_edit();
                 StudioResponse::Done
@@ -143,8 +148,8 @@ impl Studio {
     }
 
     fn respond_with_new_deck_files(&self, lesson_name: Option<&str>) -> (StudioResponse, Files) {
-        let lesson = self.lessons.iter().find(|it| Some(it.name) == lesson_name);
-        let files = starter::new_deck_files(lesson).into_iter();
+        let lesson = lesson_name.and_then(|name| starter::find_lesson(&self.lessons, name));
+        let files = starter::new_deck_files(lesson.as_ref()).into_iter();
         let files = files.map(|(name, bytes)| (format!("{CONTENT_FOLDER}{name}"), bytes));
         (StudioResponse::Done, files.collect())
     }

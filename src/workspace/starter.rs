@@ -1,11 +1,19 @@
-//! The decks from which authors can start: a small starter deck, and the built-in lessons.
+//! The decks from which authors can start: an empty one, a small starter deck, and the built-in
+//! lessons.
 
 use crate::archive::Files;
-use crate::deck::settings;
+use crate::deck::settings::{self, Settings};
 use crate::diagnostic::{Diagnostics, Source};
+use crate::draw::stage;
+use crate::page::styles::{self, Styles};
+use crate::page::templates;
+use crate::site::content::merge_with_built_in_templates;
 use crate::site::{Folder, Inputs};
 use crate::verify::SearchMode;
 use crate::words;
+use crate::workspace::deck_files::SEARCH_CACHE_FILE;
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::slice::{self, SCENES_FILE};
 use include_dir::Dir;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
@@ -21,6 +29,21 @@ const STARTER_FILES: [(&str, &str); 5] = [
         include_str!("starter/lock.protocol"),
     ),
 ];
+/// The files of a deck that has only a cover. Without its number, the cover would be an empty row,
+/// and those are no slides.
+const EMPTY_FILES: [(&str, &str); 2] = [
+    (
+        "deck.toml",
+        "title = \"Untitled lesson\"\ndescription = \"\"\nauthor = \"\"\nlanguage = \"en\"\n",
+    ),
+    (
+        "slides.tsv",
+        "page:int\tscene:string\ttitle:string\tquestion:string\tsubtitle:string\tnotes:string\n\
+         1\t\t\t\t\t\n",
+    ),
+];
+/// The name by which the first screen asks for the empty deck.
+pub const EMPTY_LESSON: &str = "empty";
 /// The name of the deck about Paxos among the lessons.
 const PAXOS_LESSON: &str = "paxos";
 
@@ -62,7 +85,7 @@ pub struct LessonList {
 pub enum LessonChoice {
     /// Opens the author's lesson with this name.
     Open(String),
-    /// Creates a copy of the built-in lesson with this name, or else of the starter deck.
+    /// Creates a copy of the empty or built-in lesson with this name, or else of the starter deck.
     New(Option<String>),
 }
 
@@ -123,6 +146,18 @@ fn list_embedded_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [
     files
 }
 
+/// Finds one of `lessons`, or the empty lesson, by its name.
+pub fn find_lesson(lessons: &[Lesson], name: &str) -> Option<Lesson> {
+    if name == EMPTY_LESSON {
+        let files = EMPTY_FILES.map(|(name, text)| (name.to_string(), text.as_bytes()));
+        return Some(Lesson {
+            name: EMPTY_LESSON,
+            files: files.to_vec(),
+        });
+    }
+    lessons.iter().find(|lesson| lesson.name == name).cloned()
+}
+
 /// Returns the files of a new deck: a copy of `lesson` if given, otherwise of the starter deck.
 pub fn new_deck_files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
     let mut files = match lesson {
@@ -154,6 +189,49 @@ impl Lesson {
 
     /// Parses the title from the lesson's `deck.toml`.
     pub fn title(&self) -> String {
+        self.parse_settings().title
+    }
+
+    /// Draws the scene that `deck.toml` names as the lesson's picture, as an SVG file. Only that
+    /// scene is played, because a whole lesson takes seconds in a browser.
+    pub fn draw_picture(&self) -> Option<String> {
+        let settings = self.parse_settings();
+        let name = settings.picture?.value;
+        let mut inputs = self.to_inputs();
+        // The story of the scene may be a run that a search has found.
+        let cache = slice::decode_text_file(&inputs, SEARCH_CACHE_FILE);
+        inputs.checks = cache.map(|it| it.text.clone()).unwrap_or_default();
+
+        let scenes = slice::decode_text_file(&inputs, SCENES_FILE)?;
+        let sections = slice::scene_sections(&scenes.text);
+        let section = sections.iter().find(|section| section.name == name)?;
+        // The very start of a section is also the end of the one before.
+        let offset = section.range.start + 1;
+        let mut inputs = slice::reduce_deck_to_offset_context(&inputs, SCENES_FILE, offset);
+        let content = ParsedDeck::parse(&mut inputs, None).content;
+        let scene = content.scenes.iter().find(|scene| scene.name == name)?;
+
+        let files = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
+        let mut sheets = vec!["stage", "history", "values", "shapes"];
+        sheets.extend(styles::diagram_styles([scene]));
+        let theme = templates::theme_file_path(&settings.theme);
+        let style = Styles::new(&files, &theme).concat_with_common(&sheets);
+        let thumbnail = stage::draw_thumbnail(scene, &content.looks);
+        Some(format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 320 180\">\
+             <style><![CDATA[{style}svg.stage{{height:100%}}]]></style>{thumbnail}</svg>"
+        ))
+    }
+
+    /// Returns the name and title of the lesson.
+    pub fn summary(&self) -> LessonSummary {
+        LessonSummary {
+            name: self.name.to_string(),
+            title: self.title(),
+        }
+    }
+
+    fn parse_settings(&self) -> Settings {
         let file = self.files.iter().find(|(name, _)| name == "deck.toml");
         let (_, bytes) = file.expect("a lesson has a deck.toml");
 
@@ -165,15 +243,7 @@ impl Lesson {
             &[words::DEFAULT_LANGUAGE],
             &mut diagnostics,
         );
-        settings.expect("a lesson has a title").title
-    }
-
-    /// Returns the name and title of the lesson.
-    pub fn summary(&self) -> LessonSummary {
-        LessonSummary {
-            name: self.name.to_string(),
-            title: self.title(),
-        }
+        settings.expect("a lesson has a title")
     }
 
     fn copy_files(&self) -> Vec<(String, Vec<u8>)> {

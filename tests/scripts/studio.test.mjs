@@ -56,6 +56,15 @@ test("no file is written while the author says that the table may be open", asyn
   assert.deepEqual([...files.values()].map(({ text }) => text), ["", "old"]);
 });
 
+test("a draft that is tried again at once does not repeat the question", async () => {
+  const { store } = await openStore({ "slides.tsv": "old" });
+  const questions = answerWith(false);
+  const write = () => store.write({ "content/slides.tsv": bytes("new") }, []);
+  await assert.rejects(write(), /close slides.tsv/);
+  await assert.rejects(write(), /close slides.tsv/);
+  assert.equal(questions.length, 1);
+});
+
 test("the author is asked again only after another program has saved the table", async () => {
   const { store, files } = await openStore({ "slides.tsv": "old" });
   const questions = answerWith(true);

@@ -16,6 +16,8 @@ const WANTED = /^([^/]*\/){0,2}[^/]*$|\.(avif|gif|jpe?g|png|svg|webp)$/i;
 const BYTES_MAX = 1 << 24;
 /** The files that a spreadsheet program may have open. */
 const TABLE = /\.(tsv|csv|xlsx|xlsm|ods)$/i;
+/** For how long an author's “Cancel” holds, in milliseconds. */
+const DECLINED_MS = 3000;
 
 /** Whether the deck is in this folder itself. @param {FileSystemDirectoryHandle} folder */
 async function isContent(folder) {
@@ -47,11 +49,12 @@ export class FolderStore {
   spellings = new Map();
   /** What the path of each file begins with, but not on the disk. @type {string | undefined} */
   prefix;
+  /** When the author last said that a table may be open. */
+  declinedAt = -Infinity;
 
   /** @param {Entry & { folder: FileSystemDirectoryHandle }} entry */
   constructor(entry) {
     this.entry = entry;
-    this.place = `the folder ${entry.folder.name}`;
   }
 
   async read() {
@@ -153,6 +156,12 @@ export class FolderStore {
     const question = `Save this change to ${name}?\n\nThe studio cannot see whether that file is ` +
       "open in Excel or LibreOffice. If it is, choose Cancel, and close it there first. " +
       "Otherwise, saving it there will overwrite this change.";
-    if (!confirm(question)) throw new Error(`close ${name} in other programs, and try again`);
+    // The editor tries a draft again when it gets the focus back, which is also when this question
+    // goes away. Without a pause, there would be no way to say no.
+    if (Date.now() - this.declinedAt > DECLINED_MS) {
+      if (confirm(question)) return;
+      this.declinedAt = Date.now();
+    }
+    throw new Error(`close ${name} in other programs, and come back here`);
   }
 }

@@ -24,11 +24,11 @@ const CLOSED = "This lesson is closed";
 
 /** What browsers say about files only in technical terms, by the name of the error. */
 const REASONS = new Map([
-  ["QuotaExceededError", "there is no room left. Save a copy of each lesson, and remove those " +
-    "that you no longer need"],
+  ["QuotaExceededError", "there is no room left. Go to all lessons, save a copy of each, and " +
+    "remove those that you no longer need"],
   ["NotAllowedError", "the browser may no longer use this folder. Go to all lessons, and open it " +
     "again there"],
-  ["NotFoundError", "the folder is no longer there. Save a copy of the lesson"],
+  ["NotFoundError", "the folder is no longer there. Export an editable copy of the lesson"],
 ]);
 
 /** What went wrong, in words. @param {unknown} error */
@@ -193,7 +193,8 @@ export class Lesson {
   async edit(request) {
     // If the folder is gone, the lesson can still be read here, and a copy can be saved.
     await this.look().then(this.onRead, this.onLost);
-    const { body, files, removed, needs_build } = await this.program.ask({ type: "edit", body: request });
+    const { body, files, removed, needs_build } =
+      await this.program.ask({ type: "edit", body: request });
     try {
       if (removed.length || Object.keys(files).length) await this.store.write(files, removed);
     } catch (error) {

@@ -2,10 +2,10 @@
  * The page on which lessons are made, without installing anything. It lists the lessons, and shows
  * the editor of `synod watch` in a frame.
  *
- * @import { LessonSummary } from "../api.js"
  * @import { Entry, Files } from "./types.js"
  */
 import { find, make } from "../make.js";
+import { EMPTY_LESSON, makeCard, showPicture } from "./cards.js";
 import { FolderStore, hasDeck, isEmpty } from "./folder.js";
 import { Lesson, reason, saveCopy } from "./lesson.js";
 import { fillCache, startService } from "./offline.js";
@@ -29,6 +29,10 @@ const served = loading.then(startService);
 for (const promise of [lessons, served]) promise.catch(() => {});
 /** @type {Lesson | undefined} */
 let open;
+/** The cards that still lack a picture, by the name of their lesson. */
+const blankCards = /** @type {Map<string, HTMLElement>} */ (new Map());
+/** The program that is drawing those pictures. @type {Program | undefined} */
+let painter;
 
 /** Says what has gone wrong, or nothing. */
 const say = (words = "") => {
@@ -42,6 +46,8 @@ let tasks = 0;
 async function busy(does) {
   say();
   tasks += 1;
+  // What the author is waiting for gets the whole processor.
+  stopDrawing();
   document.body.ariaBusy = "true";
   try {
     await does();
@@ -50,6 +56,7 @@ async function busy(does) {
   }
   tasks -= 1;
   document.body.ariaBusy = String(tasks > 0);
+  drawPictures();
 }
 
 /** The first names of a list, and the number of the others. */
@@ -61,7 +68,8 @@ function abbreviate(/** @type {string[]} */ names, /** @type {number} */ max) {
 navigator.serviceWorker?.addEventListener("message", async ({ data, ports: [port] }) => {
   const isOurs = open?.store.entry.id === data.id;
   const script = isOurs || data.id === VISIT_ID ? await respondWithScript(data.path) : undefined;
-  port.postMessage(script ?? (isOurs ? await open?.answer(data).catch(() => undefined) : undefined));
+  const lesson = isOurs ? open : undefined;
+  port.postMessage(script ?? await lesson?.answer(data).catch(() => undefined));
 });
 
 /** Opens a lesson. @type {(entry: Entry, page?: string) => Promise<void>} */
@@ -95,7 +103,12 @@ async function show(entry, page = "") {
   // Slides can come from there.
   lessons.then((files) => lesson.program.ask({ type: "loadLessons" }, files)).catch(() => {});
   document.body.className = "open";
+  // The browser's Back then leads to the list.
+  if (!location.hash) history.pushState(null, "", `#${entry.id}/`);
+  // After Back or Forward, the browser may have filled the frame before the lesson was open.
+  frame.remove();
   frame.src = `${lesson.address}.editor#${page}`;
+  find("main").after(frame);
   frame.addEventListener("load", () => frame.contentWindow?.focus(), { once: true });
 }
 
@@ -109,15 +122,18 @@ function close() {
   say();
   document.body.className = "";
   document.title = "Synod";
-  history.replaceState(null, "", location.pathname);
+  if (location.hash) history.replaceState(null, "", location.pathname);
   list();
+  drawPictures();
 }
 
 /** The editor says when it is left, and which slide it shows, so that a reload leads there. */
 addEventListener("message", ({ source, data }) => {
   if (!open || source !== frame.contentWindow) return;
   if (data === "close") close();
-  else if (data.place) history.replaceState(null, "", `#${open.store.entry.id}/${data.place.slice(1)}`);
+  else if (data.place) {
+    history.replaceState(null, "", `#${open.store.entry.id}/${data.place.slice(1)}`);
+  }
 });
 
 /**
@@ -131,11 +147,10 @@ async function begin(title, files, page = "") {
   await show(entry, page);
 }
 
-/** A new lesson, or a copy of one that comes with Synod. */
-async function create(/** @type {LessonSummary | undefined} */ lesson) {
-  const program = await loaded;
-  const { files } = await program.ask({ type: "newDeck", lesson: lesson?.name });
-  await begin(lesson?.title ?? "New lesson", files);
+/** Copies the lesson with this name, or else the small example. @param {string} [lesson] */
+async function create(lesson) {
+  const { files } = await (await loaded).ask({ type: "newDeck", lesson });
+  await begin("New lesson", files);
 }
 
 async function openFolder() {
@@ -158,7 +173,7 @@ async function openFolder() {
   }
   const entry = await add(folder.name, {}, folder);
   if (isNew) {
-    const { files } = await (await loaded).ask({ type: "newDeck" });
+    const { files } = await (await loaded).ask({ type: "newDeck", lesson: EMPTY_LESSON });
     await new FolderStore({ ...entry, folder }).write(files, []);
   }
   await show(entry);
@@ -200,6 +215,12 @@ function download(files) {
   }
 }
 
+/** The editor stores drafts under the address of their lesson. @param {Entry} entry */
+function removeDrafts({ id }) {
+  const keys = Object.keys(localStorage).filter((key) => key.includes(`/deck/${id}/`));
+  for (const key of keys) localStorage.removeItem(key);
+}
+
 /** Lists the lessons of this browser. */
 async function list() {
   const all = await entries();
@@ -217,6 +238,7 @@ async function list() {
       const lost = folder ? "Its folder stays as it is." : "This cannot be undone.";
       if (!confirm(`Remove “${title}” from this list? ${lost}`)) return;
       await remove(entry);
+      removeDrafts(entry);
       await list();
     }));
     if (folder) return make("li", {}, opens, removes);
@@ -233,17 +255,42 @@ async function list() {
 /** Lists the lessons that come with Synod. */
 async function listExamples() {
   const { lessons: all } = await (await loaded).ask({ type: "loadLessons" }, await lessons);
-  find("#examples").replaceChildren(...all.map((lesson) => {
-    const begins = make("button", { type: "button" }, lesson.title);
-    begins.addEventListener("click", () => busy(() => create(lesson)));
-    return make("li", {}, begins);
-  }));
+  for (const { name, title } of all) {
+    blankCards.set(name, makeCard(title, () => busy(() => create(name))));
+  }
+  find("#examples").append(...blankCards.values());
+}
+
+/** Draws the pictures of the cards, for as long as the page has nothing else to do. */
+async function drawPictures() {
+  if (open || tasks || painter || !blankCards.size) return;
+  const [module, files] = await Promise.all([loading, lessons]);
+  if (open || tasks || painter) return;
+
+  const program = painter = new Program(module);
+  try {
+    await program.ask({ type: "loadLessons" }, files);
+    for (const [lesson, card] of blankCards) {
+      const { svg } = await program.ask({ type: "drawLesson", lesson });
+      if (svg) showPicture(card, `data:image/svg+xml,${encodeURIComponent(svg)}`);
+      blankCards.delete(lesson);
+    }
+  } catch {
+    // It was interrupted, and goes on later. A card also works without its picture.
+  }
+  if (painter === program) stopDrawing();
+}
+
+function stopDrawing() {
+  painter?.stop("");
+  painter = undefined;
 }
 
 /** @type {(id: string, does: () => Promise<unknown>) => void} */
 const onClick = (id, does) => find(`#${id}`).addEventListener("click", () => busy(does));
 
-onClick("new", () => create(undefined));
+onClick("empty", () => create(EMPTY_LESSON));
+onClick("new", () => create());
 onClick("folder", openFolder);
 
 const archive = find("#archive");
@@ -263,6 +310,11 @@ async function openFromAddress() {
   const entry = (await entries()).find((one) => one.id === id);
   if (entry && !entry.folder && !open) await show(entry, page);
 }
+
+addEventListener("popstate", () => {
+  if (open && !location.hash) close();
+  else if (!open && !location.hash.startsWith("#copy=")) busy(openFromAddress);
+});
 
 busy(async () => {
   await list().then(openFromAddress).finally(listExamples);

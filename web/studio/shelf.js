@@ -79,7 +79,6 @@ export const remove = ({ id }) =>
 
 /** The files of a lesson that the browser keeps. @implements {Store} */
 export class BrowserStore {
-  place = "this browser";
   isRead = false;
 
   /** @param {Entry} entry */

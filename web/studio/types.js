@@ -11,7 +11,6 @@
  *
  * @typedef {object} Store where the files of a lesson are
  * @property {Entry} entry
- * @property {string} place where that is, for people
  * @property {() => Promise<{ files: Files, removed: string[] }>} read what has changed in the files
  *   since the last call, apart from what was written here
  * @property {(files: Files, removed: string[]) => Promise<void>} write fails if it cannot keep them

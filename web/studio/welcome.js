@@ -5,6 +5,7 @@
  * @import { LessonChoice, LessonList } from "../api.js"
  */
 import { find, make } from "../make.js";
+import { EMPTY_LESSON, makeCard, showPicture } from "./cards.js";
 
 const { token = "" } = find("script").dataset;
 
@@ -29,8 +30,8 @@ async function failure(response) {
   return "Synod is not running any more. Open it again.";
 }
 
-/** @type {(title: string, choice: LessonChoice, words?: string) => HTMLElement} */
-function item(title, choice, words = "") {
+/** @type {(title: string, choice: LessonChoice, words: string) => HTMLElement} */
+function item(title, choice, words) {
   const opens = make("button", { type: "button" }, make("b", {}, title), make("span", {}, words));
   opens.addEventListener("click", () => choose(choice));
   return make("li", {}, opens);
@@ -42,11 +43,16 @@ async function list() {
   find("#own").hidden = !own.length;
   find("#lessons").replaceChildren(...own.map(({ name, title }) =>
     item(title, { open: name }, `${folder}/${name}`)));
-  find("#examples").replaceChildren(...lessons.map(({ name, title }) =>
-    item(title, { new: name })));
+  if (find("#examples").children.length) return;
+  find("#examples").append(...lessons.map(({ name, title }) => {
+    const card = makeCard(title, () => choose({ new: name }));
+    showPicture(card, `pictures/${name}`);
+    return card;
+  }));
 }
 
 find("#folder").hidden = true;
 find("#archive").closest("label").hidden = true;
+find("#empty").addEventListener("click", () => choose({ new: EMPTY_LESSON }));
 find("#new").addEventListener("click", () => choose({ new: null }));
 list();

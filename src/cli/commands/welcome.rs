@@ -9,9 +9,11 @@ use crate::cli::watch::watch_and_serve_with_callback;
 use crate::cli::{Failure, eprint_escaped, open_in_browser, print_unless_quiet};
 use crate::site;
 use crate::workspace::live::EDITOR_PAGE;
-use crate::workspace::starter::{Lesson, LessonChoice, LessonList, LessonSummary};
+use crate::workspace::starter::{
+    EMPTY_LESSON, Lesson, LessonChoice, LessonList, LessonSummary, find_lesson,
+};
 use axum::Router;
-use axum::extract::{Request, State};
+use axum::extract::{self, Request, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Response};
@@ -41,7 +43,7 @@ enum Event {
 #[derive(Clone)]
 struct ServerState {
     folder: Arc<Path>,
-    built_in_lessons: Vec<LessonSummary>,
+    built_in_lessons: Arc<[Lesson]>,
     /// The secret in the page. Other websites cannot read the page, so they cannot open lessons.
     token: String,
     events: Sender<Event>,
@@ -53,7 +55,7 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
     let folder = lessons_folder();
     let state = ServerState {
         folder: folder.clone().into(),
-        built_in_lessons: lessons.iter().map(Lesson::summary).collect(),
+        built_in_lessons: lessons.into(),
         token: generate_token()?,
         events: events.clone(),
     };
@@ -65,6 +67,7 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
             get(async || text_response("text/javascript", SCRIPT.to_string())),
         )
         .route("/lessons", get(list_lessons))
+        .route("/pictures/{name}", get(draw_lesson))
         .route("/choose", post(open_lesson))
         .with_state(state)
         .layer(from_fn(reject_foreign_hosts));
@@ -129,8 +132,9 @@ fn create_lesson(
     lessons: &[Lesson],
     name: Option<&str>,
 ) -> Result<PathBuf, Failure> {
-    let lesson = lessons.iter().find(|lesson| Some(lesson.name) == name);
-    let name = lesson.map_or("lesson", |lesson| lesson.name);
+    let lesson = name.and_then(|name| find_lesson(lessons, name));
+    let name = lesson.as_ref().map(|lesson| lesson.name);
+    let name = name.filter(|it| *it != EMPTY_LESSON).unwrap_or("lesson");
     let names = (2..).map(|number| format!("{name}-{number}"));
     let mut paths = [name.to_string()]
         .into_iter()
@@ -140,7 +144,7 @@ fn create_lesson(
     let path = paths
         .find(|path| !path.exists())
         .expect("there are enough numbers");
-    new_deck::write_new_deck(&path, lesson)?;
+    new_deck::write_new_deck(&path, lesson.as_ref())?;
     Ok(path)
 }
 
@@ -212,10 +216,23 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
     let list = LessonList {
         folder: state.folder.display().to_string(),
         own,
-        lessons: state.built_in_lessons,
+        lessons: state.built_in_lessons.iter().map(Lesson::summary).collect(),
     };
     let json = serde_json::to_string(&list).expect("all keys are strings");
     text_response("application/json", json)
+}
+
+/// Responds with the picture of a built-in lesson.
+async fn draw_lesson(
+    State(state): State<ServerState>,
+    extract::Path(name): extract::Path<String>,
+) -> Response {
+    // The server has one thread, which must stay free for a click on a lesson.
+    let draw = move || find_lesson(&state.built_in_lessons, &name)?.draw_picture();
+    match tokio::task::spawn_blocking(draw).await {
+        Ok(Some(svg)) => text_response("image/svg+xml", svg),
+        _ => StatusCode::NOT_FOUND.into_response(),
+    }
 }
 
 /// Opens the chosen lesson, or responds with the reason why it cannot. Only the page itself knows
