@@ -57,6 +57,17 @@ fn studio_with_new_lesson() -> (Studio, Files) {
     (studio, files)
 }
 
+/// Returns the editor's request that changes the title of a new lesson.
+fn set_title(text: &str) -> Value {
+    json!({ "do": "set_setting", "key": "title", "before": "One at a time", "text": text })
+}
+
+/// Returns the files that come back when an editable copy is opened.
+fn pack_and_unpack(studio: &mut Studio) -> Files {
+    let (_, packed) = send_request(studio, &json!({ "type": "pack" }), Files::new());
+    send_request(studio, &json!({ "type": "unpack" }), packed).1
+}
+
 #[test]
 fn a_lesson_is_made_without_a_disk() {
     let (mut studio, mut files) = studio_with_new_lesson();
@@ -66,16 +77,9 @@ fn a_lesson_is_made_without_a_disk() {
     assert!(built["job"].is_number(), "{built}");
 
     // The same requests as those of `synod watch`.
-    let (texts, _) =
-        send_editor_request(&mut studio, &json!({ "do": "texts", "page": "index.html" }));
-    let title = &texts["texts"][0];
-    let change = json!({
-        "do": "set_text", "page": "index.html",
-        "spot": title["spot"], "before": title["written"], "text": "Mine",
-    });
-    let (saved, changed) = send_editor_request(&mut studio, &change);
+    let (saved, changed) = send_editor_request(&mut studio, &set_title("Mine"));
     assert!(saved["saved"].is_string(), "{saved}");
-    assert_eq!(changed.keys().collect::<Vec<_>>(), ["content/slides.tsv"]);
+    assert_eq!(changed.keys().collect::<Vec<_>>(), ["content/deck.toml"]);
     files.extend(changed);
 
     // The searches run in a second worker, and this one caches their results.
@@ -112,15 +116,13 @@ fn a_lesson_is_made_without_a_disk() {
     let folder = archive::folder_name_for_title(&site.title);
     let expected =
         archive::pack_with_guide(&folder, &site.title, site.all_bytes()).expect("it is small");
-    assert!(made == [(format!("{folder}.zip"), expected)].into());
+    assert!(made == [(format!("{folder}-website.zip"), expected)].into());
 }
 
 #[test]
 fn a_saved_copy_can_be_opened_again_however_it_was_packed() {
     let (mut studio, files) = studio_with_new_lesson();
-    let (_, packed) = send_request(&mut studio, &json!({ "type": "pack" }), Files::new());
-    let (_, unpacked) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
-    assert_eq!(unpacked, files);
+    assert_eq!(pack_and_unpack(&mut studio), files);
 
     // Somebody has packed only the folder of the deck.
     let inner = files.iter();
@@ -179,12 +181,9 @@ fn a_broken_claim_is_told_with_its_run() {
     assert_eq!(built["job"], Value::Null);
 
     let export = json!({ "type": "export", "format": "zip" });
-    let (refusal, _) = send_request(&mut studio, &export, Files::new());
-    let message = refusal["message"].as_str().unwrap_or_default();
-    assert!(
-        message.contains(" --> content/protocols/lock.protocol:"),
-        "{refusal}"
-    );
+    let (response, exported) = send_request(&mut studio, &export, Files::new());
+    let names: Vec<&String> = exported.keys().collect();
+    assert_eq!(names, ["one-at-a-time-website-draft.zip"], "{response}");
 
     // It can become a slide.
     let keep = json!({ "do": "add_counterexample", "page": "lock.html", "scene": status["scene"] });
@@ -227,16 +226,17 @@ fn build_lesson(studio: &mut Studio) -> (Value, Value) {
     (built, status)
 }
 
-/// Returns the name and HTML of every page of a lesson without errors.
+/// Returns the name and HTML of every page of a lesson without errors, also as the editor shows it.
 fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
     let (_, status) = build_lesson(studio);
     assert_eq!(status["mistakes"], "");
     let names = status["pages"].as_object().expect("there are pages").keys();
+    let names = names.flat_map(|name| [name.clone(), format!(".preview/{name}")]);
     let pages = names.map(|name| {
         let request = json!({ "type": "getPage", "path": name, "query": "" });
         let (response, _) = send_request(studio, &request, Files::new());
         let page = response["page"].as_str().expect("it is served");
-        (name.clone(), page.to_string())
+        (name, page.to_string())
     });
     pages.collect()
 }
@@ -256,13 +256,11 @@ fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
     files.extend(add_files(&mut studio, &own));
     assert!(served_pages(&mut studio) == plain);
 
-    let (built, _) = build_lesson(&mut studio);
+    let (_, status) = build_lesson(&mut studio);
     let names = own.map(|(name, _)| name.trim_start_matches("templates/"));
-    assert_eq!(built["withheld"], json!(names[..4]));
+    assert_eq!(status["own_templates"], json!(names[..4]));
 
-    let (_, packed) = send_request(&mut studio, &json!({ "type": "pack" }), Files::new());
-    let (_, unpacked) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
-    assert_eq!(unpacked, files);
+    assert_eq!(pack_and_unpack(&mut studio), files);
 
     let export = json!({ "type": "export", "format": "single" });
     let (_, exported) = send_request(&mut studio, &export, Files::new());
@@ -272,7 +270,7 @@ fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
 
     let remove = json!({ "type": "updateFiles", "removed": own.map(|(name, _)| name) });
     send_request(&mut studio, &remove, Files::new());
-    assert_eq!(build_lesson(&mut studio).0["withheld"], json!([]));
+    assert_eq!(build_lesson(&mut studio).1["own_templates"], json!([]));
 }
 
 /// Markup that would break out of any text, attribute, style or script.
@@ -370,10 +368,10 @@ fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
         &json!({ "type": "updateFiles", "removed": [] }),
         files,
     );
-    let (built, status) = build_lesson(&mut studio);
+    let (_, status) = build_lesson(&mut studio);
     assert_eq!(status["mistakes"], "");
     assert_eq!(status["warnings"], "");
-    assert_eq!(built["withheld"], json!([]));
+    assert_eq!(status["own_templates"], json!([]));
 
     let remove = json!({ "type": "updateFiles", "removed": ["content/bru\u{308}cke.svg"] });
     send_request(&mut studio, &remove, Files::new());
@@ -416,6 +414,10 @@ fn a_lesson_starts_from_one_that_has_been_loaded() {
     let (_, files) = send_request(&mut studio, &new, Files::new());
     let names: Vec<&String> = files.keys().collect();
     assert_eq!(names, ["content/deck.toml", "content/protocols/a.protocol"]);
+
+    let draw = json!({ "type": "drawLesson", "lesson": "two" });
+    let (response, _) = send_request(&mut studio, &draw, Files::new());
+    assert_eq!(response, json!({ "type": "drawLesson", "svg": null }));
 }
 
 /// Measures what a new visitor downloads before the first slide can be edited. Web servers compress
@@ -432,6 +434,8 @@ fn the_page_is_quickly_loaded() {
         "worker.js",
         "service.js",
         "edit.js",
+        // Nothing waits for this one, but it shares the network with the others.
+        "lessons.tar.xz",
     ];
     let sizes = files.map(|name| {
         let file = fs::read(page.join(name)).expect("`src/studio/build` has built it");
@@ -440,36 +444,101 @@ fn the_page_is_quickly_loaded() {
         packed.finish().expect("it is in memory").len()
     });
     let size: usize = sizes.iter().sum();
-    assert!(size <= 2_000_000, "{size} bytes: {files:?} {sizes:?}");
+    assert!(size <= 3_000_000, "{size} bytes: {files:?} {sizes:?}");
 }
 
+/// The editor keeps the text as a draft, and sends it again later.
 #[test]
-fn an_edit_that_cannot_be_stored_becomes_a_draft_and_keeps_the_history() {
+fn an_edit_that_cannot_be_stored_is_reverted_and_keeps_the_history() {
     let (mut studio, files) = studio_with_new_lesson();
-    let list = json!({ "do": "texts", "page": "index.html" });
-    let (texts, _) = send_editor_request(&mut studio, &list);
-    let set_text = |index: usize, text: &str| {
-        let field = &texts["texts"][index];
-        json!({
-            "do": "set_text", "page": "index.html",
-            "spot": field["spot"], "before": field["written"], "text": text,
-        })
-    };
     let (undo, redo) = (json!({ "do": "undo" }), json!({ "do": "redo" }));
-    let revert = json!({ "type": "revertEdit", "message": "full" });
+    let revert = json!({ "type": "revertEdit" });
 
-    send_editor_request(&mut studio, &set_text(3, "[Broken](nowhere.html)"));
-    let (_, stored) = send_editor_request(&mut studio, &set_text(0, "Stored"));
+    let (_, stored) = send_editor_request(&mut studio, &set_title("Stored"));
     send_editor_request(&mut studio, &undo);
-    for request in [&set_text(0, "Refused"), &redo] {
-        send_editor_request(&mut studio, request);
+    for request in [&set_title("Refused"), &redo] {
+        let (_, changed) = send_editor_request(&mut studio, request);
+        assert!(!changed.is_empty(), "{request}");
         send_request(&mut studio, &revert, Files::new());
     }
 
-    let (_, current) = send_request(&mut studio, &json!({ "type": "getFiles" }), Files::new());
-    assert_eq!(current["content/slides.tsv"], files["content/slides.tsv"]);
-    let (response, _) = send_editor_request(&mut studio, &json!({ "do": "drafts" }));
-    let drafts = [0, 1].map(|index| &response["drafts"][index]["text"]);
-    assert_eq!(drafts, ["[Broken](nowhere.html)", "Refused"]);
+    assert_eq!(pack_and_unpack(&mut studio), files);
     assert_eq!(send_editor_request(&mut studio, &redo).1, stored);
+}
+
+#[test]
+fn an_empty_lesson_has_only_a_cover_and_no_problems() {
+    let mut studio = Studio::default();
+    let new = json!({ "type": "newDeck", "lesson": "empty" });
+    let (_, files) = send_request(&mut studio, &new, Files::new());
+    let update = json!({ "type": "updateFiles", "removed": [] });
+    send_request(&mut studio, &update, files);
+
+    assert_eq!(build_lesson(&mut studio).1["problems"], json!([]));
+    let (response, _) = send_editor_request(&mut studio, &json!({ "do": "outline" }));
+    let slides = response["outline"]["slides"].as_array();
+    assert_eq!(slides.map(Vec::len), Some(1), "{response}");
+}
+
+#[test]
+fn exports_have_different_names_and_are_drafts_until_the_searches_have_ended() {
+    let (mut studio, _) = studio_with_new_lesson();
+    let export_all = |studio: &mut Studio| {
+        let requests = [
+            json!({ "type": "export", "format": "zip" }),
+            json!({ "type": "export", "format": "single" }),
+            json!({ "type": "pack" }),
+        ];
+        requests.map(|request| {
+            let (_, files) = send_request(studio, &request, Files::new());
+            let name = files.into_keys().next().expect("it is exported");
+            name.replace("one-at-a-time", "")
+        })
+    };
+
+    assert_eq!(build_lesson(&mut studio).1["search"]["is"], "running");
+    let drafts = ["-website-draft.zip", "-slides-draft.html", "-editable.zip"];
+    assert_eq!(export_all(&mut studio), drafts);
+    run_search_job(&mut studio);
+    let checked = ["-website.zip", "-slides.html", "-editable.zip"];
+    assert_eq!(export_all(&mut studio), checked);
+}
+
+#[test]
+fn only_the_talk_in_the_editor_has_the_notes() {
+    let (mut studio, _) = studio_with_new_lesson();
+    build_lesson(&mut studio);
+    let note = "Say who you are.";
+    let request = json!({ "type": "getPage", "path": ".preview/present.html", "query": "" });
+    let (response, _) = send_request(&mut studio, &request, Files::new());
+    assert!(
+        response["page"]
+            .as_str()
+            .is_some_and(|it| it.contains(note))
+    );
+
+    let export = json!({ "type": "export", "format": "single" });
+    let (_, exported) = send_request(&mut studio, &export, Files::new());
+    let page = exported.into_values().next().expect("it is exported");
+    assert!(!String::from_utf8_lossy(&page).contains(note));
+}
+
+#[test]
+fn a_copy_from_the_first_studio_opens_whole() {
+    let copy = include_bytes!("kept/first-studio-copy.zip");
+    let all = archive::unpack(copy).expect("it is an archive");
+    let mut studio = Studio::default();
+    let packed = [("x.zip".to_string(), copy.to_vec())].into();
+    let (response, files) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
+    assert_eq!(response["omitted"], json!([]));
+    assert!(files.values().eq(all.values()));
+
+    let update = json!({ "type": "updateFiles", "removed": [] });
+    send_request(&mut studio, &update, files.clone());
+    assert_eq!(pack_and_unpack(&mut studio), files);
+    // The results of its searches may no longer count.
+    if build_lesson(&mut studio).0["job"].is_number() {
+        run_search_job(&mut studio);
+    }
+    assert_eq!(build_lesson(&mut studio).1["mistakes"], "");
 }
