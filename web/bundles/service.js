@@ -2,4 +2,4 @@ var m="synod-studio",c=new URL(registration.scope).pathname,u=["","index.html","
     <meta name="viewport" content="width=device-width">
     <meta name="color-scheme" content="light dark">
     <p style="font: 1.1rem system-ui; margin: 3rem">${n}
-    <a href="${c}index.html#${encodeURIComponent(t)}/">Open it again</a>`}}
+    <a target="_top" href="${c}index.html#${encodeURIComponent(t)}/">Open it again</a>`}}

@@ -73,14 +73,15 @@ class Recorder {
             "To crash an actor, click it or its ⋯. To delay or lose a message, pause and click it.",
           )
         : button("Allow crashes and lost messages", () => this.#allowFaults(), { class: "link" }),
-      this.#list,
-      this.#now,
       make(
         "p",
         { class: "actions" },
         button("■ Done", () => this.#save(), { class: "main" }),
         button("Discard the recording", discard, { class: "outlined" }),
       ),
+      // They grow while the run plays, and must not push the buttons away.
+      this.#list,
+      this.#now,
       ...(this.old?.length ? [fold("The old sentences", ...this.old.map(hint))] : []),
     );
 

@@ -95,6 +95,6 @@ function closed(id, isQuestion) {
     <meta name="viewport" content="width=device-width">
     <meta name="color-scheme" content="light dark">
     <p style="font: 1.1rem system-ui; margin: 3rem">${words}
-    <a href="${SCOPE}index.html#${encodeURIComponent(id)}/">Open it again</a>`;
+    <a target="_top" href="${SCOPE}index.html#${encodeURIComponent(id)}/">Open it again</a>`;
   return { status: 404, type: "text/html", text };
 }

@@ -21,6 +21,9 @@ use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// The title of a slide that has just been added. `web/editor/deck.js` has the same.
+const NEW_TITLE: &str = "New slide";
+
 /// An entry in the list of all slides.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -186,7 +189,7 @@ impl Edit for SlideEdit {
                 vec![Change::RemoveRow { row }]
             }
             SlideAction::Add => {
-                let title = (SlideColumn::Title.name(), "New slide".to_string());
+                let title = (SlideColumn::Title.name(), NEW_TITLE.to_string());
                 vec![row_insertion_change(row + 1, [title].into())]
             }
             SlideAction::Copy => {
@@ -352,6 +355,10 @@ fn cells_for_duplicate_slide(row: &RawSlide) -> Cells {
     // Two slides cannot have the same number.
     cells.remove(SlideColumn::State.name());
     cells.remove(SlideColumn::Page.name());
+    // Only a cover can do without any text.
+    if row.name().is_empty() {
+        cells.insert(SlideColumn::Title.name(), NEW_TITLE.to_string());
+    }
     // The new row is not hidden in the spreadsheet, even if this one is.
     if row.is_hidden {
         cells.insert(SlideColumn::Hidden.name(), "1".to_string());
