@@ -173,7 +173,10 @@ export function openCode(parent, text, { ask, onChange, revert }) {
       extension,
       listener,
       outdenting,
-      EditorView.contentAttributes.of({ "aria-label": "Protocol. Escape and then Tab leaves it" }),
+      EditorView.contentAttributes.of({
+        tabindex: "0",
+        "aria-label": "Protocol. Escape and then Tab leaves it",
+      }),
       keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]),
     ],
   });

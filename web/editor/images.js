@@ -98,9 +98,12 @@ async function prepare(file) {
   context.imageSmoothingQuality = "high";
   context.drawImage(bitmap, 0, 0, width, height);
 
-  const isOpaque = context
-    .getImageData(0, 0, width, height)
-    .data.every((value, index) => index % 4 < 3 || value === 255);
+  // Smoothing leaves the edges slightly transparent in some browsers.
+  const isOpaque =
+    file.type === "image/jpeg" ||
+    context
+      .getImageData(0, 0, width, height)
+      .data.every((value, index) => index % 4 < 3 || value > 200);
   const format = isOpaque ? "jpeg" : "png";
   /** @type {Blob?} */
   const blob = await new Promise((resolve) => canvas.toBlob(resolve, `image/${format}`, 0.88));
