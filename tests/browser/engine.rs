@@ -126,6 +126,14 @@ fn is_live_reload_disconnect(message: &str) -> bool {
     message.contains("/.live - Failed to load resource: net::ERR_")
 }
 
+/// Returns how long to wait for a condition. While working on a failing test, nobody wants to wait
+/// for minutes.
+fn wait_timeout() -> Duration {
+    std::env::var("SYNOD_TIMEOUT").map_or(TIMEOUT, |seconds| {
+        Duration::from_secs(seconds.parse().expect("SYNOD_TIMEOUT is in seconds"))
+    })
+}
+
 /// Takes a cleared browser from an earlier scenario, if there is one.
 fn take_idle_session(engine: &Engine, scripts: Scripts) -> Option<Session> {
     let mut idle = IDLE_SESSIONS.lock().expect("nothing panics here");
@@ -288,9 +296,11 @@ impl Browser {
             {
                 return;
             }
-            if start.elapsed() >= TIMEOUT {
+            if start.elapsed() >= wait_timeout() {
                 let address = self.client.current_url().await.map(String::from);
-                panic!("{condition} at {address:?}: {result:?}");
+                let script = "return document.body.innerText.slice(0, 2000);";
+                let shown = self.client.execute(script, Vec::new()).await;
+                panic!("{condition} at {address:?}: {result:?}\nThe page shows: {shown:?}");
             }
             // Each poll takes processor time from the other tests, so long waits poll less often.
             tokio::time::sleep((start.elapsed() / 10).clamp(POLL_MIN, POLL_MAX)).await;

@@ -19,7 +19,14 @@ mod diagram_chart;
 mod diagram_grid;
 mod diagram_ring;
 mod edge_cases;
-mod edit;
+mod editor_deck;
+mod editor_drafts;
+mod editor_page;
+mod editor_paste;
+mod editor_random;
+mod editor_scenes;
+mod editor_text;
+mod editor_window;
 mod engine;
 mod exports;
 mod faults;
@@ -140,30 +147,28 @@ in_every_engine! {
     talk::unpacked_archive_plays_offline,
     watch::page_reloads_after_a_save,
     code_editor::highlights_diagnostics_and_completions,
-    edit::edit_texts_in_place,
-    edit::edit_a_header,
-    edit::open_block_texts,
-    edit::add_large_image,
-    edit::text_draft,
-    edit::open_text_follows_its_slide,
-    edit::conflicting_draft_in_list,
-    edit::protocol_draft,
-    edit::record_story,
-    edit::add_goal,
-    edit::edit_duplicate_sentence,
-    edit::move_undo_and_redo_slide,
-    #[ignore = "slow: tests/run full"]
-    studio::creates_and_exports_a_lesson,
-    #[ignore = "slow: tests/run full"]
-    studio::records_a_story_offline,
-    #[ignore = "slow: tests/run full"]
-    studio::shows_a_counterexample_offline,
-    #[ignore = "slow: tests/run full"]
-    studio::withholds_scripts_of_a_lesson,
-    #[ignore = "slow: tests/run full"]
-    studio::opens_offline_at_each_address,
-    #[ignore = "slow: tests/run full"]
-    studio::closed_lesson_links_back,
+    editor_text::slides_are_typed_without_looking,
+    editor_text::every_kind_of_text_is_edited_in_place,
+    editor_text::buttons_format_the_text,
+    editor_text::slides_are_arranged_and_restored,
+    editor_text::words_of_an_animation_are_edited_in_place,
+    editor_paste::pasted_text_keeps_its_form,
+    editor_paste::dropped_files_arrive_or_get_an_answer,
+    editor_drafts::drafts_outlive_their_page,
+    editor_drafts::changes_from_elsewhere_lose_no_text,
+    editor_drafts::stopped_server_loses_nothing,
+    editor_scenes::empty_deck_gets_a_protocol_of_its_own,
+    editor_scenes::broken_story_is_named_and_recorded_again,
+    editor_scenes::question_is_asked_changed_and_removed,
+    editor_scenes::values_become_a_game_or_a_run,
+    editor_scenes::counterexample_becomes_a_slide,
+    editor_scenes::picture_follows_its_settings,
+    editor_window::editor_passes_axe,
+    editor_window::keyboard_alone_makes_a_slide,
+    editor_window::talk_leads_back_to_the_editor,
+    editor_window::endless_search_blocks_nothing,
+    editor_window::own_scripts_stay_out_of_the_editor,
+    editor_random::random_typing_loses_nothing,
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_slide_plays_and_resets,
     shapes::colours_and_marks_equal_those_on_paper,
@@ -179,6 +184,66 @@ in_every_engine! {
     resting_messages::messages_rest_apart_in_an_upright_window,
     resting_messages::resting_positions_do_not_depend_on_navigation,
     accessibility::shipped_deck_passes_axe,
+}
+
+/// These need `src/studio/build`. `.github/workflows/tests.yml` picks them by this name.
+mod in_the_studio {
+    in_every_engine! {
+        #[ignore = "slow: tests/run full"]
+        studio::works_from_first_screen_to_export,
+        #[ignore = "slow: tests/run full"]
+        studio::opens_offline_at_each_address,
+        #[ignore = "slow: tests/run full"]
+        studio::closed_lesson_links_back,
+    }
+
+    /// WebKit's driver cannot stay in the editor's frame.
+    macro_rules! except_in_webkit {
+        ($($scenario:ident),+ $(,)?) => {
+            in_one_engine! { framed_in_chromium, CHROMIUM:
+                $(#[ignore = "slow: tests/run full"] studio::$scenario),+
+            }
+            in_one_engine! { framed_in_firefox, FIREFOX:
+                $(#[ignore = "slow: tests/run full"] studio::$scenario),+
+            }
+        };
+    }
+
+    except_in_webkit! {
+        creates_and_exports_a_lesson,
+        shows_a_picture_of_each_lesson,
+        records_a_story_offline,
+        shows_a_counterexample_offline,
+        rehearses_with_notes,
+        withholds_scripts_of_a_lesson,
+    }
+
+    in_one_engine! { in_chromium_only, CHROMIUM:
+        #[ignore = "slow: tests/run full"]
+        studio::exports_a_draft_during_a_search,
+        #[ignore = "slow: tests/run full"]
+        studio::opens_a_lesson_of_the_first_studio,
+        #[ignore = "slow: tests/run full"]
+        studio::keeps_a_lesson_in_a_folder,
+        #[ignore = "slow: tests/run full"]
+        studio::survives_a_forced_reload,
+        #[ignore = "slow: tests/run full"]
+        studio::saves_a_copy_with_full_storage,
+        #[ignore = "slow: tests/run full"]
+        studio::reopens_beside_a_presenter_window,
+        #[ignore = "slow: tests/run full"]
+        studio::keeps_what_has_just_been_typed,
+        #[ignore = "slow: tests/run full"]
+        studio::keeps_a_refused_text,
+        #[ignore = "slow: tests/run full"]
+        studio::removes_the_drafts_of_a_lesson,
+        #[ignore = "slow: tests/run full"]
+        studio::survives_a_deployment,
+        #[ignore = "slow: tests/run full"]
+        studio::editor_gets_the_keyboard_focus,
+        #[ignore = "slow: tests/run full"]
+        studio::reports_files_left_out_of_a_copy,
+    }
 }
 
 mod without_scripts {
@@ -220,26 +285,8 @@ in_one_engine! { in_a_window, FULL_CHROMIUM:
 }
 
 in_one_engine! { in_chromium_only, CHROMIUM:
-    #[ignore = "slow: tests/run full"]
-    studio::keeps_a_lesson_in_a_folder,
-    #[ignore = "slow: tests/run full"]
-    studio::survives_a_forced_reload,
-    #[ignore = "slow: tests/run full"]
-    studio::saves_a_copy_with_full_storage,
-    #[ignore = "slow: tests/run full"]
-    studio::reopens_beside_a_presenter_window,
-    #[ignore = "slow: tests/run full"]
-    studio::saves_typed_text_or_asks,
-    #[ignore = "slow: tests/run full"]
-    studio::keeps_a_refused_text,
-    #[ignore = "slow: tests/run full"]
-    studio::warns_of_drafts_on_other_slides,
-    #[ignore = "slow: tests/run full"]
-    studio::survives_a_deployment,
-    #[ignore = "slow: tests/run full"]
-    studio::slide_keeps_keyboard_focus,
-    #[ignore = "slow: tests/run full"]
-    studio::reports_files_left_out_of_a_copy,
+    editor_text::other_keyboards_and_input_methods_work,
+    editor_window::editor_fits_and_its_buttons_stay,
     changes::no_change_makes_a_sentence_false,
     changes::story_yields_although_its_conditions_hold,
     controls::restarted_actor_no_longer_looks_crashed,

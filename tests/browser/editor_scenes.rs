@@ -1,0 +1,298 @@
+//! An author writes a protocol, records its story, asks about it, and makes claims and a game.
+
+use crate::editor_deck::{
+    PROTOCOL, PROTOCOL_FILE, SCENES, assert_saved, close_editor, open_editor, read_saved,
+    watch_playing_deck, watch_text_deck,
+};
+use crate::editor_page::{CODE, Editor, SLIDE, query, query_slide};
+use crate::engine::Browser;
+use serde_json::json;
+
+/// The sentence below the title of a slide that plays.
+const STATUS: &str = "[role=status]";
+
+/// Puts the cursor at the end of the first line of a protocol that contains `part`.
+async fn go_to_line(editor: Editor<'_>, text: &str, part: &str) {
+    let index = text.lines().position(|line| line.contains(part));
+    editor.focus_end(CODE).await;
+    // Down would also stop in the middle of a line that is wrapped.
+    let steps = " End Right".repeat(index.expect("it has such a line"));
+    editor.press(&format!("Ctrl+Home{steps} End")).await;
+    editor.wait_for_text(".cm-activeLine", part).await;
+}
+
+/// Clicks an actor, and skips to the end of what follows.
+async fn play_to_end(editor: Editor<'_>, actor: &str, last_words: &str) {
+    editor.click_actor(actor).await;
+    editor
+        .wait_for(&format!("!!{}", query_slide(".stage.begun")))
+        .await;
+    let seek = format!(
+        "((time) => (time.value = time.max, time.dispatchEvent(new Event('input'))))({})",
+        query_slide("[data-do=scrubber]")
+    );
+    editor.eval(&seek).await;
+    editor.wait_for_slide_text(STATUS, last_words).await;
+}
+
+/// A deck without any protocol gets one, whose text is then replaced, renamed and struck out.
+pub async fn empty_deck_gets_a_protocol_of_its_own(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("Caches", "Text")]);
+    let file = "protocols/caches.protocol";
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Add an animation").await;
+    editor.type_text("Caches").await;
+    editor.click_control("Client and server").await;
+    editor.wait_for_text(CODE, "role client").await;
+    editor.wait_for_slide_count("[data-actor]", 3).await;
+    let width = format!("{}.clientWidth / innerWidth", query(CODE));
+    assert!(editor.eval(&width).await.as_f64() > Some(0.38));
+    editor.click_control("Language reference").await;
+    editor.wait_for_text(".reference", "invariant").await;
+    editor.click_control("Language reference").await;
+
+    // A list of suggestions is open, and Enter still begins a line.
+    let text = "role cache\n    price = 1 \"price\"\n    action raise by hand\n        \
+        when price < 2\n        price = 2\n        say \"{self} wants {price}.\"\n        ";
+    editor
+        .replace_text(CODE, "role cache\nprice = 1 \"price\"\n")
+        .await;
+    editor
+        .type_text("action raise by hand\nwhen price < 2\npr")
+        .await;
+    editor.wait_for_text(".cm-completionLabel", "price").await;
+    editor
+        .type_text("ice = 2\nsay \"{self} wants {price}.\"")
+        .await;
+    editor.wait_until_saved().await;
+    editor.press("Enter").await;
+    assert_eq!(read_saved(editor, &watched, file).await, text);
+    editor.wait_for_slide_count("[data-actor^=cache]", 2).await;
+    editor.wait_for_slide_count("[data-actor]", 2).await;
+
+    go_to_line(editor, text, "when price").await;
+    editor.click_control("Leave this line out").await;
+    assert_saved(
+        editor,
+        &watched,
+        "scenes.toml",
+        "without = [\"when-price\"]",
+    )
+    .await;
+    assert_saved(editor, &watched, file, "when price < 2  @when-price\n").await;
+    editor.click_control("Story").await;
+    editor.click_control("● Record a story").await;
+    for sentence in ["Once.\n", "Only without the line, twice.\n"] {
+        play_to_end(editor, "cache 1", "wants 2").await;
+        editor.type_text(sentence).await;
+    }
+    editor.click_control("■ Done").await;
+    editor.wait_for_slide_count("#told li", 2).await;
+    let scenes = read_saved(editor, &watched, "scenes.toml").await;
+    assert_eq!(scenes.matches("do = \"cache 1").count(), 2, "{scenes}");
+
+    editor.click_control("Protocol").await;
+    go_to_line(editor, text, "role cache").await;
+    editor.type_text("r").await;
+    editor
+        .click_control("Rename “cache” to “cacher” everywhere")
+        .await;
+    editor.wait_for_slide_count("[data-actor^=cacher]", 2).await;
+    assert_saved(editor, &watched, "scenes.toml", "do = \"cacher 1").await;
+    close_editor(editor, &watched).await;
+}
+
+/// A change that breaks the story of another slide stays a draft, names that slide, and offers to
+/// record its story again.
+pub async fn broken_story_is_named_and_recorded_again(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Protocol").await;
+    go_to_line(editor, PROTOCOL, "on request").await;
+    editor.type_text("\nwhen value = pear").await;
+    editor
+        .wait_for_text(".protocol .problem", "Slide 3: A story")
+        .await;
+    editor
+        .wait_for_text(".protocol .problem", "draft is kept")
+        .await;
+    assert_eq!(editor.read_text(".saved").await, "Draft kept");
+    assert!(
+        !editor
+            .read_text(".protocol .problems")
+            .await
+            .contains("synod ")
+    );
+    assert_eq!(watched.read_file(PROTOCOL_FILE), PROTOCOL);
+
+    editor
+        .click_control("Remove the story, and record it again")
+        .await;
+    editor.wait_for_text(".panel details", "Look.").await;
+    editor.wait_for_selection(3).await;
+    assert_saved(
+        editor,
+        &watched,
+        PROTOCOL_FILE,
+        "from c\n        when value = pear\n",
+    )
+    .await;
+    play_to_end(editor, "client 1", "asks").await;
+    editor.type_text("No answer comes.\nHalf a sent").await;
+
+    editor.reload().await;
+    editor.click_control("● Go on recording").await;
+    editor.click_on("textarea.recording").await;
+    editor.press("Ctrl+End e n c e .").await;
+    editor.click_control("■ Done").await;
+    editor
+        .wait_for_slide_text("#told", "Half a sentence.")
+        .await;
+    let sentence = "{ say = \"No answer comes.\", do = \"client 1";
+    assert_saved(editor, &watched, "scenes.toml", sentence).await;
+    close_editor(editor, &watched).await;
+}
+
+/// A question survives a missed click and a reload, and can be changed and removed afterwards.
+pub async fn question_is_asked_changed_and_removed(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    editor.click_control("Ask a question").await;
+    editor.wait_for_focus("input[aria-label=Question]").await;
+    editor.type_text("What does it get?").await;
+    editor.click_control("Answer 1").await;
+    editor.type_text("An apple").await;
+    editor.click_on(".toolbar h1").await;
+    editor.type_text(" e s").await;
+    editor.reload().await;
+
+    editor.click_control("Ask a question").await;
+    editor.click_control("Answer 2").await;
+    editor.type_text("A pear").await;
+    editor.wait_for_text(".panel fieldset", "apple").await;
+    editor.click_control("Ask this").await;
+    editor
+        .wait_for_slide_text("main", "What does it get?")
+        .await;
+    let guess = "{ say = \"An apple\", when = \"client(1).answer = apple\" }";
+    assert_saved(editor, &watched, "scenes.toml", guess).await;
+
+    editor
+        .focus_end(".panel [role=textbox][aria-label='answer 2']")
+        .await;
+    editor.type_text("l").await;
+    assert_saved(editor, &watched, "scenes.toml", "{ say = \"A pearl\" }").await;
+    editor.click_control("Change the answers").await;
+    let texts = "[...document.querySelectorAll('.panel section input[type=text]')]\
+        .filter((it) => it.checkVisibility()).map((it) => it.value)";
+    let expected = json!(["What does it get?", "An apple", "A pearl", "", ""]);
+    assert_eq!(editor.eval(texts).await, expected);
+    editor.click_control("‹ Back to the story").await;
+
+    editor.click_control("Remove the question").await;
+    assert_eq!(read_saved(editor, &watched, "scenes.toml").await, SCENES);
+    assert!(
+        !watched
+            .read_file("slides.tsv")
+            .contains("What does it get?")
+    );
+    editor.wait_for_slide_count(".asks", 0).await;
+    close_editor(editor, &watched).await;
+}
+
+/// Pointing at a value makes a game, or shows a run. A story that is there stays.
+pub async fn values_become_a_game_or_a_run(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    let value = "[data-actor='client 1'] .value[data-register]";
+    editor.click_control("Story").await;
+    editor.click_control("Make it a game").await;
+    editor.wait_for_text(".panel", "Play to the goal").await;
+    editor.click_actor("server 1").await;
+    let price = "[data-actor='server 1'] .value[data-register]";
+    editor.wait_for_slide_text(price, "pear").await;
+    editor.click_on_slide(price).await;
+    editor.click_control("…and no message is under way").await;
+    editor.wait_for_text(".offers .card", "under way").await;
+    editor.click_on(".offers .card").await;
+    editor.click_control("Make this the game").await;
+    editor.wait_for_slide_text(".dare", "possible in").await;
+    assert_saved(editor, &watched, "scenes.toml", "drive = \"network\"").await;
+    assert_saved(editor, &watched, PROTOCOL_FILE, "under way) = 0").await;
+    editor.wait_for_text(".checks", "All checks pass").await;
+    editor.click_control("Remove the game").await;
+    assert_eq!(read_saved(editor, &watched, "scenes.toml").await, SCENES);
+
+    editor.select_slide(3).await;
+    editor.click_control("Sentence 2").await;
+    editor.wait_for_slide_text(value, "apple").await;
+    editor.click_control("This must never happen").await;
+    editor.click_on_slide(value).await;
+    editor.click_on(".offers .card").await;
+    editor.wait_for_text(".offers", "But it does happen").await;
+    editor.click_control("Show readers this run").await;
+    editor.wait_for_text(".toasts", "on a new slide").await;
+    editor.wait_for_selection(4).await;
+    let scenes = read_saved(editor, &watched, "scenes.toml").await;
+    let added = scenes.strip_prefix(SCENES);
+    assert!(added.is_some_and(|it| it.contains("find = ")), "{scenes}");
+    close_editor(editor, &watched).await;
+}
+
+/// A run that breaks a claim becomes a slide, also if a random search has found it.
+pub async fn counterexample_becomes_a_slide(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    let claim = "\ninvariant fresh\n    all c in clients: c.answer != pear\n\n\
+        search 2000 runs of 1 client, 1 server\n";
+    watched.save_file(PROTOCOL_FILE, &format!("{PROTOCOL}{claim}"));
+    editor.wait_for_text(".checks", "problem").await;
+    editor.click_on(".checks").await;
+    editor.click_control("Show it on a new slide").await;
+    editor.wait_for_selection(3).await;
+    assert_saved(editor, &watched, "scenes.toml", "find = \"fresh\"").await;
+    assert!(watched.read_file("scenes.toml").starts_with(SCENES));
+    editor.wait_for_slide_text("h1", "How “fresh” breaks").await;
+    close_editor(editor, &watched).await;
+}
+
+/// The controls of the tab *Picture* set and remove their keys, and the slide follows.
+pub async fn picture_follows_its_settings(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Picture").await;
+    for (count, has_faults) in [(3, true), (1, false)] {
+        editor.click_on("[data-key=cast] input").await;
+        editor.press(&format!("Ctrl+a {count}")).await;
+        editor
+            .wait_for_slide_count("[data-actor^=client]", count)
+            .await;
+        editor.click_control("crash an actor").await;
+        let scenes = read_saved(editor, &watched, "scenes.toml").await;
+        assert_eq!(
+            scenes.contains("faults = [\"kill\"]"),
+            has_faults,
+            "{scenes}"
+        );
+    }
+    assert_eq!(watched.read_file("scenes.toml"), SCENES);
+
+    editor.click_control("Name and look of “server”").await;
+    editor.click_on("details[open] input").await;
+    editor.press("Ctrl+a").await;
+    editor.type_text("origin\n").await;
+    editor
+        .wait_for_slide_count("[data-actor='origin 1']", 1)
+        .await;
+    let scenes = read_saved(editor, &watched, "scenes.toml").await;
+    assert_eq!(scenes, SCENES.replace("server", "origin"));
+
+    editor.click_control("Slide").await;
+    editor.click_control("Remove it").await;
+    editor
+        .wait_for(&format!("{SLIDE}?.querySelector('.stage') === null"))
+        .await;
+    assert!(!watched.read_file("scenes.toml").contains("scene.free"));
+    close_editor(editor, &watched).await;
+}
