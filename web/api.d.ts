@@ -715,7 +715,11 @@ export type SetKeysRequest = {
  * Each path with its new value; `null` removes the key. A path that begins with `scene` is in
  * `scenes.toml`, and any other in `deck.toml`.
  */
-keys: Array<[Array<string>, unknown]>, };
+keys: Array<[Array<string>, unknown]>,
+/**
+ * The value of the first key when typing began, as JSON, by which conflicts are detected.
+ */
+before?: string, };
 
 /**
  * A request to set the question that readers answer before they see a run.

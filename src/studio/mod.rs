@@ -103,7 +103,7 @@ impl Studio {
             }
             StudioRequest::GetPage { path, .. } if path == EDITOR_PAGE => {
                 // The address of a lesson tells it from the others.
-                let page = Some(render_editor_page(TOKEN, ""));
+                let page = Some(render_editor_page(TOKEN, "", false));
                 StudioResponse::GetPage { page }
             }
             StudioRequest::GetPage { path, query } => {

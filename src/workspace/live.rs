@@ -244,9 +244,11 @@ impl LiveDeck {
 }
 
 /// Returns the editor's page. Drafts in the browser are stored under `deck`, which names the deck.
-pub fn render_editor_page(token: &str, deck: &str) -> String {
+pub fn render_editor_page(token: &str, deck: &str, has_own_scripts: bool) -> String {
     let page = include_str!("editor.html");
-    page.replace("{token}", token).replace("{deck}", deck)
+    page.replace("{token}", token)
+        .replace("{deck}", deck)
+        .replace("{own}", &has_own_scripts.to_string())
 }
 
 fn is_read_only_page(path: &str) -> bool {

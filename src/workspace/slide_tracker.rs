@@ -110,22 +110,23 @@ impl SlideTracker {
         self.update(deck);
         let attached = self.anchors.iter().filter(|(_, it)| !it.is_detached);
         let known: BTreeMap<usize, SlideId> = attached.map(|(id, it)| (it.index, *id)).collect();
+        // An open page can outlive `synod watch`. With a counter, or a hash of one row, its
+        // identifiers could then mean other slides.
+        let mut table = DefaultHasher::new();
+        self.rows.hash(&mut table);
         let id_of = |index| {
             known
                 .get(&index)
                 .copied()
-                .unwrap_or_else(|| self.add_anchor(index))
+                .unwrap_or_else(|| self.add_anchor(index, table.clone()))
         };
         (0..deck.table.as_ref().map_or(0, |it| it.rows.len()))
             .map(id_of)
             .collect()
     }
 
-    fn add_anchor(&mut self, index: usize) -> SlideId {
-        // An open page can outlive `synod watch`. With a counter, its identifier would then mean
-        // another slide.
-        let mut hasher = DefaultHasher::new();
-        (&self.rows[index], index).hash(&mut hasher);
+    fn add_anchor(&mut self, index: usize, mut hasher: DefaultHasher) -> SlideId {
+        index.hash(&mut hasher);
         let mut id = SlideId(hasher.finish() as u32);
         while self.is_known(id) {
             id.0 = id.0.wrapping_add(1);

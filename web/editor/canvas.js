@@ -97,7 +97,9 @@ export class Canvas {
   get isCover() {
     const { slide, slides } = this.deck;
     // A title that is being typed anew is empty for a moment.
-    const isTyped = this.title?.field.hasFocus() && this.title.target()?.kind === "cell";
+    const target = this.title?.target();
+    const isTyped =
+      target?.kind === "cell" && target.slide === slide?.key && this.title.field.hasFocus();
     return (
       !!slide && slide === slides.find(({ hidden }) => !hidden) && !slide.cells.title && !isTyped
     );

@@ -232,7 +232,7 @@ export class Deck extends EventTarget {
       },
       { key: after },
     ).then(() => {
-      this.#arriving = undefined;
+      if (this.#arriving === slide) this.#arriving = undefined;
       // If it was refused, what has been typed on it stays as drafts.
       if (!this.#pending.delete(slide)) return;
       this.slides = this.slides.filter((other) => other !== slide);
@@ -284,9 +284,15 @@ export class Deck extends EventTarget {
       (slide) => !ids.has(slide.id) && (!this.#pending.has(slide) || slide === this.#arriving),
     );
 
-    const slides = outline.slides.map((slide) => {
+    // A server that was killed may have saved an edit without answering.
+    const isRestart = gone.length === ids.size && gone.length === old.length;
+    const slides = outline.slides.map((slide, position) => {
       const index = byId.has(slide.id) ? -1 : gone.findIndex((it) => haveSameCells(it, slide));
-      const known = byId.get(slide.id) ?? (index < 0 ? undefined : gone.splice(index, 1)[0]);
+      let known = byId.get(slide.id) ?? (index < 0 ? undefined : gone.splice(index, 1)[0]);
+      known ??=
+        isRestart && !outline.slides.some((it) => haveSameCells(it, old[position]))
+          ? old[position]
+          : undefined;
       if (known) this.#pending.delete(known);
       // While the deck has errors, the pages of the last good build are shown.
       const page = slide.page ?? (slide.hidden ? null : (known?.page ?? null));

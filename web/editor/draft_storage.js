@@ -11,26 +11,34 @@ import { stored } from "../stored.js";
 import { haveSameCells } from "./deck.js";
 import { DECK_KEY } from "./server.js";
 
-const TAB = stored("synod-editor") || `${Math.random()}`.slice(2);
-stored("synod-editor", TAB);
+/** A duplicated tab inherits its session, so each page has a name of its own. */
+const PAGE = `${Math.random()}`.slice(2);
+/** The page that this one has replaced, or of which it is a duplicate. */
+const PREVIOUS = stored("synod-editor");
+stored("synod-editor", PAGE);
+/** How long a page that has been replaced may take to let go of its drafts. */
+const HANDOVER_MS = 1000;
 
 /** @param {Deck} deck */
 const prefixOf = (deck) => `synod-drafts ${DECK_KEY} ${deck.language} `;
 
-/** The slides that drafts were typed on, even if they are gone. @type {Map<number, Slide>} */
+/**
+ * The slides that drafts were typed on, even if they are gone.
+ * @type {Map<number, Pick<Slide, "id" | "cells">>}
+ */
 const owners = new Map();
 
 /** Returns false if the browser has no room. @type {(deck: Deck, drafts: Draft[]) => boolean} */
 export function storeDrafts(deck, drafts) {
-  const entries = drafts.map(({ error, ...draft }) => {
+  const entries = drafts.map((draft) => {
     const key = "slide" in draft.target ? draft.target.slide : 0;
     const slide = deck.find(key) ?? owners.get(key);
     if (slide) owners.set(key, slide);
-    return { ...draft, isRefused: !!error, owner: slide && { id: slide.id, cells: slide.cells } };
+    return { ...draft, error: undefined, owner: slide && { id: slide.id, cells: slide.cells } };
   });
   try {
-    if (entries.length) localStorage.setItem(prefixOf(deck) + TAB, JSON.stringify(entries));
-    else localStorage.removeItem(prefixOf(deck) + TAB);
+    if (entries.length) localStorage.setItem(prefixOf(deck) + PAGE, JSON.stringify(entries));
+    else localStorage.removeItem(prefixOf(deck) + PAGE);
     return true;
   } catch {
     return !entries.length;
@@ -44,10 +52,15 @@ export function storeDrafts(deck, drafts) {
  */
 export async function takeStoredDrafts(deck) {
   const prefix = prefixOf(deck);
+  navigator.locks?.request(prefix + PAGE, () => new Promise(() => {}));
+  if (stored(prefix + PREVIOUS, undefined, "localStorage")) {
+    const signal = AbortSignal.timeout(HANDOVER_MS);
+    await navigator.locks?.request(prefix + PREVIOUS, { signal }, () => {}).catch(() => {});
+  }
   const { held = [] } = (await navigator.locks?.query()) ?? {};
-  navigator.locks?.request(prefix + TAB, { mode: "shared" }, () => new Promise(() => {}));
+  const own = held.find(({ name }) => name === prefix + PAGE)?.clientId;
   const isFree = (/** @type {string} */ name) =>
-    name === prefix + TAB || !held.some((lock) => lock.name === name);
+    !held.some((lock) => lock.name === name && lock.clientId !== own);
 
   /** @type {StoredDraft[]} */
   const drafts = [];
@@ -63,6 +76,8 @@ export async function takeStoredDrafts(deck) {
   return drafts.map(({ owner, ...draft }, nth) => {
     if (!("slide" in draft.target)) return draft;
     const slide = owner && findSlide(deck.slides, owner);
+    // The slide may come back, as when a broken table is repaired.
+    if (owner && !slide) owners.set(-1 - nth, owner);
     return { ...draft, target: { ...draft.target, slide: slide?.key ?? -1 - nth } };
   });
 }

@@ -8,6 +8,7 @@
 import { rejection } from "../errors.js";
 import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
 import { rebase } from "./rebase.js";
+import { HAS_OWN_SCRIPTS } from "./server.js";
 
 /** How long to wait for the next key. Half a line of a protocol is rarely worth checking. */
 const DELAY_MS = { cell: 60, setting: 60, field: 150, key: 250, file: 450 };
@@ -55,6 +56,8 @@ export class Drafts {
   /** Takes over the drafts of an earlier page, and tries to save them. */
   async restore() {
     for (const draft of await takeStoredDrafts(this.deck)) {
+      // The deck's own scripts can write to the same storage, and must not get to write files.
+      draft.needsConsent = HAS_OWN_SCRIPTS && draft.target.kind !== "local";
       // Two closed tabs may have a draft for the same place. The second then needs a new home.
       const isTaken = this.#drafts.has(idOf(draft.target));
       if (isTaken) draft.target = { kind: "cell", slide: -Math.random(), column: "subtitle" };
@@ -119,12 +122,14 @@ export class Drafts {
     const shownAtUndo = this.deck.nReverts
       ? (this.#drafts.get(id)?.shownAtUndo ?? this.read(target))
       : this.#drafts.get(id)?.shownAtUndo;
+    /** @type {Draft} */
     const written = Object.assign(draft, {
       text,
       shownAtUndo,
       typedAt: now,
       group: this.#last.group,
     });
+    written.needsConsent = false;
     this.#drafts.set(id, written);
     if (target.kind !== "local") {
       clearTimeout(this.#timers.get(written));
@@ -174,7 +179,7 @@ export class Drafts {
   async #save(draft) {
     const { target, text, sent } = draft;
     // What was typed during an undo has to wait for that.
-    if (this.find(target) !== draft) return;
+    if (this.find(target) !== draft || draft.needsConsent) return;
     if (draft.shownAtUndo !== undefined && this.deck.nReverts) return void this.#enqueue(draft);
     draft.sent = text;
     this.#store();
@@ -218,7 +223,13 @@ export class Drafts {
           ? VIEW_KEYS.filter((key) => key !== path[2]).map((key) => [path[0], path[1], key])
           : [];
       const keys = /** @type {[string[], unknown][]} */ ([[path, value]]);
-      return deck.ask({ do: "set_keys", keys, group, remove: [...(remove ?? []), ...rivals] });
+      return deck.ask({
+        do: "set_keys",
+        keys,
+        before,
+        group,
+        remove: [...(remove ?? []), ...rivals],
+      });
     }
 
     const page = deck.pathOf(slide);

@@ -100,16 +100,23 @@ function distinct(problems) {
   return problems.filter((_, index) => keys.indexOf(keys[index]) === index);
 }
 
+/** What an author has typed into a recording or a question. @param {string} json */
+function listTexts(json) {
+  const { sentences = [], typed, question, answers = [] } = JSON.parse(json);
+  const said = sentences.map((/** @type {{ say: string }} */ { say }) => say);
+  return [...said, typed, question, ...answers].filter(Boolean).join("\n\n");
+}
+
 /** @type {(editor: Editor, draft: Draft) => Entry[]} */
 function describeDraft(editor, draft) {
   const { deck, drafts } = editor;
-  const { target, error, text } = draft;
+  const { target, error } = draft;
+  const text = target.kind === "local" ? listTexts(draft.text) : draft.text;
   const slide = "slide" in target ? deck.find(target.slide) : undefined;
   const file = target.kind === "file" ? target.file : undefined;
   const discard = () => drafts.discard(target);
-  if (!error) return [];
-
-  if ("slide" in target && !slide) {
+  const isStuck = error || draft.needsConsent || (target.kind === "local" && text);
+  if ("slide" in target && !slide && isStuck) {
     const rescue = () => {
       deck.addSlide();
       const column = target.kind === "cell" ? target.column : "subtitle";
@@ -128,6 +135,22 @@ function describeDraft(editor, draft) {
     ];
   }
   const from = slide?.key ?? (file ? undefined : deck.selected);
+  if (draft.needsConsent) {
+    const save = () => drafts.retry(draft, { needsConsent: false, remove: [] });
+    return [
+      {
+        message: `This text for ${file ?? "the lesson"} has not been saved yet.`,
+        quote: text,
+        slide,
+        from: deck.selected,
+        fixes: [
+          ["Save it", save],
+          ["Discard it", discard],
+        ],
+      },
+    ];
+  }
+  if (!error) return [];
   if (error.kind === "conflict") {
     const keep = () => drafts.retry(draft, { before: error.current });
     return [

@@ -97,6 +97,7 @@ class Recorder {
     const options = { signal: this.#listeners.signal };
     const field = this.#field;
     field.addEventListener("focus", () => (this.#goesOn = frame.play(false)));
+    this.#list.addEventListener("focusin", () => frame.play(false));
     field.addEventListener("input", () => this.#keep());
     field.addEventListener("keydown", (event) => {
       // Safari ends a composition before it reports the key that has ended it.
@@ -173,7 +174,19 @@ class Recorder {
     if (!isNews) return;
     this.#heard = words;
     this.#happened.push(words);
-    this.#draw();
+    this.#refresh();
+  }
+
+  /** Follows the run. Returns whether that has changed which sentences belong to it. */
+  #refresh() {
+    const count = () => this.sentences.filter((it) => this.#isOutdated(it)).length;
+    const before = count();
+    this.#keep();
+    const hasChanged = count() !== before;
+    // Otherwise the list stays, because a sentence in it may have the cursor.
+    if (hasChanged) this.#draw();
+    else this.#drawNow();
+    return hasChanged;
   }
 
   /** Takes the sentence that has been typed. Returns whether there is one. */
@@ -219,8 +232,9 @@ class Recorder {
   async #save() {
     const { deck, drafts, frame } = this.editor;
     frame.play(false);
+    // Its author has to see which sentences would be left out.
+    if (this.#refresh()) return;
     this.#addSentence();
-    this.#keep();
     const { run } = this;
     const sentences = this.sentences
       .filter((it) => !this.#isOutdated(it))
@@ -267,6 +281,10 @@ class Recorder {
         );
       }),
     );
+    this.#drawNow();
+  }
+
+  #drawNow() {
     this.#now.textContent = this.#happened.slice(-6).join(" ");
     this.#field.placeholder =
       this.#happened.at(-1) ?? "Click an actor or Play. Then type what has happened.";

@@ -8,6 +8,9 @@ export const DECK_KEY = `${SERVER.pathname}${document.body.dataset.deck}`;
 /** Whether the editor is inside the studio's page. */
 export const IN_STUDIO = !document.body.dataset.deck;
 
+/** Whether the deck has scripts of its own, which run in other tabs at the same address. */
+export const HAS_OWN_SCRIPTS = document.body.dataset.ownScripts === "true";
+
 const RETRY_MS = 1000;
 let { token = "" } = document.body.dataset;
 

@@ -69,7 +69,7 @@ function drawSlide(editor, slide) {
     labelled(label, inputs.rich(() => cell(column), { format, label }).box);
 
   // Above a headline, the title is the name of the section.
-  const addSection = () => {
+  const addSection = async () => {
     const group = drafts.openGroup();
     /** @type {(column: string, text: (slide: Slide) => string) => Promise<boolean>} */
     const set = (column, text) =>
@@ -77,8 +77,7 @@ function drawSlide(editor, slide) {
         (now) => ({ do: "set_cell", column, before: now.cells[column] ?? "", text: text(now) }),
         { group },
       );
-    set("headline", ({ cells }) => cells.title ?? "");
-    set("title", () => "Section");
+    if (await set("headline", ({ cells }) => cells.title ?? "")) set("title", () => "Section");
   };
   const flags = (deck.outline?.flags ?? []).map(([column, label, byDefault]) => {
     const text = slide.cells[column];

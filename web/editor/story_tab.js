@@ -155,13 +155,19 @@ function drawBeats(editor, story) {
   const { deck, frame, inputs } = editor;
   const slide = deck.selected;
   /** @param {(beats: StoryBeat[]) => unknown} change */
-  const rearrange = (change) =>
+  const rearrange = (change) => {
+    // A draft knows its sentence only by its number.
+    const hasDraft = editor.drafts.all.some(
+      ({ target, error }) => error && target.kind === "field" && target.slide === slide,
+    );
+    if (hasDraft) return toast("First correct or discard the sentence that could not be saved.");
     deck.edit(({ page }) => {
       const before = deck.current?.story ?? story;
       const after = [...before];
       change(after);
       return { do: "set_story", page: `${page}`, before, story: after };
     });
+  };
 
   const items = story.map(({ say, happens }, index) => {
     const label = `sentence ${index + 1}`;

@@ -114,7 +114,7 @@ function makeFormatButtons(editor) {
 function describeSaving({ deck, drafts }) {
   if (!deck.isOnline) return "Offline";
   const unsaved = drafts.all.filter(({ target }) => target.kind !== "local");
-  if (unsaved.some(({ error }) => error)) return "Draft kept";
+  if (unsaved.some(({ error, needsConsent }) => error || needsConsent)) return "Draft kept";
   return unsaved.length || deck.nEdits ? "Saving…" : "Saved";
 }
 

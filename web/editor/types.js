@@ -30,6 +30,7 @@
  * @property {string} [shownAtUndo] the text from which typing went on while an undo was under way
  * @property {string[][]} [remove] the keys that its author has agreed to remove for it
  * @property {EditError} [error] why it was refused
+ * @property {boolean} [needsConsent] whether it is saved only if its author says so
  * @property {number} typedAt
  * @property {string} group the edits with which it is undone
  */

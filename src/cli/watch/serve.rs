@@ -255,14 +255,15 @@ async fn export(State(state): State<ServerState>, headers: HeaderMap, format: St
 /// they can neither fetch nor frame it, and lose their hold on a window that shows it.
 async fn serve_editor(State(state): State<ServerState>, headers: HeaderMap) -> Response {
     let is_window = (headers.get("sec-fetch-dest")).is_some_and(|it| it == "document");
-    if !is_window && state.deck_updates.borrow().has_own_templates() {
+    let has_own_scripts = state.deck_updates.borrow().has_own_templates();
+    if !is_window && has_own_scripts {
         return (
             StatusCode::FORBIDDEN,
             "the editor needs a window of its own\n",
         )
             .into_response();
     }
-    let page = live::render_editor_page(&state.token, &state.deck_key);
+    let page = live::render_editor_page(&state.token, &state.deck_key, has_own_scripts);
     let page = text_response("text/html; charset=utf-8", page);
     let headers = [
         ("cross-origin-opener-policy", "same-origin"),

@@ -1,13 +1,15 @@
 //! Sets and removes keys of `scenes.toml` and `deck.toml`.
 
-use crate::table::toml_patch::KeyValue;
+use crate::table::toml_patch::{KeyValue, read_value};
 use crate::workspace::deck_files::SETTINGS_FILE;
+use crate::workspace::edit::cell::check_unchanged;
 use crate::workspace::edit::{Edit, EditOutcome};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::slice::SCENES_FILE;
 use crate::workspace::transaction::Transaction;
 use serde::Deserialize;
+use serde_json::json;
 
 /// A request to set or remove several keys together.
 #[derive(Debug, Deserialize)]
@@ -17,6 +19,9 @@ pub struct SetKeysRequest {
     /// `scenes.toml`, and any other in `deck.toml`.
     #[cfg_attr(test, ts(type = "Array<[Array<string>, unknown]>"))]
     pub keys: Vec<(Vec<String>, KeyValue)>,
+    /// The value of the first key when typing began, as JSON, by which conflicts are detected.
+    #[cfg_attr(test, ts(optional))]
+    pub before: Option<String>,
 }
 
 impl Edit for SetKeysRequest {
@@ -25,6 +30,12 @@ impl Edit for SetKeysRequest {
         transaction: &mut Transaction<'_>,
         _: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
+        if let Some((before, (path, value))) = self.before.as_ref().zip(self.keys.first()) {
+            let (file, path) = locate(path)?;
+            let current = read_value(&*transaction.read_text(file)?, &path);
+            let [current, text] = [&current, value].map(|it| json!(it).to_string());
+            check_unchanged(current, before, &text)?;
+        }
         for (path, value) in &self.keys {
             set_key(transaction, path, value)?;
         }
@@ -43,10 +54,15 @@ pub fn set_key(
     path: &[String],
     value: &KeyValue,
 ) -> Result<(), EditError> {
+    let (file, path) = locate(path)?;
+    transaction.set_key(file, &path, value)
+}
+
+fn locate(path: &[String]) -> Result<(&'static str, Vec<&str>), EditError> {
     let path: Vec<&str> = path.iter().map(String::as_str).collect();
     match path.first() {
         None => Err(EditError::from_message("a key needs a name")),
-        Some(&"scene") => transaction.set_key(SCENES_FILE, &path, value),
-        Some(_) => transaction.set_key(SETTINGS_FILE, &path, value),
+        Some(&"scene") => Ok((SCENES_FILE, path)),
+        Some(_) => Ok((SETTINGS_FILE, path)),
     }
 }

@@ -109,20 +109,23 @@ pub(super) fn release_scene(
     transaction.set_key(SCENES_FILE, &["scene", name], &KeyValue::Nothing)
 }
 
-/// A section reaches from its header to the next one, but the comments right above a header are
-/// about the section below them.
+/// A section reaches from its header to the next one. Its own comments are those right above its
+/// header, and not those below its last key.
 fn with_own_comments(text: &str, section: Range<usize>) -> Range<usize> {
-    let above_comments = |end: usize| {
-        let lines = text[..end].split_inclusive('\n').rev();
-        let comments = lines.take_while(|line| line.trim_start().starts_with('#'));
-        end - comments.map(str::len).sum::<usize>()
-    };
-    let start = above_comments(section.start);
-    if section.end < text.len() {
-        return start..above_comments(section.end);
-    }
+    let is_comment = |line: &&str| line.trim_start().starts_with('#');
+    let is_blank = |line: &&str| line.trim().is_empty();
+    let lines_above = |end: usize| text[..end].split_inclusive('\n').rev();
+
+    let comments = lines_above(section.start).take_while(is_comment);
+    let start = section.start - comments.map(str::len).sum::<usize>();
+    let trailing = lines_above(section.end).take_while(|it| is_comment(it) || is_blank(it));
+    let end = section.end - trailing.map(str::len).sum::<usize>();
+    let gap = text[end..].split_inclusive('\n').take_while(is_blank);
+    let end = end + gap.map(str::len).sum::<usize>();
+
     // The last section takes the empty line above it along.
-    start - usize::from(text[..start].ends_with("\n\n"))..section.end
+    let is_last = end == text.len() && text[..start].ends_with("\n\n");
+    start - usize::from(is_last)..end
 }
 
 /// Takes the number of a slide out of the key `slides` of its scene. Otherwise the number would be
