@@ -160,6 +160,21 @@ fn the_tests_run_for_every_push_and_every_pull_request() {
 }
 
 #[test]
+fn the_tests_open_the_studio_in_a_browser() {
+    let workflows = repository_workflows();
+    let jobs = jobs_by_name(&workflows["tests.yml"]);
+    let steps = jobs["test"]["steps"].as_vec().into_iter().flatten();
+    let commands = steps.filter_map(|step| step["run"].as_str());
+    let mut after_build = commands.skip_while(|command| *command != "src/studio/build");
+    let words = ["--test browser", "--ignored", "in_the_studio"];
+    assert!(after_build.any(|command| words.iter().all(|word| command.contains(word))));
+
+    // Cargo also succeeds if no test has this name.
+    let scenarios = fs::read_to_string(repository_root().join("tests/browser/main.rs"));
+    assert!(scenarios.expect("it is text").contains("mod in_the_studio"));
+}
+
+#[test]
 fn every_lesson_is_published_beginning_with_the_easiest() {
     let pages = &repository_workflows()["pages.yml"];
     let jobs = jobs_by_name(pages);

@@ -1,11 +1,9 @@
 //! Browser scenarios for the studio, most of them offline after the first visit.
 
 use crate::deck::repository_root;
-use crate::edit;
+use crate::editor_page::{CODE, Editor, NOTES, SLIDE, TEXT, TITLE, control, query};
 use crate::engine::Browser;
-use crate::player;
 use serde_json::json;
-use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -35,6 +33,12 @@ impl Host {
     /// The address of a file in the folder of the studio.
     fn address(&self, name: &str) -> String {
         format!("http://127.0.0.1:{}{FOLDER}{name}", self.port)
+    }
+
+    /// Serves a published lesson, too, in the folder `/theirs/`.
+    fn start_with_lesson(files: &Files) -> Host {
+        let packed = archive::pack("theirs", files).expect("it is small");
+        Host::start_with_files([("/theirs/lesson.zip".to_string(), packed)].into())
     }
 
     /// Serves other files, too, by their paths.
@@ -95,235 +99,176 @@ fn serve_file(mut stream: TcpStream, folder: &Path, others: &Files) -> std::io::
     stream.write_all(&body)
 }
 
-/// The document of the slide in the studio.
-const SLIDE: &str = "document.querySelector('iframe').contentDocument";
+/// Makes the current page keep its next download, because a driver cannot see where it goes.
+const CATCH_DOWNLOAD: &str = "(window.made = null, URL.createObjectURL = (blob) => {
+    window.blob = blob;
+    return 'data:,';
+}, HTMLAnchorElement.prototype.click = async function () {
+    const bytes = [...new Uint8Array(await blob.arrayBuffer())];
+    window.made = { name: this.download, type: blob.type, bytes };
+}, true)";
 
-/// Waits until the slide has this headline and is editable.
-async fn wait_for_headline(browser: &Browser, words: &str) {
-    let is_there =
-        format!("!!{SLIDE}?.querySelector('h1[data-edits]')?.textContent.includes('{words}')");
-    browser.wait_for(&is_there).await;
+/// Makes the browser's storage refuse the files of lessons, until `top.put` is restored.
+const FILL_STORAGE: &str = "(top.put = top.IDBObjectStore.prototype.put,
+    top.IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); },
+    true)";
+
+/// Whether the first screen is shown, with a picture on each card.
+const HAS_PICTURES: &str = "!document.body.className && !!document.querySelector('#examples li') &&
+    [...document.querySelectorAll('#examples li')]
+        .every((card) => card.querySelector('img')?.naturalWidth > 0)";
+
+/// The title of the small example.
+const EXAMPLE_TITLE: &str = "One at a time";
+
+/// Waits for the editor, and makes its frame the current one. Scripts reach the studio as `top`.
+async fn enter_editor(browser: &Browser) -> Editor<'_> {
+    Editor::attach_in_frame(browser, "#lesson").await
 }
 
-/// Clicks the headline and replaces its text.
-async fn change_headline(browser: &Browser, words: &str) {
-    type_headline(browser, words).await;
-    wait_for_headline(browser, words).await;
+/// Wraps a script, so that it runs as if in the editor's frame. WebKit's driver cannot stay in that
+/// frame: it loses it when the editor replaces the frame of its slide.
+fn in_editor(script: &str) -> String {
+    let frame = query("#lesson");
+    format!("(function () {{ with ({frame}.contentWindow) return {script}; }})()")
 }
 
-async fn type_headline(browser: &Browser, words: &str) {
-    draft_headline(browser, words).await;
-    browser.press_keys("\u{e007}").await;
+/// Waits, outside the editor's frame, until the slide has a text.
+async fn wait_for_slide(browser: &Browser, text: &str) {
+    let has_text = format!("{SLIDE}.querySelector('main').textContent.includes('{text}')");
+    browser.wait_for(&in_editor(&has_text)).await;
 }
 
-/// Types another headline, and leaves its field open.
-async fn draft_headline(browser: &Browser, words: &str) {
-    let field = format!("{SLIDE}.querySelector('#synod-edit').shadowRoot.querySelector('.field')");
-    browser
-        .eval(&format!("({SLIDE}.querySelector('h1').click(), true)"))
-        .await;
-    browser.wait_for(&format!("!!{field}")).await;
-    browser
-        .eval(&format!("({field}.focus(), {field}.select(), true)"))
-        .await;
-    browser.press_keys(words).await;
-}
-
-/// Clicks a button, and returns the files of the archive that it downloads.
-async fn download_archive(browser: &Browser, button: &str) -> Files {
-    // A driver cannot see where a browser puts downloads.
-    browser
-        .eval(
-            "(URL.createObjectURL = (blob) => { blob.arrayBuffer().then((bytes) => \
-             window.made = [...new Uint8Array(bytes)]); window.type = blob.type; \
-             return 'data:,'; }, HTMLAnchorElement.prototype.click = () => {}, \
-             window.made = null, true)",
-        )
-        .await;
+/// Opens the studio, and clicks one of the buttons that begin a lesson.
+async fn begin_lesson<'a>(browser: &'a Browser, button: &str) -> (Host, Editor<'a>) {
+    let host = Host::start();
+    // Lessons link to this address.
+    browser.open(&host.address("index.html")).await;
     browser.click(button).await;
+    wait_until_cached(browser).await;
+    (host, enter_editor(browser).await)
+}
+
+/// Waits until the service worker has everything that the page needs.
+async fn wait_until_cached(browser: &Browser) {
+    let is_cached = "caches.match('code.js').then((kept) => !!kept)";
+    browser.wait_for(is_cached).await;
+}
+
+/// Opens the small example, and goes on without a network, on the slide that plays.
+async fn open_playing_slide(browser: &Browser) -> (Host, Editor<'_>) {
+    let (host, editor) = begin_lesson(browser, "#new").await;
+    host.has_network.store(false, Ordering::Relaxed);
+    editor.select_slide(3).await;
+    (host, editor)
+}
+
+/// Loads the studio anew, at an address that opens a lesson.
+async fn open_lesson_at<'a>(browser: &'a Browser, address: &str) -> Editor<'a> {
+    // When a driver reloads a page, it may bypass the cache.
+    browser.open("about:blank").await;
+    browser.open(address).await;
+    enter_editor(browser).await
+}
+
+async fn current_address(browser: &Browser) -> String {
+    let address = browser.client.current_url().await;
+    address.expect("a page is open").to_string()
+}
+
+/// Goes back to the list of lessons.
+async fn close_lesson(editor: Editor<'_>) {
+    // A driver may wait for ever if its frame goes away during a click.
+    editor.leave_frame().await;
+    let back = "document.querySelector('#lesson').contentDocument.querySelector('.deck button')";
+    editor.eval(&format!("({back}.click(), true)")).await;
+    let is_listed = "!document.body.className && !!document.querySelector('#lessons button')";
+    editor.wait_for(is_listed).await;
+}
+
+/// Opens the first lesson in the list.
+async fn open_listed_lesson(browser: &Browser) -> Editor<'_> {
+    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    browser.click("#lessons button").await;
+    enter_editor(browser).await
+}
+
+async fn change_title(editor: Editor<'_>, title: &str) {
+    editor.replace_text(TITLE, title).await;
+    editor.wait_until_saved().await;
+    editor.wait_for_slide_text("h1", title).await;
+}
+
+/// Returns the name and the contents of the download that [`CATCH_DOWNLOAD`] waits for.
+async fn take_download(browser: &Browser) -> (String, Vec<u8>) {
     browser.wait_for("!!window.made").await;
+    let made = browser.eval("window.made").await;
     // A browser may show other types as a page, which then has the origin of the studio.
-    assert_eq!(
-        browser.eval("window.type").await,
-        "application/octet-stream"
-    );
-    let made: Vec<u8> = serde_json::from_value(browser.eval("window.made").await).expect("bytes");
-    archive::unpack(&made).expect("it is an archive")
+    assert_eq!(made["type"], "application/octet-stream");
+    let bytes = serde_json::from_value(made["bytes"].clone()).expect("they are bytes");
+    (made["name"].as_str().expect("it is text").into(), bytes)
+}
+
+/// Chooses an item of the menu *Export*, and returns its file.
+async fn export(editor: Editor<'_>, item: &str) -> (String, Vec<u8>) {
+    editor.eval(CATCH_DOWNLOAD).await;
+    // An export must work while the editor is busy.
+    editor.click_at_once(&control("Export")).await;
+    editor.click_at_once(&control(item)).await;
+    take_download(&editor).await
+}
+
+async fn export_sources(editor: Editor<'_>) -> Files {
+    unpack_folder(&export(editor, "Editable copy").await.1)
 }
 
 /// Returns the files inside the only folder of an archive.
-fn strip_top_folder(files: Files) -> BTreeMap<String, Vec<u8>> {
-    let files = files.into_iter();
+fn unpack_folder(bytes: &[u8]) -> Files {
+    let files = archive::unpack(bytes)
+        .expect("it is an archive")
+        .into_iter();
     let files =
         files.map(|(name, bytes)| (name.split_once('/').expect("a folder").1.into(), bytes));
     files.collect()
 }
 
-/// Opens the studio, and begins a new lesson there.
-async fn open_new_lesson(browser: &Browser) -> Host {
-    let host = Host::start();
-    // Lessons link to this address.
-    browser.open(&host.address("index.html")).await;
-    browser.click("#new").await;
-    browser
-        .wait_for(&format!("!!{SLIDE}?.querySelector('h1[data-edits]')"))
-        .await;
-    // By then, the service worker has cached everything that the page needs.
-    browser
-        .wait_for("caches.match('code.js').then((kept) => !!kept)")
-        .await;
-    host
-}
-
-/// Wraps a script so that its `document` is the slide instead of the studio. Not every driver can
-/// stay in a frame that loads another page.
-fn in_slide_frame(script: &str) -> String {
-    format!("((document) => {script})({SLIDE})")
-}
-
-/// Begins a new lesson, and goes on without a network, on the slide with a picture that plays.
-async fn open_playing_slide(browser: &Browser) -> Host {
-    let host = open_new_lesson(browser).await;
-    host.has_network.store(false, Ordering::Relaxed);
-    let go = "(document.location.assign(new URL('lock.html', document.baseURI)), true)";
-    browser.eval(&in_slide_frame(go)).await;
-    let is_there = "!!document.querySelector('svg [data-actor]') && \
-                    !!document.querySelector('[data-edits]')";
-    browser.wait_for(&in_slide_frame(is_there)).await;
-    host
-}
-
-/// An author records a click on a client with a sentence, which becomes the slide's story.
-pub async fn records_a_story_offline(browser: &mut Browser) {
-    let _host = open_playing_slide(browser).await;
-    browser.eval(&in_slide_frame(&edit::press("Story"))).await;
-    let records = format!("!!{}.querySelector('.records')", edit::DESK);
-    browser.wait_for(&in_slide_frame(&records)).await;
-    // The slide has a story already, which the author agrees to replace.
-    let agree = "(document.defaultView.confirm = () => true, true)";
-    browser.eval(&in_slide_frame(agree)).await;
-    browser.eval(&in_slide_frame(&edit::press("Record"))).await;
-    browser
-        .wait_for(&in_slide_frame(
-            "document.body.hasAttribute('data-records')",
-        ))
-        .await;
-
-    // A person would have clicked the slide, which then hears the keys.
-    let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
-    let click = format!(
-        "({}.{click}, document.defaultView.focus(), true)",
-        player::actor_element_script("client 1")
-    );
-    browser.eval(&in_slide_frame(&click)).await;
-    browser.press_keys("The first one asks.\u{e007}").await;
-    let is_written = format!("!!{}.querySelector('.records li')", edit::DESK);
-    browser.wait_for(&in_slide_frame(&is_written)).await;
-    browser.eval(&in_slide_frame(&edit::press("Done"))).await;
-
-    let is_told = "!!document.querySelector('#told')?.textContent.includes('The first one asks.')";
-    browser.wait_for(&in_slide_frame(is_told)).await;
-    discard_network_errors(browser).await;
-}
-
-/// A search runs beside the page, and the page shows the run that it finds.
-pub async fn shows_a_counterexample_offline(browser: &mut Browser) {
-    let _host = open_playing_slide(browser).await;
-    let claim =
-        "invariant kept\\n    all s in servers: s.holder = none\\n    say \"{s} lends it.\"";
-    let save = format!(
-        "(async () => {{
-            const ask = async (question) => (await fetch(new URL('.edit', document.baseURI), {{
-                method: 'POST', body: JSON.stringify(question) }})).json();
-            const file = 'protocols/lock.protocol';
-            const {{ text: code }} = await ask({{ do: 'file', file }});
-            const text = `${{code}}\\n{claim}\\n`;
-            return (await ask({{ do: 'save_file', file, before: code, text }})).saved;
-        }})()"
-    );
-    let saved = browser.eval(&in_slide_frame(&save)).await;
-    assert_eq!(saved, "protocols/lock.protocol");
-
-    let run = "!!document.querySelector('#synod-mistakes')?.textContent\
-               .includes('3. server 1 lends the lock to client 1.')";
-    browser.wait_for(&in_slide_frame(run)).await;
-    discard_network_errors(browser).await;
+fn assert_contains(files: &Files, name: &str, text: &str) {
+    let contents = String::from_utf8_lossy(&files[name]);
+    assert!(contents.contains(text), "{name} lacks {text}: {contents}");
 }
 
 /// Discards the browser's complaints about failed requests, which are expected offline.
 async fn discard_network_errors(browser: &mut Browser) {
+    let exceptions = browser.eval("window.observed?.errors ?? []").await;
+    assert_eq!(exceptions, json!([]));
     browser.take_errors().await;
 }
 
-/// The studio writes into a folder, and picks up changes from other programs. A change that cannot
-/// be saved is not shown as saved.
-pub async fn keeps_a_lesson_in_a_folder(browser: &mut Browser) {
-    let host = Host::start();
-    browser.open(&host.address("")).await;
-    // Nobody can answer the browser's own dialog here.
-    browser
-        .eval(
-            "(window.showDirectoryPicker = async () => (await navigator.storage.getDirectory())\
-             .getDirectoryHandle('deck', { create: true }), true)",
-        )
-        .await;
-    browser.click("#folder").await;
-    browser
-        .wait_for(&format!("!!{SLIDE}?.querySelector('h1[data-edits]')"))
-        .await;
-    assert_eq!(
-        browser.text_content("#saved").await,
-        "Saved in the folder deck"
-    );
-    change_headline(browser, "Mine alone").await;
-
-    let change = "(async () => {
-        const folder = await (await showDirectoryPicker()).getDirectoryHandle('content');
-        const file = await folder.getFileHandle('deck.toml');
-        const text = await (await file.getFile()).text();
-        const writer = await file.createWritable();
-        await writer.write(text.replace('Mine alone', 'Theirs'));
-        await writer.close();
-        return text.includes('Mine alone');
-    })()";
-    assert_eq!(browser.eval(change).await, true);
-    wait_for_headline(browser, "Theirs").await;
-
-    browser
-        .eval(
-            "(FileSystemFileHandle.prototype.createWritable = async () => {
-                 throw new DOMException('', 'QuotaExceededError');
-             }, true)",
-        )
-        .await;
-    type_headline(browser, "Too much").await;
-    let note = format!(
-        "{SLIDE}.querySelector('#synod-edit').shadowRoot.querySelector('.note')?.textContent\
-         .includes('there is no room left')"
-    );
-    browser.wait_for(&note).await;
-    wait_for_headline(browser, "Theirs").await;
-    discard_network_errors(browser).await;
-}
-
-/// A new deck, a changed text, and an archive with the same slides as those of `synod zip`.
+/// An empty lesson gets a title, a slide and an animation. Its website has the same bytes as that
+/// of `synod zip`.
 pub async fn creates_and_exports_a_lesson(browser: &mut Browser) {
-    let host = open_new_lesson(browser).await;
-    change_headline(browser, "Mine alone").await;
+    let (host, editor) = begin_lesson(browser, "#empty").await;
+    change_title(editor, "Mine alone").await;
 
     // From now on, everything comes from the browser.
     host.has_network.store(false, Ordering::Relaxed);
-    let lesson = browser.client.current_url().await;
-    let lesson = lesson.expect("a page is open").to_string();
-    // When a driver reloads a page, it may bypass the cache.
-    browser.open("about:blank").await;
-    browser.open(&lesson).await;
-    wait_for_headline(browser, "Mine alone").await;
-    change_headline(browser, "Mine, offline").await;
+    let editor = open_lesson_at(browser, &current_address(browser).await).await;
+    editor.wait_for_slide_text("h1", "Mine alone").await;
+    editor.click_control("+ New slide").await;
+    editor.type_text("Asking\tWritten offline").await;
+    editor.click_control("Add an animation").await;
+    editor.click_control("Client and server").await;
+    editor.wait_for_text(CODE, "role").await;
+    editor.wait_for_text(".checks", "All checks pass").await;
 
-    let sources = strip_top_folder(download_archive(browser, "#save").await);
-    let slides = strip_top_folder(download_archive(browser, "#zip").await);
-    let content = sources.into_iter();
+    let (copy_name, copy) = export(editor, "Editable copy").await;
+    let (website_name, website) = export(editor, "Website").await;
+    assert!(copy_name.starts_with("mine-alone-editable-"), "{copy_name}");
+    assert_eq!(website_name, "mine-alone-website.zip");
+    let (single_name, _) = export(editor, "Single file").await;
+    assert_eq!(single_name, "mine-alone-slides.html");
+
+    let content = unpack_folder(&copy).into_iter();
     let content = content
         .filter_map(|(name, bytes)| Some((name.strip_prefix("content/")?.to_string(), bytes)));
     let inputs = Inputs {
@@ -338,12 +283,186 @@ pub async fn creates_and_exports_a_lesson(browser: &mut Browser) {
         &mut |_| ControlFlow::Continue(()),
         &mut Diagnostics::new(),
     );
-    let site = site.expect("it has no mistakes");
-    for (name, page) in site.all_bytes() {
-        assert!(slides[&name] == *page, "{name} has other bytes");
+    let website = unpack_folder(&website);
+    for (name, page) in site.expect("it has no mistakes").all_bytes() {
+        assert!(website[&name] == *page, "{name} has other bytes");
     }
-    assert!(String::from_utf8_lossy(&slides["index.html"]).contains("Mine, offline"));
+    assert_contains(&website, "overview.html", "Written offline");
 
+    let editor = open_lesson_at(browser, &current_address(browser).await).await;
+    editor.wait_for_selection(2).await;
+    discard_network_errors(browser).await;
+}
+
+/// The whole way through the studio, driven from outside the editor's frame.
+pub async fn works_from_first_screen_to_export(browser: &mut Browser) {
+    let host = Host::start();
+    browser.open(&host.address("")).await;
+    browser.click("#empty").await;
+    wait_for_slide(browser, "Untitled").await;
+    wait_until_cached(browser).await;
+    host.has_network.store(false, Ordering::Relaxed);
+    let wait_for = async |script: &str| browser.wait_for(&in_editor(script)).await;
+    let click = async |name: &str| wait_for(&format!("({}.click(), true)", control(name))).await;
+
+    click("+ New slide").await;
+    browser.press_keys("Asking\u{e004}Written offline").await;
+    wait_for_slide(browser, "Written offline").await;
+    wait_for(&format!("({}.focus(), true)", query(NOTES))).await;
+    browser.press_keys("Speak slowly").await;
+    click("Add an animation").await;
+    click("Client and server").await;
+    wait_for(&format!("{}.textContent.includes('role')", query(CODE))).await;
+
+    click("▶ Present").await;
+    click("Rehearse with notes").await;
+    let talk = query(".talk [title=Talk]");
+    let notes = format!("{talk}.contentDocument.querySelector('#notes').innerText");
+    wait_for(&format!("{notes}.includes('Speak slowly')")).await;
+    click("Back to the editor").await;
+
+    let address = current_address(browser).await;
+    browser.open("about:blank").await;
+    browser.open(&address).await;
+    wait_for_slide(browser, "Written offline").await;
+    wait_for(CATCH_DOWNLOAD).await;
+    click("Export").await;
+    click("Website").await;
+    wait_for("!!window.made").await;
+    browser.eval(&in_editor("!!(top.made = made)")).await;
+    let website = unpack_folder(&take_download(browser).await.1);
+    assert_contains(&website, "overview.html", "Written offline");
+
+    click("All lessons").await;
+    browser.wait_for(HAS_PICTURES).await;
+    discard_network_errors(browser).await;
+}
+
+/// The first screen has a picture of each lesson, also if one was opened before they were drawn.
+pub async fn shows_a_picture_of_each_lesson(browser: &mut Browser) {
+    let (_host, editor) = begin_lesson(browser, "#examples li:last-child button").await;
+    editor.select_slide(2).await;
+    close_lesson(editor).await;
+    browser.wait_for(HAS_PICTURES).await;
+}
+
+/// An author records a click on a client with a sentence, which becomes the slide's story.
+pub async fn records_a_story_offline(browser: &mut Browser) {
+    let (_host, editor) = open_playing_slide(browser).await;
+    editor.click_control("Story").await;
+    editor.click_control("Remove the question").await;
+    editor.click_control("● Record a new story").await;
+    editor.click_actor("client 1").await;
+    editor
+        .wait_for_text(".panel .hint", "Client 1 has the lock")
+        .await;
+    editor.type_text("The first one asks.\n").await;
+    editor.click_control("■ Done").await;
+    editor
+        .wait_for_slide_text("#told", "The first one asks.")
+        .await;
+    discard_network_errors(browser).await;
+}
+
+/// A search runs beside the page, and the editor shows the run that it finds.
+pub async fn shows_a_counterexample_offline(browser: &mut Browser) {
+    let (_host, editor) = open_playing_slide(browser).await;
+    let claim = "invariant kept\n    all s in servers: s.holder = none\n    say \"{s} lends it.\"";
+    editor.click_control("Protocol").await;
+    editor.wait_for_text(CODE, "role").await;
+    editor.click_on(".cm-scroller").await;
+    editor.press("Ctrl+End").await;
+    let forms = json!({ "text/plain": format!("\n{claim}\n") });
+    editor.paste(&forms, "[]").await;
+    editor.wait_until_saved().await;
+    editor.wait_for_text(".checks", "problem").await;
+    editor.click_on(".checks").await;
+    let step = "3. server 1 lends the lock to client 1.";
+    editor.wait_for_text("dialog .problem", step).await;
+    discard_network_errors(browser).await;
+}
+
+/// A search that takes minutes holds up neither typing nor an export, and can be stopped.
+pub async fn exports_a_draft_during_a_search(browser: &mut Browser) {
+    let protocol = "role counter\n    n = 0\n    action tick by hand\n        \
+                    when n < 99\n        n = n + 1\n\
+                    invariant small\n    all a, b in counters: a.n + b.n < 1000\n\
+                    search every order of 9 counters\n";
+    let scenes = "[scene.count]\nprotocol = \"count\"\ncast = { counter = 2 }\n";
+    let files = [
+        ("deck.toml", "title = \"Long\"\n"),
+        ("slides.tsv", "title\tsubtitle\tscene\nCounting\t\tcount\n"),
+        ("scenes.toml", scenes),
+        ("protocols/count.protocol", protocol),
+    ];
+    let host = Host::start_with_lesson(&files.map(|(name, it)| (name.into(), it.into())).into());
+    let address = host.address("index.html#copy=/theirs/index.html");
+    let editor = open_lesson_at(browser, &address).await;
+    editor.find_element(".checks[data-state=running]").await;
+    editor.replace_text(NOTES, "Typed meanwhile").await;
+    editor.wait_until_saved().await;
+    let (name, _) = export(editor, "Website").await;
+    assert_eq!(name, "long-website-draft.zip");
+
+    editor.click_on(".checks").await;
+    editor.wait_for_text("dialog .search", "has searched").await;
+    editor.click_control("Stop").await;
+    editor.wait_for_text(".checks", "Not fully checked").await;
+    discard_network_errors(browser).await;
+}
+
+/// The presenter view has the notes that have just been typed, and leads back to the editor.
+pub async fn rehearses_with_notes(browser: &mut Browser) {
+    let (_host, editor) = open_playing_slide(browser).await;
+    editor.replace_text(NOTES, "Speak slowly").await;
+    editor.click_control("▶ Present").await;
+    editor.click_control("Rehearse with notes").await;
+    let notes = format!(
+        "{}.contentDocument.querySelector('#notes')",
+        query(".talk [title=Talk]")
+    );
+    editor
+        .wait_for(&format!("{notes}.innerText.includes('Speak slowly')"))
+        .await;
+    editor.click_control("Back to the editor").await;
+    editor.wait_for(&format!("!{}", query(".talk"))).await;
+    discard_network_errors(browser).await;
+}
+
+/// The studio writes into a folder, and picks up changes from other programs. A change that cannot
+/// be saved is not shown as saved.
+pub async fn keeps_a_lesson_in_a_folder(browser: &mut Browser) {
+    let host = Host::start();
+    browser.open(&host.address("")).await;
+    // Nobody can answer the browser's own dialog here.
+    let pick = "(window.showDirectoryPicker = async () => (await navigator.storage.getDirectory())
+        .getDirectoryHandle('deck', { create: true }), true)";
+    browser.eval(pick).await;
+    browser.click("#folder").await;
+    let editor = enter_editor(browser).await;
+    change_title(editor, "Mine alone").await;
+
+    let change = "(async () => {
+        const folder = await (await top.showDirectoryPicker()).getDirectoryHandle('content');
+        const file = await folder.getFileHandle('deck.toml');
+        const text = await (await file.getFile()).text();
+        const writer = await file.createWritable();
+        await writer.write(text.replace('Mine alone', 'Theirs'));
+        await writer.close();
+        return text.includes('Mine alone');
+    })()";
+    assert_eq!(editor.eval(change).await, true);
+    editor.wait_for_slide_text("h1", "Theirs").await;
+    editor.wait_for_text(TITLE, "Theirs").await;
+
+    let fill = "(top.FileSystemFileHandle.prototype.createWritable = async () => {
+        throw new DOMException('', 'QuotaExceededError');
+    }, true)";
+    editor.eval(fill).await;
+    editor.replace_text(TITLE, "Too much").await;
+    editor.wait_for_text(".problem", "no room left").await;
+    editor.wait_for_text(".saved", "Draft kept").await;
+    editor.wait_for_slide_text("h1", "Theirs").await;
     discard_network_errors(browser).await;
 }
 
@@ -358,39 +477,66 @@ pub async fn withholds_scripts_of_a_lesson(browser: &mut Browser) {
         .collect();
     files.insert("templates/bundles/first.js".into(), script.into());
     files.insert("templates/partials/head.html".into(), head.into());
-    let packed = archive::pack("theirs", &files).expect("it is small");
-    let host = Host::start_with_files([("/theirs/lesson.zip".to_string(), packed)].into());
+    let host = Host::start_with_lesson(&files);
 
-    let mut address = host.address("index.html#copy=/theirs/index.html");
+    let mut address = host.address("index.html#copy=/theirs/lock.html");
     for _ in 0..2 {
-        browser.open("about:blank").await;
-        browser.open(&address).await;
-        wait_for_headline(browser, "").await;
-        assert_eq!(browser.eval("'intruded' in window").await, false);
-        let notice = browser.text_content("#withheld").await;
-        assert!(notice.contains("templates/bundles/first.js"), "{notice}");
+        let editor = open_lesson_at(browser, &address).await;
+        editor.wait_for_selection(3).await;
+        let name = "templates/bundles/first.js";
+        editor.wait_for_text(".own-templates", name).await;
+        let saved = export_sources(editor).await;
+        assert!(files.iter().all(|(name, bytes)| saved[name] == *bytes));
+        assert_eq!(editor.eval("'intruded' in top").await, false);
 
-        browser.wait_for("!location.hash.includes('copy')").await;
-        let stored = browser.client.current_url().await;
-        address = stored.expect("a page is open").to_string();
+        editor.wait_for("!top.location.hash.includes('copy')").await;
+        address = current_address(browser).await;
     }
+}
 
-    let saved = strip_top_folder(download_archive(browser, "#save").await);
-    assert!(files.iter().all(|(name, bytes)| saved[name] == *bytes));
-    browser.click("#back").await;
-    let is_hidden = "document.querySelector('#withheld').hidden";
-    assert_eq!(browser.eval(is_hidden).await, true);
+/// A lesson that the first version of the studio has stored opens with all its files.
+pub async fn opens_a_lesson_of_the_first_studio(browser: &mut Browser) {
+    let files = unpack_folder(include_bytes!("../kept/first-studio-copy.zip"));
+    let page = format!(
+        "<!doctype html><meta charset=utf-8><link rel=icon href=data:,><script type=module>
+        import {{ add }} from './shelf.js';
+        const files = Object.entries({}).map(([name, bytes]) => [name, new Uint8Array(bytes)]);
+        window.entry = await add('Kept', Object.fromEntries(files));
+        </script>",
+        json!(files)
+    );
+    let shelf = include_bytes!("../kept/first-studio-shelf.js");
+    let old = [("/old.html", page.as_bytes()), ("/shelf.js", shelf)];
+    let host = Host::start_with_files(old.map(|(path, it)| (path.into(), it.into())).into());
+    browser.open(&host.address("../../../old.html")).await;
+    browser.wait_for("!!window.entry").await;
+
+    browser.open(&host.address("")).await;
+    let editor = open_listed_lesson(browser).await;
+    editor.wait_for_slide_text("h1", "Kept").await;
+    editor.select_slide(2).await;
+    editor.wait_for_slide_count("main img", 1).await;
+    editor.select_slide(3).await;
+    editor.wait_for_slide_count("#told li", 4).await;
+    let saved = export_sources(editor).await;
+    // A later version may have to search again.
+    let is_kept = |name: &String| name.ends_with(".checks") || saved[name] == files[name];
+    assert!(files.keys().all(is_kept));
 }
 
 /// After one visit, both addresses of the studio open without a network.
 pub async fn opens_offline_at_each_address(browser: &mut Browser) {
-    let host = open_new_lesson(browser).await;
+    let host = Host::start();
+    browser.open(&host.address("index.html")).await;
+    browser.click("#new").await;
+    wait_for_slide(browser, EXAMPLE_TITLE).await;
+    wait_until_cached(browser).await;
     host.has_network.store(false, Ordering::Relaxed);
     for name in ["index.html", "", "index.html?from=mail"] {
         browser.open("about:blank").await;
         browser.open(&host.address(name)).await;
         browser.click("#lessons button").await;
-        wait_for_headline(browser, "").await;
+        wait_for_slide(browser, EXAMPLE_TITLE).await;
     }
     discard_network_errors(browser).await;
 }
@@ -402,60 +548,61 @@ pub async fn closed_lesson_links_back(browser: &mut Browser) {
     let host = Host::start_with_files([("/other.html".to_string(), page.into())].into());
     browser.open(&host.address("")).await;
     browser.click("#new").await;
-    wait_for_headline(browser, "").await;
-    let lesson = browser.eval(&format!("{SLIDE}.URL")).await;
+    wait_for_slide(browser, EXAMPLE_TITLE).await;
+    let lesson = browser.eval(&in_editor("document.URL")).await;
 
     browser.open(&host.address("../../../other.html")).await;
-    let show = format!("document.querySelector('iframe').src = {lesson}");
-    browser.eval(&show).await;
-    let link = format!("{SLIDE}.querySelector('a')");
+    let frame = query("iframe");
+    browser.eval(&format!("{frame}.src = {lesson}")).await;
+    let link = format!("{frame}.contentDocument.querySelector('a')");
     browser.wait_for(&format!("!!{link}")).await;
     let again = browser.eval(&format!("{link}.href")).await;
     browser.open(again.as_str().expect("it is a link")).await;
-    wait_for_headline(browser, "").await;
+    wait_for_slide(browser, EXAMPLE_TITLE).await;
     discard_network_errors(browser).await;
 }
 
 /// Ctrl+Shift+R loads the page without its service worker.
 pub async fn survives_a_forced_reload(browser: &mut Browser) {
-    let _host = open_new_lesson(browser).await;
-    change_headline(browser, "Mine alone").await;
+    let (_host, editor) = begin_lesson(browser, "#new").await;
+    change_title(editor, "Mine alone").await;
+    editor.leave_frame().await;
     browser.eval("window.isOld = true").await;
     let reload = json!({ "ignoreCache": true });
     browser.send_cdp_command("Page.reload", reload).await;
     browser.wait_for("!window.isOld").await;
-    wait_for_headline(browser, "Mine alone").await;
-    change_headline(browser, "Mine again").await;
+    let editor = enter_editor(browser).await;
+    editor.wait_for_slide_text("h1", "Mine alone").await;
+    change_title(editor, "Mine again").await;
 }
 
 /// When the browser has no room left, the lesson still opens, can be saved as a copy, and can be
 /// removed.
 pub async fn saves_a_copy_with_full_storage(browser: &mut Browser) {
-    let host = open_new_lesson(browser).await;
-    change_headline(browser, "Mine alone").await;
+    let (host, editor) = begin_lesson(browser, "#new").await;
+    change_title(editor, "Mine alone").await;
     // The files of the studio have to come from the network, and cannot be cached again.
-    browser.eval("caches.delete('synod-studio')").await;
+    editor.eval("caches.delete('synod-studio')").await;
     let origin = format!("http://127.0.0.1:{}", host.port);
     let quota = json!({ "origin": origin, "quotaSize": 1 });
     browser
         .send_cdp_command("Storage.overrideQuotaForOrigin", quota)
         .await;
-    let is_whole = |files: Files| {
-        String::from_utf8_lossy(&strip_top_folder(files)["content/deck.toml"])
-            .contains("Mine alone")
-    };
 
     browser.open("about:blank").await;
     browser.open(&host.address("")).await;
-    browser.click("#lessons button").await;
-    wait_for_headline(browser, "Mine alone").await;
-    assert!(is_whole(download_archive(browser, "#save").await));
+    let editor = open_listed_lesson(browser).await;
+    assert_contains(
+        &export_sources(editor).await,
+        "content/deck.toml",
+        "Mine alone",
+    );
 
-    browser.click("#back").await;
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
-    assert!(is_whole(
-        download_archive(browser, "[aria-label^=Save]").await
-    ));
+    close_lesson(editor).await;
+    browser.eval(CATCH_DOWNLOAD).await;
+    browser.click("[aria-label^=Save]").await;
+    let (_, copy) = take_download(browser).await;
+    assert_contains(&unpack_folder(&copy), "content/deck.toml", "Mine alone");
     browser.eval("(window.confirm = () => true, true)").await;
     browser.click("[aria-label^=Remove]").await;
     browser
@@ -470,103 +617,95 @@ pub async fn saves_a_copy_with_full_storage(browser: &mut Browser) {
 
 /// A presenter window that stays open does not count as another tab with the lesson.
 pub async fn reopens_beside_a_presenter_window(browser: &mut Browser) {
-    let _host = open_new_lesson(browser).await;
-    let add = format!(
-        "(window.other = document.createElement('iframe'), \
-         other.src = new URL('present.html', {SLIDE}.URL), document.body.append(other), true)"
-    );
-    browser.eval(&add).await;
-    let has_loaded = "!!other.contentDocument.querySelector('script[data-build]')";
-    browser.wait_for(has_loaded).await;
+    let (_host, editor) = begin_lesson(browser, "#new").await;
+    let add = "(top.other = top.document.createElement('iframe'),
+        top.other.src = new URL('present.html', document.URL),
+        top.document.body.append(top.other), true)";
+    editor.eval(add).await;
+    let has_loaded = "!!top.other.contentDocument.querySelector('script[data-build]')";
+    editor.wait_for(has_loaded).await;
 
-    browser.click("#back").await;
+    close_lesson(editor).await;
     let is_taken_over = "navigator.locks.query().then(({ held }) => \
                          held.length === 1 && held[0].name.startsWith('synod-live'))";
     browser.wait_for(is_taken_over).await;
-    browser.click("#lessons button").await;
-    wait_for_headline(browser, "").await;
+    change_title(open_listed_lesson(browser).await, "Mine again").await;
     discard_network_errors(browser).await;
 }
 
-/// Whether the slide makes the browser ask before it goes away. Drivers answer the dialog itself.
-async fn asks_before_leaving(browser: &Browser) -> bool {
-    let leave = "document.defaultView.dispatchEvent(new Event('beforeunload', {cancelable: true}))";
-    browser.eval(&in_slide_frame(leave)).await == false
+/// An export and every way out of the lesson get a text that has only just been typed.
+pub async fn keeps_what_has_just_been_typed(browser: &mut Browser) {
+    let (_host, editor) = begin_lesson(browser, "#new").await;
+    editor.replace_text(TITLE, "First draft").await;
+    assert_contains(
+        &export_sources(editor).await,
+        "content/deck.toml",
+        "First draft",
+    );
+
+    editor.replace_text(TITLE, "Second draft").await;
+    close_lesson(editor).await;
+    let editor = open_listed_lesson(browser).await;
+    editor.wait_for_slide_text("h1", "Second draft").await;
+
+    let address = current_address(browser).await;
+    editor.replace_text(TITLE, "Third draft").await;
+    let editor = open_lesson_at(browser, &address).await;
+    editor.wait_for_slide_text("h1", "Third draft").await;
+    discard_network_errors(browser).await;
 }
 
-/// The buttons of the top bar wait for a text that is being typed, and other ways out ask.
-pub async fn saves_typed_text_or_asks(browser: &mut Browser) {
-    let _host = open_new_lesson(browser).await;
-    assert!(!asks_before_leaving(browser).await);
-    draft_headline(browser, "First draft").await;
-    assert!(asks_before_leaving(browser).await);
-    let saved = strip_top_folder(download_archive(browser, "#save").await);
-    assert!(String::from_utf8_lossy(&saved["content/deck.toml"]).contains("First draft"));
-
-    browser.click("#back").await;
-    browser.wait_for("!document.body.className").await;
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
-    browser.click("#lessons button").await;
-    wait_for_headline(browser, "First draft").await;
-    draft_headline(browser, "Second draft").await;
-    // This click leaves the field no time to lose the focus.
-    browser
-        .eval("document.querySelector('#back').click()")
-        .await;
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
-    browser.click("#lessons button").await;
-    wait_for_headline(browser, "Second draft").await;
-}
-
-/// While a text cannot be stored, nothing claims that it is, and leaving the lesson asks.
+/// While a text cannot be stored, nothing claims that it is, even on another slide. It is there
+/// when the lesson is opened again, and is saved as soon as there is room.
 pub async fn keeps_a_refused_text(browser: &mut Browser) {
-    let _host = open_new_lesson(browser).await;
-    let fill = "(window.put = IDBObjectStore.prototype.put, IDBObjectStore.prototype.put = () => {
-        throw new DOMException('', 'QuotaExceededError');
-    }, window.confirm = () => !(window.hasAsked = true), true)";
-    browser.eval(fill).await;
-    type_headline(browser, "Too much").await;
-    let bar = in_slide_frame(&format!("{}.querySelector('.bar p')", edit::DESK));
-    let is_refused = format!("{bar}.textContent.includes('no room left')");
-    browser.wait_for(&is_refused).await;
-    let status = browser.text_content("#saved").await;
-    assert_eq!(status, "The last change could not be stored");
-    assert!(asks_before_leaving(browser).await);
+    let (_host, editor) = begin_lesson(browser, "#new").await;
+    editor.select_slide(2).await;
+    editor.eval(FILL_STORAGE).await;
+    editor.replace_text(TEXT, "Too much").await;
+    editor.wait_for_text(".problem", "no room left").await;
+    editor.select_slide(1).await;
+    editor.wait_for_text(".saved", "Draft kept").await;
+    export_sources(editor).await;
+    editor
+        .wait_for_text(".toasts", "lacks what could not be saved")
+        .await;
 
-    download_archive(browser, "#save").await;
-    assert!(
-        browser
-            .text_content("#said")
-            .await
-            .contains("lacks the text")
-    );
-    browser.click("#back").await;
-    browser.wait_for("!!window.hasAsked").await;
+    close_lesson(editor).await;
+    let editor = open_listed_lesson(browser).await;
+    editor.select_slide(2).await;
+    editor.wait_for_text(TEXT, "Too much").await;
+    editor.wait_for_text(".saved", "Draft kept").await;
 
-    browser.eval("!!(IDBObjectStore.prototype.put = put)").await;
-    browser.press_keys("\u{e007}").await;
-    wait_for_headline(browser, "Too much").await;
-    assert_eq!(
-        browser.text_content("#saved").await,
-        "Saved in this browser"
-    );
+    let editor = open_lesson_at(browser, &current_address(browser).await).await;
+    editor.wait_for_slide_text("main", "Too much").await;
+    editor.wait_until_saved().await;
 }
 
-/// The arrow keys turn the slides after opening a lesson, and after a click in the top bar.
-pub async fn slide_keeps_keyboard_focus(browser: &mut Browser) {
-    let _host = open_new_lesson(browser).await;
-    let has_focus = format!("{SLIDE}.hasFocus()");
-    browser.wait_for(&has_focus).await;
-    download_archive(browser, "#save").await;
-    assert_eq!(browser.eval(&has_focus).await, true);
+/// The drafts of a lesson go with it.
+pub async fn removes_the_drafts_of_a_lesson(browser: &mut Browser) {
+    let (_host, editor) = begin_lesson(browser, "#empty").await;
+    editor.eval(FILL_STORAGE).await;
+    editor.replace_text(TITLE, "Too much").await;
+    close_lesson(editor).await;
+    let has_draft = "JSON.stringify(localStorage).includes('Too much')";
+    assert_eq!(browser.eval(has_draft).await, true);
 
-    browser.click("#back").await;
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
-    browser.click("#lessons button").await;
-    wait_for_headline(browser, "").await;
-    let first = browser.eval(&format!("{SLIDE}.URL")).await;
-    browser.press_keys("\u{e014}").await;
-    browser.wait_for(&format!("{SLIDE}.URL !== {first}")).await;
+    browser.eval("(window.confirm = () => true, true)").await;
+    browser.click("[aria-label^=Remove]").await;
+    browser.wait_for(&format!("!{has_draft}")).await;
+}
+
+/// The editor's shortcuts work without a click, whenever a lesson has been opened.
+pub async fn editor_gets_the_keyboard_focus(browser: &mut Browser) {
+    let (_host, mut editor) = begin_lesson(browser, "#empty").await;
+    for number in [2, 3] {
+        editor.wait_for("document.hasFocus()").await;
+        editor.press("Ctrl+m").await;
+        editor.wait_for_selection(2).await;
+        editor.select_slide(number).await;
+        close_lesson(editor).await;
+        editor = open_listed_lesson(browser).await;
+    }
 }
 
 /// A link to a published lesson names the files that are left out, and explains a missing network.
@@ -574,16 +713,13 @@ pub async fn reports_files_left_out_of_a_copy(browser: &mut Browser) {
     let files = starter::new_deck_files(None).into_iter();
     let mut files: Files = files.collect();
     files.insert("README.md".into(), "Read me".into());
-    let packed = archive::pack("theirs", &files).expect("it is small");
-    let host = Host::start_with_files([("/theirs/lesson.zip".to_string(), packed)].into());
+    let host = Host::start_with_lesson(&files);
     let address = host.address("index.html#copy=/theirs/index.html");
     let says = |words| format!("document.querySelector('#said').textContent.includes('{words}')");
 
     browser.open(&address).await;
     browser.wait_for(&says("README.md")).await;
-    browser
-        .wait_for("caches.match('code.js').then((kept) => !!kept)")
-        .await;
+    wait_until_cached(browser).await;
 
     host.has_network.store(false, Ordering::Relaxed);
     browser.open("about:blank").await;
@@ -592,40 +728,10 @@ pub async fn reports_files_left_out_of_a_copy(browser: &mut Browser) {
     discard_network_errors(browser).await;
 }
 
-/// A download and "All lessons" name the slide of a draft, although another slide is open.
-pub async fn warns_of_drafts_on_other_slides(browser: &mut Browser) {
-    let _host = open_new_lesson(browser).await;
-    let fill = "(IDBObjectStore.prototype.put = () => {
-        throw new DOMException('', 'QuotaExceededError');
-    }, window.confirm = (question) => !(window.question = question), true)";
-    browser.eval(fill).await;
-    type_headline(browser, "Too much").await;
-    let note = format!("!!{}.querySelector('.note:not([hidden])')", edit::DESK);
-    browser.wait_for(&in_slide_frame(&note)).await;
-    // Removing the editor lets the page go without a question.
-    let leave = "(document.querySelector('#synod-edit').remove(), \
-                 document.location.assign(new URL('lock.html', document.baseURI)), true)";
-    browser.eval(&in_slide_frame(leave)).await;
-    browser
-        .wait_for("location.hash.includes('lock.html')")
-        .await;
-
-    download_archive(browser, "#save").await;
-    let message = browser.text_content("#said").await;
-    assert!(message.contains("your drafts in the slide"), "{message}");
-    browser.click("#back").await;
-    browser
-        .wait_for("!!window.question?.includes('drafts in the slide')")
-        .await;
-    browser.eval("(window.confirm = () => true, true)").await;
-    browser.click("#back").await;
-    browser.wait_for("!document.body.className").await;
-}
-
 /// An open tab goes on with its own scripts after the website has got another version.
 pub async fn survives_a_deployment(browser: &mut Browser) {
-    let host = open_new_lesson(browser).await;
-    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    let (host, editor) = begin_lesson(browser, "#new").await;
+    close_lesson(editor).await;
     // Without a network, the cache stands for the website.
     host.has_network.store(false, Ordering::Relaxed);
     let deploy = "caches.open('synod-studio').then((cache) => Promise.all(
@@ -634,10 +740,8 @@ pub async fn survives_a_deployment(browser: &mut Browser) {
             { headers: { 'content-type': 'text/javascript' } }))))).then(() => true)";
     browser.eval(deploy).await;
 
-    browser.eval(&format!("({SLIDE}.isOld = true)")).await;
-    change_headline(browser, "Still mine").await;
-    browser.wait_for(&format!("!{SLIDE}.isOld")).await;
-    wait_for_headline(browser, "Still mine").await;
-    assert!(!download_archive(browser, "#zip").await.is_empty());
+    let editor = open_listed_lesson(browser).await;
+    change_title(editor, "Still mine").await;
+    assert!(!unpack_folder(&export(editor, "Website").await.1).is_empty());
     discard_network_errors(browser).await;
 }
