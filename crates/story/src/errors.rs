@@ -1,5 +1,6 @@
 //! Builds the diagnostics for a story or a click that cannot be played.
 
+use crate::clicks::RawClickAction;
 use crate::{Intervention, Until, clicks};
 use diagnostic::{Diagnostic, Span, format_count_with_noun, format_thousands};
 use protocol::claim::ClaimKind;
@@ -101,6 +102,13 @@ pub(super) fn ineffective_intervention_error(
     beat_number: usize,
     raw: &Spanned<String>,
 ) -> Diagnostic {
+    if let Intervention::Click(click) = intervention
+        && let RawClickAction::Do(_, _, parameter) = &click.action
+        && is_unknown_actor(rules, parameter)
+    {
+        return clicks::unknown_actor_error(parameter, raw, rules);
+    }
+
     let reason = match intervention {
         Intervention::Click(click) => clicks::explain_failed_guard(rules, world, &click.action),
         Intervention::Deliver(..) => String::new(),
@@ -109,6 +117,14 @@ pub(super) fn ineffective_intervention_error(
     let message = format!("`{}` does nothing in sentence {beat_number}", raw.value);
     Diagnostic::error(raw.span.clone(), message)
         .help(reason + &describe_available_actions(rules, world))
+}
+
+/// Returns whether a text has the form `server 1`, but no actor has that name.
+fn is_unknown_actor(rules: Rules<'_>, text: &str) -> bool {
+    let has_form = text.split_once(' ').is_some_and(|(role, number)| {
+        role.chars().all(char::is_alphanumeric) && number.parse::<u8>().is_ok()
+    });
+    has_form && rules.actor_names().all(|(_, name)| name != text)
 }
 
 /// Builds the error for a condition that was still reachable before the `earlier` wait, but not
