@@ -499,6 +499,7 @@ const ERROR_CASES: &[(&str, &str, &str)] = &[
         "action ask by hand",
         "action ask after 2 s to 3 s",
     ),
+    ("habit-not-in", "when sent = no", "when sent not in [yes]"),
     (
         "habit-case-of-name",
         "count_of = count_of + 1",

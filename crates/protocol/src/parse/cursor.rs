@@ -242,6 +242,9 @@ fn help_for_unexpected_token(
         (_, Token::Name(word)) if matches!(word.as_str(), "then" | "do" | "begin") => {
             Some(foreign_syntax::INDENTATION_HELP.to_string())
         }
+        (Some(Token::Name(_)), Token::Name(word)) if word == "not" => {
+            Some("`not` comes before the whole condition: `not (x in list)`".to_string())
+        }
         (_, Token::Symbol(":")) if ends_line => Some(foreign_syntax::INDENTATION_HELP.to_string()),
         (Some(Token::Number(number)), Token::Name(unit)) => {
             let number = number.checked_mul(foreign_syntax::millis_per_unit(unit)?)?;
