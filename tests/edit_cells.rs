@@ -191,3 +191,28 @@ fn a_group_spans_files_and_keeps_what_others_have_changed_meanwhile() {
     expected.insert("slides.tsv".into(), table);
     assert_eq!(read_all(&workspace), expected);
 }
+
+#[test]
+fn after_a_restart_an_old_identifier_means_its_own_slide_or_none() {
+    let table = "title\tsubtitle\nOne\ta\nNew slide\t\n";
+    let slide = read_slide(&mut workspace_with_table(table), 1);
+    let request = set_cell_request(&slide, "subtitle", "Mine");
+
+    save(&mut workspace_with_table(table), &request);
+    let another_alike = table.replace("a\n", "a\nNew slide\t\n");
+    refuse(&mut workspace_with_table(&another_alike), &request);
+}
+
+#[test]
+fn a_key_replaces_nobody_elses_value() {
+    let mut workspace = workspace_with_table("title\nOne\n");
+    let request = |before: &str| {
+        let before = json!(before).to_string();
+        json!({ "do": "set_keys", "keys": [[["title"], "Mine"]], "before": before })
+    };
+    let conflict = json!({ "kind": "conflict", "current": "\"A\"" });
+    assert_eq!(refuse(&mut workspace, &request("Old"))["error"], conflict);
+
+    save(&mut workspace, &request("A"));
+    assert_eq!(read_all(&workspace)["deck.toml"], "title = \"Mine\"\n");
+}

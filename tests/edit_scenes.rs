@@ -187,6 +187,36 @@ fn a_role_is_renamed_in_every_file_or_not_at_all() {
 }
 
 #[test]
+fn a_renamed_role_follows_into_the_choices_of_a_story() {
+    let story = STORY.replace("\"client 1\"", "\"client 1: pick server 1\"");
+    let mut workspace = workspace_with(TABLE, &format!("{SCENE}{story}"));
+    let pick = "    action pick(s in servers) by hand\n        when asked < tries\n        \
+                asked = tries\n        send ask() to s\n\nrole server";
+    let request = save_protocol_request(&workspace, &PROTOCOL.replace("\nrole server", pick));
+    save(&mut workspace, &request);
+
+    let rename = json!({ "do": "rename_role", "file": FILE, "role": "server", "name": "shop" });
+    save(&mut workspace, &rename);
+    assert!(read_all(&workspace)["scenes.toml"].contains("client 1: pick shop 1"));
+}
+
+#[test]
+fn the_form_suggests_numbers_that_a_chart_accepts() {
+    let mut workspace = workspace_with(TABLE, SCENE);
+    let response = respond(&mut workspace, &json!({ "do": "form", "scene": "one" }));
+    let form = response["keys"].as_array().expect("a form");
+    let chart = form.iter().find(|it| it["path"][2] == "chart");
+    let options = chart.and_then(|it| it["control"]["value"]["options"].as_array());
+    let options = options.expect("a chart has options");
+    assert_eq!(options[0], "client(1).asked");
+
+    for option in options {
+        let keys = json!([[["scene", "one", "chart"], { "entries": [["N", option]] }]]);
+        save(&mut workspace, &json!({ "do": "set_keys", "keys": keys }));
+    }
+}
+
+#[test]
 fn a_change_that_breaks_a_story_names_it_and_can_remove_it() {
     let mut workspace = workspace_with(TABLE, &format!("{SCENE}{STORY}"));
     let before = read_all(&workspace);
@@ -239,6 +269,14 @@ fn a_deleted_slide_takes_its_scene_and_its_comments_and_nothing_else() {
         expected.insert("slides.tsv".into(), table(&rows));
         assert_eq!(read_all(&workspace), expected);
     }
+}
+
+#[test]
+fn comments_below_a_deleted_scene_stay() {
+    let parked = "# [scene.parked]\n# cast = { client = 3 }\n";
+    let mut workspace = workspace_with(TABLE, &format!("{SCENE}\n{parked}"));
+    change_slide(&mut workspace, 1, &json!("remove"));
+    assert_eq!(read_all(&workspace)["scenes.toml"], parked);
 }
 
 #[test]

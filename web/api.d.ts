@@ -207,7 +207,7 @@ export type ConditionPurpose = "never" | "possible" | "goal" | "game" | "answer"
 /**
  * The ways to enter a value.
  */
-export type Control = { "kind": "text", example: string, } | { "kind": "lines", example: string, } | { "kind": "number" } | { "kind": "numbers" } | { "kind": "flag" } | { "kind": "choice", options: Array<string>, } | { "kind": "toggles", options: Array<string>, } | { "kind": "fields", fields: Array<[string, Control]>, } | { "kind": "entries", example: string, value: Control, } | { "kind": "items", fields: Array<[string, Control]>, };
+export type Control = { "kind": "text", example: string, options: Array<string>, } | { "kind": "lines", example: string, } | { "kind": "number" } | { "kind": "numbers" } | { "kind": "flag" } | { "kind": "choice", options: Array<string>, } | { "kind": "toggles", options: Array<string>, } | { "kind": "fields", fields: Array<[string, Control]>, } | { "kind": "entries", example: string, value: Control, } | { "kind": "items", fields: Array<[string, Control]>, };
 
 /**
  * The reason why a request has failed. The deck is unchanged.

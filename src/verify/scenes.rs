@@ -21,7 +21,7 @@ use crate::simulation::world::Rules;
 use crate::story::Until;
 use crate::verify::cache::cache_key;
 use crate::verify::session::{STATES_MAX, Session, default_resource_limits, describe_bounds};
-use crate::verify::{costs, violations};
+use crate::verify::{costs, counterexample_scene, violations};
 use serde_json::{Value, json};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -226,6 +226,12 @@ impl Session<'_, '_> {
         let is_shortest = finding.unit == Unit::States;
         let spec = scene_search_spec(play, program);
         let mut error = violations::counterexample_error(&spec, broken, &play.span, is_shortest);
+        // A new scene plays the whole protocol from its beginning.
+        let changes = [&play.without, &play.with];
+        if changes.iter().all(|it| it.is_empty()) && play.start.is_empty() && play.dead.is_empty() {
+            error.scene =
+                counterexample_scene::counterexample_to_toml(&spec, &play.protocol, broken);
+        }
 
         if let Violation::Claim(claim) = broken.violation
             && play.find.is_none()

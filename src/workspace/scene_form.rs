@@ -3,8 +3,10 @@
 
 use crate::deck::Group;
 use crate::draw::look::{COLOURS, SHAPES};
+use crate::protocol::analysis::names::default_plural;
 use crate::protocol::claim::ClaimKind;
-use crate::protocol::program::Program;
+use crate::protocol::program::{Expr, Program, Register};
+use crate::protocol::value::Value;
 use crate::scene::Scene;
 use crate::scene::picture::palette::{Fill, Mark};
 use crate::scene::schema::{ProtocolUse, SceneKey, ValueType};
@@ -39,9 +41,10 @@ pub struct FormKey {
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the names of the fields say it")]
 pub enum Control {
-    /// Any text. The example is shown while there is none.
+    /// Any text. The example is shown while there is none, and the options while it is typed.
     Text {
         example: String,
+        options: Vec<String>,
     },
     /// A list of texts, one on each line.
     Lines {
@@ -142,6 +145,8 @@ struct Names {
     actors: Vec<String>,
     /// The registers with a label, each with its role.
     registers: Vec<(String, String)>,
+    /// Expressions for the numbers that the actors have.
+    numbers: Vec<String>,
     words: Vec<String>,
     messages: Vec<String>,
     limits: Vec<String>,
@@ -181,6 +186,15 @@ impl Names {
             }
             let shown = role.registers.iter().filter(|it| it.shown.is_some());
             (self.registers).extend(shown.map(|it| (role.name.clone(), it.name.clone())));
+
+            let numbers = (role.registers.iter())
+                .filter(|it| matches!(it.first, Expr::Value(Value::Number(_))))
+                .filter(|_| self.cast.contains(&role.name));
+            self.numbers
+                .extend(numbers.flat_map(|Register { name, .. }| {
+                    let sum = format!("sum(one in {}: one.{name})", default_plural(&role.name));
+                    [format!("{}(1).{name}", role.name), sum]
+                }));
         }
         self.words.clone_from(&program.words);
         self.messages.clone_from(&program.messages);
@@ -262,7 +276,10 @@ impl Names {
                 fields(self.cast.iter().map(|role| (role, of_role(role))))
             }
             Grid | Ring | Bars => self.control_for_diagram(key),
-            Chart => entries("how many know", text("count(p in peers: p.knows = news)")),
+            Chart => entries(
+                "how many know",
+                suggest(&self.numbers, "count(p in peers: p.knows = news)"),
+            ),
             Drive => choice(["step", "auto", "network"]),
             Waits => toggles(&self.messages),
             Dare | Find => choice(&self.claims),
@@ -301,8 +318,18 @@ impl Names {
 }
 
 fn text(example: &str) -> Control {
-    let example = example.to_string();
-    Control::Text { example }
+    let (example, options) = (example.to_string(), Vec::new());
+    Control::Text { example, options }
+}
+
+fn suggest(options: &[String], otherwise: &str) -> Control {
+    Control::Text {
+        example: options
+            .first()
+            .map_or(otherwise, String::as_str)
+            .to_string(),
+        options: options.to_vec(),
+    }
 }
 
 fn lines(example: &str) -> Control {

@@ -149,12 +149,16 @@ pub async fn stopped_server_loses_nothing(browser: &mut Browser) {
     watched.stop();
     editor.type_text(" servers").await;
     editor.wait_for_text(PROBLEMS, "Synod is not running").await;
-    editor.press("Ctrl+m").await;
-    editor.type_text("Offline\tStill here").await;
+    for text in ["Away\tOne", "Gone\tTwo", "Offline\tStill here"] {
+        editor.press("Ctrl+m").await;
+        editor.type_text(text).await;
+    }
 
     watched.restart();
     let mut slides = [
         ("Reads", "Ask two servers"),
+        ("Away", "One"),
+        ("Gone", "Two"),
         ("Offline", "Still here"),
         ("Writes", "Tell"),
     ];
@@ -163,7 +167,7 @@ pub async fn stopped_server_loses_nothing(browser: &mut Browser) {
     editor.type_text("!").await;
     editor.wait_for_slide_text(".caption", "Still here!").await;
 
-    editor.select_slide(4).await;
+    editor.select_slide(6).await;
     editor.focus_end(NOTES).await;
     watched.stop();
     editor.type_text("Last words").await;
@@ -171,7 +175,7 @@ pub async fn stopped_server_loses_nothing(browser: &mut Browser) {
     close_editor(editor, &watched).await;
     watched.restart();
     let editor = open_editor(browser, &watched, 1).await;
-    slides[1].1 = "Still here!";
+    slides[3].1 = "Still here!";
     let expected = make_table(&slides).replace("Tell\t", "Tell\tLast words");
     assert_eq!(read_saved(editor, &watched, "slides.tsv").await, expected);
     close_editor(editor, &watched).await;

@@ -251,7 +251,7 @@ pub async fn counterexample_becomes_a_slide(browser: &mut Browser) {
     editor.click_on(".checks").await;
     editor.click_control("Show it on a new slide").await;
     editor.wait_for_selection(3).await;
-    assert_saved(editor, &watched, "scenes.toml", "find = \"fresh\"").await;
+    assert_saved(editor, &watched, "scenes.toml", "[scene.fresh]").await;
     assert!(watched.read_file("scenes.toml").starts_with(SCENES));
     editor.wait_for_slide_text("h1", "How “fresh” breaks").await;
     close_editor(editor, &watched).await;

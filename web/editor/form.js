@@ -64,7 +64,10 @@ function drawControl(control, value, onChange, name) {
   const list = [value ?? []].flat();
   switch (control.kind) {
     case "text":
-      return textInput("input", value ?? "", control.example, (text) => onChange(text || null));
+      return withSuggestions(
+        textInput("input", value ?? "", control.example, (text) => onChange(text || null)),
+        control.options,
+      );
     case "lines":
       return textInput("textarea", list.join("\n"), control.example, (text) =>
         onChange(
@@ -124,6 +127,18 @@ function textInput(tag, text, example, onInput) {
   input.value = text;
   if (tag === "textarea") input.setAttribute("rows", `${Math.max(2, text.split("\n").length)}`);
   input.addEventListener("input", () => onInput(input.value));
+  return input;
+}
+
+let nSuggestionLists = 0;
+
+/** @type {(input: HTMLElement, options: string[]) => HTMLElement} */
+function withSuggestions(input, options) {
+  if (!options.length) return input;
+  const id = `suggestions-${++nSuggestionLists}`;
+  // Inside its input, the list leaves the page together with it.
+  input.append(make("datalist", { id }, ...options.map((value) => make("option", { value }))));
+  input.setAttribute("list", id);
   return input;
 }
 

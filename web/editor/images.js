@@ -25,7 +25,9 @@ export function startImages(editor) {
     if (event.type === "paste" && data.getData("text/plain").trim()) {
       // With no cursor anywhere, a text is meant for the slide.
       editor.canvas.text.field.focus("end");
-      const copy = new ClipboardEvent("paste", { clipboardData: data, cancelable: true });
+      // Firefox ignores the data that is passed to the constructor of a `ClipboardEvent`.
+      const copy = new Event("paste", { cancelable: true });
+      Object.defineProperty(copy, "clipboardData", { value: data });
       event.preventDefault();
       editor.canvas.text.field.element.dispatchEvent(copy);
     } else if (data.types.includes("Files")) {

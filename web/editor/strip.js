@@ -58,6 +58,8 @@ export function makeStrip(editor) {
   list.addEventListener("scroll", schedule);
   new ResizeObserver(([{ contentRect }]) => {
     list.style.setProperty("--scale", `${(contentRect.width - 26) / SLIDE_WIDTH}`);
+    // The list has no size at first, and none while the protocol takes its room.
+    thumbnails.get(deck.selected)?.element.scrollIntoView({ block: "nearest" });
     schedule();
   }).observe(list);
 
