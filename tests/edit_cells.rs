@@ -198,9 +198,14 @@ fn after_a_restart_an_old_identifier_means_its_own_slide_or_none() {
     let slide = read_slide(&mut workspace_with_table(table), 1);
     let request = set_cell_request(&slide, "subtitle", "Mine");
 
-    save(&mut workspace_with_table(table), &request);
+    let restart = |table: &str| {
+        let mut workspace = workspace_with_table(table);
+        read_slide(&mut workspace, 0);
+        workspace
+    };
+    save(&mut restart(table), &request);
     let another_alike = table.replace("a\n", "a\nNew slide\t\n");
-    refuse(&mut workspace_with_table(&another_alike), &request);
+    refuse(&mut restart(&another_alike), &request);
 }
 
 #[test]

@@ -44,30 +44,8 @@ async function show({ deck }, address, isFullScreen) {
     );
   }
 
-  // The slide is in a frame of the frame, and may have the focus.
-  const closeOnEscape = (/** @type {HTMLIFrameElement} */ inner) => {
-    const page = inner.contentDocument;
-    page?.addEventListener(
-      "keydown",
-      ({ key }) => {
-        const isInUse = page.activeElement?.closest("dialog, [popover], [role=menu]");
-        if (key === "Escape" && !isInUse) dialog.close();
-      },
-      true,
-    );
-    // The events of loading do not bubble.
-    page?.addEventListener(
-      "load",
-      ({ target }) => {
-        const element = /** @type {HTMLIFrameElement} */ (target);
-        if (element.tagName === "IFRAME") closeOnEscape(element);
-      },
-      true,
-    );
-    page?.querySelectorAll("iframe").forEach(closeOnEscape);
-  };
   frame.addEventListener("load", () => {
-    closeOnEscape(frame);
+    closeOnEscape(dialog, frame);
     frame.focus();
   });
   // The audience's window has the current slide in its address.
@@ -95,12 +73,38 @@ async function show({ deck }, address, isFullScreen) {
   audience.addEventListener(
     "load",
     () => {
-      closeOnEscape(audience);
+      closeOnEscape(dialog, audience);
       audience.contentWindow?.open(presenter, frame.name);
     },
     { once: true },
   );
   frame.after(audience);
+}
+
+/**
+ * The slide is in a frame of the frame, and may have the focus.
+ * @type {(dialog: HTMLDialogElement, frame: HTMLIFrameElement) => void}
+ */
+function closeOnEscape(dialog, frame) {
+  const page = frame.contentDocument;
+  page?.addEventListener(
+    "keydown",
+    ({ key }) => {
+      const isInUse = page.activeElement?.closest("dialog, [popover], [role=menu]");
+      if (key === "Escape" && !isInUse) dialog.close();
+    },
+    true,
+  );
+  // The events of loading do not bubble.
+  page?.addEventListener(
+    "load",
+    ({ target }) => {
+      const element = /** @type {HTMLIFrameElement} */ (target);
+      if (element.tagName === "IFRAME") closeOnEscape(dialog, element);
+    },
+    true,
+  );
+  page?.querySelectorAll("iframe").forEach((inner) => closeOnEscape(dialog, inner));
 }
 
 /**

@@ -5,7 +5,7 @@ use crate::table::change::Change;
 use crate::table::toml_patch::{KeyValue, find_toml_strings};
 use crate::workspace::deck_files::SETTINGS_FILE;
 use crate::workspace::edit::text::write_translation;
-use crate::workspace::edit::{Edit, EditOutcome};
+use crate::workspace::edit::{Edit, EditOutcome, check_unchanged};
 use crate::workspace::error::EditError;
 use crate::workspace::outline::{cell_text, translate};
 use crate::workspace::parsed::ParsedDeck;
@@ -105,15 +105,6 @@ impl Edit for SetSettingRequest {
         };
         transaction.set_key(SETTINGS_FILE, &[&self.key], &value)?;
         Ok(EditOutcome::new(format!("{SETTINGS_FILE}, {}", self.key)))
-    }
-}
-
-/// A request is repeated if its response got lost, and then finds its own text.
-pub(super) fn check_unchanged(current: String, before: &str, text: &str) -> Result<(), EditError> {
-    if current == before || current == text {
-        Ok(())
-    } else {
-        Err(EditError::Conflict { current })
     }
 }
 

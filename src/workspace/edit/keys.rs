@@ -2,8 +2,7 @@
 
 use crate::table::toml_patch::{KeyValue, read_value};
 use crate::workspace::deck_files::SETTINGS_FILE;
-use crate::workspace::edit::cell::check_unchanged;
-use crate::workspace::edit::{Edit, EditOutcome};
+use crate::workspace::edit::{Edit, EditOutcome, check_unchanged};
 use crate::workspace::error::EditError;
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::slice::SCENES_FILE;

@@ -77,3 +77,12 @@ impl EditOutcome {
         EditOutcome::new(format!("scenes.toml, scene.{scene}"))
     }
 }
+
+/// A request is repeated if its response got lost, and then finds its own text.
+fn check_unchanged(current: String, before: &str, text: &str) -> Result<(), EditError> {
+    if current == before || current == text {
+        Ok(())
+    } else {
+        Err(EditError::Conflict { current })
+    }
+}

@@ -7,11 +7,10 @@ use crate::site::content::{self, TRANSLATIONS_DIR};
 use crate::table::change::Change;
 use crate::table::toml_patch::{self, KeyValue, find_toml_strings, quote_in_original_style};
 use crate::table::translation;
-use crate::workspace::edit::cell::check_unchanged;
 use crate::workspace::edit::fields::{
     TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
 };
-use crate::workspace::edit::{Edit, EditOutcome};
+use crate::workspace::edit::{Edit, EditOutcome, check_unchanged};
 use crate::workspace::error::EditError;
 use crate::workspace::ide::rename::rename_symbol_at;
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
