@@ -31,6 +31,7 @@ import { Decoration, EditorView, highlightActiveLine, keymap, lineNumbers } from
 /** How long to wait for the next letter before asking, in milliseconds. */
 const PAUSE = 200;
 const INDENT = "    ";
+const LABEL = "Protocol. Escape and then Tab leaves it";
 const AT_THE_MARGIN =
   "role invariant goal possible eventually never judge search limit record channels outcome";
 
@@ -133,6 +134,21 @@ const outdenting = EditorState.transactionFilter.of((transaction) => {
   return [transaction, { changes, sequential: true }];
 });
 
+/** @type {(revert: (way: "undo" | "redo") => unknown) => Extension} */
+function bindKeys(revert) {
+  /** @type {(way: "undo" | "redo") => (view: EditorView) => boolean} */
+  const reverter = (way) => (view) => ({ undo, redo })[way](view) || !!revert(way);
+  const keys = [
+    // Enter always begins a line: a suggestion that happens to be open must not be taken.
+    { key: "Enter", run: newLine },
+    { key: "Tab", run: acceptCompletion },
+    indentWithTab,
+    { key: "Mod-z", run: reverter("undo"), shift: reverter("redo") },
+    { key: "Mod-y", run: reverter("redo") },
+  ];
+  return keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]);
+}
+
 /**
  * Opens an editor.
  * @param {HTMLElement} parent
@@ -144,16 +160,6 @@ const outdenting = EditorState.transactionFilter.of((transaction) => {
  */
 export function openCode(parent, text, { ask, onChange, revert }) {
   const { extension, colour } = colours(ask);
-  /** @type {(way: "undo" | "redo") => (view: EditorView) => boolean} */
-  const reverter = (way) => (view) => ({ undo, redo })[way](view) || !!revert(way);
-  const keys = [
-    // Enter always begins a line: a suggestion that happens to be open must not be taken.
-    { key: "Enter", run: newLine },
-    { key: "Tab", run: acceptCompletion },
-    indentWithTab,
-    { key: "Mod-z", run: reverter("undo"), shift: reverter("redo") },
-    { key: "Mod-y", run: reverter("redo") },
-  ];
   const listener = EditorView.updateListener.of(({ docChanged, state, transactions }) => {
     const isOwn = transactions.some((it) => !it.annotation(Transaction.remote));
     if (docChanged && isOwn) onChange(`${state.doc}`);
@@ -173,11 +179,8 @@ export function openCode(parent, text, { ask, onChange, revert }) {
       extension,
       listener,
       outdenting,
-      EditorView.contentAttributes.of({
-        tabindex: "0",
-        "aria-label": "Protocol. Escape and then Tab leaves it",
-      }),
-      keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]),
+      EditorView.contentAttributes.of({ tabindex: "0", "aria-label": LABEL }),
+      bindKeys(revert),
     ],
   });
   colour(view);

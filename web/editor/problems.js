@@ -168,10 +168,21 @@ function describeDraft(editor, draft) {
     ];
   }
 
+  return describeRefusal(editor, draft, error.problems, { slide, file, from });
+}
+
+/**
+ * @type {(editor: Editor, draft: Draft, all: Problem[],
+ *   place: Pick<Entry, "slide" | "from"> & { file?: string }) => Entry[]}
+ */
+function describeRefusal(editor, draft, all, { slide, file, from }) {
+  const { deck, drafts } = editor;
+  const { target, text } = draft;
+  const discard = () => drafts.discard(target);
   /** @param {string[][]} paths */
   const remove = (paths) => drafts.retry(draft, { remove: [...(draft.remove ?? []), ...paths] });
   const renamed = file && findRenamedRole(draft.before, text);
-  const problems = renamed ? [] : distinct(error.problems);
+  const problems = renamed ? [] : distinct(all);
   const entries = problems.map((problem) => {
     const entry = describe(editor, problem, remove);
     const { word = "", candidates = [] } = problem.replacement ?? {};

@@ -17,12 +17,7 @@ export function makeProtocolTab(editor) {
   const { deck, drafts } = editor;
   const box = make("div", { class: "code" });
   const about = make("p", { class: "hint" });
-  const reference = make("div", {
-    class: "reference",
-    tabindex: "0",
-    role: "region",
-    "aria-label": "Reference of the language",
-  });
+  const reference = makeReference(editor);
   const offer = make("div", {});
   const redrawOffer = redrawer(offer);
 
@@ -32,26 +27,6 @@ export function makeProtocolTab(editor) {
   );
   let line = 0;
 
-  /** It is below the slide, so that the protocol keeps all its room. @param {boolean} isShown */
-  const showReference = (isShown) => {
-    if (isShown) editor.canvas.element.after(reference);
-    else reference.remove();
-    toggleReference.ariaExpanded = `${isShown}`;
-  };
-  const toggleReference = button(
-    "Language reference",
-    async () => {
-      showReference(!reference.isConnected);
-      if (reference.firstChild) return;
-      // The text is the program's own.
-      reference.innerHTML = (await deck.ask({ do: "reference" })).html ?? "";
-      const links = [...reference.querySelectorAll("h3")].map((heading) =>
-        button(`${heading.textContent}`, () => heading.scrollIntoView(), { class: "link" }),
-      );
-      reference.prepend(make("nav", { "aria-label": "Parts of the reference" }, ...links));
-    },
-    { class: "outlined", "aria-expanded": "false" },
-  );
   const leaveOut = button(
     "Leave this line out",
     () => shown?.code && leaveLineOut(editor, shown.code),
@@ -60,20 +35,12 @@ export function makeProtocolTab(editor) {
       title: "Only this slide then plays the protocol without the line at the cursor",
     },
   );
-  const problems = makeProblemList(
-    editor,
-    ({ file, isWarning }) =>
-      !!file &&
-      file === shown?.file &&
-      // Advice is about the saved text, and its lines may not be those of a draft.
-      !(isWarning && drafts.find({ kind: "file", file })?.error),
-  );
   const work = make(
     "div",
     { class: "protocol" },
-    make("div", { class: "actions" }, about, leaveOut, toggleReference),
+    make("div", { class: "actions" }, about, leaveOut, reference.button),
     box,
-    problems,
+    makeProblems(editor, () => shown?.file),
   );
 
   /** @param {string} file */
@@ -81,9 +48,7 @@ export function makeProtocolTab(editor) {
     shown?.code?.close();
     const target = /** @type {const} */ ({ kind: "file", file });
     const opened = (shown = /** @type {NonNullable<typeof shown>} */ ({ file, text: "" }));
-    const { openCode } = /** @type {typeof import("./code.js")} */ (
-      await import(`${new URL(".code.js", SERVER)}`)
-    );
+    const { openCode } = await loadCodeEditor();
     if (shown !== opened) return;
     opened.code = openCode(box, (opened.text = drafts.read(target)), {
       ask: async (query, text) =>
@@ -98,23 +63,11 @@ export function makeProtocolTab(editor) {
     const { slide } = deck;
     const file = slide?.protocol ? protocolFile(slide.protocol) : "";
     work.hidden = !file || !deck.files.has(file);
-    redrawOffer([slide?.key, slide?.scene, file], () =>
-      file
-        ? []
-        : [
-            slide?.scene
-              ? hint("This picture stands still. It has no protocol.")
-              : offerAnimation(editor),
-          ],
-    );
+    redrawOffer([slide?.key, slide?.scene, file], () => (file ? [] : [drawOffer(editor)]));
     if (work.hidden) return;
     if (shown?.file !== file) return void open(file);
 
-    const users = deck.slides.flatMap((it, index) =>
-      it.protocol === slide?.protocol ? index + 1 : [],
-    );
-    const noun = users.length > 1 ? "slides" : "slide";
-    about.textContent = `“${slide?.protocol}” plays on ${noun} ${users.join(", ")}`;
+    about.textContent = describeUse(editor);
     const text = drafts.read({ kind: "file", file });
     if (!shown.code) return;
     if (text !== shown.text) shown.code.setText((shown.text = text));
@@ -125,8 +78,70 @@ export function makeProtocolTab(editor) {
     element: make("div", {}, offer, work),
     draw,
     open: (view) => (line = Number(view)),
-    close: () => showReference(false),
+    close: reference.close,
   };
+}
+
+/** @type {() => Promise<typeof import("./code.js")>} */
+const loadCodeEditor = () => import(`${new URL(".code.js", SERVER)}`);
+
+/** @param {Editor} editor */
+const drawOffer = (editor) =>
+  editor.deck.slide?.scene
+    ? hint("This picture stands still. It has no protocol.")
+    : offerAnimation(editor);
+
+/** @param {Editor} editor */
+function describeUse({ deck }) {
+  const { slide } = deck;
+  const users = deck.slides.flatMap((it, index) =>
+    it.protocol === slide?.protocol ? index + 1 : [],
+  );
+  const noun = users.length > 1 ? "slides" : "slide";
+  return `“${slide?.protocol}” plays on ${noun} ${users.join(", ")}`;
+}
+
+/** @type {(editor: Editor, getFile: () => string | undefined) => HTMLElement} */
+function makeProblems(editor, getFile) {
+  return makeProblemList(
+    editor,
+    ({ file, isWarning }) =>
+      !!file &&
+      file === getFile() &&
+      // Advice is about the saved text, and its lines may not be those of a draft.
+      !(isWarning && editor.drafts.find({ kind: "file", file })?.error),
+  );
+}
+
+/** @param {Editor} editor */
+function makeReference(editor) {
+  const reference = make("div", {
+    class: "reference",
+    tabindex: "0",
+    role: "region",
+    "aria-label": "Reference of the language",
+  });
+  /** It is below the slide, so that the protocol keeps all its room. @param {boolean} isShown */
+  const showReference = (isShown) => {
+    if (isShown) editor.canvas.element.after(reference);
+    else reference.remove();
+    toggleReference.ariaExpanded = `${isShown}`;
+  };
+  const toggleReference = button(
+    "Language reference",
+    async () => {
+      showReference(!reference.isConnected);
+      if (reference.firstChild) return;
+      // The text is the program's own.
+      reference.innerHTML = (await editor.deck.ask({ do: "reference" })).html ?? "";
+      const links = [...reference.querySelectorAll("h3")].map((heading) =>
+        button(`${heading.textContent}`, () => heading.scrollIntoView(), { class: "link" }),
+      );
+      reference.prepend(make("nav", { "aria-label": "Parts of the reference" }, ...links));
+    },
+    { class: "outlined", "aria-expanded": "false" },
+  );
+  return { button: toggleReference, close: () => showReference(false) };
 }
 
 /**

@@ -86,24 +86,9 @@ function drawSlide(editor, slide) {
       drafts.write(cell(column), isOn ? "1" : "0"),
     );
   });
-  const removeAnimation = async () => {
-    if (!(await deck.edit(() => ({ do: "set_animation", from: "nowhere" })))) return;
-    const undo = button("Undo", () => deck.revert("undo"));
-    toast("Removed the animation with its story and question. Its protocol stays.", undo);
-  };
 
   return [
-    slide.scene
-      ? section(
-          "Animation",
-          make(
-            "p",
-            { class: "actions" },
-            button("Edit its story", () => editor.open("Story"), { class: "outlined" }),
-            button("Remove it", removeAnimation, { class: "outlined" }),
-          ),
-        )
-      : offerAnimation(editor),
+    slide.scene ? drawAnimation(editor) : offerAnimation(editor),
     section(
       "This slide",
       ...(canvas.isCover
@@ -132,6 +117,25 @@ function drawSlide(editor, slide) {
       button("Insert a slide from a lesson…", () => openLessons(editor, false), { class: "link" }),
     ),
   ];
+}
+
+/** @type {(editor: Editor) => Node} */
+function drawAnimation(editor) {
+  const { deck } = editor;
+  const removeAnimation = async () => {
+    if (!(await deck.edit(() => ({ do: "set_animation", from: "nowhere" })))) return;
+    const undo = button("Undo", () => deck.revert("undo"));
+    toast("Removed the animation with its story and question. Its protocol stays.", undo);
+  };
+  return section(
+    "Animation",
+    make(
+      "p",
+      { class: "actions" },
+      button("Edit its story", () => editor.open("Story"), { class: "outlined" }),
+      button("Remove it", removeAnimation, { class: "outlined" }),
+    ),
+  );
 }
 
 /** @type {(editor: Editor) => Node[]} */

@@ -44,14 +44,7 @@ export function makeStoryTab(editor) {
     const [name, ...lines] = view.split("\n");
     if (name === "game" && !(await prepareGame(editor))) return;
     close();
-    tool =
-      name === "record"
-        ? startRecorder(editor, lines, finish)
-        : name === "question"
-          ? startQuestion(editor, finish)
-          : name === "opening"
-            ? startOpening(editor, finish)
-            : startClaim(editor, /** @type {"never"} */ (name), finish);
+    tool = startTool(editor, name, lines, finish);
     list.hidden = true;
     element.append(tool.element);
     if (!document.activeElement?.closest(".canvas")) tool.element.querySelector("button")?.focus();
@@ -85,6 +78,14 @@ export function makeStoryTab(editor) {
       .forEach((item, index) => item.classList.toggle("current", index + 1 === frame.beat));
   frame.addEventListener("update", markBeat);
   return { element, draw, open, close };
+}
+
+/** @type {(editor: Editor, name: string, lines: string[], finish: () => void) => Tool} */
+function startTool(editor, name, lines, finish) {
+  if (name === "record") return startRecorder(editor, lines, finish);
+  if (name === "question") return startQuestion(editor, finish);
+  if (name === "opening") return startOpening(editor, finish);
+  return startClaim(editor, /** @type {"never"} */ (name), finish);
 }
 
 /**
