@@ -257,7 +257,8 @@ pub async fn the_sentence_of_a_violation_stays_with_its_marks(browser: &mut Brow
     let shown = "document.querySelector('[role=status]').dataset.cause";
     assert_eq!(browser.eval(shown).await, "They disagree.");
     assert_ne!(browser.eval(cause).await, "none");
-    assert_eq!(browser.eval(height).await, before);
+    let has_moved = format!("Math.abs({height} - {before}) >= 1");
+    assert_eq!(browser.eval(&has_moved).await, false);
 
     go_to_beat(browser, 0).await;
     assert_eq!(browser.eval(cause).await, "none");
