@@ -187,6 +187,23 @@ fn a_role_is_renamed_in_every_file_or_not_at_all() {
 }
 
 #[test]
+fn readers_see_the_spaces_in_the_name_of_a_role() {
+    let mut workspace = workspace_with(TABLE, SCENE);
+    let rename = json!({ "do": "rename_role", "file": FILE, "role": "server", "name": "Web shop" });
+    save(&mut workspace, &rename);
+    let files = read_all(&workspace);
+    assert!(files[FILE].contains("role webshop\n"));
+    assert!(files["deck.toml"].contains("name = \"Web shop\""));
+}
+
+#[test]
+fn a_cover_without_text_can_be_duplicated() {
+    let mut workspace = workspace_with(&TABLE.replace("First\ta", "\t"), SCENE);
+    change_slide(&mut workspace, 0, &json!("copy"));
+    assert_eq!(read_slide(&mut workspace, 1)["name"], "New slide");
+}
+
+#[test]
 fn a_renamed_role_follows_into_the_choices_of_a_story() {
     let story = STORY.replace("\"client 1\"", "\"client 1: pick server 1\"");
     let mut workspace = workspace_with(TABLE, &format!("{SCENE}{story}"));

@@ -5,6 +5,7 @@ use crate::editor_deck::{
     PROTOCOL, PROTOCOL_FILE, assert_saved, close_editor, open_editor, watch_playing_deck,
     watch_text_deck,
 };
+use crate::editor_drafts::LOCK_FILE;
 use crate::editor_page::{CODE, Editor, NOTES, SLIDE, TEXT, TITLE, control, query};
 use crate::engine::Browser;
 use crate::suite::quick_or_full;
@@ -106,7 +107,8 @@ pub async fn editor_passes_axe(browser: &mut Browser) {
         check(tool).await;
         editor.click_control("‹ Back").await;
     }
-    editor.select_slide(4).await;
+    // A game is made on a copy of the slide.
+    editor.select_slide(quick_or_full(4, 5)).await;
     for button in ["Add an animation", "Export", "1 problem"] {
         editor.click_control(button).await;
         check(button).await;
@@ -290,6 +292,20 @@ pub async fn own_scripts_stay_out_of_the_editor(browser: &mut Browser) {
     editor.wait_for_slide_text(".caption", "Safe").await;
     let has_run = "[window, ...Array.from(frames)].some((it) => it.isOwn)";
     assert_eq!(editor.eval(has_run).await, false);
+
+    // The script could have written a draft that the editor finds in the browser's storage.
+    editor.wait_until_saved().await;
+    watched.save_file(LOCK_FILE, "");
+    editor.replace_text(TEXT, "Planted").await;
+    editor.wait_for_text("main .problems", "LibreOffice").await;
+    editor.reload().await;
+    fs::remove_file(watched.content_path(LOCK_FILE)).expect("it is there");
+    editor
+        .wait_for_text("main .problems", "has not been saved yet")
+        .await;
+    assert!(!watched.read_file("slides.tsv").contains("Planted"));
+    editor.click_control("Save it").await;
+    editor.wait_for_slide_text(".caption", "Planted").await;
     close_editor(editor, &watched).await;
 
     let mut errors = browser.take_errors().await;
