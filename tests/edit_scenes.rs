@@ -198,7 +198,7 @@ fn readers_see_the_spaces_in_the_name_of_a_role() {
 
 #[test]
 fn a_cover_without_text_can_be_duplicated() {
-    let mut workspace = workspace_with(&TABLE.replace("First\ta", "\t"), SCENE);
+    let mut workspace = workspace_with("page\ttitle\tsubtitle\n1\t\t\n", "");
     change_slide(&mut workspace, 0, &json!("copy"));
     assert_eq!(read_slide(&mut workspace, 1)["name"], "New slide");
 }
