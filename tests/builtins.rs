@@ -4,9 +4,9 @@
 use std::fs;
 use std::path::Path;
 use synod::diagnostic::Source;
-use synod::protocol::LANGUAGE;
 use synod::protocol::builtin::{BUILTINS, Signature, builtin_names};
 use synod::protocol::program::Function;
+use synod::workspace::ide::hover_docs::LANGUAGE_PAGE;
 
 /// Returns whether `text` calls the function `name`, and not one whose name only ends like it.
 fn has_call(text: &str, name: &str) -> bool {
@@ -64,14 +64,14 @@ fn every_function_is_compared_between_rust_and_the_player() {
 
 #[test]
 fn the_reference_describes_every_function() {
-    let (_, reference) = LANGUAGE
+    let (_, reference) = LANGUAGE_PAGE
         .split_once("## Reference")
         .expect("it has this heading");
 
     for name in builtin_names() {
         assert!(
             has_call(reference, name),
-            "describe `{name}(…)` in crates/protocol/LANGUAGE.md"
+            "describe `{name}(…)` in docs/language.md"
         );
     }
 }

@@ -175,7 +175,7 @@ fn help_prints_the_reference_of_the_language_and_the_help_of_commands() {
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(
         stdout_and_stderr(&output).0,
-        include_str!("../crates/protocol/LANGUAGE.md")
+        include_str!("../docs/language.md")
     );
     assert_eq!(
         stdout_and_stderr(&run_synod(here, &["help"])),

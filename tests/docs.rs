@@ -430,7 +430,7 @@ impl Newcomer<'_> {
 
 /// Parses all pages of the documentation.
 fn read_all_pages() -> Vec<Page> {
-    let mut paths = vec![project_root().join("crates/protocol/LANGUAGE.md")];
+    let mut paths = Vec::new();
     for folder in [project_root(), project_root().join("docs")] {
         let entries = fs::read_dir(folder).expect("the folder is there");
         let entries = entries.map(|entry| entry.expect("it can be listed").path());

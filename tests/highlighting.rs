@@ -8,12 +8,12 @@ use expect_test::expect_file;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use synod::diagnostic::Source;
-use synod::protocol::LANGUAGE;
 use synod::protocol::ast::STATEMENT_KEYWORDS;
 use synod::protocol::builtin::builtin_names;
 use synod::protocol::highlight::{
     KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS, highlight_line,
 };
+use synod::workspace::ide::hover_docs::LANGUAGE_PAGE;
 
 fn repository_root() -> PathBuf {
     PathBuf::from(env!("SYNOD_ROOT"))
@@ -79,7 +79,7 @@ fn the_highlighter_knows_every_keyword_of_the_grammar_and_the_parser() {
         &functions,
     ]
     .concat();
-    let (_, grammar) = LANGUAGE
+    let (_, grammar) = LANGUAGE_PAGE
         .split_once("### Grammar")
         .expect("the reference has a grammar");
     // The grammar puts its terminals in quotes, so they are every second piece.
@@ -106,7 +106,7 @@ fn the_highlighter_knows_every_keyword_of_the_grammar_and_the_parser() {
 /// Records how slides highlight the examples of the language reference.
 #[test]
 fn examples_have_the_colours_of_slides() {
-    let blocks = LANGUAGE
+    let blocks = LANGUAGE_PAGE
         .split("```text")
         .skip(1)
         .filter_map(|rest| rest.split("```").next());

@@ -26,8 +26,8 @@ use crate::cli::render::screen::{ScreenFormat, export_for_screen};
 use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use crate::diagnostic::escape::escape_for_terminal;
 use crate::diagnostic::{Diagnostics, format_count_with_noun, has_errors, report};
-use crate::protocol;
 use crate::site::{self, BuildOptions, Inputs, Site};
+use crate::workspace::ide::hover_docs::LANGUAGE_PAGE;
 use crate::workspace::starter::{Lesson, embedded_lessons};
 use clap::FromArgMatches;
 use clap::error::ErrorKind as UsageError;
@@ -241,7 +241,7 @@ fn print_shell_completions(
 /// Prints the language reference, or the same help for a command as `--help`.
 fn print_help(command: clap::Command, topic: Option<String>) -> Result<(), Failure> {
     match topic.as_deref() {
-        Some("language") => print_bytes(std::io::stdout(), protocol::LANGUAGE.as_bytes()),
+        Some("language") => print_bytes(std::io::stdout(), LANGUAGE_PAGE.as_bytes()),
         // This prints the help, or an error if there is no such command, and exits.
         _ => {
             let words = ["synod".to_string()].into_iter().chain(topic);

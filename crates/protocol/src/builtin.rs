@@ -3,7 +3,7 @@
 //! To add a function, add a row to [`BUILTINS`] and a variant to [`Function`] or
 //! [`BinaryFunction`]. The compiler then asks for its [`Properties`], its evaluation and its
 //! translation to TLA+, because those matches have no catch-all arm. Tests ask for the rest: the
-//! player's evaluator, the grammar for editors, and `LANGUAGE.md`.
+//! player's evaluator, the grammar for editors, and `docs/language.md`.
 //!
 //! The names of the variants are a stored format. The player looks functions up by them, and they
 //! are part of the keys in `.checks`.

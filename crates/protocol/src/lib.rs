@@ -1,6 +1,6 @@
 //! Compiles the source of a protocol into a program, and evaluates the program's rules.
 //!
-//! The language is described in `LANGUAGE.md` in this package. [`outline`] tokenizes the lines and
+//! The language is described in `docs/language.md`. [`outline`] tokenizes the lines and
 //! groups them by indentation, [`compile`] builds the AST, [`analysis`] resolves names, checks
 //! types and lowers the AST to a [`Program`], and [`evaluate`] runs its rules. This package knows
 //! nothing about worlds, time or pictures.
@@ -31,8 +31,6 @@ use diagnostic::{Diagnostic, Diagnostics, Source, Span};
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The reference of the language, for authors.
-pub const LANGUAGE: &str = include_str!("../LANGUAGE.md");
 /// The maximum size of a protocol in bytes.
 const BYTES_MAX: usize = 100_000;
 

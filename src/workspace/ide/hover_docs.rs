@@ -3,11 +3,12 @@
 //! The manual is the only description of keys, columns and keywords: a word gets a hover text as
 //! soon as it is documented as code.
 
-use crate::protocol;
 use crate::workspace::ide::is_protocol;
 use crate::workspace::slice::SCENES_FILE;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
+/// The manual's page about the protocol language.
+pub const LANGUAGE_PAGE: &str = include_str!("../../../docs/language.md");
 const SCENES_PAGE: &str = include_str!("../../../docs/scenes.md");
 const DECKS_PAGE: &str = include_str!("../../../docs/decks.md");
 
@@ -144,7 +145,7 @@ pub fn language_reference_html() -> String {
 
 /// Returns the reference of the protocol language, without the tutorial before it and the grammar.
 fn language_reference() -> Vec<Event<'static>> {
-    let events: Vec<Event<'static>> = parse_markdown(protocol::LANGUAGE).collect();
+    let events: Vec<Event<'static>> = parse_markdown(LANGUAGE_PAGE).collect();
     let find_heading = |title: &str| {
         events.windows(2).position(|pair| match pair {
             [Event::Start(Tag::Heading { .. }), Event::Text(text)] => &**text == title,
