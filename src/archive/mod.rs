@@ -101,7 +101,9 @@ pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
         let size = contents.len() as u64;
         bytes_left = bytes_left.checked_sub(size).ok_or_else(|| {
             let mebibytes = UNPACKED_MAX >> 20;
-            ZipError::InvalidArchive(format!("it has more than {mebibytes} MiB").into())
+            ZipError::InvalidArchive(
+                format!("it is larger than {mebibytes} MiB when unpacked").into(),
+            )
         })?;
         files.insert(name, contents);
     }
