@@ -22,8 +22,8 @@ pub fn convert_pdf(name: &str, bytes: Vec<u8>) -> Result<(PdfDocument, Vec<Strin
 #[cfg(not(feature = "pdf"))]
 pub fn convert_pdf(_: &str, _: Vec<u8>) -> Result<(PdfDocument, Vec<String>), String> {
     Err(
-        "cannot be read, because this copy of Synod was compiled without its PDF reader; in the \
-         folder of its source code, run `cargo install --locked --features pdf --path .`"
+        "cannot be read, because this copy of Synod was built without PDF support; run `cargo \
+         install --locked --features pdf --path .` in Synod's source folder"
             .to_string(),
     )
 }

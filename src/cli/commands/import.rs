@@ -32,11 +32,13 @@ pub fn import_lecture(options: &Options, file: &Path, dir: Option<PathBuf>) -> R
         .to_string_lossy()
         .to_lowercase();
     if EXPORTING_FORMATS.contains(&extension.as_str()) {
-        return Err(fail("cannot be read; export it as PDF, and import that"));
+        return Err(fail(
+            "is in an unsupported format; export it as PDF and import that",
+        ));
     }
     let bytes = disk::read_file_with_limit(file, pdf_reader::FILE_BYTES_MAX as u64)
         .map_err(|failure| failure.with_note("nothing was imported"))?
-        .ok_or_else(|| fail("does not exist; check its name and its folder"))?;
+        .ok_or_else(|| fail("does not exist; check the path"))?;
 
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let default_dir = || PathBuf::from(file.file_stem().unwrap_or_default());
@@ -117,7 +119,10 @@ impl LectureFiles {
     fn report(&self) -> String {
         let root = self.root.display();
         let describe = |path: &String| {
-            format!("  deck: `{path}` is not read: it is hidden or outside {root}; copy it there\n")
+            format!(
+                "  deck: `{path}` was skipped: it is hidden or outside {root}; copy it into that \
+                 folder\n"
+            )
         };
         self.refused.borrow().iter().map(describe).collect()
     }
@@ -125,7 +130,7 @@ impl LectureFiles {
 
 fn print_next_step(options: &Options, report: &str, dir: &Path) -> Result<(), Failure> {
     let (report, command) = (report.trim_end(), command_to_watch(dir));
-    let next = "To edit it, and to insert slides that play:";
+    let next = "To edit it and add interactive slides, run:";
     let text = format!(
         "{report}\n\nThe deck is in {}. {next}\n\n  {command}\n",
         dir.display()
@@ -146,7 +151,7 @@ fn import_into_deck(options: &Options, document: PdfDocument) -> Result<(), Fail
 
 fn describe_error(error: EditError) -> String {
     let EditError::Rejected { problems } = error else {
-        return "the deck has just been changed".to_string();
+        return "the deck changed during the import".to_string();
     };
     let messages: Vec<String> = problems
         .into_iter()

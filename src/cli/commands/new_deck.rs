@@ -24,11 +24,11 @@ pub fn format_lesson_list(lessons: &[Lesson]) -> String {
 pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
     write_deck_folder(dir, new_deck_files(lesson))?;
     let description = match lesson {
-        None => "a lesson of five slides".to_string(),
+        None => "a starter deck of five slides".to_string(),
         Some(lesson) => format!("the lesson \u{201c}{}\u{201d}", lesson.title()),
     };
     Ok(format!(
-        "{description} is in {}. To see it change while you write:\n\n  {}\n",
+        "{description} is in {}. To preview it while you edit, run:\n\n  {}\n",
         dir.display(),
         command_to_watch(dir)
     ))

@@ -29,7 +29,7 @@ pub fn copy_or_print_default_theme(options: &Options, name: Option<&str>) -> Res
 
     let (file, settings) = (file.display(), options.content.join("deck.toml"));
     let hint = format!(
-        "To use it, write in {}:\n\n  theme = \"{name}\"\n",
+        "To use it, add this line to {}:\n\n  theme = \"{name}\"\n",
         settings.display()
     );
     print_unless_quiet(options, &format!("the theme is in {file}. {hint}"))

@@ -48,8 +48,10 @@ pub fn build_deck_from_trace(
     };
 
     let (page, settings) = (index.display(), trace_deck.settings.display());
-    let text =
-        format!("{narrated} in {page}. To tell them better, edit {settings} and run this again\n");
+    let text = format!(
+        "{narrated} in {page}. To improve the slides, edit {settings} and run this command \
+             again\n"
+    );
     print_unless_quiet(&options, &text)?;
 
     if should_open {

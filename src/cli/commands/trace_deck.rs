@@ -151,7 +151,7 @@ impl TraceDeck {
 
         let Some(bytes) = disk::read_file_with_limit(&file, TRACE_BYTES_MAX)? else {
             return Err(Failure::System(format!(
-                "there is no file `{}`",
+                "cannot find the file `{}`",
                 file.display()
             )));
         };
@@ -209,9 +209,9 @@ impl TraceDeck {
         let source = Source::new(path, "");
         Diagnostic::error(
             source.span(0..0),
-            "these settings do not say which trace to tell",
+            "this settings file does not name a trace",
         )
-        .help("add a line like `trace = \"out.txt\"`, or give the trace itself")
+        .help("add a line like `trace = \"out.txt\"`, or pass the trace file instead")
     }
 }
 

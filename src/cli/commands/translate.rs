@@ -43,7 +43,7 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
     if texts.n_texts == 0 {
         return print_unless_quiet(
             options,
-            &format!("every text has its translation in {display_path}\n"),
+            &format!("all texts are already translated in {display_path}\n"),
         );
     }
 
@@ -65,7 +65,7 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
     let n_texts = format_count_with_noun(texts.n_texts, "text");
     print_unless_quiet(
         options,
-        &format!("{display_path} has {n_texts} to translate, in the column `translation`\n"),
+        &format!("{display_path} has {n_texts} to translate; fill in the `translation` column\n"),
     )
 }
 

@@ -31,7 +31,7 @@ pub fn read_file_with_limit(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8
             format_thousands(bytes_max),
         );
         return Err(Failure::System(format!(
-            "`{path}` has {size} bytes; the maximum is {bytes_max}"
+            "`{path}` is too large: {size} bytes; the maximum is {bytes_max}"
         )));
     }
 
@@ -100,11 +100,11 @@ fn wrong_file_type_error(path: &Path, found: &Metadata, expected: &str) -> Failu
     let found = match found {
         found if found.is_file() => "a file",
         found if found.is_dir() => "a folder",
-        found if found.is_symlink() => "a link",
+        found if found.is_symlink() => "a symbolic link",
         _ => "a pipe, a socket or a device",
     };
     Failure::System(format!(
-        "`{}` is {found}, not {expected}; move it away",
+        "`{}` is {found}, not {expected}; move it out of the way",
         path.display()
     ))
 }
@@ -190,7 +190,7 @@ pub fn check_writable(path: &Path) -> Result<(), Failure> {
     };
     if metadata.permissions().readonly() || is_denied() {
         return Err(Failure::System(format!(
-            "`{}` is read-only; allow writing to it, and try again",
+            "`{}` is read-only; make it writable and try again",
             path.display()
         )));
     }
@@ -264,7 +264,7 @@ pub fn create_folder_if_missing(folder: &Path) -> Result<bool, Failure> {
     }
     fs::create_dir_all(folder)
         .map(|()| true)
-        .map_err(|error| io_failure("make the folder", folder, &error))
+        .map_err(|error| io_failure("create the folder", folder, &error))
 }
 
 /// Describes a system error: what was tried, the path, and a remedy.
@@ -283,21 +283,21 @@ pub fn io_error_hint(error: &io::Error) -> &'static str {
             "another program has it open; close it there, and try again"
         }
         ErrorKind::PermissionDenied if cfg!(windows) => {
-            "close it in other programs and check its permissions, or choose another place"
+            "close it in other programs and check its permissions, or choose another location"
         }
-        ErrorKind::NotFound => "its folder is missing; make the folder and try again",
+        ErrorKind::NotFound => "its folder does not exist; create the folder and try again",
         ErrorKind::PermissionDenied => {
-            "check its permissions with `ls -l`, or choose another place"
+            "check its permissions with `ls -l`, or choose another location"
         }
-        ErrorKind::ReadOnlyFilesystem => "this disk is read-only; choose another place",
+        ErrorKind::ReadOnlyFilesystem => "the disk is read-only; choose another location",
         ErrorKind::AlreadyExists | ErrorKind::IsADirectory | ErrorKind::DirectoryNotEmpty => {
-            "something else with this name is in the way; move it"
+            "a file or folder with this name already exists; move it out of the way"
         }
         ErrorKind::NotADirectory => "part of this path is not a folder; choose another path",
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded => "the disk is full; free some space",
-        ErrorKind::FileTooLarge => "files cannot be this large here (see `ulimit -f`)",
+        ErrorKind::FileTooLarge => "the file exceeds the size limit (see `ulimit -f`)",
         ErrorKind::InvalidFilename => "choose a shorter name",
-        _ => "try again, or choose another place",
+        _ => "try again, or choose another location",
     }
 }
 

@@ -108,19 +108,19 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
 
     if !disk::folder_exists(content)? {
         let remedy = if Path::new(SETTINGS_FILE).is_file() {
-            "this is the folder with the files of a deck, so go to the one around it: `cd ..`"
+            "you are inside the deck's content folder; go up one level with `cd ..`"
         } else {
-            "`synod new DIR` makes a deck to start from"
+            "to create a deck, run `synod new DIR`"
         };
         let content = content.display();
         return Err(Failure::System(format!(
-            "there is no folder `{content}`; {remedy}"
+            "cannot find the folder `{content}`; {remedy}"
         )));
     }
 
     if !disk::folder_exists(templates)? && options.templates.is_some() {
         return Err(Failure::System(format!(
-            "there is no folder `{}`; make it, or leave --templates out",
+            "cannot find the folder `{}`; create it, or omit --templates",
             templates.display()
         )));
     }
@@ -302,7 +302,7 @@ fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
     // A lossy conversion could give two files the same name.
     let name = name.ok_or_else(|| {
         Failure::System(format!(
-            "the name of `{}` is not UTF-8; rename it",
+            "the name of `{}` is not valid UTF-8; rename it",
             path.display()
         ))
     })?;
@@ -314,8 +314,8 @@ fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
 
 fn folder_too_large_failure(path: &Path) -> Failure {
     Failure::System(format!(
-        "this folder has more than {} files and folders, or more than {} bytes (counted up to \
-         `{}`), which is too much for a deck; move whatever does not belong to it",
+        "this folder is too large for a deck: it has more than {} files and folders, or more than \
+         {} bytes (the limit was reached at `{}`); move unrelated files out of it",
         format_thousands(ENTRIES_MAX as u64),
         format_thousands(BYTES_MAX as u64),
         path.display()

@@ -209,8 +209,9 @@ impl StagedOutput {
 
     /// Moves the files to their final paths, and removes those that are no longer needed.
     pub fn move_into_place(self) -> Result<OutputChanges, Failure> {
-        let suggest_retry =
-            |failure: Failure| failure.with_note("then run the command again to complete it");
+        let suggest_retry = |failure: Failure| {
+            failure.with_note("then run the command again to finish writing the output")
+        };
         let [earlier, next] = &self.manifests;
         if self.changes.written.is_empty() && earlier == next {
             return Ok(self.changes);
@@ -280,8 +281,8 @@ fn refuse_to_overwrite_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure>
         return Ok(());
     };
     Err(Failure::System(format!(
-        "`{}` was not written by Synod, or has been changed since{}; move it away, or choose \
-         another folder",
+        "`{}` was not written by Synod, or has been modified since{}; move it out of the way, or \
+         choose another folder",
         first.display(),
         and_n_more_suffix(foreign.len())
     )))
@@ -341,7 +342,7 @@ fn lock_folder(folder: &Path, quiet: bool) -> Option<Handle> {
         if !quiet {
             let folder = folder.display();
             eprint_escaped(&format!(
-                "waiting for another command that writes to `{folder}`…\n"
+                "waiting for another command to finish writing to `{folder}`…\n"
             ));
         }
         file.lock().ok()?;
@@ -363,8 +364,8 @@ pub fn check_output_disjoint_from_inputs(folder: &Path, inputs: &[&Path]) -> Res
         let real = canonicalize_existing_prefix(input)?;
         if input.exists() && (out.starts_with(&real) || real.starts_with(&out)) {
             return Err(Failure::System(format!(
-                "one of the folders `{}` (output) and `{}` (input) contains the other; choose \
-                 another --out",
+                "the output folder `{}` overlaps the input folder `{}`; choose another folder \
+                 with --out",
                 folder.display(),
                 input.display()
             )));

@@ -130,7 +130,8 @@ fn paper_size_for_locale(locale: &str) -> &'static str {
 /// Returns the error for a language that the deck does not have.
 pub fn missing_translation_error(language: &str) -> Failure {
     Failure::System(format!(
-        "the deck is not translated into `{language}`; `synod translate {language}` begins with it"
+        "the deck has no translation into `{language}`; run `synod translate {language}` to start \
+         one"
     ))
 }
 

@@ -127,7 +127,7 @@ fn render_gif(picture: &AnimatedSvg, output_file: &Path) -> Result<Vec<u8>, Fail
 }
 
 fn bad_screenshot_error() -> Failure {
-    let message = "the browser has drawn something else; write the picture as `.svg` instead";
+    let message = "the browser returned an unexpected image; export the picture as `.svg` instead";
     Failure::System(message.to_string())
 }
 

@@ -73,7 +73,7 @@ fn add_link_previews_in_folder(
             let reason = failure.into_message();
             print_warning(
                 options,
-                &format!("links to this deck are shown without a picture: {reason}"),
+                &format!("link previews of this deck will have no image: {reason}"),
             );
         }
     }

@@ -62,12 +62,12 @@ impl ScreenFormat {
         let measured = browser.dump_document(&format!("{PAGE}#pptx"))?;
         let presentation = parse_measured_slides(&measured).map_err(|reason| {
             Failure::System(format!(
-                "the browser has not measured the slides: {reason}; update it, or export a PDF \
-                 with `synod pdf --print screen`"
+                "the browser failed to measure the slides: {reason}; update the browser, or \
+                 export a PDF with `synod pdf --print screen`"
             ))
         })?;
         pptx::package::write(&presentation)
-            .map_err(|error| Failure::System(format!("cannot pack the slides: {error}")))
+            .map_err(|error| Failure::System(format!("cannot create the PowerPoint file: {error}")))
     }
 }
 
@@ -102,7 +102,7 @@ pub fn export_for_screen(
         ScreenFormat::PowerPoint => pptx::package::is_unchanged,
         ScreenFormat::Pdf => has_valid_checksum_trailer,
     };
-    check_safe_to_overwrite(&file, "an unchanged document", is_ours)?;
+    check_safe_to_overwrite(&file, "an unmodified document", is_ours)?;
 
     let bytes = format.convert(&page, &file)?;
     disk::write_atomically(&file, &bytes)?;
@@ -132,7 +132,7 @@ fn parse_measured_slides(document: &[u8]) -> Result<Presentation, String> {
     let json = document
         .split_once(start)
         .and_then(|(_, rest)| rest.split_once(end));
-    let (json, _) = json.ok_or("their script did not run")?;
+    let (json, _) = json.ok_or("the measuring script did not run")?;
     serde_json::from_str::<Result<Presentation, String>>(json).map_err(|error| error.to_string())?
 }
 

@@ -20,7 +20,7 @@ pub fn export_deck(inputs: &Inputs, format: &str) -> Exported {
         "copy" => export_editable_copy(inputs, &to_project_files(inputs)),
         "pdf" => export_for_screen(inputs, ScreenFormat::Pdf),
         "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint),
-        _ => Err("there is no such format".to_string()),
+        _ => Err("unknown export format".to_string()),
     }
 }
 
@@ -38,7 +38,7 @@ fn export_for_screen(inputs: &Inputs, format: ScreenFormat) -> Exported {
     let page = render_screen_page(inputs, selection, &mut diagnostics).ok_or_else(|| {
         // The build has succeeded, so the error is in the one template that it does not render.
         let reason = diagnostics.last().map_or("", |error| &error.message);
-        format!("Correct templates/screen.html first: {reason}")
+        format!("Fix templates/screen.html first: {reason}")
     })?;
     let file = format.convert(&page, &env::temp_dir().join(&name));
     Ok((name, file.map_err(Failure::into_message)?))

@@ -296,10 +296,10 @@ impl Watch<'_> {
             (0, Some(cache)) => {
                 let saved = &self.workspace.inputs().checks;
                 files::save_search_cache(&self.options.content, saved, cache);
-                "all searches are done: nothing is broken\n".to_string()
+                "all searches finished: no errors found\n".to_string()
             }
-            (1, _) => "1 search left, in the background\n".to_string(),
-            (count, _) => format!("{count} searches left, in the background\n"),
+            (1, _) => "1 search left to run in the background\n".to_string(),
+            (count, _) => format!("{count} searches left to run in the background\n"),
         };
         let _ = print_unless_quiet(self.options, &message);
     }

@@ -58,7 +58,7 @@ fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditErro
     let real = disk::resolve_symlinks(&path).map_err(to_error)?;
     if !real.starts_with(disk::resolve_symlinks(content).map_err(to_error)?) {
         return Err(EditError::from_message(format!(
-            "`{name}` is a link to a file outside of this deck; change it there"
+            "`{name}` is a symbolic link to a file outside this deck; edit that file directly"
         )));
     }
 

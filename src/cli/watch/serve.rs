@@ -40,15 +40,15 @@ const TOKEN_HEADER: &str = "x-synod-token";
 const REQUEST_BYTES_MAX: usize = pdf_reader::FILE_BYTES_MAX * 7 / 5;
 
 /// The response to a request with another token.
-const WRONG_TOKEN: &str = "`synod watch` has been started again; reload the page\n";
+const WRONG_TOKEN: &str = "`synod watch` was restarted; reload the page\n";
 
 /// The response to somebody who opens the deck from another device or through a tunnel.
 const FOREIGN_HOST_HELP: &str = "\
-This is a deck that somebody is writing. So that no website can read it, `synod watch` shows it only
-at http://localhost, on the machine on which it runs.
+This deck is a work in progress. To stop other websites from reading it, `synod watch` serves it
+only at http://localhost, on the machine where it is running.
 
-To look at it from another device, or through a tunnel: `synod watch` also keeps the folder `dist`
-up to date, and any web server can show that. For example, run this beside `synod watch`:
+To view it from another device or through a tunnel, serve the `dist` folder, which `synod watch`
+keeps up to date, with any web server. For example, run this in a second terminal:
 
     python3 -m http.server 8000 --directory dist
 
@@ -161,7 +161,7 @@ pub fn spawn_server(
 }
 
 fn serve_failure(reason: &dyn Display) -> Failure {
-    Failure::System(format!("cannot serve: {reason}"))
+    Failure::System(format!("cannot start the server: {reason}"))
 }
 
 /// The state that all request handlers share.
@@ -258,11 +258,15 @@ async fn export(State(state): State<ServerState>, headers: HeaderMap, format: St
 /// Responds with the pages of the PDF in the body, which is Base64. Changes nothing.
 async fn convert_dropped_pdf(State(state): State<ServerState>, request: Request) -> Response {
     if !has_token(request.headers(), &state.token) {
-        return (StatusCode::FORBIDDEN, "was not read; reload the page").into_response();
+        return (
+            StatusCode::FORBIDDEN,
+            "could not be uploaded; reload the page",
+        )
+            .into_response();
     }
     let body = to_bytes(request.into_body(), REQUEST_BYTES_MAX).await;
     let Some(bytes) = body.ok().and_then(|body| BASE64_STANDARD.decode(body).ok()) else {
-        return (StatusCode::BAD_REQUEST, "has not arrived; try again").into_response();
+        return (StatusCode::BAD_REQUEST, "could not be uploaded; try again").into_response();
     };
     match tokio::task::spawn_blocking(move || pdf_reader::convert_pdf("", bytes)).await {
         Ok(Ok((
@@ -292,7 +296,7 @@ async fn serve_editor(State(state): State<ServerState>, headers: HeaderMap) -> R
     if !is_window && has_own_scripts {
         return (
             StatusCode::FORBIDDEN,
-            "the editor needs a window of its own\n",
+            "the editor must be opened in its own tab or window\n",
         )
             .into_response();
     }
@@ -363,7 +367,7 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
             }
             text_response("text/html; charset=utf-8", page)
         }
-        None => (StatusCode::NOT_FOUND, "there is no such page\n").into_response(),
+        None => (StatusCode::NOT_FOUND, "page not found\n").into_response(),
     }
 }
 
