@@ -382,7 +382,7 @@ impl<'a> CaptionRenderer<'a> {
             &self.markdown.text,
             parser.reference_definitions(),
         ) {
-            let message = "this line defines a link that the text does not use, so it is left out";
+            let message = "this line defines a link that is never used, so the line is not shown";
             self.report_warning(line, message, "to show it, remove the colon after `]`");
         }
 
@@ -402,7 +402,7 @@ impl<'a> CaptionRenderer<'a> {
             if self.depth + self.open_tags.len() > NESTING_DEPTH_MAX {
                 let message =
                     format!("more than {NESTING_DEPTH_MAX} nested lists, quotes or spans");
-                self.report_error(range, message, "write them one after another");
+                self.report_error(range, message, "reduce the nesting");
                 return None;
             }
 
@@ -545,10 +545,8 @@ impl<'a> CaptionRenderer<'a> {
 
             Event::Start(Tag::Image { .. }) => {
                 let help = match self.kind {
-                    TextKind::Notes => {
-                        "describe it in words; only texts for readers can have images"
-                    }
-                    _ => "put it into the column `subtitle` or `more`",
+                    TextKind::Notes => "describe it in words; speaker notes cannot contain images",
+                    _ => "move the image to the `subtitle` or `more` column",
                 };
                 self.report_error(range.clone(), "images cannot be shown here", help);
                 false
@@ -667,12 +665,13 @@ impl<'a> CaptionRenderer<'a> {
         let (mut options, description) = ImageOptions::parse(raw.alt);
         self.skipped_until = range.end + options.read_attributes(&self.markdown.text[range.end..]);
         if description.is_empty() {
-            let message = "this image has no description for people who cannot see it";
+            let message = "this image has no alt text for screen readers";
             let side = options
                 .side
                 .map_or(String::new(), |side| format!("{side}: "));
-            let help =
-                format!("write it between the brackets: `![{side}two copies of a ledger]({name})`");
+            let help = format!(
+                "describe it between the brackets: `![{side}two copies of a ledger]({name})`"
+            );
             let warning = Diagnostic::warning(self.source_span(range.clone()), message);
             self.diagnostics.push(warning.help(help));
         }
@@ -702,9 +701,9 @@ impl<'a> CaptionRenderer<'a> {
             .width
             .or(is_on_slide.then_some(Width::Percent(100.0)));
         if width.is_none() && !title.is_empty() {
-            let message = "the words in quotation marks are not shown below this image";
+            let message = "the title in quotes is not shown below this image";
             let help =
-                "give the image a width, like `![50%: …](…)`, or write them as a line of text";
+                "give the image a width, like `![50%: …](…)`, or write the title as a line of text";
             self.report_warning(range, message, help);
         }
         let sized = width.map(|width| sized_image_html(&html, &title, width, image.size()));
@@ -762,15 +761,16 @@ impl<'a> CaptionRenderer<'a> {
         };
         let (language, stages) = code::parse_info(&info);
         if stages.is_none() {
-            let message = "the lines to highlight cannot be read, so none is highlighted";
-            let help = "write their numbers after the language, and `|` between steps: `{1|2-4,7}`";
+            let message = "invalid line numbers, so no lines are highlighted";
+            let help =
+                "write the line numbers after the language, with `|` between steps: `{1|2-4,7}`";
             self.report_warning(range.clone(), message, help);
         }
         if DIAGRAM_LANGUAGES.contains(&language.as_str()) {
             let message =
-                format!("readers see this code, and not the diagram that `{language}` draws");
-            let help = "export the diagram as SVG, save it beside `slides.tsv`, and write \
-                        `![what it shows](diagram.svg)`; protocols are drawn by scenes";
+                format!("`{language}` diagrams are not rendered, so readers see this as code");
+            let help = "export the diagram as SVG, save it next to `slides.tsv`, and write \
+                        `![what it shows](diagram.svg)`; to draw a protocol, use a scene";
             self.report_warning(range.clone(), message, help);
         }
 
@@ -838,10 +838,9 @@ impl<'a> CaptionRenderer<'a> {
 
     fn report_formula_error(&mut self, range: Range<usize>, message: String) {
         let help = if message.starts_with("unknown command") {
-            "check its spelling, or add `\\newcommand{\\name}{…}` to the `macros` of the deck"
+            "check the spelling, or add `\\newcommand{\\name}{…}` to `macros` in deck.toml"
         } else {
-            "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for an amount of money, \
-             write `\\$`"
+            "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for a dollar sign, write `\\$`"
         };
         self.report_error(range, message, help);
     }
@@ -870,8 +869,12 @@ impl<'a> CaptionRenderer<'a> {
             Event::Start(Tag::Heading { .. })
                 if !self.markdown.text[range.start..].starts_with('#') =>
             {
-                let message = "the last line makes a heading of the text above it";
-                self.report_error(range, message, "remove it; a heading begins with `## `");
+                let message = "the last line turns the text above it into a heading";
+                self.report_error(
+                    range,
+                    message,
+                    "remove that line; for a heading, start the line with `## `",
+                );
             }
             Event::Rule => self.report_error(
                 range,
@@ -896,11 +899,11 @@ impl<'a> CaptionRenderer<'a> {
         let (before, rest) = self.markdown.text.split_at(start);
         let is_factor = |sign: char| sign.is_ascii_alphanumeric() || sign == ')';
         if rest.starts_with('*') && before.ends_with(is_factor) {
-            let message = "this star begins italics inside a word, so readers do not see it";
+            let message = "this `*` starts italics inside a word, so it is not shown";
             self.report_warning(
                 start..start + 1,
                 message,
-                "for a product, write `×` or `\\*`",
+                "for multiplication, write `×` or `\\*`",
             );
         }
     }
@@ -911,7 +914,7 @@ impl<'a> CaptionRenderer<'a> {
         let above = before.trim_end().rsplit('\n').next().unwrap_or_default();
         let pair = (above.get(..2), list.get(..2));
         if matches!(pair, (Some("+ "), Some("- ")) | (Some("- "), Some("+ "))) {
-            let message = "points with `+` and with `-` look the same on the slide";
+            let message = "`+` and `-` bullets look the same on the slide";
             let help = "to show the sign, put a backslash before it: `\\+` and `\\-`";
             self.report_warning(start..start + 1, message, help);
         }
@@ -925,7 +928,7 @@ impl<'a> CaptionRenderer<'a> {
             .get(self.cell_end..end)
             .unwrap_or_default();
         if rest.contains(|sign: char| sign != '|' && !sign.is_whitespace()) {
-            let message = "this row has more cells than the first one, so these are left out";
+            let message = "this row has more cells than the header, so the extra cells are ignored";
             let help = "add a column to the first two lines; for a `|` in a cell, write `\\|`";
             self.report_warning(
                 self.cell_end..self.cell_end + rest.trim_end().len(),
@@ -979,9 +982,9 @@ impl<'a> CaptionRenderer<'a> {
                 // Without a sign of LaTeX between them, two dollar signs are probably just prices.
                 if text[start..range.start].contains(['\\', '{', '^']) {
                     *dollar = None;
-                    let help = "write `$` directly before and after a formula, and close every \
-                                `{`; for an amount of money, write `\\$`";
-                    self.report_error(start..range.end, "this formula cannot be read", help);
+                    let help = "leave no space just inside the `$` signs, and close every `{`; \
+                                for a dollar sign, write `\\$`";
+                    self.report_error(start..range.end, "cannot parse this formula", help);
                 }
             }
             "![" => *image = Some(range.start),
@@ -993,7 +996,7 @@ impl<'a> CaptionRenderer<'a> {
                     return;
                 };
                 if name.contains(' ') {
-                    let message = format!("the name `{name}` has a space in it");
+                    let message = format!("the file name `{name}` contains a space");
                     let help = format!("write `(<{name}>)`, or rename the file");
                     // The 2 is for the parentheses around the name.
                     self.report_error(start..range.end + name.len() + 2, message, help);
@@ -1014,7 +1017,7 @@ impl<'a> CaptionRenderer<'a> {
             if !html.starts_with("</") {
                 self.open_tags.push((tag, range));
             } else if self.open_tags.pop_if(|(open, _)| *open == tag).is_none() {
-                let message = format!("there is no `<{tag}>` for this `</{tag}>`");
+                let message = format!("this `</{tag}>` has no matching `<{tag}>`");
                 self.report_error(range, message, "remove it");
             }
             return;
@@ -1046,8 +1049,9 @@ impl<'a> CaptionRenderer<'a> {
 
         let (message, help) = match page {
             None if links::is_external_url(target) && links::has_non_ascii_host(target) => (
-                format!("links cannot contain the host of `{target}` in this form"),
-                "open it in a browser, and copy the address from there: it begins with `xn--`",
+                format!("the domain name in `{target}` contains non-ASCII characters"),
+                "open the link in a browser and copy the URL from there; the encoded name \
+                 contains `xn--`",
             ),
             None if links::is_external_url(target) || links::is_page_of_other_deck(target) => {
                 return true;
@@ -1055,12 +1059,12 @@ impl<'a> CaptionRenderer<'a> {
             None => (
                 format!("`{target}` is not a page of this deck"),
                 "link to a slide by its number or its scene, like `[the promise](16.html)` or \
-                 `[the promise](promise)`; an address on the web begins with `https://`",
+                 `[the promise](promise)`; a web link must start with `https://`",
             ),
             Some(page) if page.is_empty() => {
-                let message = format!("`{target}` is hidden, so this is no link");
+                let message = format!("`{target}` is hidden, so this link is shown as plain text");
                 let warning = Diagnostic::warning(self.source_span(range), message);
-                let help = "clear its cell in the column `hidden`, or remove the link";
+                let help = "clear that slide's `hidden` cell, or remove the link";
                 self.diagnostics.push(warning.help(help));
                 return true;
             }
@@ -1311,16 +1315,16 @@ fn suggest_tag_replacement(tag: &str) -> Option<&'static str> {
         .split(|letter: char| !letter.is_ascii_alphanumeric())
         .next()?;
     Some(match name.to_lowercase().as_str() {
-        "sub" => "write a formula, `$e_1$`, or the letter itself, `e₁`",
-        "sup" => "write a formula, `$n^2$`, or the letter itself, `n²`",
-        "b" | "strong" => "write bold words in Markdown: `**word**`",
-        "i" | "em" => "write slanted words in Markdown: `*word*`",
+        "sub" => "use a formula, `$e_1$`, or a Unicode subscript, `e₁`",
+        "sup" => "use a formula, `$n^2$`, or a Unicode superscript, `n²`",
+        "b" | "strong" => "write bold text in Markdown: `**word**`",
+        "i" | "em" => "write italics in Markdown: `*word*`",
         "code" | "tt" => "write code in Markdown: `` `word` ``",
         "a" => "write a link in Markdown: `[the paper](https://…)`",
         "img" => "write an image in Markdown: `![what it shows](picture.png)`",
-        "ul" | "ol" | "li" => "write a list in Markdown: begin each point with `- `",
+        "ul" | "ol" | "li" => "write a list in Markdown: start each item with `- `",
         "h1" | "h2" | "h3" | "h4" => "write a heading in Markdown: `## Heading`",
-        "p" | "div" => "leave an empty line between two paragraphs",
+        "p" | "div" => "separate paragraphs with a blank line",
         _ => return None,
     })
 }
@@ -1762,30 +1766,27 @@ mod tests {
             ),
             ("[a](ftp://example.org)", "is not a page of this deck"),
             ("[a](//example.org/16.html)", "is not a page of this deck"),
-            ("[a](https://müller.example)", "in this form"),
+            ("[a](https://müller.example)", "non-ASCII characters"),
             ("[a](99.html)", "is not a page of this deck"),
             (
                 "![a](16.html)",
-                "`16.html` is not an image that browsers can show",
+                "`16.html` is not in a supported image format",
             ),
-            ("![a](b.svg)", "there is no image `b.svg`"),
-            (
-                "![a](../a.svg)",
-                "`../a.svg` is outside the folder of the deck",
-            ),
-            ("![a](//example.org/a.svg)", "is on the web"),
+            ("![a](b.svg)", "cannot find the image `b.svg`"),
+            ("![a](../a.svg)", "`../a.svg` is outside the deck's folder"),
+            ("![a](//example.org/a.svg)", "is a URL"),
             (
                 "![a](my ledger.svg)",
-                "the name `my ledger.svg` has a space in it",
+                "the file name `my ledger.svg` contains a space",
             ),
             (
                 "![a](ledger (1).svg)",
-                "the name `ledger (1).svg` has a space in it",
+                "the file name `ledger (1).svg` contains a space",
             ),
-            ("Title\n===", "makes a heading"),
+            ("Title\n===", "into a heading"),
             ("---", "a caption cannot contain a horizontal line"),
             ("a <span class='proposer'>b", "this span is never closed"),
-            ("a </span> b", "there is no `<span>` for this `</span>`"),
+            ("a </span> b", "this `</span>` has no matching `<span>`"),
         ] {
             let (html, errors) = render_html_and_messages(text);
             assert!(

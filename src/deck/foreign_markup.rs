@@ -24,13 +24,13 @@ pub struct MarkupWarning {
 const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
 
 /// The hint for a text that seems to be meant for the speaker.
-pub const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the column `notes`";
-const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is \
+pub const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the `notes` column";
+const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is \
                                 for readers, write it in bold: `**Note:**`";
-const COMMENT_HINT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
-                            readers, put a backslash before the sign";
+const COMMENT_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is for \
+                            readers, put a backslash before the first character";
 const HIDE_HINT: &str =
-    "move notes to the column `notes`; to hide a slide, write 1 in its column `hidden`";
+    "move notes to the `notes` column; to hide a slide, write 1 in its `hidden` column";
 const PAUSE_HINT: &str = "for a pause, write `. . .` on a line of its own";
 
 /// Replaces the hidden blocks of a text, such as `::: notes`, with spaces, so that everything else
@@ -95,13 +95,13 @@ fn has_hidden_block_class(attributes: &str) -> bool {
 fn fenced_block_warning(range: Range<usize>, is_hidden: bool) -> MarkupWarning {
     let (message, help) = if is_hidden {
         (
-            "this block is left out, up to its closing `:::` or the end of the text",
+            "this block is not shown, up to its closing `:::` or the end of the text",
             MOVE_NOTES_HINT,
         )
     } else {
         (
             "this line is ignored, and readers see the block below it as ordinary text",
-            "remove the lines with `:::`; move what readers must not see to the column `notes`",
+            "remove the `:::` lines; move anything that readers must not see to the `notes` column",
         )
     };
     MarkupWarning {
@@ -137,16 +137,16 @@ pub fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<Markup
         }
         _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => ("a comment", COMMENT_HINT),
         _ if begins(&["[!"]) && line.contains(']') => (
-            "a box",
-            "begin it with `> [!NOTE]`, `[!TIP]`, `[!IMPORTANT]`, `[!WARNING]` or `[!CAUTION]`",
+            "a callout",
+            "start it with `> [!NOTE]`, `[!TIP]`, `[!IMPORTANT]`, `[!WARNING]` or `[!CAUTION]`",
         ),
         _ if starts_with_remark_js_class(line) => (
             "a style",
-            "remove the class and its brackets; write bold words as `**word**`",
+            "remove the class and its brackets; for bold text, write `**word**`",
         ),
         _ if is_autocorrected_table_rule(line) => (
             "part of a table",
-            "autocorrection has replaced its hyphens; write `|---|---|`",
+            "autocorrect has replaced the hyphens with dashes; write `|---|---|`",
         ),
         _ => return None,
     };
@@ -255,7 +255,7 @@ fn unsupported_markup_warning(
 ) -> MarkupWarning {
     MarkupWarning {
         range,
-        message: format!("other programs read this as {meaning}, but here readers see it as text"),
+        message: format!("other tools treat this as {meaning}, but Synod shows it as plain text"),
         help,
     }
 }

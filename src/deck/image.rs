@@ -49,7 +49,7 @@ impl Image {
         let path = path.trim_start_matches("./");
         let bytes = find_image_file(name, path, files)?;
         let Some(image) = detect_image_format_and_size(bytes, path, files) else {
-            let message = format!("`{name}` does not contain an image");
+            let message = format!("`{name}` is not a valid image");
             return Err((message, "open the original, and save it as PNG".into()));
         };
 
@@ -106,17 +106,20 @@ fn find_image_file<'f>(
     let error = |message: &str, help: &str| Err((format!("`{name}` {message}"), help.into()));
 
     if path.contains("//") || path.starts_with("data:") {
-        let help = "save the image beside `slides.tsv`, and write the name of that file";
-        return error("is on the web, and slides load nothing from there", help);
+        let help = "save the image next to `slides.tsv`, and use its file name instead";
+        return error(
+            "is a URL, but slides can only use image files in the deck",
+            help,
+        );
     }
     // A colon belongs to a drive letter or to a scheme such as `file:`.
     if path.starts_with('/') || path.contains(':') || path.split('/').any(|part| part == "..") {
-        let help = "copy the image into that folder, beside `slides.tsv`";
-        return error("is outside the folder of the deck", help);
+        let help = "copy the image into the deck's folder, next to `slides.tsv`";
+        return error("is outside the deck's folder", help);
     }
     if !has_image_extension(path) {
         let help = "save it as PNG, JPEG or SVG";
-        return error("is not an image that browsers can show", help);
+        return error("is not in a supported image format", help);
     }
     let depth = path.matches('/').count();
     if depth > DEPTH_MAX {
@@ -131,12 +134,12 @@ fn find_image_file<'f>(
         // Nested folders may hold anything, so files beyond the limits are skipped there.
         if depth > 1 {
             hint.text += &format!(
-                " (in nested folders, Synod skips images above {} MB, and stops at {} MB in all)",
+                " (in nested folders, Synod skips images over {} MB and stops at {} MB in total)",
                 FILE_BYTES_MAX >> 20,
                 TOTAL_BYTES_MAX >> 20
             );
         }
-        (format!("there is no image `{name}`"), hint)
+        (format!("cannot find the image `{name}`"), hint)
     })
 }
 
@@ -168,10 +171,12 @@ impl SizedImage<'_> {
             .missing_images
             .iter()
             .map(|photo| {
-                let help = "copy it into the folder of the deck, or embed it in the drawing: in \
-                        Inkscape with Extensions, Images, Embed";
-                let message =
-                    format!("`{name}` shows `{photo}`, which is not in the deck, so it is missing");
+                let help = "copy it into the deck's folder, or embed it in the SVG (in Inkscape: \
+                            Extensions > Images > Embed)";
+                let message = format!(
+                    "`{name}` refers to `{photo}`, which is not in the deck and will not be \
+                         shown"
+                );
                 (message, help)
             })
             .collect();
@@ -180,14 +185,14 @@ impl SizedImage<'_> {
         // The size of an SVG is only a scale, and says nothing about the size of its file.
         if width.max(height) > PIXELS_MAX && self.media_subtype != SVG_SUBTYPE {
             warnings.push((
-                format!("`{name}` has {width} × {height} pixels, more than any screen can show"),
+                format!("`{name}` is {width} × {height} pixels, more than any screen can show"),
                 "scale it down to a width of about 2000 pixels",
             ));
         } else if self.bytes.len() > BYTES_MAX {
             let megabytes = self.bytes.len() / 1_000_000;
             warnings.push((
-                format!("`{name}` has {megabytes} MB, so its slide opens slowly"),
-                "save a photo as JPEG, and scale it down to a width of about 2000 pixels",
+                format!("`{name}` is {megabytes} MB, so its slide will load slowly"),
+                "save photos as JPEG, and scale them down to a width of about 2000 pixels",
             ));
         }
         warnings

@@ -94,10 +94,10 @@ impl Macros {
 
             n_expansions += 1;
             if n_expansions > EXPANSIONS_MAX || text.len() > EXPANDED_BYTES_MAX {
-                return Err(format!("the macro `\\{name}` seems to use itself"));
+                return Err(format!("the macro `\\{name}` seems to be recursive"));
             }
             let (body, after) = (definition.apply(after))
-                .ok_or_else(|| format!("an argument of `\\{name}` is missing"))?;
+                .ok_or_else(|| format!("`\\{name}` is missing an argument"))?;
             // The space keeps a command at the end of the body apart from a letter after it.
             let gap = if after.starts_with(char::is_alphabetic) {
                 " "
@@ -241,8 +241,8 @@ mod tests {
                 Ok("\\operatorname*{argmax}_x \\\\vc \\"),
             ),
             ("\\newcommand{\\vc}{V}\\mbox{\\vc}", Ok("\\text{V}")),
-            ("\\at{i}", Err("an argument of `\\at` is missing")),
-            ("\\loop", Err("the macro `\\loop` seems to use itself")),
+            ("\\at{i}", Err("`\\at` is missing an argument")),
+            ("\\loop", Err("the macro `\\loop` seems to be recursive")),
         ] {
             let expanded = macros.expand(formula);
             assert_eq!(

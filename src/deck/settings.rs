@@ -202,8 +202,8 @@ fn parse_macros(reader: &Reader, text: &Spanned<String>) -> Macros {
     let (macros, invalid_lines) = Macros::parse(&text.value);
     for line in invalid_lines {
         let line = truncate_for_message(&text.value[line]);
-        let help = "write each macro like `\\newcommand{\\vc}{\\mathit{VC}}`, and put all of them \
-                    between two lines with `'''`";
+        let help = "write each macro like `\\newcommand{\\vc}{\\mathit{VC}}`, and put them all \
+                    between two `'''` lines";
         reader.error(
             &text.span,
             format!("`{line}` does not define a macro"),
@@ -226,10 +226,11 @@ fn parse_deck_url(reader: &Reader, raw: &Spanned<String>) -> String {
         .any(|start| address.starts_with(start));
 
     if !is_web || address.contains(char::is_whitespace) {
-        let help = "write where readers will find it, like `https://example.org/paxos/`";
+        let help =
+            "write the URL where the deck will be published, like `https://example.org/paxos/`";
         reader.error(
             &raw.span,
-            format!("`{address}` is not the address of a deck"),
+            format!("`{address}` is not a valid URL for a deck"),
             help,
         );
         return String::new();
@@ -251,7 +252,7 @@ fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> Role
     for name in one.iter().chain(&many).chain(&names) {
         let length = name.value.chars().count();
         if name.value.trim().is_empty() || length > NAME_MAX {
-            let message = format!("the name of a role has 1 to {NAME_MAX} characters");
+            let message = format!("a role name must have 1 to {NAME_MAX} characters");
             reader.error(
                 &name.span,
                 message,
@@ -295,7 +296,7 @@ fn check_theme_exists(
 
 fn check_language_supported(reader: &Reader, tag: &Spanned<String>, languages: &[&str]) {
     if !is_language_tag(&tag.value) {
-        let message = format!("`{}` is not a language tag", tag.value);
+        let message = format!("`{}` is not a valid language tag", tag.value);
         reader.error(&tag.span, message, "write a tag like `en` or `pt-BR`");
     } else if words::best_language_match(&tag.value, languages).is_none() {
         let message = format!(
@@ -303,8 +304,7 @@ fn check_language_supported(reader: &Reader, tag: &Spanned<String>, languages: &
             tag.value
         );
         let help = format!(
-            "there are translations for {}; to add your own, write `{}` in the folder of \
-             --templates",
+            "there are translations for {}; to add your own, create `{}` in the --templates folder",
             languages.join(", "),
             words::language_file_path(&tag.value)
         );

@@ -34,7 +34,7 @@ pub fn assign_scenes_to_slides<'a>(
     for (number, Cell { text, span }) in scene_cells {
         let name = text.trim();
         if scenes.is_complete && !names.contains(name) {
-            let message = format!("no scene is called `{}`", truncate_for_message(name));
+            let message = format!("unknown scene `{}`", truncate_for_message(name));
             let remedy = suggest::unknown_name_help(name, names.iter().copied());
             diagnostics.push(Diagnostic::error(span.clone(), message).help(remedy));
         }
@@ -53,9 +53,9 @@ pub fn assign_scenes_to_slides<'a>(
                 Entry::Occupied(first) if first.get().value != *name => diagnostics.push(
                     Diagnostic::error(
                         slide.span.clone(),
-                        format!("slide {} has two pictures", slide.value),
+                        format!("slide {} has two scenes", slide.value),
                     )
-                    .with_related_span(first.get().span.clone(), "first here")
+                    .with_related_span(first.get().span.clone(), "first assigned here")
                     .help("keep one of them"),
                 ),
                 Entry::Occupied(_) => {}
@@ -88,11 +88,11 @@ fn ignore_unrelated_scene_column<'a>(
     };
 
     let message = format!(
-        "no scene is called `{}`",
+        "unknown scene `{}`",
         truncate_for_message(first.text.trim())
     );
-    let help = "the column `scene` says which scene a slide shows. If yours is about something \
-                else, give it another name";
+    let help = "the `scene` column names the scene that a slide shows; if you use this column for \
+                something else, rename it";
     diagnostics.push(Diagnostic::warning(first.span.clone(), message).help(help));
     Vec::new()
 }

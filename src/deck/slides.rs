@@ -153,7 +153,7 @@ pub fn parse_slides(
     let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
 
     if order.rows.is_empty() && !order.hidden.is_empty() {
-        let help = "clear a cell in the column `hidden`, or show a row in the spreadsheet";
+        let help = "clear a cell in the `hidden` column, or unhide a row in the spreadsheet";
         let all = Diagnostic::error(source.span(0..0), "every slide is hidden").help(help);
         diagnostics.push(all);
     }
@@ -538,12 +538,13 @@ fn warn_about_hidden_rows(rows: &[Span], diagnostics: &mut Diagnostics) {
     };
 
     let message = match rows.len() - 1 {
-        0 => "this row is hidden in the spreadsheet, so it is no slide".to_string(),
+        0 => "this row is hidden in the spreadsheet, so it is skipped".to_string(),
         more => {
-            format!("this row and {more} more are hidden in the spreadsheet, so they are no slides")
+            format!("this row and {more} more are hidden in the spreadsheet, so they are skipped")
         }
     };
-    let help = "show hidden rows in the spreadsheet, or write 1 in their column `hidden`";
+    let help =
+        "unhide the rows in the spreadsheet; to hide a slide, write 1 in its `hidden` column";
     diagnostics.push(Diagnostic::warning(first.clone(), message).help(help));
 }
 
@@ -586,8 +587,10 @@ fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
             .iter()
             .filter_map(|row| cell_in_column(table, row, column));
         if let Some(Cell { span: place, .. }) = cells.into_iter().find(is_in_hidden_column) {
-            let message = format!("the column `{name}` is hidden, so its texts are on no slide");
-            let help = "show the column in the spreadsheet, or remove it";
+            let message = format!(
+                "the `{name}` column is hidden in the spreadsheet, so its text is not shown"
+            );
+            let help = "unhide the column in the spreadsheet, or remove it";
             diagnostics.push(Diagnostic::warning(place, message).help(help));
         }
     }
@@ -601,8 +604,8 @@ fn non_empty_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Op
 fn parse_slide_number(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
     let state = parse_whole_number(cell.text).filter(|state| *state <= STATE_MAX);
     if state.is_none() {
-        let message = format!("{} is not a slide number", quote_cell_text(cell.text));
-        let help = format!("write a whole number from 0 to {STATE_MAX}, or nothing");
+        let message = format!("{} is not a valid slide number", quote_cell_text(cell.text));
+        let help = format!("write a whole number from 0 to {STATE_MAX}, or leave the cell empty");
         diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
     }
     state
@@ -634,22 +637,24 @@ fn parse_whole_number(text: &str) -> Option<u32> {
 fn report_both_number_columns(table: &Table, diagnostics: &mut Diagnostics) {
     let [state, page] = NUMBER_COLUMNS.map(|column| table.header_span(column.name()));
     if let (Some(state), Some(page)) = (state, page) {
-        let message = "a table has either the column `page` or the column `state`";
-        let help = "keep `page` if slides come in the order of their rows, or `state` if their \
-                    numbers sort them";
+        let message = "a table cannot have both a `page` column and a `state` column";
+        let help = "keep `page` to show the slides in row order, or `state` to sort them by number";
         diagnostics.push(
             Diagnostic::error(page, message)
-                .with_related_span(state, "here is the other one")
+                .with_related_span(state, "the other column is here")
                 .help(help),
         );
     }
 }
 
 fn duplicate_slide_number_error(column: &str, state: u32, again: Span, first: Span) -> Diagnostic {
-    Diagnostic::error(again, format!("two slides have the {column} {state}"))
-        .label("again here")
-        .with_related_span(first, "first here")
-        .help("give each slide its own number, or none")
+    Diagnostic::error(
+        again,
+        format!("two slides have the same {column} number, {state}"),
+    )
+    .label("used again here")
+    .with_related_span(first, "first used here")
+    .help("give each slide a unique number, or leave the cell empty")
 }
 
 /// Quotes the text of a cell for a message.
@@ -666,8 +671,8 @@ fn parse_opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
     match cell.text.trim().replace(',', ".").parse() {
         Ok(opacity) if (0.0..=1.0).contains(&opacity) => opacity,
         _ => {
-            let message = format!("{} is not an opacity", quote_cell_text(cell.text));
-            let help = "write a number from 0 (invisible) to 1 (solid), like `0.8`";
+            let message = format!("{} is not a valid opacity", quote_cell_text(cell.text));
+            let help = "write a number from 0 (transparent) to 1 (opaque), like `0.8`";
             diagnostics.push(Diagnostic::error(cell.span.clone(), message).help(help));
             1.0
         }
@@ -705,7 +710,7 @@ fn parse_flag(
     let is_yes = number == Some(1) || YES.contains(&text.as_str());
     if !is_yes && number != Some(0) && !NO.contains(&text.as_str()) {
         let message = format!(
-            "{} is not a valid `{}`",
+            "{} is not a valid value for `{}`",
             quote_cell_text(cell.text),
             column.name()
         );
