@@ -108,7 +108,7 @@ impl RoleLooks {
             let name = role.role.value.as_str();
             if are_all_roles_known && !roles.iter().any(|known| known == name) {
                 let span = role.role.span.clone();
-                let message = format!("no role of this deck is called `{name}`");
+                let message = format!("this deck has no role `{name}`");
                 let remedy = suggest::unknown_name_help(name, roles.iter().map(String::as_str));
                 diagnostics.push(Diagnostic::error(span, message).help(remedy));
             }
@@ -289,7 +289,7 @@ fn warn_about_identical_looks(
 
         if let Some((other, _)) = others.find(|(other, _)| !is_earlier(other)) {
             let message = format!("`{name}` and `{other}` look the same");
-            let help = "give one of them another colour or another shape";
+            let help = "give one of them a different colour or shape";
             diagnostics.push(Diagnostic::warning(role.role.span.clone(), message).help(help));
         }
     }
@@ -302,7 +302,7 @@ fn parse_colour_name(
     let known = COLOURS.into_iter().find(|known| *known == colour.value);
 
     if known.is_none() {
-        let message = format!("`{}` is not a colour for roles", colour.value);
+        let message = format!("`{}` is not a valid role colour", colour.value);
         let help = format!(
             "use one of the theme's colours, which are named after roles: {}",
             COLOURS.map(|colour| format!("`{colour}`")).join(", ")
