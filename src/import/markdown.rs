@@ -53,7 +53,7 @@ pub fn import_markdown(
     let mut assets = Assets::new(read_file);
     let mut deck = importer::convert_deck(name, &source.text, &mut assets);
     if deck.slides.iter().all(|slide| slide.is_hidden) {
-        return Err("has no visible slides; import the Markdown file that holds them".into());
+        return Err("has no visible slides; import the Markdown file that contains them".into());
     }
     if source.text.contains('\u{fffd}') {
         deck.losses
@@ -153,7 +153,7 @@ impl Host for Assets<'_> {
         if bytes.len() > image::FILE_BYTES_MAX || total > image::TOTAL_BYTES_MAX {
             let (file, all) = (image::FILE_BYTES_MAX >> 20, image::TOTAL_BYTES_MAX >> 20);
             return Err(format!(
-                "exceeds {file} MB, or {all} MB with the others; scale it down"
+                "exceeds the limit of {file} MB per image or {all} MB in total; scale it down"
             ));
         }
         self.images.insert(path.clone(), bytes);
@@ -250,7 +250,7 @@ fn build_and_repair(deck: &mut Deck, inputs: &mut Inputs) -> Result<(), String> 
         }
     }
     Err(format!(
-        "cannot be made into a deck: {message}; import a PDF of it"
+        "cannot be converted to a deck: {message}; export it as PDF and import that"
     ))
 }
 
@@ -265,7 +265,7 @@ fn truncate_long_cells(slide: &mut Slide) {
         .filter(|(_, cell)| cell.len() > CELL_BYTES_MAX)
     {
         cell.truncate(cell.floor_char_boundary(CELL_BYTES_MAX));
-        let loss = format!("all but the first {CELL_BYTES_MAX} bytes of the {name} are left out");
+        let loss = format!("only the first {CELL_BYTES_MAX} bytes of the {name} were imported");
         if !slide.losses.contains(&loss) {
             slide.losses.push(loss);
         }
@@ -282,7 +282,7 @@ fn remove_setting(deck: &mut Deck, error: &Diagnostic) {
     let Some(index) = index else { return };
     let (key, value) = deck.settings.remove(index);
     deck.losses.push(format!(
-        "the {key} `{value}` is left out: {}",
+        "the {key} `{value}` was skipped: {}",
         error.message
     ));
     if key == "title" {

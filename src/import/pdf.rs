@@ -202,11 +202,11 @@ pub fn plan_import(
         (n_removed, "removed"),
         (
             hidden,
-            "no longer in the PDF, and hidden to keep what you added",
+            "no longer in the PDF, but hidden rather than removed to keep your additions",
         ),
         (
             paths.iter().filter(is_left_out).count(),
-            "left out, as you deleted them before",
+            "skipped because you deleted them earlier",
         ),
     ];
     plan.summary = format_summary(&document.name, &counts);
@@ -219,7 +219,7 @@ fn format_summary(name: &str, counts: &[(usize, &str)]) -> String {
         .map(|(count, verb)| format!("{count} page{} {verb}", if *count == 1 { "" } else { "s" }))
         .collect();
     if parts.is_empty() {
-        return format!("{name}: no page has changed");
+        return format!("{name}: no pages changed");
     }
     format!("{name}: {}", parts.join("; "))
 }
