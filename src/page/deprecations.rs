@@ -73,10 +73,9 @@ pub fn warn_about_unknown_word_keys(
             !source.text[..offset].ends_with(|letter| is_name_char(letter) || letter == '.');
 
         if is_global && !name.is_empty() && !known.contains_key(name) {
-            let message = format!("pages no longer have the text `{name}`");
+            let message = format!("the built-in text `{name}` no longer exists");
             let help = format!(
-                "write the text here, or add `{name} = \"…\"` to a file of your own in \
-                 `templates/words`"
+                "write the text here, or add `{name} = \"…\"` to your own file in `templates/words`"
             );
             let span = source.span(offset..name_start + name.len());
             diagnostics.push(Diagnostic::warning(span, message).help(help));

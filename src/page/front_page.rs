@@ -112,7 +112,8 @@ fn resolve_prerequisites<'a>(
     for Spanned { value: name, span } in &card.needs {
         let Some((folder, deck)) = earlier_decks.iter().find(|(folder, _)| folder == name) else {
             let message = format!("`{name}` does not come before this deck");
-            let help = format!("name `{name}` earlier in the command, or remove it from `needs`");
+            let help =
+                format!("list `{name}` earlier on the command line, or remove it from `needs`");
             diagnostics.push(Diagnostic::warning(span.clone(), message).help(help));
             continue;
         };

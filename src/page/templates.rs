@@ -250,10 +250,10 @@ fn warn_about_external_css_urls(style: &Arc<Source>, diagnostics: &mut Diagnosti
 
 fn blocked_url_warning(url: &str, span: Span) -> Diagnostic {
     let message = format!(
-        "browsers will not load `{}`, because a page is self-contained",
+        "browsers will not load `{}`, because pages must be self-contained",
         truncate_for_message(url)
     );
-    let help = "put scripts and styles into the template itself, and images and fonts as \
+    let help = "inline scripts and styles in the template, and embed images and fonts as \
                 `data:…;base64,…`";
     Diagnostic::warning(span, message).help(help)
 }
