@@ -155,7 +155,7 @@ fn validate_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
         && let Some(first) = raw.first()
     {
         let message = format!(
-            "a guess has {} to {} answers",
+            "a guess must have {} to {} answers",
             ANSWER_COUNTS.start(),
             ANSWER_COUNTS.end()
         );
@@ -167,9 +167,10 @@ fn validate_answer_list(raw: &[RawAnswer], reader: &Reader) -> bool {
         && let [first, ..] = raw
         && raw.iter().all(|it| it.right.is_none())
     {
-        let help = "add `right = true` to one of them, or better `when`, a condition at the end of \
-                    the story, or `always` or `breaks`, the name of a claim about every run";
-        let message = "nothing says which of these answers is right";
+        let help = "add `right = true` to one of them; or, to have it checked, add `when` (a \
+                    condition at the end of the story), or `always` or `breaks` (the name of a \
+                    claim about every run)";
+        let message = "no answer is marked as right";
         reader.error(&first.say.span, message, help);
         is_valid = false;
     }
@@ -218,7 +219,7 @@ fn resolve_always_or_breaks(
 
     if let Some(other) = claim.map(|claim| &program.claims[claim]) {
         let message = format!(
-            "`{key}` is for what holds in every state, but `{}` is about what {}",
+            "`{key}` needs a claim that holds in every state, but `{}` is about what {}",
             name.value,
             phrase_for_claim_kind(&other.kind)
         );

@@ -183,7 +183,7 @@ fn resolve_value_table_registers(
         values.extend(found);
 
         if values.len() == n_before {
-            let message = format!("nobody has a register `{}`", name.value);
+            let message = format!("no role has a register `{}`", name.value);
             let all = program.roles.iter().flat_map(|role| &role.registers);
             let help =
                 suggest::unknown_name_help(&name.value, all.map(|register| register.name.as_str()));

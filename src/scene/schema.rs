@@ -329,7 +329,8 @@ pub(crate) enum RawCast {
 }
 
 /// The help for a scene without a usable cast.
-pub(crate) const CAST_HELP: &str = "say who takes part: `cast = { client = 1, server = 1 }`";
+pub(crate) const CAST_HELP: &str =
+    "list the roles and their numbers of actors: `cast = { client = 1, server = 1 }`";
 
 /// The value of `cluster`.
 #[derive(Clone, Debug)]
@@ -485,8 +486,8 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
     keys.report_unknown_keys();
 
     if say.is_none() {
-        let help = "say what happens: `{ say = \"The client asks.\", do = \"client 1\" }`";
-        reader.error(&span, "this beat has no sentence", help);
+        let help = "add `say`: `{ say = \"The client asks.\", do = \"client 1\" }`";
+        reader.error(&span, "this sentence has no text", help);
     }
 
     Some(RawBeat {
@@ -508,7 +509,7 @@ fn parse_button(mut keys: TableReader<'_>) -> Option<RawButton> {
         Some(say) if !clicks.is_empty() => Some(RawButton { say, clicks }),
         _ => {
             let help = "write `{ say = \"Both ask\", do = [\"client 1\", \"client 2\"] }`";
-            let message = "a button needs a text and something to do";
+            let message = "a button needs both `say` and `do`";
             reader.error(&span, message, help).into_none()
         }
     }

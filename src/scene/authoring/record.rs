@@ -238,13 +238,13 @@ fn replay_until(
         reason: why,
     };
     if run.seed >= play.timings.len() {
-        return Err(failed("this run belongs to another scene".to_string()));
+        return Err(failed("this run belongs to a different scene".to_string()));
     }
 
     // The label of a variant with other numbers begins with `N`; labels of lines are in lower case.
     let mut struck = run.struck_labels.iter().flatten();
     if struck.any(|label| label.starts_with('N')) {
-        let why = "this run has other numbers than the scene; change them there first";
+        let why = "this run uses different numbers from the scene; change them in the scene first";
         return Err(failed(why.to_string()));
     }
 

@@ -202,7 +202,7 @@ impl SceneSource {
             _ => {
                 let name = &scene.name;
                 Err(format!(
-                    "put the keys of this scene under a line `[scene.{name}]` first"
+                    "put the keys of this scene under a `[scene.{name}]` header first"
                 ))
             }
         }

@@ -18,7 +18,7 @@ pub fn format_variants(scene: &Scene) -> String {
         return String::new();
     };
     if exercise.variants.is_empty() {
-        return "    no variants yet; a build makes them\n".to_string();
+        return "    no variants yet; build the deck to generate them\n".to_string();
     }
     let mut text = String::new();
     for (number, variant) in (1..).zip(&exercise.variants) {

@@ -83,7 +83,12 @@ impl Bars {
         let play = scene.play.as_ref()?;
         if scene.cluster.is_some() || !scene.bubbles.is_empty() {
             let message = "a picture with bars has no room for `says` and `cluster`";
-            return (reader.error(&raw.span, message, "remove them, or `bars`")).into_none();
+            return (reader.error(
+                &raw.span,
+                message,
+                "remove `says` and `cluster`, or remove `bars`",
+            ))
+            .into_none();
         }
         let role = raw.find_role(&scene.cast, play, reader)?;
         let compiler = Compiler {

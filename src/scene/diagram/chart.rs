@@ -55,14 +55,14 @@ impl Chart {
                 .series
                 .get(1)
                 .map_or(&raw.span, |(title, _)| &title.span);
-            let help = "write one title with its expression, like \
-                        `chart = { \"how many know\" = \"count(p in phones: p.knows = yes)\" }`";
-            let message = "a chart shows exactly one number";
+            let help = "write one title and its expression, like `chart = { \"how many know\" = \
+                        \"count(p in phones: p.knows = yes)\" }`";
+            let message = "a chart must show exactly one number";
             return reader.error(span, message, help).into_none();
         };
         if title.value.trim().is_empty() || title.value.chars().count() > TITLE_CHARS_MAX {
-            let message = format!("the title of a chart needs 1 to {TITLE_CHARS_MAX} characters");
-            let help = "say in a few words what the number is";
+            let message = format!("a chart title must have 1 to {TITLE_CHARS_MAX} characters");
+            let help = "describe the number in a few words";
             return reader.error(&title.span, message, help).into_none();
         }
 

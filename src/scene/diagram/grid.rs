@@ -105,7 +105,7 @@ impl Grid {
     pub(crate) fn resolve(raw: &RawGrid, scene: &mut Scene, reader: &Reader) -> Option<Grid> {
         let program = scene.play.as_ref()?.program.clone();
         let Some(list) = &raw.list else {
-            let help = "name the register that holds it: `grid = { list = \"log\" }`";
+            let help = "name the register that holds the list: `grid = { list = \"log\" }`";
             return (reader.error(&raw.span, "a grid needs a `list`", help)).into_none();
         };
         check_counts(raw, reader)?;
@@ -314,15 +314,15 @@ fn check_counts(raw: &RawGrid, reader: &Reader) -> Option<()> {
     let is_out_of_range =
         |it: &&Spanned<u32>| !(CELLS_MIN..=LIST_MAX).contains(&(it.value as usize));
     let reported = if let Some(cells) = raw.cells.as_ref().filter(is_out_of_range) {
-        let message = format!("a grid cannot have {} cells in a row", cells.value);
+        let message = format!("a grid cannot have {} cells per row", cells.value);
         let help = format!("use a number from {CELLS_MIN} to {LIST_MAX}");
         reader.error(&cells.span, message, help)
     } else if let Some(third) = raw.pointers.get(SIGNS_MAX) {
         let help = "remove it, or show it with `values`";
-        reader.error(&third.span, "a grid has at most two pointers", help)
+        reader.error(&third.span, "a grid can have at most two pointers", help)
     } else if let Some(third) = raw.legend.get(SIGNS_MAX) {
         let help = "write one for solid entries, and one for the others";
-        reader.error(&third.span, "a legend has at most two texts", help)
+        reader.error(&third.span, "a legend can have at most two texts", help)
     } else if let Some(text) = raw.legend.first().filter(|_| raw.solid.is_none()) {
         let message = "the legend explains solid entries, but this grid has no `solid`";
         let help = "add it, as in `solid = \"commit\"`, or remove `legend`";
@@ -361,7 +361,7 @@ fn find_role(
             Some((*index, *id, Spanned { value, span }))
         }
         [] => {
-            let message = format!("no register in this scene is called `{}`", list.value);
+            let message = format!("this scene has no register `{}`", list.value);
             let help = suggest::unknown_name_help(&list.value, known.iter().copied());
             reader.error(&list.span, message, help).into_none()
         }
@@ -409,7 +409,10 @@ impl Resolver<'_> {
         let (index, register) = self.register(name)?;
         if register.shown.is_none() {
             let message = format!("the register `{}` has no label", name.value);
-            let help = format!("end its line in the protocol with `\"{}\"`", name.value);
+            let help = format!(
+                "add `\"{}\"` at the end of its line in the protocol",
+                name.value
+            );
             return self.reader.error(&name.span, message, help).into_none();
         }
         let before = self.registers()[..index].iter();
@@ -421,14 +424,17 @@ impl Resolver<'_> {
         let (index, _) = self.register(name)?;
         if !matches!(self.opening_value(index), Some(Value::List(_))) {
             let message = format!("`{}` is not a list", name.value);
-            let help = "name a register that begins as a list, such as `log = []`";
+            let help = "name a register whose initial value is a list, such as `log = []`";
             return self.reader.error(&name.span, message, help).into_none();
         }
         let list = self.labelled(name)?;
         let first = self.scene.cast.actors_of_role(self.role).next()?;
         let form = &self.scene.registers.get(&first)?.get(list.displayed)?.form;
         if !matches!(form, ValueForm::Cells { .. }) {
-            let message = format!("the label of `{}` shows a text, not the list", name.value);
+            let message = format!(
+                "the label of `{}` shows text instead of the list",
+                name.value
+            );
             let help = format!("in the protocol, label it with just `\"{}\"`", name.value);
             return self.reader.error(&name.span, message, help).into_none();
         }
@@ -448,8 +454,8 @@ impl Resolver<'_> {
             return Some(());
         }
         let help = match allows_table {
-            true => "name a register with a number, or with one for each actor of its role",
-            false => "name a register with the number of solid entries, or with a list of them",
+            true => "name a register that holds a number, or one number for each actor of its role",
+            false => "name a register that holds the number of solid entries, or a list of them",
         };
         let message = format!("`{}` does not hold an index", name.value);
         self.reader.error(&name.span, message, help).into_none()
@@ -470,7 +476,7 @@ impl Resolver<'_> {
             .collect();
         let reported = if positions.len() > 1 {
             let message = format!("several records have a field `{}`", name.value);
-            let help = "rename it in the records that this list does not hold";
+            let help = "rename the field in the records that this list does not hold";
             self.reader.error(&name.span, message, help)
         } else if positions.is_empty() && !is_column {
             let message = format!("no record has a field `{}`", name.value);

@@ -51,7 +51,7 @@ impl Diagram {
         if let Some(second) = spans.into_iter().chain([picture]).flatten().nth(1) {
             let message =
                 "a scene can have only one of `grid`, `ring`, `bars`, `chart` and `picture`";
-            let help = "remove one, or show it on a slide of its own";
+            let help = "remove one, or move it to a separate slide";
             return reader.error(second, message, help).into_none();
         }
 

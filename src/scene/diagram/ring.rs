@@ -103,7 +103,8 @@ impl Ring {
             scene.chosen_fills.entry(role).or_insert(Some(index));
         } else if !scene.chosen_fills.contains_key(&role) {
             let message = format!("`{}` has no label, so it cannot colour the ring", at.value);
-            let help = "put a quoted text after it in the protocol, or choose another with `fill`";
+            let help = "add a quoted label after it in the protocol, or choose another register \
+                        with `fill`";
             reader.warning(&at.span, message, help);
         }
         Some(ring)
@@ -275,12 +276,12 @@ fn validate_shape(
     reader: &Reader,
 ) -> Option<()> {
     if !SIZES.contains(&size.value) {
-        let message = format!("a ring cannot have the size {}", size.value);
-        let help = format!("use {} to {} places", SIZES.start(), SIZES.end());
+        let message = format!("{} is not a valid ring size", size.value);
+        let help = format!("use a size from {} to {}", SIZES.start(), SIZES.end());
         return reader.error(&size.span, message, help).into_none();
     }
     if let Some(first) = raw.first.as_ref().filter(|first| first.value > 1) {
-        let message = format!("the places of a ring cannot begin with {}", first.value);
+        let message = format!("the positions on a ring cannot start at {}", first.value);
         let help = "write 0 or 1";
         return reader.error(&first.span, message, help).into_none();
     }
@@ -317,7 +318,7 @@ fn find_register(
     let owner = only_role.map_or("this scene".to_string(), |role| {
         format!("`{}`", scene.cast.roles[role].0)
     });
-    let message = format!("no register of {owner} is called `{}`", name.value);
+    let message = format!("{owner} has no register `{}`", name.value);
     let help = suggest::unknown_name_help(&name.value, known);
     reader.error(&name.span, message, help).into_none()
 }

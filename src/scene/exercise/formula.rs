@@ -104,8 +104,8 @@ impl Template {
 impl Compiler<'_> {
     /// Compiles the key `for` into the set or list of its members.
     pub fn compile_members(self, text: &Spanned<String>) -> Option<Formula> {
-        let help = "write one name and its members, like `for = \"s in servers\"`";
-        let message = "this is not a name with its members";
+        let help = "write one variable and what it ranges over, like `for = \"s in servers\"`";
+        let message = "expected `NAME in MEMBERS`";
         if text.value.split_whitespace().nth(1) != Some("in") {
             return self.reader.error(&text.span, message, help).into_none();
         }
@@ -159,7 +159,7 @@ impl Compiler<'_> {
             depth = (depth + i32::from(character == '{') - i32::from(character == '}')).max(0);
         }
         if depth > 0 {
-            let message = "a `{` in this text is not closed";
+            let message = "a `{` in this text is never closed";
             let help = "write values like `{s.term}`";
             return self.reader.error(&source.span, message, help).into_none();
         }
@@ -177,8 +177,8 @@ impl Compiler<'_> {
         };
         let condition = self.compile(&format!("some {members}: ({text})"), source)?;
         let Expr::Each(.., body) = condition.body else {
-            let help = "check its brackets";
-            let message = "this is not one expression";
+            let help = "check its parentheses";
+            let message = "this is not a single expression";
             return self.reader.error(&source.span, message, help).into_none();
         };
         Some(Condition {

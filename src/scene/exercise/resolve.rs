@@ -27,7 +27,7 @@ pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &
         let is_control = |key| matches!(key, SceneKey::Buttons | SceneKey::Values);
         if key.is_some_and(|key| key.spec().purpose != Purpose::Setup || is_control(key)) {
             let message = format!("an exercise cannot have `{}`", filled.value);
-            let help = "remove it, or give the exercise a scene of its own";
+            let help = "remove it, or move the exercise to its own scene";
             reader.error(&filled.span, message, help);
         }
     }
@@ -118,14 +118,14 @@ fn resolve_question(raw: &RawExercise, scene: &Scene, compiler: Compiler<'_>) ->
         reader.error(
             &once.span,
             "`once` needs a `value`",
-            "add one, or remove it",
+            "add `value`, or remove `once`",
         );
     }
     if let (Some(change), []) = (raw.change.first(), &raw.occur[..]) {
         reader.error(
             &change.span,
             "`change` needs `occur`",
-            "add it, or use `without`",
+            "add `occur`, or use `without`",
         );
     }
 
@@ -135,22 +135,23 @@ fn resolve_question(raw: &RawExercise, scene: &Scene, compiler: Compiler<'_>) ->
             let once = optional(&raw.once, |it| compiler.compile_condition(it));
             let (span, value) = (&value.span, compiler.compile_value(&value.value, value)?);
             if raw.once.is_none() && is_shown_collection(&value, scene) {
-                let message = "the picture shows this list or set, and so the answer";
-                let help = "leave it out with `show`, or ask about a later moment with `once`";
+                let message = "the picture shows this list or set, which gives away the answer";
+                let help =
+                    "hide it by leaving it out of `show`, or ask about a later moment with `once`";
                 return reader.error(span, message, help).into_none();
             }
             Some(Question::Value { value, once: once? })
         }
         (None, None, [first, ..]) => {
             let (message, help) = if raw.members.is_some() {
-                ("`occur` is about the whole state", "remove `for`")
+                ("`occur` asks about the whole state", "remove `for`")
             } else if raw.after.is_some() {
                 (
                     "`occur` asks about all runs of the protocol",
                     "remove `after`",
                 )
             } else if scene.shows_history() {
-                let help = "remove the time lines or the diagram, or ask with `can`";
+                let help = "remove the timelines or the diagram, or use `can` instead";
                 (
                     "`occur` compares states, but this picture shows a run",
                     help,
@@ -199,7 +200,7 @@ fn resolve_compared_registers(
     };
     let mut is_valid = true;
     for name in names.iter().filter(|it| known().all(|k| k != it.value)) {
-        let message = format!("nobody has a register `{}`", name.value);
+        let message = format!("no role has a register `{}`", name.value);
         let help = suggest::unknown_name_help(&name.value, known());
         reader.error(&name.span, message, help);
         is_valid = false;
@@ -234,10 +235,13 @@ fn resolve_tricky_case(raw: &RawExercise, compiler: Compiler<'_>) -> Option<Opti
     let (when, answer) = &raw.tricky;
     let answer = optional(answer, |answer| {
         let (message, help) = match answer.value.as_str() {
-            _ if raw.value.is_some() => ("a value is neither yes nor no", "remove `answer`"),
+            _ if raw.value.is_some() => (
+                "an exercise with `value` has no yes or no answer",
+                "remove `answer`",
+            ),
             _ if when.is_none() => ("this case has no condition", "add `when`"),
             word @ ("yes" | "no") => return Some(word == "yes"),
-            _ => ("this is not an answer", "write \"yes\" or \"no\""),
+            _ => ("invalid `answer`", "write \"yes\" or \"no\""),
         };
         let error = compiler.reader.error(&answer.span, message, help);
         error.into_none()
@@ -253,7 +257,7 @@ fn resolve_steps(raw: &RawExercise, reader: &Reader) -> Option<[u32; 2]> {
     };
     if raw.steps.len() > 2 || least.value > most.value || most.value > STEPS_MAX {
         let help = format!("write a number up to {STEPS_MAX}, or a range like `[6, 12]`");
-        let error = reader.error(&most.span, "this is not a number of steps", help);
+        let error = reader.error(&most.span, "invalid number of steps", help);
         return error.into_none();
     }
     Some([least.value, most.value])
@@ -274,7 +278,7 @@ fn resolve_messages(raw: &RawExercise, reader: &Reader) -> Option<MessageFate> {
         "lost" => Some(MessageFate::Lost),
         other => {
             let help = suggest::unknown_name_help(other, ["kept", "delivered", "lost"]);
-            let message = format!("messages cannot be `{other}`");
+            let message = format!("`{other}` is not a valid value for `messages`");
             reader.error(&fate.span, message, help).into_none()
         }
     }
@@ -284,8 +288,9 @@ fn resolve_variant_count(raw: &RawExercise, reader: &Reader) -> Option<usize> {
     match &raw.variants {
         Some(count) if !VARIANT_COUNTS.contains(&count.value) => {
             let (least, most) = VARIANT_COUNTS.into_inner();
-            let message = format!("an exercise has {least} to {most} variants");
-            let help = "exam sheets get as many more as they need";
+            let message = format!("an exercise must have {least} to {most} variants");
+            let help =
+                "choose a number in this range; exam sheets generate more variants as needed";
             reader.error(&count.span, message, help).into_none()
         }
         count => Some(count.as_ref().map_or(VARIANTS_DEFAULT, |it| it.value) as usize),

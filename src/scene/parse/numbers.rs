@@ -61,7 +61,7 @@ fn resolve_adjustable_number(
     let (label, initial) = if let Some((role, index)) = role {
         let n_max = u32::from(ACTORS_PER_ROLE_MAX);
         if let Some(invalid) = values.iter().find(|it| !(1..=n_max).contains(&it.value)) {
-            let message = format!("a cast has 1 to {n_max} actors per role");
+            let message = format!("a cast must have 1 to {n_max} actors per role");
             return reader
                 .error(&invalid.span, message, "remove it")
                 .into_none();
@@ -93,7 +93,7 @@ fn resolve_adjustable_number(
     if values.len() < 2 {
         let message = format!("readers can only choose {initial} here");
         let help = format!(
-            "list other values, too: `{} = [{initial}, {}]`",
+            "add more values: `{} = [{initial}, {}]`",
             name.value,
             initial + 1
         );
@@ -127,7 +127,7 @@ pub(crate) fn build_number_variants(
             let ((name, value), _) = new.next().expect("the scene itself has been read");
 
             let message = format!("this scene cannot start with `{} = {value}`", name.value);
-            let help = "remove that value, or whatever the scene says about single actors";
+            let help = "remove that value, or stop referring to individual actors in this scene";
             reader.error(&name.span, message, help);
             break;
         };

@@ -53,7 +53,8 @@ pub(crate) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader:
         && program.outcome.is_none()
     {
         let message = "the protocol has no `outcome`, so `endings` is ignored";
-        let help = "name the register that tells runs apart: `outcome learner.request`";
+        let help = "add a line to the protocol that names the register with the result of a run: \
+                    `outcome learner.request`";
         reader.warning(&word.span, message, help);
     }
 }
@@ -72,7 +73,7 @@ pub(crate) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
             "orders" => budget.orders = *number,
             other => {
                 let remedy = suggest::unknown_name_help(other, ["states", "orders"]);
-                let message = format!("`{other}` is not part of a budget");
+                let message = format!("unknown budget key `{other}`");
                 reader.error(&name.span, message, remedy);
             }
         }
@@ -133,7 +134,7 @@ pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) 
 
     let network_key = raw.waits.first().or(raw.dare.as_ref());
     if let Some(other) = network_key.filter(|_| !is_network) {
-        let message = "in this scene, readers do not decide which message arrives next";
+        let message = "this key only works when readers decide which message arrives next";
         let help = "write `drive = \"network\"`";
         reader.error(&other.span, message, help);
     }
@@ -147,7 +148,7 @@ pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) 
         "auto" => Drive::Auto,
         "network" => resolve_network_drive(raw, &drive.span, program, reader),
         other => {
-            let message = format!("`{other}` is not a valid `drive`");
+            let message = format!("`{other}` is not a valid value for `drive`");
             let help = "write `step` if each click is one action, `auto` if actors act on their \
                         own, or `network` if readers decide which message arrives next";
             let help = Help {
@@ -169,7 +170,7 @@ fn resolve_network_drive(
 ) -> Drive {
     let has_queue = program.roles.iter().any(may_leave_message_in_queue);
     let problem = if program.has_fifo_channels() {
-        Some("its channels keep order")
+        Some("it has `channels keep order`")
     } else if has_queue {
         Some("some of its messages wait in a queue until a condition holds")
     } else if program.messages.len() > MESSAGES_MAX {
@@ -227,7 +228,7 @@ pub(crate) fn resolve_allowed_faults(
 
     for fault in &raw.faults {
         let Some(row) = Fault::find_by_name(&fault.value) else {
-            let message = format!("`{}` is not a fault", fault.value);
+            let message = format!("unknown fault `{}`", fault.value);
             let all = FAULTS.map(|row| format!("`{}`", row.name)).join(", ");
             let remedy = match Fault::find_by_synonym(&fault.value) {
                 Some(meant) => {
@@ -279,15 +280,16 @@ pub(crate) fn resolve_find_or_dare(
     let is_dare = raw.dare.is_some();
 
     if let (Some(dare), Some(find)) = (&raw.dare, &raw.find) {
-        let message = "a scene cannot both dare its readers to do something and show how";
-        let help = "remove `find`: readers can ask how it is done";
+        let message = "a scene cannot have both `dare` and `find`";
+        let help = "remove `find`; readers can ask for the solution to a dare";
         let twice = Diagnostic::error(find.span.clone(), message)
-            .with_related_span(dare.span.clone(), "what they are dared to do");
+            .with_related_span(dare.span.clone(), "the dare is here");
         reader.report(twice.help(help));
     }
 
     if let Some(never) = raw.never.as_ref().filter(|_| !is_dare) {
-        let message = "`never` is what a page says if readers cannot do what it dares them to do";
+        let message =
+            "`never` is the text shown when a dare is impossible, but this scene has no `dare`";
         let help = "add `dare`, or remove `never`";
         reader.error(&never.span, message, help);
     }
@@ -309,9 +311,9 @@ pub(crate) fn resolve_find_or_dare(
             SceneKey::Find
         };
         let key = key.name();
-        let message = format!("a scene cannot have both `{key}` and a run of its own");
+        let message = format!("a scene cannot have both `{key}` and a scripted run");
         let error = Diagnostic::error(click.clone(), message)
-            .with_related_span(name.span.clone(), "asked for here");
+            .with_related_span(name.span.clone(), "requested here");
         reader.report(error.help("remove one of them"));
     }
 

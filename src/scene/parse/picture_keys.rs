@@ -112,7 +112,7 @@ impl ActorResolver<'_> {
     fn resolve_actors(self, name: &Spanned<String>) -> Vec<Actor> {
         let actors = self.cast.find_actors(&name.value);
         if actors.is_empty() {
-            let message = format!("nobody in this scene is called `{}`", name.value);
+            let message = format!("this scene has no actor or role `{}`", name.value);
             let remedy = self.help_for_unknown_name(&name.value);
             self.reader.error(&name.span, message, remedy);
         }
@@ -171,7 +171,7 @@ impl ActorResolver<'_> {
 
         if role.is_none() {
             let all = self.cast.roles.iter().map(|(role, _)| role.as_str());
-            let message = format!("no role in this scene is called `{name}`");
+            let message = format!("this scene has no role `{name}`");
             let remedy = suggest::unknown_name_help(name, all);
             self.reader.error(span, message, remedy);
         }
@@ -216,7 +216,10 @@ impl ActorResolver<'_> {
     /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
     fn parse_messages_in_flight(self, message: &Spanned<String>) -> Vec<Flight> {
         let Some([from, to, label]) = split_sender_receiver_label(&message.value) else {
-            let error = format!("`{}` does not say who sends what to whom", message.value);
+            let error = format!(
+                "`{}` does not name a sender, a receiver and a message",
+                message.value
+            );
             let help = "write \"client 1 > server 2: pay 10\"";
             self.reader.error(&message.span, error, help);
             return Vec::new();
@@ -339,7 +342,11 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegist
 
 fn report_too_many_registers(reader: &Reader, span: &Span) {
     let message = format!("more than {REGISTERS_MAX} registers");
-    reader.error(span, message, "show only those that matter on this slide");
+    reader.error(
+        span,
+        message,
+        "show only the registers that matter on this slide",
+    );
 }
 
 /// Returns a text for the picture, and reports an error if it is too long or has several lines.

@@ -151,7 +151,7 @@ impl PlayResolver<'_> {
         let name = self.protocol;
 
         let Some(program) = deck.protocols.get(&name.value) else {
-            let message = format!("there is no protocol `{}`", name.value);
+            let message = format!("unknown protocol `{}`", name.value);
             let remedy =
                 suggest::unknown_name_help(&name.value, deck.protocols.keys().map(String::as_str));
             let text = format!("{remedy} (protocols are in protocols/NAME.protocol)");
@@ -254,7 +254,7 @@ impl PlayResolver<'_> {
         let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
 
         if actors > ACTORS_MAX {
-            let message = format!("a cast with a protocol has up to {ACTORS_MAX} actors");
+            let message = format!("a scene with a protocol can have at most {ACTORS_MAX} actors");
             reader.error(place, message, "use a smaller cast");
             is_valid = false;
         }
@@ -295,9 +295,9 @@ impl PlayResolver<'_> {
         let (start, demo) = (start?, demo?);
 
         if let Some((_, place)) = demo.iter().find(|(click, _)| click.time_ms.is_some()) {
-            let message = "this demo has times";
-            let help = "write a `story` instead, which needs no times; `synod tell SCENE` prints \
-                        one to start from";
+            let message = "this demo has hard-coded times";
+            let help =
+                "write a `story` instead, which needs no times; `synod tell SCENE` prints a draft";
             reader.warning(place, message, help);
         }
 
@@ -416,8 +416,9 @@ fn report_unhealable_isolation(
         if let ClickAction::ActorFault(Fault::Isolate, actor) = click.action
             && opening.actors[actor].is_disconnected()
         {
-            let message = "this actor is isolated when the slide opens, and nobody can heal it";
-            let help = "let readers do it, with `faults = [\"heal\"]`, or make the actor `dead`";
+            let message =
+                "this actor is isolated when the slide opens, and readers cannot reconnect it";
+            let help = "let them reconnect it with `faults = [\"heal\"]`, or make the actor `dead`";
             reader.error(&raw.span, message, help);
         }
     }

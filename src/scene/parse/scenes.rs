@@ -178,14 +178,13 @@ fn validate_sequence_diagram_key(
     raw: &RawScene,
 ) -> bool {
     if picture.value != "lines" {
-        let help = "write \"lines\" for a line for each actor, along which time runs, \"cards\" \
-                    for a card with all values of each actor, \"shapes\" for nothing but the \
-                    actors, or remove it";
+        let help = "write \"lines\" for one timeline per actor, \"cards\" for a card with each \
+                    actor's values, or \"shapes\" for just the actors; or remove this key";
         let help = Help {
             text: help.to_string(),
             ..suggest::unknown_name_help(&picture.value, ["lines", "cards", "shapes"])
         };
-        let message = format!("`{}` is not a picture", picture.value);
+        let message = format!("`{}` is not a valid value for `picture`", picture.value);
         reader.error(&picture.span, message, help);
         return false;
     }
@@ -193,23 +192,27 @@ fn validate_sequence_diagram_key(
     let drive = raw.drive.as_ref();
     let (message, help) = if raw.protocol.is_none() {
         (
-            "this scene has no protocol, so its lines would have no events",
+            "this scene has no protocol, so its timelines would be empty",
             "add one: `protocol = \"clock\"`",
         )
     } else if drive.is_some_and(|drive| drive.value == "network") {
         (
-            "readers cannot deliver messages in a picture with lines",
+            "readers cannot deliver messages in a picture with timelines",
             "remove `picture`, or use another `drive`",
         )
     } else if scene.cluster.is_some() || !scene.bubbles.is_empty() {
         (
-            "a picture with lines has no room for `says` and `cluster`",
-            "remove them, or `picture`",
+            "a picture with timelines has no room for `says` and `cluster`",
+            "remove `says` and `cluster`, or remove `picture`",
         )
     } else {
         if scene.has_explicit_connections {
-            let message = "a picture with lines ignores `channels`";
-            reader.warning(&picture.span, message, "remove `channels`, or `picture`");
+            let message = "a picture with timelines ignores `channels`";
+            reader.warning(
+                &picture.span,
+                message,
+                "remove either `channels` or `picture`",
+            );
         }
         return true;
     };
@@ -227,14 +230,17 @@ fn resolve_continued_scene_index(
         .iter()
         .position(|scene| scene.name == after.value);
     let Some(index) = index else {
-        let message = format!("no scene above this one is called `{}`", after.value);
+        let message = format!("there is no scene `{}` above this one", after.value);
         let all = earlier_scenes.iter().map(|scene| scene.name.as_str());
         let remedy = suggest::unknown_name_help(&after.value, all);
         return reader.error(&after.span, message, remedy).into_none();
     };
 
     if earlier_scenes[index].play.is_some() {
-        let message = format!("`{}` plays, so no picture can continue it", after.value);
+        let message = format!(
+            "`{}` has a protocol, so `after` cannot continue it",
+            after.value
+        );
         let help = "name a scene without a `protocol`";
         return reader.error(&after.span, message, help).into_none();
     }
@@ -258,8 +264,8 @@ fn check_keys_that_forbid_protocol(
     let keys = SceneKey::ALL.iter();
     let mut forbidden = keys.filter(|key| key.spec().protocol == ProtocolUse::Forbidden);
     if let Some(text) = forbidden.find_map(error_span) {
-        let message = "this is only for pictures that stand still, and this scene has a protocol";
-        reader.error(&text.span, message, "remove it, or remove `protocol`");
+        let message = "this key is only for static pictures, but this scene has a protocol";
+        reader.error(&text.span, message, "remove either this key or `protocol`");
     }
 }
 
@@ -274,7 +280,7 @@ fn check_keys_that_need_protocol(filled_keys: &[Spanned<String>], reader: &Reade
 
     // All of them have the same remedy, so one error is enough.
     if let Some(key) = keys_with(ProtocolUse::Required).next() {
-        let message = "this scene has no protocol, so it cannot play anything";
+        let message = "this key needs a protocol, but this scene has none";
         reader.error(&key.span, message, help);
         return;
     }
@@ -294,8 +300,11 @@ fn resolve_cast(
 ) -> Option<Cast> {
     if let Some(previous) = previous {
         if let RawCast::Roles(span, _) = raw {
-            let message = format!("this scene has the same cast as `{}`", previous.name);
-            reader.error(span, message, "remove `cast`, or `after`");
+            let message = format!(
+                "this scene already inherits its cast from `{}`",
+                previous.name
+            );
+            reader.error(span, message, "remove either `cast` or `after`");
         }
         return Some(previous.cast.clone());
     }
@@ -328,18 +337,18 @@ fn build_cast(
 
     for (role, number) in roles.iter().cloned() {
         if number == 0 || number > u32::from(ACTORS_PER_ROLE_MAX) {
-            let message = format!("a cast has 1 to {ACTORS_PER_ROLE_MAX} actors per role");
+            let message = format!("a cast must have 1 to {ACTORS_PER_ROLE_MAX} actors per role");
             let help = match number {
                 0 => "remove roles that have no actors",
-                _ => "use fewer",
+                _ => "use fewer actors",
             };
             reader.error(&role.span, message, help);
         }
 
         if !is_valid_role_name(&role.value) {
-            let message = format!("`{}` is not the name of a role", role.value);
+            let message = format!("`{}` is not a valid role name", role.value);
             let help = "use up to 16 lower-case letters from a to z, like `acceptor`; to show \
-                        readers another name, set `name` in deck.toml";
+                        readers a different name, set `name` in deck.toml";
             reader.error(&role.span, message, help);
         }
 
@@ -350,7 +359,7 @@ fn build_cast(
     }
 
     if !(1..=ROLES_MAX).contains(&cast.roles.len()) {
-        let message = format!("a cast has 1 to {ROLES_MAX} roles");
+        let message = format!("a cast must have 1 to {ROLES_MAX} roles");
         reader.error(span, message, "write `cast = { client = 1, server = 1 }`");
     }
 
@@ -369,8 +378,8 @@ fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Span]) {
             .map_or(role, |called| &called.one);
         if let Some(other) = display_names.iter().position(|other| other == name) {
             let other = &cast.roles[other].0;
-            let message = format!("readers see the name `{name}` for `{role}` and for `{other}`");
-            let help = "give one of them another `name` in deck.toml";
+            let message = format!("the name `{name}` is shown for both `{role}` and `{other}`");
+            let help = "give one of them a different `name` in deck.toml";
             reader.error(&spans[index], message, help);
         }
 

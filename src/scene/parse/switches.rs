@@ -86,7 +86,7 @@ fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Sp
     match &raw.switches.all {
         Some(place) => {
             if play.full_program.labels.is_empty() {
-                let message = format!("`{}` has no line with a label", play.protocol);
+                let message = format!("`{}` has no labelled lines", play.protocol);
                 let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
                 reader.error(place, message, help);
             }
@@ -136,8 +136,9 @@ pub(crate) fn resolve_omitted_line_labels(
 
         if !program.off_labels.contains(&id) {
             let name = &label.value;
-            let message = format!("the protocol has the line `@{name}` anyway");
-            let help = format!("if only some scenes should have it, write `@{name} off` there");
+            let message = format!("the line `@{name}` is already enabled in the protocol");
+            let help =
+                format!("to enable it only in some scenes, write `@{name} off` in the protocol");
             reader.warning(&label.span, message, help);
         }
 
@@ -151,8 +152,10 @@ pub(crate) fn resolve_omitted_line_labels(
 
         if program.off_labels.contains(&id) {
             let name = &label.value;
-            let message = format!("the line `@{name}` is `off` in the protocol anyway");
-            let help = format!("remove it here; `with = [\"{name}\"]` puts the line in");
+            let message = format!("the line `@{name}` is already `off` in the protocol");
+            let help = format!(
+                "remove it from this list; to enable the line, write `with = [\"{name}\"]`"
+            );
             reader.warning(&label.span, message, help);
         }
 

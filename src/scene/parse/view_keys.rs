@@ -18,7 +18,7 @@ pub(crate) fn apply_view_keys(scene: &mut Scene, raw: &RawScene, reader: &Reader
     for (role, register) in &raw.fill.0 {
         let Some(index) = scene.cast.role_index(&role.value) else {
             let roles = scene.cast.roles.iter().map(|(name, _)| name.as_str());
-            let message = format!("no role in this scene is called `{}`", role.value);
+            let message = format!("this scene has no role `{}`", role.value);
             reader.error(
                 &role.span,
                 message,
@@ -88,8 +88,8 @@ fn hide_unlisted_registers(scene: &mut Scene, names: &[Spanned<String>], reader:
 }
 
 fn report_unknown_register(name: &Spanned<String>, known: &BTreeSet<String>, reader: &Reader) {
-    let message = format!("no register with a label is called `{}`", name.value);
+    let message = format!("there is no labelled register `{}`", name.value);
     let mut help = suggest::unknown_name_help(&name.value, known.iter().map(String::as_str));
-    help.text += " (a register gets its label from a quoted text in the protocol)";
+    help.text += " (to label a register, add a quoted text after it in the protocol)";
     reader.error(&name.span, message, help);
 }

@@ -81,7 +81,10 @@ fn parse_styles(
             continue;
         }
         let quote = |names: &[&str]| format!("`{}`", names.join("`, `"));
-        let message = format!("`{}` is not a colour or a form for values", style.value);
+        let message = format!(
+            "`{}` is not a valid colour or form for a value",
+            style.value
+        );
         let help = format!(
             "use a colour ({}), a form ({}), one of each, like \"yellow crown\", or `{PLAIN}`",
             quote(&Fill::ALL.map(Fill::name)),
@@ -115,7 +118,7 @@ fn warn_about_unseen_words(
         if !seen.contains(&word.value.replace(' ', "_")) {
             let message = format!("no picture shows the value `{}`", word.value);
             let mut help = suggest::unknown_name_help(&word.value, seen.iter().map(String::as_str));
-            help.text += " (only values in messages, and in registers with a label, count)";
+            help.text += " (only values in messages and in labelled registers count)";
             diagnostics.push(Diagnostic::warning(word.span.clone(), message).help(help));
         }
     }

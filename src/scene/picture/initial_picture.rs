@@ -31,8 +31,8 @@ pub fn attach_play_and_opening_state(
     reader: &Reader,
 ) {
     if !scene.registers.is_empty() {
-        let help = "remove `registers`; the quoted texts in the protocol say what is shown";
-        let message = "a scene with a `protocol` cannot have `registers` as well";
+        let help = "remove `registers`; the quoted labels in the protocol determine what is shown";
+        let message = "a scene cannot have both `protocol` and `registers`";
         reader.error(protocol_span, message, help);
     }
 

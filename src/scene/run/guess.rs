@@ -94,7 +94,8 @@ impl Play {
             .find(|it| matches!(it.right_if, RightIf::Holds(_)));
 
         if let Some(answer) = about_end.filter(|_| self.story.beats.is_empty()) {
-            let message = "there is no story at whose end this answer could be right";
+            let message =
+                "this answer is checked at the end of the story, but the scene has no story";
             let help = "add a `story`, or ask about every run with `always` and `breaks`";
             diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
             return;
@@ -123,7 +124,7 @@ impl Play {
                 let span = first.say.span.clone();
                 let mut error = Diagnostic::error(span, "several of these answers are right");
                 for other in others {
-                    error = error.with_related_span(other.say.span.clone(), "this one, too");
+                    error = error.with_related_span(other.say.span.clone(), "also right");
                 }
                 error
             }
@@ -166,10 +167,12 @@ impl Play {
         if !breaks && !result.complete {
             let name = &self.program.claims[claim].name;
             let states = format_thousands(result.states);
-            let message = format!("nobody knows whether `{name}` always holds in this scene");
+            let message = format!(
+                "the search could not determine whether `{name}` always holds in this scene"
+            );
             let help = format!(
-                "it holds in the {states} states that were searched, but there are more: use a \
-                 smaller cast, lower a limit, or offer fewer faults"
+                "it holds in the {states} states searched, but there are more; use a smaller \
+                 cast, lower a limit, or allow fewer faults"
             );
             diagnostics.push(Diagnostic::error(answer.say.span.clone(), message).help(help));
             return None;

@@ -26,7 +26,7 @@ const ARRIVALS_MAX: usize = 20;
 /// Returns the error for a move that cannot be replayed. Its index is of no use to authors.
 fn invalid_move_error(_: usize) -> RuntimeError {
     RuntimeError {
-        message: "a move that does not fit".to_string(),
+        message: "a step of this run cannot be replayed".to_string(),
         range: 0..0,
     }
 }

@@ -194,12 +194,13 @@ fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> D
     // without a single move.
     let (message, help) = match (&claim.kind, result.complete) {
         (ClaimKind::Possible, _) if !result.broken.is_empty() => (
-            format!("`{name}` is out of reach as soon as the slide opens"),
+            format!("`{name}` is already unreachable when the slide opens"),
             "start the scene earlier, or remove `find`",
         ),
         (ClaimKind::Possible, true) => (
             format!("`{name}` always stays possible in this scene"),
-            "leave out the line that keeps it possible: `without = [\"LABEL\"]`, or remove `find`",
+            "disable the line that keeps it possible with `without = [\"LABEL\"]`, or remove \
+             `find`",
         ),
 
         _ if is_at_start => {
@@ -216,10 +217,10 @@ fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> D
         ),
         (ClaimKind::Eventually, true) => (
             format!("`{name}` always happens in this scene"),
-            "leave out the line that makes it happen: `without = [\"LABEL\"]`, or remove `find`",
+            "disable the line that makes it happen with `without = [\"LABEL\"]`, or remove `find`",
         ),
         (ClaimKind::Eventually, false) => (
-            format!("the search could not tell whether `{name}` happens"),
+            format!("the search could not determine whether `{name}` happens"),
             "use a smaller cast, or lower a limit",
         ),
 

@@ -152,7 +152,7 @@ impl Compiler<'_> {
             reads_messages |= matches!(expr, Expr::UnderWay(_));
         });
         if reads_messages {
-            let message = "bars cannot depend on the messages that are under way";
+            let message = "bars cannot depend on messages that are `under way`";
             let help = "use a register, or `effect = \"ROLE gets MESSAGE\"`";
             return self.reader.error(span, message, help).into_none();
         }
@@ -170,7 +170,7 @@ impl Compiler<'_> {
             (role.registers.iter().map(|it| format!("`{}`", it.name))).collect();
         let help = match names.is_empty() {
             true => format!(
-                "`{}` has no registers; set `role` to another one",
+                "`{}` has no registers; set `role` to a different role",
                 role.name
             ),
             false => format!("the registers of `{}` are {}", role.name, names.join(", ")),

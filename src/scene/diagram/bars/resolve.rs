@@ -13,8 +13,8 @@ use crate::table::toml_reader::Spanned;
 
 type Text = Spanned<String>;
 
-const FORMS_HELP: &str = "write `while = \"phase = waiting\"` for the operations of a run, or \
-                          `from = \"begins\", to = \"ends\"` for times in registers";
+const FORMS_HELP: &str = "write `while = \"phase = waiting\"` to draw the operations of a run, or \
+                          `from = \"begins\", to = \"ends\"` to draw times stored in registers";
 
 impl RawBars {
     /// Whether the times come from the run, and not from registers.
@@ -40,17 +40,19 @@ impl RawBars {
         let reader = compiler.reader;
         let others = [&self.from, &self.to, &self.order, &self.before, &self.after];
         if let Some(text) = others.into_iter().flatten().next() {
-            let message = "this is for times in registers, but these bars have `while`";
+            let message =
+                "this key is for times stored in registers, so it cannot be combined with `while`";
             return reader.error(&text.span, message, FORMS_HELP).into_none();
         }
         let count = self.conditions.len();
         let lists = [&self.label, &self.result, &self.effect];
         if let Some(list) = (lists.iter()).find(|list| list.len() > 1 && list.len() != count) {
             let message = format!(
-                "this list has {} texts, but `while` has {count}",
+                "this list has {} entries, but `while` has {count}",
                 list.len()
             );
-            let help = "write one text for all operations, or one for each; `\"\"` leaves one out";
+            let help =
+                "write one entry for all operations, or one for each; use `\"\"` to skip one";
             return reader.error(&list[0].span, message, help).into_none();
         }
 
@@ -75,13 +77,14 @@ impl RawBars {
     pub(super) fn schedule(&self, play: &Play, compiler: &Compiler) -> Option<Schedule> {
         let reader = compiler.reader;
         let (Some(from), Some(to)) = (&self.from, &self.to) else {
-            let message = "nothing says when these bars begin and end";
+            let message = "these bars need either `while`, or both `from` and `to`";
             return reader.error(&self.span, message, FORMS_HELP).into_none();
         };
         let mut others = (self.result.iter().chain(&self.effect)).chain(self.label.get(1));
         if let Some(text) = others.next() {
-            let message = "this is for the operations of a run, but these bars have no `while`";
-            let help = "with `from` and `to`, write one `label`, and `order` for the effects";
+            let message = "this is only allowed for bars with `while`";
+            let help = "with `from` and `to`, write a single `label`, and use `order` to show \
+                        when operations take effect";
             return reader.error(&text.span, message, help).into_none();
         }
         let band = match (&self.before, &self.after, &self.order) {
@@ -128,7 +131,7 @@ fn parse_trigger(text: &Text, cast: &Cast, compiler: &Compiler) -> Option<Trigge
     let [role, "gets", name] = words[..] else {
         if words.contains(&"gets") {
             let help = "name a role and a message, without numbers: `server gets request`";
-            let message = "this is neither `ROLE gets MESSAGE` nor a condition";
+            let message = "expected `ROLE gets MESSAGE` or a condition";
             return reader.error(&text.span, message, help).into_none();
         }
         return compiler.condition(text).map(Trigger::Condition);
@@ -152,7 +155,7 @@ fn find_role_in_cast(
 ) -> Option<RoleId> {
     let role = cast.role_index(name).and(program.find_role(name));
     if role.is_none() {
-        let message = format!("no role in this scene is called `{name}`");
+        let message = format!("this scene has no role `{name}`");
         let names = cast.roles.iter().map(|(name, _)| name.as_str());
         reader.error(span, message, suggest::unknown_name_help(name, names));
     }
