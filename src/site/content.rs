@@ -316,9 +316,9 @@ pub(super) fn load_settings(
     };
 
     if settings.language == translation.language {
-        let message = format!("the deck itself is in `{}`", settings.language);
-        let help = "write the language of your slides here, like `language = \"de\"`, or translate \
-                    them into another one";
+        let message = format!("the deck is already written in `{}`", settings.language);
+        let help = "set the language that your slides are written in, like `language = \"de\"`, \
+                    or translate them into a different language";
         diagnostics.push(Diagnostic::error(source.span(0..0), message).help(help));
     }
 
@@ -331,9 +331,9 @@ fn load_search_cache(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCa
     if ResultCache::has_only_unparsable_entries(&inputs.checks) {
         let path = format!("{}/.checks", inputs.content.name);
         let file = Source::new(path, "");
-        let message = "the results of earlier searches cannot be read";
-        let help = "they may be from another version of Synod. You need not do anything: the next \
-                    build searches again, and replaces this file";
+        let message = "the cached search results cannot be read";
+        let help = "they may be from another version of Synod; the next build reruns the searches \
+                    and replaces this file, so you do not need to do anything";
         diagnostics.push(Diagnostic::warning(file.span(0..0), message).help(help));
     }
 
@@ -438,13 +438,13 @@ pub fn find_playable_scene<'a>(
     diagnostics.push(match named {
         Some(scene) => {
             let message = format!("nothing happens in the scene `{name}`");
-            let help = "a scene that plays has a `protocol`, and a `story` or a `demo`";
+            let help = "give it a `protocol`, and a `story` or a `demo`";
             Diagnostic::error(scene.span.clone(), message).help(help)
         }
         None => {
             let path = format!("{}/scenes.toml", content.name);
             let source = Source::new(path, "");
-            let message = format!("no scene that plays is called `{name}`");
+            let message = format!("there is no scene `{name}` with a protocol");
             Diagnostic::error(source.span(0..0), message)
                 .help(suggest::unknown_name_help(name, play))
         }
@@ -544,8 +544,8 @@ fn render_scene_markdown(
         let is_lost = |escape| literal.starts_with('"') && literal.contains(escape);
         if ["\\t", "\\n", "\\r"].into_iter().any(is_lost) {
             let message = "a formula in this text has lost a backslash";
-            let help = "put the text in single quotes, `'` `'`: in double quotes, `\\t`, `\\n` and \
-                        `\\r` are spaces";
+            let help = "put the text in single quotes (`'…'`); in double quotes, `\\t`, `\\n` and \
+                        `\\r` turn into whitespace";
             diagnostics.push(Diagnostic::error(markdown.span.clone(), message).help(help));
         }
     }
@@ -659,7 +659,7 @@ pub fn warn_about_ignored_translations(content: &Folder, diagnostics: &mut Diagn
         let help =
             table_conversion_hint(path, &table).unwrap_or(format!("rename it to `{table}.tsv`"));
         let file = Source::new(format!("{}/{path}", content.name), "");
-        let warning = Diagnostic::warning(file.span(0..0), "this translation is not read");
+        let warning = Diagnostic::warning(file.span(0..0), "this translation is ignored");
         diagnostics.push(warning.help(help));
     }
 }
@@ -712,7 +712,7 @@ pub fn load_table(
 
     let copies = copies.map(|other| {
         let help = match table_conversion_hint(other, name) {
-            Some(hint) => format!("{keep}; to read this one, remove `{first}` and {hint}"),
+            Some(hint) => format!("{keep}; to use this one, remove `{first}` and {hint}"),
             None => keep.to_string(),
         };
         (other, help)
@@ -720,7 +720,7 @@ pub fn load_table(
 
     for (other, help) in others.chain(copies) {
         let unread = Source::new(format!("{}/{other}", content.name), "");
-        let message = format!("this table is not read, because there is also `{first}`");
+        let message = format!("this table is ignored, because `{first}` also exists");
         diagnostics.push(Diagnostic::warning(unread.span(0..0), message).help(help));
     }
 
@@ -754,8 +754,8 @@ pub fn load_required_file(
         .and_then(|name| name.split('.').next());
     let help = match (misnamed_file_hint(content, name), language) {
         (Some(help), _) => help,
-        (None, Some(language)) => format!("`synod translate {language}` makes it"),
-        (None, None) => "`synod new DIR` makes a deck to start from".to_string(),
+        (None, Some(language)) => format!("to create it, run `synod translate {language}`"),
+        (None, None) => "to create a deck, run `synod new DIR`".to_string(),
     };
     diagnostics.push(missing.help(help));
     None
@@ -769,7 +769,7 @@ fn misnamed_file_hint(content: &Folder, name: &str) -> Option<String> {
         let is_near = |other: &&String| other.to_lowercase().starts_with(name);
         let other = content.files.keys().find(is_near)?;
         return Some(format!(
-            "rename `{other}` to `{name}`; Windows hides the end of a name"
+            "rename `{other}` to `{name}`; Windows may hide the file extension"
         ));
     }
 
@@ -836,7 +836,10 @@ fn intended_table_extension(file: &str) -> Option<&'static str> {
 fn table_conversion_hint(file: &str, name: &str) -> Option<String> {
     Some(match intended_table_extension(file)? {
         "" => {
-            format!("open `{file}` in its program, and save it as an Excel workbook, `{name}.xlsx`")
+            format!(
+                "open `{file}` in your spreadsheet program and save it as an Excel workbook, \
+                 `{name}.xlsx`"
+            )
         }
         extension => format!("rename `{file}` to `{name}.{extension}`"),
     })

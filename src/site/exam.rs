@@ -87,7 +87,7 @@ fn with_new_variants(
     };
     let states = generate(public.collect(), count.min(12)).or_else(|_| {
         let message = "some exam sheets may repeat a variant that is on this exercise's slide";
-        let help = "let its states vary more, or show fewer `variants` on the slide";
+        let help = "allow more varied states, or show fewer `variants` on the slide";
         diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
         generate(BTreeSet::new(), 2)
     })?;
@@ -105,12 +105,12 @@ fn with_new_variants(
 fn check_sheet_count(counts: &[usize], n_sheets: usize) -> Option<(String, &'static str)> {
     if counts.is_empty() {
         let help =
-            "give the scene of a slide the key `exercise`; `--print quiz` prints its guesses";
-        return Some(("no slide of this deck has an exercise".to_string(), help));
+            "add `exercise` to the scene of a slide, or print the guesses with `--print quiz`";
+        return Some(("this deck has no slide with an exercise".to_string(), help));
     }
     let n_possible = counts.iter().fold(1, |all, it| it.saturating_mul(all));
     let sheets = format_count_with_noun(n_possible, "different sheet");
-    let help = "ask for fewer, add an exercise, or let the states of one vary more";
+    let help = "ask for fewer sheets, add an exercise, or allow more varied states in one";
     (n_possible < n_sheets).then(|| (format!("these exercises allow only {sheets}"), help))
 }
 

@@ -65,7 +65,7 @@ pub fn warn_about_unseen_content(
     for scene in scenes.iter().filter(|scene| !is_known(&scene.name)) {
         let span = scene.span.clone();
         let message = format!("no slide shows the scene `{}`", scene.name);
-        let help = "name it in the column `scene:string` of a slide, or remove it";
+        let help = "add it to the `scene` column of a slide, or remove it";
         diagnostics.push(Diagnostic::warning(span, message).help(help));
     }
 }
@@ -113,7 +113,7 @@ fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) 
     let size = stage::value_font_size_px(scene);
     if size < FONT_SIZE_MIN {
         let message =
-            format!("the values in this picture are about {size} pixels high at 1280×720");
+            format!("the values in this picture are only about {size} pixels high at 1280×720");
         let help = "use a smaller cast, or show fewer and shorter registers";
         diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
     }
@@ -146,16 +146,16 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
             let message = format!("this sentence has {words} words");
             warn(
                 message,
-                "people can read about 20 words while something moves",
+                "shorten or split it; people can read about 20 words during an animation",
             );
         } else if duration_ms > BEAT_MS_MAX {
             let message = format!(
-                "this sentence takes {} s to happen",
+                "this sentence takes {} s to play",
                 duration_ms.div_ceil(1_000)
             );
             warn(
                 message,
-                "tell it in two sentences, each with its own `until`",
+                "split it into two sentences, each with its own `until`",
             );
         }
 
@@ -164,7 +164,7 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
             let message = format!("this story has {} sentences", play.story.beats.len());
             warn(
                 message,
-                "an audience can follow about 12; tell the rest on another slide",
+                "an audience can follow about 12; move the rest to another slide",
             );
         }
 
@@ -173,21 +173,21 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
             let message = "nothing happens during this sentence, although it waits for `rest`";
             let help = match find_timed_action_after_beat(play, index) {
                 Some(action) => format!(
-                    "no message was under way, but an actor waits for time; to see it act, write \
-                     `until = \"{action}\"`"
+                    "no message was in flight, but an actor is waiting for a timer; to see it \
+                     act, write `until = \"{action}\"`"
                 ),
                 None => {
-                    "no message was under way; remove `until`, or say with `do` what happens".into()
+                    "no message was in flight; remove `until`, or start an action with `do`".into()
                 }
             };
             warn(message.to_string(), &help);
         }
 
         for actor in mentioned_idle_actors(play, index) {
-            let message = format!("this sentence names {actor}, which does nothing in it");
+            let message = format!("this sentence mentions {actor}, which does nothing during it");
             warn(
                 message,
-                "`synod tell` prints what happens during each sentence",
+                "run `synod tell` to see what happens during each sentence",
             );
         }
     }
@@ -288,7 +288,7 @@ fn warn_about_long_correct_answer(answers: &[Answer], diagnostics: &mut Diagnost
 
     if length(right) > allowed {
         let message = "the right answer is much longer than the others";
-        let help = "readers can tell without thinking; shorten it, or say more in the others";
+        let help = "its length gives it away; shorten it, or make the others longer";
         diagnostics.push(Diagnostic::warning(right.say.span.clone(), message).help(help));
     }
 }
@@ -312,11 +312,11 @@ fn warn_if_always_never_only_wrong(scenes: &[Scene], diagnostics: &mut Diagnosti
     }
 
     let message = "every answer that says “always” or “never” is wrong";
-    let help = "readers notice that; ask something to which such an answer is right, or use other \
-                words";
+    let help = "readers notice this pattern; reword these answers, or ask a question where one of \
+                them is right";
     let warning = Diagnostic::warning(first.say.span.clone(), message).help(help);
     let also = |warning: Diagnostic, other: &&Answer| {
-        warning.with_related_span(other.say.span.clone(), "this one, too")
+        warning.with_related_span(other.say.span.clone(), "also wrong")
     };
     diagnostics.push(others.iter().fold(warning, also));
 }
@@ -338,7 +338,7 @@ fn warn_about_ignored_cover_parts(
     }
     let has = |part: fn(&Play) -> bool| scene.and_then(|it| it.play.as_ref()).is_some_and(part);
     let parts = [
-        ("the column `more`", !first_slide.more.html.is_empty()),
+        ("the `more` column", !first_slide.more.html.is_empty()),
         (
             "the sentences of `story`",
             has(|play| play.story.has_authored_sentences()),
@@ -370,12 +370,12 @@ fn warn_about_navigation_dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
         // A deck with a single slide has nowhere to go.
         let (message, help) = if !can_go_on && !can_go_back && last > 0 {
             (
-                "this slide has no button to go on or back",
+                "this slide has neither a Next nor a Back button",
                 "set `prevenabled` or `nextenabled` to 1",
             )
         } else if !can_go_on && index < last {
             (
-                "more slides follow, but this slide has no button to go on",
+                "more slides follow, but this slide has no Next button",
                 "set `nextenabled` to 1",
             )
         } else {
@@ -397,7 +397,7 @@ fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
             "this headline takes about {n_lines} lines; at 1280×720 there is room for \
              {HEADLINE_LINES_MAX}"
         );
-        let help = "shorten it; what it explains can go into the caption";
+        let help = "shorten it, and move the explanation to the caption";
         diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
     }
 }
@@ -413,7 +413,7 @@ fn warn_about_long_caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &m
     };
 
     if !fits {
-        let message = "at 1280×720, this text is longer than its place, and readers scroll";
+        let message = "this text does not fit at 1280×720, so readers have to scroll";
         let help = "shorten it, or split the slide in two";
         diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
     }
@@ -431,13 +431,13 @@ fn warn_if_one_by_one_has_no_effect(
 
     let (message, help) = if slide.caption.n_steps > 0 {
         (
-            "these points are there at once, because the picture on this slide plays",
-            "put them on a slide of their own, or tell them as sentences of the story",
+            "these bullet points appear all at once, because this slide has an animation",
+            "move them to a separate slide, or turn them into sentences of the story",
         )
     } else {
         (
-            "there are no points that could appear one by one",
-            "begin each line in the column `subtitle` with `- `",
+            "this slide has no bullet points to reveal one by one",
+            "start each line in the `subtitle` column with `- `",
         )
     };
     diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
@@ -486,7 +486,7 @@ fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
                 parse_hex_colour(&background.modes[mode_index]),
                 parse_hex_colour(&foreground.modes[mode_index]),
             ) else {
-                let message = format!("the contrast of `{text}` on `{ground}` is not checked");
+                let message = format!("cannot check the contrast of `{text}` on `{ground}`");
                 let help = "write colours as `#rrggbb`";
                 diagnostics.push(Diagnostic::warning(span, message).help(help));
                 // The message does not name the mode, so one is enough for both.
@@ -496,9 +496,9 @@ fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
             let ratio = contrast_ratio(background, foreground);
             if ratio < CONTRAST_MIN {
                 let message = format!(
-                    "`{text}` on `{ground}` has a contrast of {ratio:.1} to 1 in {mode} colours"
+                    "`{text}` on `{ground}` has a contrast ratio of {ratio:.1}:1 in {mode} mode"
                 );
-                let help = "for text that is easy to read, it should be at least 4.5 to 1";
+                let help = "use a ratio of at least 4.5:1 to keep text readable";
                 diagnostics.push(Diagnostic::warning(span, message).help(help));
             }
         }

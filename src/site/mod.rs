@@ -468,17 +468,20 @@ fn reason_scene_cannot_be_animated(name: &str, play: &Play) -> Option<(String, S
     if play.story.beats.is_empty() && play.find.is_some() {
         Some((
             format!("the run that `{name}` shows has not been found yet"),
-            "`synod verify` finds it".to_string(),
+            "run `synod verify` to find it".to_string(),
         ))
     } else if play.story.beats.is_empty() {
         Some((
-            format!("nothing happens in `{name}` until somebody clicks"),
-            "give it a `story`, or a `demo`".to_string(),
+            format!("nothing happens in `{name}` until a reader clicks"),
+            "give it a `story` or a `demo`".to_string(),
         ))
     } else if seconds > ANIMATION_SECONDS_MAX {
         Some((
-            format!("`{name}` takes {seconds} s, and a picture up to {ANIMATION_SECONDS_MAX} s"),
-            format!("tell it in fewer sentences; `synod tell {name}` prints what happens"),
+            format!(
+                "`{name}` takes {seconds} s, but a picture can last at most \
+                 {ANIMATION_SECONDS_MAX} s"
+            ),
+            format!("shorten the story; run `synod tell {name}` to see what happens in it"),
         ))
     } else {
         None
@@ -506,7 +509,7 @@ fn choose_front_page_scene<'a>(
 
     if chosen_scene.is_none() && !scenes_of_name.any(is_searched) {
         let name = &chosen.value;
-        let message = format!("no scene called `{name}` has a story or demo to show");
+        let message = format!("there is no scene `{name}` with a story or demo to show");
         let names = animatable_scenes(scenes).map(|(scene, _)| scene.name.as_str());
         let warning = Diagnostic::warning(chosen.span.clone(), message);
         diagnostics.push(warning.help(suggest::unknown_name_help(name, names)));

@@ -56,7 +56,7 @@ fn check_scene(name: &str, scenes: &[Option<&Scene>], inputs: &Inputs) -> Option
         }
     }
     let source = Source::new(format!("{}/scenes.toml", inputs.content.name), "");
-    let message = format!("no slide shows a scene called `{name}`");
+    let message = format!("no slide shows a scene named `{name}`");
     let error = Diagnostic::error(source.span(0..0), message);
     Some(error.help(suggest::unknown_name_help(name, names)))
 }
