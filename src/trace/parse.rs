@@ -31,7 +31,7 @@ impl ParseError {
 }
 
 /// The value of `expected` for an unterminated string.
-const EXPECTED_CLOSING_QUOTE: &str = "a text that ends with `\"`";
+const EXPECTED_CLOSING_QUOTE: &str = "a string that ends with `\"`";
 
 type ParseResult<T> = Result<T, ParseError>;
 
@@ -57,7 +57,7 @@ pub fn parse_value_in_range(text: &str, range: Range<usize>) -> ParseResult<Valu
     if parser.remaining_text().is_empty() {
         Ok(value)
     } else {
-        parser.fail_expecting("nothing more")
+        parser.fail_expecting("no further input")
     }
 }
 
@@ -119,7 +119,7 @@ impl<'a> ValueParser<'a> {
     pub fn parse_value(&mut self) -> ParseResult<Value> {
         self.skip_whitespace();
         if self.depth == DEPTH_MAX {
-            return self.fail_expecting("a value that is less deeply nested");
+            return self.fail_expecting("a less deeply nested value");
         }
 
         self.depth += 1;
@@ -453,8 +453,8 @@ mod tests {
             ("{1, 2", 5..5, "}"),
             ("[a |-> ]", 7..8, "a value"),
             ("(a :> 1 @@ b)", 12..13, ":>"),
-            ("{\"a\": \"b}", 6..7, "a text that ends with `\"`"),
-            ("{1} rest", 4..8, "nothing more"),
+            ("{\"a\": \"b}", 6..7, "a string that ends with `\"`"),
+            ("{1} rest", 4..8, "no further input"),
         ] {
             assert_eq!(
                 parse_single_value(text),

@@ -100,8 +100,8 @@ pub fn build_display_plan(
     for (path, label) in &settings.show {
         let mut shown = plan.per_actor.iter().chain(&plan.shared);
         if shown.any(|shown| shown.label == label.value) {
-            let message = format!("two values are called `{}`", label.value);
-            let help = "give each of them a name of its own";
+            let message = format!("two values are named `{}`", label.value);
+            let help = "give each of them a unique name";
             diagnostics.push(Diagnostic::error(label.span.clone(), message).help(help));
             continue;
         }

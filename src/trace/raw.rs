@@ -83,11 +83,11 @@ pub fn parse_error_diagnostic(source: &Arc<Source>, error: ParseError) -> Box<Di
     } = error;
     let is_token = expected.chars().all(|letter| letter.is_ascii_punctuation());
     let quote = if is_token { "`" } else { "" };
-    let message = format!("this trace cannot be read: expected {quote}{expected}{quote}");
+    let message = format!("cannot parse this trace: expected {quote}{expected}{quote}");
     let help = if is_truncated {
-        "the file ends too early; let the tool write it again"
+        "the file is truncated; generate it again with the model checker"
     } else {
-        "give the file as the tool has written it; if it is, please report this"
+        "use the model checker's output unmodified; if you did, please report a bug"
     };
     Box::new(Diagnostic::error(source.span(at), message).help(help))
 }
@@ -128,8 +128,8 @@ impl RawTrace {
         self.end = TraceEnd::Open;
         self.verdict = TraceVerdict::NoViolation;
 
-        let message = "this trace ends in the middle of a state, which is not told";
-        let help = "to tell how it ends, save the whole output of the tool";
+        let message = "this trace ends in the middle of a state, which is skipped";
+        let help = "to show how it ends, save the model checker's complete output";
         let warning = Diagnostic::warning(self.source.span(range), message);
         self.warnings.push(warning.help(help));
     }
@@ -194,7 +194,7 @@ impl RawTrace {
             };
 
             let span = self.source.span(state.variables[0].1.clone());
-            let help = "the trace has lost some lines; save the output of the tool again";
+            let help = "some lines of the trace are missing; save the model checker's output again";
             let warning = Diagnostic::warning(span, message);
             self.warnings.push(warning.help(help));
         }

@@ -76,11 +76,10 @@ fn no_trace_error(source: &Arc<Source>) -> Box<Diagnostic> {
         });
 
     let help = match success_range {
-        Some(_) => "the tool has found no mistake, so there is nothing to tell",
+        Some(_) => "the model checker found no error, so there is no counterexample to show",
         None => {
-            "save what TLC or `quint run` prints, or a trace in JSON: from TLC with `-dumpTrace \
-             json`, from Quint with `--out-itf`, and from Apalache the file that ends with \
-             `.itf.json`"
+            "save the output of TLC or `quint run`, or a JSON trace: use `-dumpTrace json` with \
+             TLC, `--out-itf` with Quint, or Apalache's `.itf.json` file"
         }
     };
 

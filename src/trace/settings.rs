@@ -72,7 +72,7 @@ fn parse_settings_table(mut keys: TableReader<'_>) -> TraceSettings {
     if let Some(role) = &settings.role {
         let is_name = role.value.bytes().all(|byte| byte.is_ascii_lowercase());
         if !is_name || !(1..=16).contains(&role.value.len()) {
-            let message = format!("`{}` is not the name of a role", role.value);
+            let message = format!("`{}` is not a valid role name", role.value);
             let help = "use up to 16 lower-case letters from a to z, like `node`";
             reader.error(&role.span, message, help);
         }
