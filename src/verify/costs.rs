@@ -43,7 +43,7 @@ fn report_expensive_rules(
     for rule in program.roles.iter().flat_map(|role| &role.rules) {
         let cost = claims::max_block_eval_cost(&rule.body, cluster);
         if cost > PAGE_COST_MAX {
-            let message = format!("this rule may look at {cost} values in a single step");
+            let message = format!("this rule may evaluate {cost} values in a single step");
             let help = format!(
                 "loop over fewer values, or use a smaller cast; the maximum is {PAGE_COST_MAX}"
             );
@@ -93,7 +93,7 @@ fn report_expensive_claims<'c>(
     for claim in claims {
         let cost = claims::max_claim_eval_cost(claim, cluster);
         if cost > cost_max {
-            let message = format!("`{}` looks at {cost} values in a single state", claim.name);
+            let message = format!("`{}` evaluates {cost} values in a single state", claim.name);
             let help = format!(
                 "refer to fewer actors in it, or use a smaller cast; the maximum is {cost_max}"
             );

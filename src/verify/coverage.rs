@@ -73,10 +73,10 @@ fn is_claim_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
 fn hint_for_unchecked_claim(program: &Program, claim: &Claim) -> String {
     match claim.kind {
         ClaimKind::Eventually => {
-            "add a search of every order without `duplicates`: `search every order of …`".into()
+            "add an exhaustive search without `duplicates`: `search every order of …`".into()
         }
         _ if !program.searches.is_empty() => {
-            "add a search of every order: `search every order of …`".into()
+            "add an exhaustive search: `search every order of …`".into()
         }
         _ => {
             let cast = program

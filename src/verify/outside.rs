@@ -67,5 +67,5 @@ pub fn client_crash_hint(program: &Program, mut crashes: impl FnMut(&Role) -> bo
         return String::new();
     };
     let remedy = hint_to_declare_role_outside(role).replace("of it", "of the service");
-    format!("\n{} crash, too: {remedy}", role.plural)
+    format!("\n{} can crash too: {remedy}", role.plural)
 }

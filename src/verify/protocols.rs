@@ -253,7 +253,7 @@ impl Session<'_, '_> {
             ..spec.clone()
         };
 
-        let name = format!("{}: what must happen", job.protocol_name);
+        let name = format!("{}: liveness", job.protocol_name);
         let method = SearchMethod::Liveness {
             fair_losses: job.search.fair_losses,
         };
@@ -314,7 +314,7 @@ impl Session<'_, '_> {
         let may_be_shorter = !is_shortest && !matches!(job.search.runs, Runs::Timed(_));
         let shorter = may_be_shorter
             .then(|| {
-                let name = format!("{}: a shorter run", job.protocol_name);
+                let name = format!("{}: looking for a shorter run", job.protocol_name);
                 let finding = self.run_checker(
                     &name,
                     spec,

@@ -440,7 +440,7 @@ impl Session<'_, '_> {
         }
 
         let states = format_thousands(limits.states_max as u64);
-        let name = format!("{name} (endless; stops at {states} states)");
+        let name = format!("{name} (unbounded; stops at {states} states)");
         self.run_checker(&name, spec, SearchMethod::Exhaustive, limits)
     }
 }

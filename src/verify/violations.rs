@@ -77,8 +77,8 @@ pub fn counterexample_error(
     if has_delayed_action(spec.rules.program) && !moves.is_empty() {
         let help = error.help.get_or_insert_default();
         help.text.push_str(
-            "\nIn this search, an action can happen at any time, no matter what its `after` \
-             says; `search 10000 runs of …` respects these times",
+            "\nThis search ignores `after` delays, so an action can happen at any time; `search \
+             10000 runs of …` respects them",
         );
     }
     error
@@ -94,7 +94,7 @@ fn describe_untimed_run(
     let count = moves.len();
     let steps = if count == 1 { "step" } else { "steps" };
     let heading = if moves.is_empty() {
-        "at the very start, before anything happens".to_string()
+        "in the initial state, before anything happens".to_string()
     } else if is_shortest {
         format!("the shortest run that breaks it has {count} {steps}:")
     } else {
@@ -183,7 +183,7 @@ fn liveness_error(
     let claim = &rules.program.claims[claim];
     let loop_start = *repeats_from;
     let what = if claim.lasts {
-        "hold for good"
+        "hold permanently"
     } else {
         "happen"
     };
@@ -227,7 +227,9 @@ fn liveness_error(
             .actors()
             .any(|actor| has_enabled_action(rules, end, actor))
         {
-            help.push_str("\nNobody has to click: an action `by hand` may never happen");
+            help.push_str(
+                "\nReaders do not have to click, so an action `by hand` may never happen",
+            );
         }
     }
 
@@ -271,8 +273,8 @@ fn suggest_liveness_fix(spec: &SearchSpec<'_>, claim: ClaimId) -> String {
     }
 
     if passes_small_search(spec, &fair, SearchMethod::Liveness { fair_losses: false }) {
-        return "\nIt happens if chance is fair: write `fairly` at the end of the line of an action \
-                that is put off"
+        return "\nIt happens under strong fairness: add `fairly` at the end of the line of the \
+                action that keeps being postponed"
             .to_string();
     }
 
@@ -286,8 +288,8 @@ fn suggest_liveness_fix(spec: &SearchSpec<'_>, claim: ClaimId) -> String {
         && passes_small_search(spec, &possible, SearchMethod::Exhaustive)
     {
         return format!(
-            "\nNothing forces it to happen, but it always can. If that is enough, write `possible \
-             {name}` instead of `eventually {name}`"
+            "\nNothing forces it to happen, but it always remains possible. If that is enough, \
+             write `possible {name}` instead of `eventually {name}`"
         );
     }
 
@@ -369,7 +371,8 @@ fn error_for_non_liveness_violation(
         help.push_str(if program.loses_nothing {
             "\nMessages get lost here because `faults` lets readers cut them off"
         } else {
-            "\nIf every message arrives, write `channels lose nothing` at the margin"
+            "\nIf the network never loses messages, add `channels lose nothing` to the protocol, \
+             unindented"
         });
     }
 
@@ -402,10 +405,10 @@ fn explain_violation(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
             format!("\nThen: {sentence}")
         }
         ClaimKind::Possible if rules.program.loses_nothing => {
-            "\nNothing leads there from".to_string()
+            "\nIt is unreachable from this state".to_string()
         }
         ClaimKind::Possible => {
-            "\nIf all messages in transit are lost, nothing leads there from".to_string()
+            "\nIf all messages in transit are lost, it is unreachable from this state".to_string()
         }
         _ => "\nThen".to_string(),
     };
@@ -418,7 +421,7 @@ fn format_numbered_steps(sentences: &[String], repeats_from: Option<usize>) -> S
     // The violation is at the end, so a long run loses its beginning.
     let skipped = sentences.len().saturating_sub(SENTENCES_MAX);
     if skipped > 0 {
-        text.push_str(&format!("\n     … after {skipped} other steps:"));
+        text.push_str(&format!("\n     … {skipped} earlier steps omitted"));
     }
 
     for (index, sentence) in sentences.iter().enumerate().skip(skipped) {
@@ -473,10 +476,11 @@ pub fn incomplete_search_warning(
     }
 
     let (states, depth) = (result.states, result.depth);
-    let message = format!("incomplete: {states} states, including all up to depth {depth}");
-    let mut help = String::from(
-        "search a smaller cast, lower a limit, or say where to stop: `states 1000000`",
+    let message = format!(
+        "this search is incomplete: it explored {states} states, including all up to depth {depth}"
     );
+    let mut help =
+        String::from("search a smaller cast, lower a limit, or cap the search: `states 1000000`");
 
     for (values, what) in &result.largest {
         help.push_str(&format!("\n{values:>6} values: {what}"));
@@ -504,25 +508,28 @@ pub fn unbounded_search_warning(
             let role = &program.roles[*role];
             let name = &role.registers[*register].name;
             (
-                format!("`{name}` of {} grows without end", with_article(&role.name)),
+                format!(
+                    "`{name}` of {} grows without bound",
+                    with_article(&role.name)
+                ),
                 "this rule makes it grow",
-                format!("give that rule a limit: `when {name} < 3`"),
+                format!("add a guard to that rule: `when {name} < 3`"),
             )
         }
         Grows::Messages(message) => {
             let name = &program.messages[*message];
-            let hint = "say how many a channel holds, `3 messages per channel`, or give that \
-                          rule a guard";
+            let hint =
+                "bound the channels with `3 messages per channel`, or add a guard to that rule";
             (
-                format!("more and more `{name}` messages are under way"),
-                "this rule sends them again and again",
+                format!("the number of `{name}` messages in flight grows without bound"),
+                "this rule keeps sending them",
                 hint.to_string(),
             )
         }
     };
 
     let help = if *clicks {
-        format!("say how often somebody may click: `clicks 4`; or {hint}")
+        format!("limit the number of clicks with `clicks 4`, or {hint}")
     } else {
         hint
     };
@@ -536,7 +543,7 @@ pub fn unbounded_search_warning(
     )
     .with_related_span(program.source.span(range), effect);
 
-    Some(warning.help(format!("{help}\nit has seen {progress}")))
+    Some(warning.help(format!("{help}\nthe search explored {progress}")))
 }
 
 /// Returns a warning for each `possible` or `eventually` claim that a search could not decide.
@@ -550,7 +557,7 @@ pub fn undecided_claim_warnings(
     unknown
         .map(|(id, claim)| {
             let message = format!(
-                "the search could not tell whether {}",
+                "the search could not determine whether {}",
                 describe_claim_as_clause(program, id)
             );
             Diagnostic::warning(claim.span.clone(), message)
@@ -565,7 +572,7 @@ pub fn describe_claim_as_clause(program: &Program, id: ClaimId) -> String {
     let claim = &program.claims[id];
     match claim.forbidden_change() {
         Some(_) => describe_violated_claim(program, id),
-        None if claim.lasts => format!("`{}` holds for good in the end", claim.name),
+        None if claim.lasts => format!("`{}` eventually holds permanently", claim.name),
         None => format!("`{}` {}", claim.name, claim.kind.verdict_phrase()),
     }
 }

@@ -179,7 +179,7 @@ pub fn generate_variants(
     let builder = VariantBuilder::new(scene);
     if builder.and_then(|it| it.build_all(&variants)).is_none() {
         let message = "a variant of this exercise has nothing to ask, or cannot be played";
-        let help = "use more `steps`, or leave out such states with `given`";
+        let help = "use more `steps`, or exclude such states with `given`";
         return Err(report((message.to_string(), help.to_string())));
     }
     Ok(variants)
@@ -324,13 +324,13 @@ impl Generator<'_> {
             let message = format!("all {found} of this exercise have the same answer");
             (
                 message,
-                "if everything can happen in the end, allow fewer actions after the question \
-                 (`after`); otherwise, let the states differ in what it asks about",
+                "if everything can eventually happen, allow fewer actions after the question \
+                 (`after`); otherwise, vary the part of the state that the question is about",
             )
         } else if self.candidates.len() < count {
             let message = format!("this exercise needs {count} variants, but has only {found}");
-            let help = "give registers `any of` several values, use more `steps`, loosen `given`, \
-                        or ask for fewer `variants`";
+            let help = "give registers several initial values with `any of`, use more `steps`, \
+                        loosen `given`, or ask for fewer `variants`";
             (message, help)
         } else if let Some(n_tricky) = self.lacks_tricky_cases(count) {
             let message = format!(
@@ -347,11 +347,12 @@ impl Generator<'_> {
 
         let mut help = help.to_string();
         if let Some(error) = &self.solver.error {
-            help = format!("some states were left out because of an error: {error}");
+            help = format!("some states were skipped because of an error: {error}");
         } else if self.solver.n_unfinished > 0 {
-            help = "some searches did not end; use a smaller cast, list fewer actions in `after`, \
-                    or raise `budget`"
-                .to_string();
+            help =
+                "some searches did not finish; use a smaller cast, list fewer actions in `after`, \
+                 or raise `budget`"
+                    .to_string();
         }
         Err((message, help))
     }
@@ -370,8 +371,8 @@ impl Generator<'_> {
         let message = "two states of this exercise look the same, but have different answers";
         let remedy = match self.exercise.problem.question {
             Question::Value { once: None, .. } => {
-                "readers cannot work out this value. Show the run that led to it, with \
-                 `picture = \"lines\"`, or ask what it will be at a later moment, with `once`"
+                "readers cannot work out this value. Show the run that led to it with `picture = \
+                 \"lines\"`, or ask about a later moment with `once`"
             }
             _ => "show what the answer depends on in the picture, or mention it in the question",
         };
