@@ -39,9 +39,7 @@ pub fn build_for_export(inputs: Inputs, single: bool) -> Result<(Site, &'static 
         // It may be in a template of the deck's own, and then the editor has not shown it.
         let all = problems::describe_all(&build.inputs.content, &build.diagnostics);
         let details = all.first().map_or("", |it| &it.details);
-        return Err(format!(
-            "Correct the mistakes in the lesson first.\n{details}"
-        ));
+        return Err(format!("Fix the errors in the lesson first.\n{details}"));
     };
     Ok((
         site,

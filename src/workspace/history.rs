@@ -166,9 +166,7 @@ fn revert_entry(
         } else {
             let merged = current.and_then(|current| revert_in_modified_file(change, current));
             Some(merged.ok_or_else(|| {
-                EditError::from_message(format!(
-                    "`{name}` has changed at the same place since then"
-                ))
+                EditError::from_message(format!("this conflicts with a later change to `{name}`"))
             })?)
         };
         transaction.overwrite_file(name, reverted);

@@ -149,7 +149,7 @@ impl ParsedDeck {
     pub fn find_playing_scene(&self, page: &str) -> Result<(&Scene, &Play), EditError> {
         let scene = self.find_slide(page).and_then(|it| self.find_scene(it));
         let playing = scene.and_then(|scene| Some((scene, scene.play.as_ref()?)));
-        playing.ok_or_else(|| EditError::from_message("Nothing can happen on this slide"))
+        playing.ok_or_else(|| EditError::from_message("This slide has no scene with a protocol"))
     }
 }
 

@@ -108,9 +108,9 @@ impl Workspace {
         let deck = self.parsed.get_or_parse(&mut self.inputs, None);
         let slide = self.slides.find_slide(id, deck).ok_or_else(|| {
             EditError::from_message(if deck.slides().is_empty() {
-                "Correct the mistakes in the deck first"
+                "Fix the errors in the deck first"
             } else {
-                "This slide has been removed or hidden meanwhile. Undo that, and try again"
+                "This slide has since been removed or hidden. Undo that and try again"
             })
         })?;
 

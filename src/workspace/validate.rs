@@ -135,7 +135,7 @@ fn check_slide_opening_state(
         return Ok(());
     }
     Err(EditError::from_message(
-        "A slide opens when every message has arrived. Play on until nothing moves",
+        "A slide can only start once every message has arrived. Keep playing until nothing moves",
     ))
 }
 

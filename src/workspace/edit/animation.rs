@@ -84,7 +84,7 @@ impl Edit for AnimationEdit {
                 String::new()
             }
             _ if has_scene => {
-                return Err(EditError::from_message("this slide has a picture already"));
+                return Err(EditError::from_message("this slide already has a picture"));
             }
             Animation::Starter { starter, name } => add_starter(transaction, starter, name)?,
             Animation::Protocol { name } => add_scene_for_protocol(transaction, deck, name)?,
@@ -162,9 +162,8 @@ fn add_scene_for_protocol(
         Some(scene) => scene.cast.roles.clone(),
         None => {
             let program = protocol::compile(&transaction.read_text(&protocol_path(name))?);
-            let program = program.map_err(|_| {
-                EditError::from_message("correct the mistakes in this protocol first")
-            })?;
+            let program = program
+                .map_err(|_| EditError::from_message("fix the errors in this protocol first"))?;
             let count = default_count(program.roles.len());
             (program.roles.iter())
                 .map(|it| (it.name.clone(), count))

@@ -115,7 +115,8 @@ fn translate_text(
     text: &str,
 ) -> Result<EditOutcome, EditError> {
     if original.trim().is_empty() {
-        let message = "this text has no original to translate; write it in the deck's own language";
+        let message =
+            "there is no original text to translate; write it in the deck's main language first";
         return Err(EditError::from_message(message));
     }
     write_translation(transaction, language, original, text)?;

@@ -159,8 +159,7 @@ pub fn list_editable_fields(
 ) -> Result<Vec<TextField>, EditError> {
     let valid = deck.content.deck.as_ref();
     let valid = valid.filter(|_| !has_errors(&deck.diagnostics));
-    let valid =
-        valid.ok_or_else(|| EditError::from_message("Correct the mistakes in the deck first"))?;
+    let valid = valid.ok_or_else(|| EditError::from_message("Fix the errors in the deck first"))?;
 
     let mut fields = Vec::new();
     if let Some(slide) = deck.find_slide(page) {

@@ -29,11 +29,11 @@ impl Edit for AddImageRequest {
     ) -> Result<EditOutcome, EditError> {
         let image = BASE64_STANDARD
             .decode(&self.data)
-            .map_err(|_| EditError::from_message("this image has not arrived; try again"))?;
+            .map_err(|_| EditError::from_message("the image could not be uploaded; try again"))?;
 
         let files = &transaction.inputs().content;
         let (stem, extension) = choose_image_stem_and_extension(files, &self.name, &image)
-            .ok_or_else(|| EditError::from_message("no slide can show this kind of file"))?;
+            .ok_or_else(|| EditError::from_message("this file type cannot be shown on a slide"))?;
         let file = format!("{stem}.{extension}");
         check_image_size(files, &file, image.len())?;
         transaction.add_file_if_missing(&file, image);
@@ -68,7 +68,9 @@ fn check_image_size(files: &Folder, name: &str, size: usize) -> Result<(), EditE
         format!("this image is larger than {limit} MB; scale it down first")
     } else if total > TOTAL_BYTES_MAX {
         let limit = TOTAL_BYTES_MAX >> 20;
-        format!("the images of a deck can have {limit} MB in all; scale some down, or remove some")
+        format!(
+            "a deck's images are limited to {limit} MB in total; scale some down, or remove some"
+        )
     } else {
         return Ok(());
     };

@@ -19,7 +19,7 @@ impl Edit for PdfEdit {
     ) -> Result<EditOutcome, EditError> {
         let PdfEdit(document, after) = self;
         let table = (deck.table.as_ref())
-            .ok_or_else(|| EditError::from_message("correct the table of slides first"))?;
+            .ok_or_else(|| EditError::from_message("fix the errors in the slide table first"))?;
         let after = after.and_then(|index| table.rows.get(index));
         let position = after.map_or(table.rows.len(), |row| row.row + 1);
 
@@ -42,8 +42,8 @@ impl Edit for PdfEdit {
             .map(|(_, it)| it.len());
         if sizes.clone().sum::<usize>() > TOTAL_BYTES_MAX || sizes.max() > Some(FILE_BYTES_MAX) {
             return Err(EditError::from_message(format!(
-                "the images and pages of a deck can have {} MB each, and {} MB in all; export \
-                 `{}` with smaller images, or import it into a deck of its own",
+                "a deck's images and PDF pages are limited to {} MB each and {} MB in total; \
+                 export `{}` with smaller images, or import it into a separate deck",
                 FILE_BYTES_MAX >> 20,
                 TOTAL_BYTES_MAX >> 20,
                 document.name

@@ -157,13 +157,11 @@ pub(super) fn write_translation(
     let name = format!("{TRANSLATIONS_DIR}{language}");
     let file = content::find_table_file(files, &name).ok_or_else(|| {
         EditError::from_message(format!(
-            "there is no table `{name}`; `synod translate {language}` makes it"
+            "there is no table `{name}`; to create it, run `synod translate {language}`"
         ))
     })?;
-    let table =
-        content::load_table(files, &name, language, &mut Diagnostics::new()).ok_or_else(|| {
-            EditError::from_message(format!("correct the mistakes in `{file}` first"))
-        })?;
+    let table = content::load_table(files, &name, language, &mut Diagnostics::new())
+        .ok_or_else(|| EditError::from_message(format!("fix the errors in `{file}` first")))?;
 
     let change = translation::set_translation_change(&table, original, translated);
     transaction.change_table(&file, translation::COLUMNS, &change)
