@@ -36,11 +36,11 @@ const FOREIGN_SYMBOLS: [(&str, &str, &str); 22] = [
     ("//", "#", "comments start with `#`"),
     ("/*", "#", "comments start with `#` on every line"),
     ("*/", "", "comments start with `#` on every line"),
-    (";", "", "remove it: every statement is on its own line"),
+    (";", "", "remove it, and put each statement on its own line"),
     ("\t", " ", "separate words with spaces"),
-    ("'", "\"", "put texts in double quotes, `\"`"),
-    ("“", "\"", "put texts in double quotes, `\"`"),
-    ("”", "\"", "put texts in double quotes, `\"`"),
+    ("'", "\"", "put strings in double quotes, `\"`"),
+    ("“", "\"", "put strings in double quotes, `\"`"),
+    ("”", "\"", "put strings in double quotes, `\"`"),
 ];
 
 /// Finds a foreign symbol at the beginning of `rest`, the rest of a line. `name` is the name before
@@ -155,10 +155,10 @@ pub fn help_for_keyword(word: &str, next_name: Option<&str>) -> Option<String> {
             ));
         }
         "return" | "break" | "continue" | "pass" => {
-            "remove it: a rule ends with its last line; use `if` for what happens only sometimes"
+            "remove it: a rule always runs to its end; use `if` to run lines conditionally"
         }
         "def" | "fn" | "func" | "function" | "proc" | "procedure" => {
-            "write a rule, `on message(…)` or `action name`; there are no functions"
+            "you cannot define functions; write a rule instead: `on message(…)` or `action name`"
         }
         "switch" | "match" | "case" => "write `if …`, `else if …`, `else`",
         "print" | "echo" => "write `say \"…\"`",
@@ -173,7 +173,7 @@ pub fn help_for_keyword(word: &str, next_name: Option<&str>) -> Option<String> {
 pub fn help_for_literal(word: &str) -> Option<&'static str> {
     match word {
         "true" | "false" => {
-            Some("use a word instead: declare `voted = no or yes`, and later write `voted = yes`")
+            Some("there are no booleans; declare `voted = no or yes`, then write `voted = yes`")
         }
         "null" | "nil" | "undefined" | "nothing" => Some("write `none`"),
         _ => None,

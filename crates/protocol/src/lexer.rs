@@ -133,7 +133,10 @@ fn lex_token(rest: &str, first: char, previous: Option<&Token>) -> (usize, Token
                 let sign = &rest[..first.len_utf8()];
                 (
                     sign.len(),
-                    foreign_syntax_error(sign, "the language has no such sign"),
+                    foreign_syntax_error(
+                        sign,
+                        "remove this character; it is not part of the protocol language",
+                    ),
                 )
             }
         },
@@ -142,7 +145,7 @@ fn lex_token(rest: &str, first: char, previous: Option<&Token>) -> (usize, Token
 
 fn foreign_syntax_error(source_text: &str, help: impl Into<Help>) -> Token {
     let message = format!(
-        "`{}` does not exist here",
+        "`{}` is not valid here",
         // Control characters are escaped to make them visible, but `escape_debug` would also put a
         // backslash before an apostrophe.
         source_text
@@ -191,17 +194,17 @@ fn lex_name(rest: &str, follows_role_keyword: bool) -> (usize, Token) {
     let suggestion = foreign_syntax::to_snake_case(word);
     let help = if suggestion.chars().all(is_allowed) && !suggestion.is_empty() {
         Help::from(format!(
-            "names are small letters, digits and `_`: `{suggestion}`"
+            "names consist of lower-case letters, digits and `_`: `{suggestion}`"
         ))
         .with_replacement(word, suggestion)
     } else if follows_role_keyword {
         format!(
-            "use the letters a to z, and in deck.toml give the role the name that readers see: \
-             `name = \"{word}\"`"
+            "use the letters a to z here, and set the role's display name in deck.toml: `name = \
+             \"{word}\"`"
         )
         .into()
     } else {
-        "names are the letters a to z, digits and `_`".into()
+        "names consist of the letters a to z, digits and `_`".into()
     };
 
     (word.len(), foreign_syntax_error(word, help))
@@ -216,8 +219,8 @@ fn lex_number(rest: &str) -> (usize, Token) {
         (Some(number), _) => Token::Number(number),
 
         (None, _) if unit.is_empty() => invalid_token(
-            format!("`{word}` is not a number that fits"),
-            format!("whole numbers go up to {}", i32::MAX),
+            format!("the number `{word}` is too large"),
+            format!("the maximum is {}", i32::MAX),
         ),
 
         (None, Some(scale)) => {
@@ -227,7 +230,7 @@ fn lex_number(rest: &str) -> (usize, Token) {
                 .ok()
                 .and_then(|number: i32| number.checked_mul(scale));
 
-            let help = "durations are milliseconds, without a unit";
+            let help = "write durations in milliseconds, without a unit";
             foreign_syntax_error(
                 word,
                 match millis {
@@ -240,7 +243,7 @@ fn lex_number(rest: &str) -> (usize, Token) {
 
         (None, None) => invalid_token(
             format!("`{word}` is neither a number nor a name"),
-            "numbers are digits, and names begin with a letter",
+            "numbers contain only digits, and names start with a letter",
         ),
     };
 
@@ -252,10 +255,10 @@ fn lex_string(rest: &str) -> (usize, Token) {
     match rest[1..].find('"') {
         Some(end) => (end + 2, Token::Text(rest[1..=end].to_string())),
         None => {
-            let help = "put the text in double quotes, on one line";
+            let help = "add the closing `\"`; a string must fit on one line";
             (
                 rest.trim_end().len(),
-                invalid_token("this text has no closing quote", help),
+                invalid_token("this string has no closing quote", help),
             )
         }
     }

@@ -41,8 +41,8 @@ const BYTES_MAX: usize = 100_000;
 /// All syntax errors or, if there are none, all other errors.
 pub fn compile(source: &Arc<Source>) -> Result<Program, Diagnostics> {
     if source.text.len() > BYTES_MAX {
-        let message = format!("this protocol has {} bytes", source.text.len());
-        let help = format!("the maximum is {BYTES_MAX}");
+        let message = format!("this protocol is too large ({} bytes)", source.text.len());
+        let help = format!("the maximum is {BYTES_MAX} bytes");
         return Err(vec![
             Diagnostic::error(source.span(0..0), message).help(help),
         ]);

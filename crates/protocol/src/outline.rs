@@ -38,7 +38,8 @@ pub fn parse_outline(reader: &Reader, start: usize) -> Vec<OutlineNode> {
         if line.indent > 0 {
             let span = reader.span(line.node.range.clone());
             let message = "this line is indented, but it does not belong to any line above";
-            let help = "start roles and claims without indentation";
+            let help =
+                "remove the indentation: roles and claims start at the beginning of the line";
             reader.error(&span, message, help);
         }
 
@@ -105,14 +106,15 @@ fn tokenize_lines(reader: &Reader, mut start: usize) -> Vec<IndentedLine> {
 
         if index >= LINES_MAX {
             let message = format!("more than {LINES_MAX} lines");
-            reader.error(&reader.span(line), message, "shorten it");
+            reader.error(&reader.span(line), message, "shorten the protocol");
             break;
         }
 
         let content = &reader.source.text[line.clone()];
         if content.len() > LINE_BYTES_MAX {
-            let message = format!("this line has {} bytes", content.len());
-            let help = format!("the maximum is {LINE_BYTES_MAX}; split it into several lines");
+            let message = format!("this line is too long ({} bytes)", content.len());
+            let help =
+                format!("the maximum is {LINE_BYTES_MAX} bytes; split it into several lines");
             reader.error(&reader.span(line), message, help);
             continue;
         }

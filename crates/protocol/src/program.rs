@@ -792,7 +792,7 @@ impl Program {
         } else if self.loses_nothing {
             Some(("channels lose nothing", "`channels lose nothing`"))
         } else if self.queried_in_flight_message_mask() != 0 {
-            Some(("a claim asks what is under way", "that claim"))
+            Some(("a claim uses `under way`", "that claim"))
         } else {
             None
         }

@@ -93,8 +93,8 @@ impl Analyzer {
         if matches!(node.kind, ClaimKind::Never(_))
             && visit::queried_in_flight_message_mask(&body) != 0
         {
-            let message = "`never` is about registers, not about messages under way";
-            let help = "write an `invariant`, or keep what matters in a register";
+            let message = "a `never` claim cannot refer to messages in flight";
+            let help = "use an `invariant` instead, or track the information in a register";
             self.report_error(self.span(&name.range), message, help);
         }
 
@@ -141,8 +141,8 @@ impl Analyzer {
                     .expect_type(Type::Number, self.register_type(role, register), &span);
             }
             ClaimKind::Never(Never::Ends) => {
-                let help = "give it a name, and write the condition below it: `never ends NAME`";
-                let message = "only a condition can end";
+                let help = "write `never ends NAME`, with the condition on the line below";
+                let message = "`never ends` needs a condition, not a register";
                 self.report_error(span.clone(), message, help);
             }
             _ => {}
@@ -179,9 +179,9 @@ impl Analyzer {
             .iter()
             .any(|part| matches!(part, TextPartNode::Value(_)))
         {
-            let message = "after `never`, a sentence cannot name values";
-            let help = "leave out what is in braces: the page adds who it is, and how the value \
-                        has changed";
+            let message = "the sentence of a `never` claim cannot contain values";
+            let help =
+                "remove the part in braces; the page adds the actor and how the value changed";
             return self
                 .report_error(self.span(&text.range), message, help)
                 .into_none();
@@ -261,9 +261,9 @@ impl Analyzer {
                 depends_on_state |= changes || expr.queries_alive_status();
             });
             if depends_on_state {
-                let message = "a step may change the values that this loops over";
-                let help = "loop over all actors of a role, or over numbers like `1 to 3`, and \
-                            put the rest into the condition";
+                let message = "the values that this loops over can change during a run";
+                let help = "loop over all actors of a role, or over a range like `1 to 3`, and \
+                            filter in the condition";
                 self.report_error(self.span(&domain.range), message, help);
             }
             let names = names.iter().map(|name| name.text.clone()).collect();
@@ -314,8 +314,8 @@ impl Analyzer {
 
         self.check_search_options(search, tree, states);
         if (clicks.is_some() || per_channel.is_some()) && matches!(runs, Runs::Timed(_)) {
-            let message = "timed runs end by themselves, so they need no bounds";
-            let help = "remove `clicks` and `per channel`; they are for searches of orders";
+            let message = "a search of timed runs cannot have bounds";
+            let help = "remove `clicks` and `per channel`; timed runs end on their own";
             self.report_error(span.clone(), message, help);
         }
 
@@ -348,10 +348,10 @@ impl Analyzer {
             };
 
             if !(1..=CAST_MAX).contains(count) {
-                let message = format!("a search has 1 to {CAST_MAX} actors per role");
+                let message = format!("a search needs 1 to {CAST_MAX} actors per role");
                 let help = match *count {
-                    ..=0 => "write at least 1: every role takes part in a search",
-                    _ => "use fewer",
+                    ..=0 => "use at least 1: every role takes part in a search",
+                    _ => "use fewer actors",
                 };
                 return self
                     .report_error(self.span(&name.range), message, help)
@@ -372,7 +372,7 @@ impl Analyzer {
         if cast.iter().map(|count| usize::from(*count)).sum::<usize>() > ACTORS_MAX {
             let message = format!("more than {ACTORS_MAX} actors");
             return self
-                .report_error(span, message, "search a smaller cast")
+                .report_error(span, message, "use a smaller cast")
                 .into_none();
         }
 
@@ -387,7 +387,7 @@ impl Analyzer {
 
         if (search.crashes || search.partitions) && tree.roles.iter().all(|role| role.outside) {
             report(
-                "nobody can crash, because every role is `outside` the service",
+                "no actor can crash, because every role is `outside` the service",
                 "remove `crashes` and `partitions`, or remove `outside` from a role that is part \
                  of the service",
             );
@@ -397,12 +397,12 @@ impl Analyzer {
         let loses_nothing = tree.loses_nothing.is_some().then_some("lose nothing");
         if let (true, Some(channels)) = (search.duplicates, keeps_order.or(loses_nothing)) {
             report(
-                &format!("no message arrives twice when channels {channels}"),
+                &format!("messages cannot be duplicated when channels {channels}"),
                 &format!("remove `duplicates`, or remove `channels {channels}`"),
             );
         } else if search.duplicates && self.observes_messages {
             report(
-                "no message arrives twice when a claim asks what is under way",
+                "messages cannot be duplicated when a claim uses `under way`",
                 "remove `duplicates`, or remove that claim",
             );
         }
@@ -412,14 +412,14 @@ impl Analyzer {
         let is_timed = matches!(search.runs, Runs::Timed(_));
         if search.duplicates && is_timed {
             report(
-                "no message arrives twice in timed runs",
+                "messages cannot be duplicated in timed runs",
                 "remove `duplicates`, or search orders instead: `search 100000 orders of …`",
             );
         }
 
         if search.partitions && !is_timed && loses_nothing.is_none() {
             report(
-                "any message may get lost anyway, so `partitions` has no effect",
+                "`partitions` has no effect, because any message can already be lost",
                 "remove `partitions`, or search timed runs instead: `search 10000 runs of …`",
             );
         }
@@ -445,7 +445,7 @@ impl Analyzer {
                 "partitions"
             };
             report(
-                &format!("`{option}` makes no sense when channels lose nothing"),
+                &format!("`{option}` conflicts with `channels lose nothing`"),
                 &format!("remove `{option}`, or remove `channels lose nothing`"),
             );
             return;
@@ -460,14 +460,14 @@ impl Analyzer {
 
         if search.fair_losses && !has_eventually {
             report(
-                "losses are fair only if something must eventually happen",
-                "remove `fair`, or add a claim that says `eventually`",
+                "`fair losses` needs an `eventually` claim",
+                "remove `fair`, or add an `eventually` claim",
             );
         } else if search.losses && !has_effect {
             report(
-                "any message may get lost anyway, so `losses` has no effect",
-                "remove `losses`; it is for protocols with `channels keep order`, or with claims \
-                 that say `eventually` or ask what is under way",
+                "`losses` has no effect, because any message can already be lost",
+                "remove `losses`; it only matters with `channels keep order`, or with claims that \
+                 use `eventually` or `under way`",
             );
         }
     }
@@ -476,7 +476,7 @@ impl Analyzer {
     fn check_run_count(&self, count: i32, span: &Span) -> u32 {
         if !(1..=RUNS_MAX).contains(&count) {
             let help = format!("write a number from 1 to {RUNS_MAX}");
-            let message = format!("{count} runs cannot be searched");
+            let message = format!("the number of runs or orders, {count}, is out of range");
             self.report_error(span.clone(), message, help);
         }
         count.unsigned_abs()
@@ -488,7 +488,7 @@ impl Analyzer {
             .ok()
             .filter(|maximum| (1..=BOUND_MAX).contains(maximum));
         if bound.is_none() {
-            let message = format!("a run cannot be limited to {maximum}");
+            let message = format!("the bound {maximum} is out of range");
             let help = format!("write a number from 1 to {BOUND_MAX}");
             self.report_error(span.clone(), message, help);
         }
@@ -509,7 +509,7 @@ impl Analyzer {
             if STATE_LIMIT_NAMES.contains(&name.text.as_str()) {
                 states = u32::try_from(*number).ok().filter(|states| *states > 0);
                 if states.is_none() {
-                    let message = format!("a search cannot have {number} states");
+                    let message = format!("the state limit must be positive, not {number}");
                     let help =
                         "write a positive number, for example `states 1000000`, or remove it";
                     self.report_error(self.span(&name.range), message, help);

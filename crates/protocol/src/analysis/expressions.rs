@@ -200,7 +200,7 @@ impl Analyzer {
             ExprKind::AnyOf(_) => self.check_any_of_choice(&expr.range, scope),
 
             ExprKind::UnderWay(_) => {
-                let message = "messages under way can only be counted or gone through";
+                let message = "messages in flight can only be counted or looped over";
                 let help = "write `count(vote under way)` or `all vote(v) from a under way: …`";
                 self.report_error(span, message, help).into_none()
             }
@@ -225,19 +225,19 @@ impl Analyzer {
 
             (Some(_), _) => (
                 "an action can choose only one value for each receiver",
-                "write another action for the rest",
+                "move the other choice to a separate action",
             ),
             (None, Some(_)) => (
-                "only an action can tell each receiver any of several values",
-                "let the liar act by itself: keep what it has heard in a register, and write an \
-                 `action` that sends this message",
+                "only an action can use `any of` to choose a value for each receiver",
+                "store what the actor received in a register, and send this message from an \
+                 `action`",
             ),
             (None, None) if scope.choice.is_some() => (
                 "an action can choose only one value",
-                "write another action for the other choice",
+                "move the other choice to a separate action",
             ),
             (None, None) => (
-                "`any of` can only be a first value, or what an action chooses",
+                "`any of` is only allowed in an initial value or as an action's choice",
                 "give an action a parameter, and use that here: `action propose(v in 0 to 1)`",
             ),
         };
@@ -255,8 +255,8 @@ impl Analyzer {
     ) -> CheckedExpr {
         let span = self.span(range);
         if !scope.is_claim {
-            let help = "a rule only sees its own actor and the message that arrives";
-            let message = "only claims can ask what is under way";
+            let help = "a rule can only read its own registers and the message it handles";
+            let message = "only claims can use `under way`";
             return self.report_error(span, message, help).into_none();
         }
 
@@ -276,10 +276,15 @@ impl Analyzer {
             let count = format_count_with_noun(count, "value");
             let message = format!("`{name}` carries {count}, not {}", names.len());
 
-            let help = format!("name all of them, or none: `{name} under way`");
+            let help = format!("name all of its values, or none: `{name} under way`");
             let first = &self.messages[index].name.range;
-            let conflict =
-                self.report_error_with_related_range(range, message, first, "this one", help);
+            let conflict = self.report_error_with_related_range(
+                range,
+                message,
+                first,
+                "first used here",
+                help,
+            );
             return conflict.into_none();
         }
 
@@ -529,10 +534,10 @@ impl Analyzer {
             other => {
                 let what = match other {
                     Some(known) => format!("this is {}", types::describe_type(known)),
-                    None => "the type of this is unknown".to_string(),
+                    None => "this value's type is unknown".to_string(),
                 };
 
-                let message = format!("only records have fields, and {what}");
+                let message = format!("only records have fields, but {what}");
                 let help = "records are declared at the top level: `record entry(term, value)`";
                 return self
                     .report_error(self.span(&field.range), message, help)
@@ -585,10 +590,13 @@ impl Analyzer {
 
         let role = &self.roles[*first].0.text;
         let all = &self.plurals[*first];
-        let message = format!("several roles have a register `{}`", register.text);
+        let message = format!(
+            "more than one role has a register called `{}`",
+            register.text
+        );
         let help = format!(
-            "name an actor of the role that you mean: `all a in {all}: a = … implies a.{}` \
-             reads that of a {role}",
+            "say which role you mean: `all a in {all}: a = … implies a.{}` reads the register of a \
+             {role}",
             register.text
         );
 
@@ -600,10 +608,13 @@ impl Analyzer {
     fn report_if_name_has_no_witness(&self, name: &Ident, scope: &Scope) -> bool {
         let is_unwitnessed = scope.unwitnessed_names.contains(&name.text);
         if is_unwitnessed {
-            let message = format!("`{}` may not exist when this sentence is shown", name.text);
-            let help = "a sentence can name who breaks an invariant (`all a in …`) or reaches a \
-                        goal (`some a in …`): move that part of the claim to its beginning or its \
-                        end";
+            let message = format!(
+                "`{}` may have no value when this sentence is shown",
+                name.text
+            );
+            let help = "a sentence can name the actors that break an invariant (`all a in …`) or \
+                        reach a goal (`some a in …`); move that part to the start or the end of \
+                        the claim";
             self.report_error(self.span(&name.range), message, help);
         }
 
@@ -628,15 +639,15 @@ impl Analyzer {
         let plural = &self.plurals[0];
         let (message, help) = if scope.is_claim {
             (
-                format!("nobody here is called `{name}`"),
-                format!("name the actor first: `all {name} in {plural}: {name}.register = …`"),
+                format!("unknown actor `{name}`"),
+                format!("introduce the name first: `all {name} in {plural}: {name}.register = …`"),
             )
         } else {
             (
-                "a rule only sees its own actor and the message".to_string(),
+                "this rule cannot read another actor's registers".to_string(),
                 format!(
-                    "claims can read the registers of others, `all a in {plural}: a.register = …`, \
-                     and so can an action `by hand` or `after` some time"
+                    "only claims (`all a in {plural}: a.register = …`) and actions with `by hand` \
+                     or `after` can do that; send the value in a message instead"
                 ),
             )
         };
@@ -678,8 +689,9 @@ impl Analyzer {
             (None, _) if !self.is_second_pass => return Some(self.types.fresh_variable()),
 
             (None, Some(Type::Actor)) => {
-                let message = "the type of this table is unknown";
-                let help = "a table is a register, `next[server] = 1`, or what is sent of one";
+                let message = "cannot infer the type of this table";
+                let help = "declare a table as a register, `next[server] = 1`; a message can then \
+                            carry it";
                 return self.report_error(span.clone(), message, help).into_none();
             }
 
@@ -732,8 +744,8 @@ impl Analyzer {
         };
 
         if !is_allowed(&builtin) {
-            let help = "an actor cannot see that another one has crashed; it can only stop \
-                        waiting: `action name after 500 to 700`";
+            let help = "an actor cannot see whether another has crashed; use a timeout instead: \
+                        `action name after 500 to 700`";
             let message = format!("only claims can use `{}`", builtin.name);
             return self.report_error(span, message, help).into_none();
         }
@@ -749,7 +761,7 @@ impl Analyzer {
         }
 
         let values = format_count_with_noun(expected, "value");
-        let message = format!("`{name}` takes {values} but gets {actual}");
+        let message = format!("`{name}` takes {values}, but was given {actual}");
         // No function takes more than two values.
         let help = format!("write `{name}({})`", ["x", "y"][..expected].join(", "));
         self.report_error(span.clone(), message, help).into_none()
@@ -767,7 +779,10 @@ impl Analyzer {
         if fields.len() != arguments.len() {
             let name = &name.text;
             let field_count = format_count_with_noun(fields.len(), "field");
-            let message = format!("`{name}` has {field_count} but gets {}", arguments.len());
+            let message = format!(
+                "`{name}` has {field_count}, but was given {}",
+                arguments.len()
+            );
             let help = format!("write `{name}({})`", owned_names(&fields).join(", "));
             return self.report_error(span, message, help).into_none();
         }
@@ -1030,8 +1045,8 @@ impl Analyzer {
             let body_type = if is_number { Type::Number } else { Type::Truth };
             (quantifier, self.check_expr_has_type(body_type, body, scope))
         } else if quantifier == Quantifier::Filter {
-            let message = "a set of the members of several";
-            let help = "take one set here, and ask for the rest behind the colon: `some …`";
+            let message = "a set expression can only loop over one set";
+            let help = "keep one set here, and move the others after the colon: `some …`";
             self.report_error(self.span(&rest[0].1.range), message, help);
             (quantifier, None)
         } else {

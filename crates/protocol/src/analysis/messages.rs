@@ -80,7 +80,8 @@ fn check_message_is_handled(
         let to = &program.roles[to].plural;
         let handler = &program.roles[*handler].plural;
         let message = format!("`{name}` is sent to {to}, which do not handle it");
-        let help = format!("{handler} do; send it to them, or add `on {name}(…)` to both roles");
+        let help =
+            format!("send it to {handler}, which handle it, or add `on {name}(…)` to both roles");
         analyzer.report_error(site.span.clone(), message, help);
     }
 
@@ -121,7 +122,7 @@ fn report_unhandled_message(
         (None, _) => format!("add a rule for it: `on {name}(…)`"),
     };
 
-    let message = format!("nobody handles `{name}`");
+    let message = format!("no rule handles `{name}`");
     let mut error = Diagnostic::error(site.span.clone(), message).help(help);
     if let Some(rule) = rule {
         error = error.with_related_span(analyzer.span(&rule.range), "this message is never sent");
@@ -158,8 +159,8 @@ fn check_message_is_sent(
 
     if !is_sent && !sites.iter().any(|sending| sending.message == message) {
         let name = &program.messages[message];
-        let text = format!("nobody sends `{name}`, so this rule never runs");
-        let help = "send it somewhere, or remove the rule";
+        let text = format!("no rule sends `{name}`, so this rule never runs");
+        let help = "send the message from another rule, or remove this rule";
         analyzer.report_error(analyzer.span(&rule.range), text, help);
     }
 }
@@ -182,8 +183,9 @@ fn check_rule_is_reachable(
         |first: &&&Rule| first.label.is_none() && !has_active_guard(program, first);
     if let Some(first) = same.iter().find(always_applies) {
         let message = "this rule never runs";
-        let label = "this rule always comes first";
-        let help = "for each message, only the first rule whose guards hold runs";
+        let label = "this earlier rule always matches";
+        let help = "a message goes to the first rule whose guards hold; add a guard to the earlier \
+                    rule, or remove one of the two";
         analyzer.report_error_with_related_range(&rule.range, message, &first.range, label, help);
         return;
     }
@@ -196,7 +198,7 @@ fn check_rule_is_reachable(
             &rule.range,
             message,
             &other.range,
-            "the other",
+            "conflicts with this rule",
             help,
         );
     }
@@ -245,12 +247,11 @@ fn check_action_is_guarded(program: &Program, rule: &Rule, analyzer: &Analyzer) 
         return;
     }
 
-    let message = format!("`{name}` has no guard, so it can happen again and again");
+    let message = format!("`{name}` has no guard, so it can repeat forever");
     let help = if *by_hand {
-        "add a guard that says when it happens, `when …`, or say in the search how often \
-         somebody clicks: `clicks 4`"
+        "add a guard, `when …`, or limit the number of clicks in the search: `clicks 4`"
     } else {
-        "add a guard that says when it happens: `when …`"
+        "add a guard: `when …`"
     };
     analyzer.report_error(analyzer.span(&rule.range), message, help);
 }
@@ -283,8 +284,8 @@ fn check_unused_words(program: &Program, analyzer: &Analyzer) {
 
     for (word, is_used) in analyzer.words.iter().zip(used) {
         if !is_used {
-            let message = format!("no rule ever sets it to `{}`", word.text);
-            let help = "set it somewhere, or remove it";
+            let message = format!("no rule ever sets this register to `{}`", word.text);
+            let help = "assign this value in a rule, or remove it";
             analyzer.report_error(analyzer.span(&word.range), message, help);
         }
     }

@@ -238,7 +238,7 @@ impl Analyzer {
         for limit in &self.limits {
             if SEARCH_OPTIONS.contains(&limit.text.as_str()) {
                 let message = format!("a limit cannot be called `{}`", limit.text);
-                let help = "this word has another meaning in a `search`";
+                let help = "choose another name; this one is an option of `search`";
                 self.report_error(self.span(&limit.range), message, help);
             }
         }
@@ -337,7 +337,7 @@ impl Analyzer {
                 &name.range,
                 message,
                 role,
-                "this",
+                "defined here",
                 "rename one of them",
             );
         }
@@ -409,7 +409,13 @@ impl Analyzer {
             let message = format!("the plural `{plural}` is already taken");
             let help = format!("choose another plural: `role {}, …`", role.name.text);
             let other = &roles[other].name.range;
-            self.report_error_with_related_range(&name.range, message, other, "by this role", help);
+            self.report_error_with_related_range(
+                &name.range,
+                message,
+                other,
+                "used by this role",
+                help,
+            );
         }
     }
 
@@ -440,7 +446,13 @@ impl Analyzer {
         if let Some(other) = others.iter().find(|other| other.text == name.text) {
             let message = format!("`{}` is already defined", name.text);
             let help = "rename one of them";
-            self.report_error_with_related_range(&name.range, message, &other.range, "this", help);
+            self.report_error_with_related_range(
+                &name.range,
+                message,
+                &other.range,
+                "defined here",
+                help,
+            );
         }
     }
 
@@ -454,14 +466,14 @@ impl Analyzer {
                 .iter()
                 .find(|first| first.text == name.text)
             {
-                let message = format!("a second {kind} called `{}`", name.text);
+                let message = format!("duplicate {kind} `{}`", name.text);
                 let first = &first.range;
                 let help = "rename one of them";
                 self.report_error_with_related_range(
                     &name.range,
                     message,
                     first,
-                    "first here",
+                    "first defined here",
                     help,
                 );
             } else if index == max {
@@ -476,7 +488,11 @@ impl Analyzer {
         let mut keywords = STATEMENT_KEYWORDS.iter().chain(&RESERVED);
         if keywords.any(|word| *word == name.text) {
             let message = format!("{} cannot be called `{}`", with_article(kind), name.text);
-            self.report_error(self.span(&name.range), message, "it is a keyword");
+            self.report_error(
+                self.span(&name.range),
+                message,
+                "it is a keyword; choose another name",
+            );
         }
     }
 
@@ -646,9 +662,7 @@ impl Analyzer {
             help.to_string()
         } else if name.text == "self" {
             let candidates = &self.plurals[0];
-            format!(
-                "a claim does not belong to an actor; name the actors: `all a in {candidates}: …`"
-            )
+            format!("a claim has no `self`; name the actors instead: `all a in {candidates}: …`")
         } else if let Some(help) = self.help_for_wrong_plural(&name.text) {
             help
         } else if let Some(near) = suggest::closest_match(&name.text, candidates()) {
@@ -659,7 +673,7 @@ impl Analyzer {
             }
         } else {
             format!(
-                "{}; to declare a word, list the words that a register can have: `x = {} or …`",
+                "{}; to declare a new word, list it among a register's values: `x = {} or …`",
                 suggest::unknown_name_help(&name.text, candidates()),
                 name.text
             )

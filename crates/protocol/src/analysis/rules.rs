@@ -60,7 +60,7 @@ impl Analyzer {
             let Ident { text, range } = &chosen.name;
 
             if let Some(action) = actions.iter().find(|action| action.text == *text) {
-                let message = format!("`{text}` is already a first value to choose");
+                let message = format!("`{text}` is already the name of a register with `any of`");
                 let help = "rename the action";
                 self.report_error_with_related_range(&action.range, message, range, "here", help);
             }
@@ -150,8 +150,8 @@ impl Analyzer {
             self.types.unify(table, register_type, &span);
         }
 
-        let message = "a table cannot begin with any of several values";
-        let help = "begin with one value for all places, and let an action set the others";
+        let message = "the initial value of a table cannot use `any of`";
+        let help = "give all entries the same initial value, and set the others in an action";
         self.report_error(self.span(&values.range), message, help)
             .into_none()
     }
@@ -163,17 +163,17 @@ impl Analyzer {
         };
 
         let message = if register.any_of.is_some() {
-            "a label cannot switch off that this register survives a crash"
+            "a register with `any of` always survives a crash, so a label has nothing to switch off"
         } else if !register.durable {
             "a label can only switch off `durable`, and this register is not durable"
         } else if label.is_off {
-            "only rules and their lines can be `off`"
+            "only rules, guards and statements can be `off`"
         } else {
             return;
         };
 
         let help = if label.is_off && register.durable {
-            "remove `off`; a scene can do without `durable`: `without = [\"LABEL\"]`"
+            "remove `off`; a scene can switch off `durable` with `without = [\"LABEL\"]`"
         } else {
             "remove the label"
         };
@@ -235,8 +235,8 @@ impl Analyzer {
 
             let label = guard.label.as_ref();
             if let Some(label) = label.filter(|label| label.is_off && is_on_head_line) {
-                let message = "a guard that is `off` needs a line of its own";
-                let help = "write it below the first line of the rule";
+                let message = "a guard marked `off` must be on its own line";
+                let help = "move it below the first line of the rule";
                 self.report_error(self.span(&label.name.range), message, help);
             }
 
@@ -349,13 +349,13 @@ impl Analyzer {
             .and_then(|values| self.check_wait_range(name, values));
         if *by_hand && after.is_some() {
             let message = format!("`{}` cannot be both `by hand` and `after`", name.text);
-            let help = "an action `by hand` happens when somebody clicks; remove `after`";
+            let help = "remove `after`: a `by hand` action runs when the reader clicks";
             self.report_error(self.span(&name.range), message, help);
         }
 
         if *by_hand && *fairly {
-            let message = format!("`{}` happens only when somebody clicks", name.text);
-            let help = "remove `fairly`: it is for actions that happen by themselves";
+            let message = format!("`{}` cannot be both `by hand` and `fairly`", name.text);
+            let help = "remove `fairly`: it only applies to actions that run on their own";
             self.report_error(self.span(&name.range), message, help);
         }
 
@@ -377,9 +377,12 @@ impl Analyzer {
         };
 
         if choices.is_some() && !by_hand && after.is_none() {
-            let message = format!("nothing says who chooses when `{}` happens", name.text);
-            let help = "add `by hand`, and readers choose; or a wait, such as `after 500 \
-                        to 1000`, and chance does";
+            let message = format!(
+                "`{}` makes a choice, so it needs `by hand` or `after`",
+                name.text
+            );
+            let help = "add `by hand` to let the reader choose, or a delay such as `after 500 to \
+                        1000` to choose at random";
             self.report_error(self.span(&name.range), message, help);
         }
 
@@ -402,7 +405,7 @@ impl Analyzer {
         if let [ast::Duration::Ms(shortest), ast::Duration::Ms(longest)] = bounds
             && (*shortest < 1 || longest < shortest || *longest > WAIT_MS_MAX)
         {
-            let message = format!("a wait cannot be {shortest} to {longest} ms");
+            let message = format!("invalid delay: {shortest} to {longest} ms");
             let help = format!("write two numbers from 1 to {WAIT_MS_MAX}, the smaller one first");
             self.report_error(self.span(&action_name.range), message, help);
         }
@@ -419,7 +422,7 @@ impl Analyzer {
         };
 
         let Some(index) = index_by_name(&self.limits, &name.text) else {
-            let message = format!("there is no limit `{}`", name.text);
+            let message = format!("unknown limit `{}`", name.text);
             let known = self.limits.iter().map(|limit| limit.text.as_str());
             let remedy = suggest::unknown_name_help(&name.text, known);
             return self
@@ -485,8 +488,9 @@ impl Analyzer {
         });
 
         if let Some(name) = stale {
-            let message = format!("`{name}` has already been changed by this action");
-            let help = "choose first, and change it afterwards";
+            let message =
+                format!("this choice depends on `{name}`, which the action has already changed");
+            let help = "make the choice before changing the register";
             self.report_error(self.span(&any.range), message, help);
         }
         Some(choices)
@@ -531,7 +535,7 @@ impl Analyzer {
         });
 
         if !is_fixed {
-            let message = "it must be clear who is told any of several values";
+            let message = "a message with `any of` needs a fixed set of receivers";
             let help = "send this to `others`, or to all actors of a role";
             self.report_error(self.span(&to.range), message, help);
         }
@@ -590,8 +594,10 @@ impl Analyzer {
 
         if is_first && value_count > MESSAGE_VALUES_MAX {
             let message = format!("`{}` carries {value_count} values", name.text);
-            let help =
-                format!("a message carries up to {MESSAGE_VALUES_MAX} values; send two messages");
+            let help = format!(
+                "a message can carry at most {MESSAGE_VALUES_MAX} values; split it into two \
+                 messages"
+            );
             self.report_error(span(), message, help);
         }
 
@@ -778,10 +784,10 @@ impl Analyzer {
         let help = if known.is_none() && waiting.peek().is_some() {
             suggest::unknown_name_help(&name.text, waiting)
         } else {
-            "only an action with a wait can be reset, such as `after 1500 to 3000`".into()
+            "`reset` only works on an action with a delay, such as `after 1500 to 3000`".into()
         };
 
-        let message = format!("this role has no action `{}` with a wait", name.text);
+        let message = format!("this role has no action `{}` with a delay", name.text);
         self.report_error(self.span(&name.range), message, help)
             .into_none()
     }

@@ -167,7 +167,7 @@ impl TypeTable {
 
             (Slot::Known(x, reason), Slot::Known(y, _)) => {
                 let (expected, actual) = self.describe_type_pair(*x, *y);
-                let message = format!("expected {expected} but this is {actual}");
+                let message = format!("expected {expected}, found {actual}");
                 let help = help_for_mismatch(*x, *y, &self.names);
 
                 let mut error = Diagnostic::error(span.clone(), message).help(help);
@@ -225,7 +225,9 @@ impl TypeTable {
             let help = match known {
                 Type::Set => "write `{}` for an empty set",
                 Type::List(_) => "write `[]` for an empty list",
-                Type::Table(..) => "but each of its entries can be `none`",
+                Type::Table(..) => {
+                    "a table itself cannot be `none`; use `none` for one of its entries instead"
+                }
                 Type::Truth => "compare it with something: `x != none`",
                 _ => continue,
             };
@@ -242,7 +244,7 @@ impl TypeTable {
             };
             if !matches!(known, Type::Set | Type::List(_)) {
                 let message = format!("cannot count {}", describe_type(known));
-                self.report_error(span, message, "count a set or a list");
+                self.report_error(span, message, "`count` takes a set or a list");
             }
         }
     }
@@ -333,26 +335,26 @@ pub fn describe_type(ty: Type) -> &'static str {
 fn help_for_mismatch(expected: Type, actual: Type, names: &TypeNames) -> String {
     let role = names.roles.first().map_or("", String::as_str);
     let help = match (expected, actual) {
-        (Type::Number, Type::Actor) => "`number(x)` is the number of actor `x`",
+        (Type::Number, Type::Actor) => "use `number(x)` to get the number of actor `x`",
         (Type::Actor, Type::Number) => {
-            return format!("`{role}(n)` is the {role} with number `n`");
+            return format!("use `{role}(n)` to get the {role} with number `n`");
         }
         (Type::Record(_), Type::Record(_)) | (Type::Table(..), Type::Table(..)) => {
-            "use the same kind of value in both places"
+            "use the same type in both places"
         }
-        (_, Type::Record(_)) => "a field of a record is `x.name`",
+        (_, Type::Record(_)) => "to read a field of a record, write `x.name`",
         (Type::Record(index), _) => {
             let record = &names.records[usize::from(index)];
-            return format!("a record is made of its fields: `{record}(…)`");
+            return format!("build a record from its fields: `{record}(…)`");
         }
         (_, Type::Table(..)) => "to read the entry for actor `a`, write `x[a]`",
-        (Type::Number, Type::Set | Type::List(_)) => "`count(x)` is how many there are",
+        (Type::Number, Type::Set | Type::List(_)) => "use `count(x)` to get the number of elements",
         (Type::Actor, Type::Set) => {
-            return format!("an actor is `self`, a sender, or `{role}(n)`");
+            return format!("use a single actor: `self`, a sender, or `{role}(n)`");
         }
-        (_, Type::Truth) => "a condition can only follow `when` or `if`",
+        (_, Type::Truth) => "a condition is not a value; use it after `when` or `if`",
         (Type::Truth, _) => "compare it with something: `x = 1`",
-        _ => "use the same kind of value in both places",
+        _ => "use the same type in both places",
     };
 
     help.to_string()

@@ -58,7 +58,7 @@ pub fn parse_claim(
 
         _ => {
             let kind = ClaimKind::Never(parse_forbidden_change(&mut line)?);
-            let name = line.expect_name("a register, or a name for a value")?;
+            let name = line.expect_name("a register or a claim name")?;
 
             // `never decreases acceptor.voted` is a claim without lines of its own.
             if line.eat_symbol(".") {
@@ -139,18 +139,23 @@ fn help_for_missing_condition(kind: &ClaimKind, tree: &Ast) -> String {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => {
             let plural = tree.roles.first().map_or("clients".into(), plural_of_role);
-            format!("write the condition, indented: `all a, b in {plural}: …`; a `say` may follow")
+            format!(
+                "write the condition on an indented line, such as `all a, b in {plural}: …`, \
+                 optionally followed by `say`"
+            )
         }
         ClaimKind::Possible => {
-            "write when it must be possible, `when …`, and the condition below it".to_string()
+            "write the condition that must stay possible, optionally with `when …` above it"
+                .to_string()
         }
         ClaimKind::Eventually => {
-            "write what must happen and, if there is a condition, `when …` above it".to_string()
+            "write the condition that must eventually hold, optionally with `when …` above it"
+                .to_string()
         }
         ClaimKind::Never(never) => {
             let keyword = never.keyword();
             format!(
-                "write which value never {keyword}, indented, or name a register: \
+                "write the value that never {keyword} on an indented line, or name a register: \
                  `never {keyword} acceptor.highest`"
             )
         }
@@ -162,10 +167,10 @@ fn help_for_joining_conditions(lines: &[&str], may_have_condition: bool) -> Stri
     let has_when = may_have_condition && lines[0].starts_with("when ");
     let parts = &lines[usize::from(has_when)..];
     if parts.iter().any(|part| part.ends_with(':')) {
-        return format!("a condition is a single line: `{}`", parts.join(" "));
+        return format!("a condition must be on one line: `{}`", parts.join(" "));
     }
     format!(
-        "a condition is a single line: if all of these must hold, write `{}`",
+        "a condition must be on one line; if all of these must hold, write `{}`",
         parts.join(" and ")
     )
 }
@@ -239,8 +244,12 @@ fn split_off_say_line<'n>(
         return Ok((&node.children, None));
     }
     if matches!(kind, ClaimKind::Judge { .. }) {
-        let message = "`judge` has its words on its first line";
-        return Err(line.report_error(last.range.clone(), message, "remove this line"));
+        let message = "a `judge` cannot have a `say` line";
+        return Err(line.report_error(
+            last.range.clone(),
+            message,
+            "remove this line; a `judge` takes its two strings on its first line",
+        ));
     }
     let say = parse_interpolated_string(&mut line)?;
     line.expect_end_of_line();
@@ -262,6 +271,6 @@ fn parse_plain_string(line: &mut Cursor<'_>) -> ReadResult<String> {
             line.next_token();
             Ok(text.clone())
         }
-        _ => Err(line.report_expected("words in double quotes")),
+        _ => Err(line.report_expected("a string in double quotes")),
     }
 }

@@ -184,7 +184,7 @@ impl<'a> Cursor<'a> {
     pub fn report_expected(&self, description: &str) -> ErrorReported {
         let range = self.next_range();
         let Some(next) = self.peek() else {
-            let message = format!("expected {description}, but the line ends");
+            let message = format!("expected {description}, found the end of the line");
             return self.report_error(range, message, DEFAULT_HELP);
         };
         if let Token::Invalid(_) = next {
@@ -192,7 +192,7 @@ impl<'a> Cursor<'a> {
         }
 
         let found = &self.reader.source.text[range.clone()];
-        let message = format!("expected {description}, not `{found}`");
+        let message = format!("expected {description}, found `{found}`");
         let previous = self.tokens[..self.index].last().map(|lexeme| &lexeme.token);
         let is_last = self.index + 1 == self.tokens.len();
         let help = help_for_unexpected_token(previous, next, is_last);
@@ -213,7 +213,7 @@ impl<'a> Cursor<'a> {
         };
 
         let (message, help) = match foreign_syntax::help_for_keyword(&word.text, next) {
-            Some(help) => (format!("`{}` does not exist here", word.text), help.into()),
+            Some(help) => (format!("`{}` is not valid here", word.text), help.into()),
             None => (message, help),
         };
 
@@ -229,7 +229,7 @@ impl<'a> Cursor<'a> {
 }
 
 /// The help for errors about which nothing better is known.
-const DEFAULT_HELP: &str = "`synod help language` prints the language reference";
+const DEFAULT_HELP: &str = "run `synod help language` for the language reference";
 
 /// Returns help if the unexpected token `found` looks like syntax from another language.
 /// `ends_line` says whether it is the last token of its line.
@@ -248,7 +248,7 @@ fn help_for_unexpected_token(
         (_, Token::Symbol(":")) if ends_line => Some(foreign_syntax::INDENTATION_HELP.to_string()),
         (Some(Token::Number(number)), Token::Name(unit)) => {
             let number = number.checked_mul(foreign_syntax::millis_per_unit(unit)?)?;
-            Some(format!("times are in milliseconds: write `{number}`"))
+            Some(format!("durations are in milliseconds: write `{number}`"))
         }
         _ => None,
     }
@@ -268,7 +268,11 @@ pub fn line_cursor<'a>(reader: &'a Reader, node: &'a OutlineNode) -> Cursor<'a> 
 pub fn report_if_has_indented_lines(reader: &Reader, node: &OutlineNode) {
     if let Some(child) = node.children.first() {
         let span = reader.span(child.range.clone());
-        let message = "the line above cannot have indented lines below it";
-        reader.error(&span, message, "indent it like the line above");
+        let message = "unexpected indentation";
+        reader.error(
+            &span,
+            message,
+            "align it with the line above, which does not start a block",
+        );
     }
 }

@@ -232,10 +232,7 @@ fn parse_unary(cursor: &mut Cursor<'_>, depth: usize) -> ReadResult<ExprNode> {
             cursor.expect_symbol("]")?;
             ExprKind::Index(base, Box::new(index))
         } else if cursor.eat_symbol(".") {
-            ExprKind::Field(
-                base,
-                cursor.expect_name("the name of a register or a field")?,
-            )
+            ExprKind::Field(base, cursor.expect_name("a register or field name")?)
         } else {
             return Ok(*base);
         };
@@ -316,7 +313,7 @@ fn parse_first_or_last_by(
     quantifier: Quantifier,
     depth: usize,
 ) -> ReadResult<ExprKind> {
-    let member = cursor.expect_name("a name for each of them")?;
+    let member = cursor.expect_name("a loop variable")?;
     cursor.expect_word("in")?;
     let collection = parse_domain(cursor, depth)?;
     cursor.expect_word("by")?;
@@ -345,7 +342,7 @@ fn rest_of_line<'c>(cursor: &'c Cursor<'_>) -> &'c str {
 
 /// Parses a pattern for messages in flight, with names for their values, sender and receiver.
 fn parse_message_pattern(cursor: &mut Cursor<'_>) -> ReadResult<ExprKind> {
-    let name = cursor.expect_name("the name of a message")?;
+    let name = cursor.expect_name("a message name")?;
     let carries =
         cursor.parse_if_prefixed("(", |cursor| parse_name_list(cursor, "a name for a value"))?;
     let from =
@@ -409,9 +406,9 @@ pub fn parse_bindings(
     loop {
         let mut names = Vec::new();
         if peek_past_message_pattern(cursor).is_none() {
-            names.push(cursor.expect_name("a name for each of them")?);
+            names.push(cursor.expect_name("a loop variable")?);
             while cursor.eat_symbol(",") {
-                names.push(cursor.expect_name("a name for each of them")?);
+                names.push(cursor.expect_name("a loop variable")?);
             }
             cursor.expect_word("in")?;
         }
@@ -439,7 +436,7 @@ fn next_depth_within_limit(cursor: &Cursor<'_>, depth: usize) -> ReadResult<usiz
         return Ok(depth + 1);
     }
 
-    let help = format!("the maximum is {NESTING_MAX} levels; store a part of it in a register");
+    let help = format!("the maximum is {NESTING_MAX} levels; store part of it in a register");
     Err(cursor.report_error(
         cursor.next_range(),
         "this expression is nested too deeply",
@@ -450,7 +447,7 @@ fn next_depth_within_limit(cursor: &Cursor<'_>, depth: usize) -> ReadResult<usiz
 /// Parses a string literal, with the values between `{` and `}`.
 pub fn parse_interpolated_string(cursor: &mut Cursor<'_>) -> ReadResult<Text> {
     let Some(Token::Text(content)) = cursor.peek() else {
-        return Err(cursor.report_expected("a text in double quotes"));
+        return Err(cursor.report_expected("a string in double quotes"));
     };
     let range = cursor.next_range();
     cursor.next_token();
@@ -463,8 +460,8 @@ pub fn parse_interpolated_string(cursor: &mut Cursor<'_>) -> ReadResult<Text> {
 
         let close = content[open..].find('}').map(|close| open + close);
         let (true, Some(close)) = (content[open..].starts_with('{'), close) else {
-            let help = "values in a text are written between `{` and `}`";
-            return Err(cursor.report_error(start..start + 1, "unmatched bracket", help));
+            let help = "in a string, put each value between `{` and `}`";
+            return Err(cursor.report_error(start..start + 1, "unmatched brace", help));
         };
 
         parts.push(TextPartNode::Words(content[offset..open].to_string()));

@@ -81,9 +81,9 @@ fn parse_top_level_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> 
 
     match word {
         "role" => {
-            let name = line.expect_name("the name of a role")?;
-            let plural =
-                line.parse_if_prefixed(",", |line| line.expect_name("the name of all of them"))?;
+            let name = line.expect_name("a role name")?;
+            let plural = line
+                .parse_if_prefixed(",", |line| line.expect_name("the plural of the role name"))?;
             let outside = line.eat_word("outside");
             line.expect_end_of_line();
 
@@ -99,14 +99,14 @@ fn parse_top_level_item(reader: &Reader, node: &OutlineNode, tree: &mut Ast) -> 
         }
 
         "record" => {
-            let name = line.expect_name("the name of a record")?;
+            let name = line.expect_name("a record name")?;
             line.expect_symbol("(")?;
-            let fields = parse_name_list(&mut line, "a name for a field")?;
+            let fields = parse_name_list(&mut line, "a field name")?;
             tree.records.push(RecordNode { name, fields });
         }
 
         "limit" => {
-            let name = line.expect_name("the name of a limit")?;
+            let name = line.expect_name("a limit name")?;
             line.expect_symbol("=")?;
             tree.limits
                 .push((name, line.expect_number("a whole number")?));
@@ -161,7 +161,7 @@ fn parse_outcome(
 fn report_duplicate(reader: &Reader, error: Diagnostic, first: Range<usize>, help: &str) {
     reader.report(
         error
-            .with_related_span(reader.span(first), "first here")
+            .with_related_span(reader.span(first), "first defined here")
             .help(help),
     );
 }
@@ -267,10 +267,10 @@ fn report_missing_initial_value(line: &Cursor<'_>, name: &Ident) -> ErrorReporte
     let help = if remedy.starts_with("did you") {
         remedy
     } else {
-        "write a register as `name = first value`".into()
+        "declare a register as `name = initial value`".into()
     };
 
-    let message = format!("`{}` has no first value", name.text);
+    let message = format!("`{}` has no initial value", name.text);
     line.report_unknown_first_word(name, message, help)
 }
 
@@ -416,7 +416,7 @@ fn parse_search_option(line: &mut Cursor<'_>, search: &mut SearchNode) -> ReadRe
         search.losses = true;
         search.fair_losses = true;
     } else {
-        let number = line.expect_number("the limit's number")?;
+        let number = line.expect_number("a value for the limit")?;
         search.limits.push((limit, number));
     }
 

@@ -80,7 +80,7 @@ fn parse_rule_head(
 }
 
 fn parse_action_head(line: &mut Cursor<'_>) -> ReadResult<RuleHead> {
-    let name = line.expect_name("the name of an action")?;
+    let name = line.expect_name("an action name")?;
     let parameter = line.parse_if_prefixed("(", parse_action_parameter)?;
 
     let by_hand = line.eat_word("by");
@@ -114,7 +114,7 @@ fn parse_duration(line: &mut Cursor<'_>) -> ReadResult<Duration> {
 
 /// Parses `n in others)`, after the opening bracket.
 fn parse_action_parameter(line: &mut Cursor<'_>) -> ReadResult<(Ident, ExprNode)> {
-    let name = line.expect_name("a name for what is chosen")?;
+    let name = line.expect_name("a parameter name")?;
     line.expect_word("in")?;
     let values = parse_domain(line, 0)?;
     line.expect_symbol(")")?;
@@ -128,12 +128,12 @@ fn parse_handler_head(line: &mut Cursor<'_>) -> ReadResult<RuleHead> {
     }
     let name = line.expect_name("a message or `restart`")?;
     if name.text == "crash" && line.eat_word("of") {
-        let who = line.expect_name("a name for whoever has crashed")?;
+        let who = line.expect_name("a name for the crashed actor")?;
         return Ok(RuleHead::Crash(who));
     }
 
     line.expect_symbol("(")?;
-    let parameters = parse_name_list(line, "a name for what the message carries")?;
+    let parameters = parse_name_list(line, "a parameter name")?;
     let from = line.parse_if_prefixed("from", |line| line.expect_name("a name for the sender"))?;
     Ok(RuleHead::Message {
         name,
@@ -202,7 +202,7 @@ fn parse_statement(mut line: Cursor<'_>, node: &OutlineNode) -> ReadResult<State
     let mut kind = if line.eat_word("if") {
         StatementKind::If(parse_expression(&mut line)?, Vec::new(), Vec::new())
     } else if line.eat_word("for") {
-        let member = line.expect_name("a name for each of them")?;
+        let member = line.expect_name("a loop variable")?;
         line.expect_word("in")?;
         StatementKind::For(member, parse_domain(&mut line, 0)?, Vec::new())
     } else {
@@ -264,12 +264,16 @@ fn parse_simple_statement(line: &mut Cursor<'_>) -> ReadResult<StatementKind> {
     }
     if line.eat_word("reset") {
         return Ok(StatementKind::Reset(
-            line.expect_name("an action that waits")?,
+            line.expect_name("the name of an action with `after`")?,
         ));
     }
     if line.is_at_word("when") {
         let message = "this guard comes after the first statement";
-        return Err(line.report_error(line.next_range(), message, "put guards first, or use `if`"));
+        return Err(line.report_error(
+            line.next_range(),
+            message,
+            "move it above the statements, or use `if`",
+        ));
     }
 
     let register = line.expect_name("a statement")?;
