@@ -61,7 +61,7 @@ pub fn parse_click(click: &Spanned<String>, rules: Rules<'_>, reader: &Reader) -
         _ if let Some(intended) = Fault::find_by_synonym(verb)
             && !rules.actor_names().any(|(_, name)| name == command) =>
         {
-            let message = format!("`{verb}` is not something that can happen");
+            let message = format!("unknown fault `{verb}`");
             let help = format!("write \"{}\"", click.value.replacen(verb, intended.name, 1));
             let help = Help::from(help).with_replacement(verb, intended.name);
             return reader.error(&click.span, message, help).into_none();
@@ -116,7 +116,7 @@ fn parse_fault(
     }
 
     let Some((from, to)) = targets.split_once('>') else {
-        let message = format!("`{command}` does not say which message");
+        let message = format!("`{command}` needs a sender and a receiver");
         return reader
             .error(&click.span, message, click_syntax_help(rules))
             .into_none();
@@ -161,7 +161,7 @@ pub fn truncate_and_report_excess_clicks<'c>(
 ) -> &'c [Spanned<String>] {
     if let Some(extra) = clicks.get(CLICKS_MAX) {
         let message = format!("more than {CLICKS_MAX} clicks");
-        reader.error(&extra.span, message, "make the story shorter");
+        reader.error(&extra.span, message, "shorten the story");
     }
     &clicks[..clicks.len().min(CLICKS_MAX)]
 }
@@ -250,7 +250,7 @@ pub(super) fn unknown_actor_error(
             (known, display_name)
         })
         .collect();
-    let message = format!("nobody in this scene is called `{name}`");
+    let message = format!("this scene has no actor called `{name}`");
     Diagnostic::error(context.span.clone(), message).help(suggest::unknown_actor_help(name, &names))
 }
 
@@ -275,8 +275,8 @@ pub fn parse_action(
     };
 
     if !parameter.is_empty() && role.rules[index].parameter_domain().is_none() {
-        let message = format!("there is nothing to choose for `{name}`");
-        let help = format!("write only `{name}`");
+        let message = format!("the action `{name}` takes no parameter");
+        let help = format!("write just `{name}`");
         return reader.error(&context.span, message, help).into_none();
     }
 
@@ -380,10 +380,13 @@ pub fn impossible_fault_error(fault: Fault, program: &Program, span: &Span) -> O
     let (message, cause) = match fault {
         Fault::Duplicate => {
             let (reason, cause) = program.why_duplicates_are_impossible()?;
-            (format!("no message arrives twice when {reason}"), cause)
+            (
+                format!("messages cannot be duplicated when {reason}"),
+                cause,
+            )
         }
         Fault::Hold if program.has_fifo_channels() => {
-            let message = "no message can be held back when channels keep order";
+            let message = "messages cannot be held back when channels keep order";
             (message.to_string(), "`channels keep order`")
         }
         _ => return None,
@@ -401,7 +404,7 @@ fn parse_click_time(text: &str, click: &Spanned<String>, reader: &Reader) -> Opt
 
     let last = RUN_MS_MAX / 1000;
     let help = format!("write \"@ 400ms\" or \"@ 2s\", up to {last} s");
-    let message = format!("`{text}` is not a time");
+    let message = format!("`{text}` is not a valid time");
     reader.error(&click.span, message, help).into_none()
 }
 

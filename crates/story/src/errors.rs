@@ -63,10 +63,10 @@ impl SearchFailure {
             }
             SearchFailure::Exhausted(_) if is_liveness_claim => (
                 format!(
-                    "sentence {beat_number} is not true: no run goes on forever without `{text}`"
+                    "sentence {beat_number} cannot happen: no run goes on forever without `{text}`"
                 ),
-                "the run has to return to an earlier state. On the way, every actor that can \
-                 act by itself has to act, and every message has to arrive"
+                "the run must loop back to an earlier state, and in that loop every actor that can \
+                 act on its own must act and every message must arrive"
                     .to_string(),
             ),
 
@@ -74,8 +74,9 @@ impl SearchFailure {
                 let states = format_count_with_noun(states, "state");
                 let available = describe_available_actions(rules, world);
                 (
-                    format!("sentence {beat_number} is not true: `{text}` is never reached"),
-                    format!("everything that can follow was searched ({states}); {available}"),
+                    format!("sentence {beat_number} cannot happen: `{text}` is never reached"),
+                    format!("the search covered everything reachable from here ({states}); \
+                             {available}"),
                 )
             }
 
@@ -84,7 +85,7 @@ impl SearchFailure {
                 (
                     format!("`{text}` was not reached in sentence {beat_number}"),
                     format!(
-                        "it is not among the first {states} states; add what happens before it"
+                        "the search stopped after {states} states; add the steps that lead up to it"
                     ),
                 )
             }
@@ -114,7 +115,7 @@ pub(super) fn ineffective_intervention_error(
         Intervention::Deliver(..) => String::new(),
     };
 
-    let message = format!("`{}` does nothing in sentence {beat_number}", raw.value);
+    let message = format!("`{}` has no effect in sentence {beat_number}", raw.value);
     Diagnostic::error(raw.span.clone(), message)
         .help(reason + &describe_available_actions(rules, world))
 }
@@ -135,7 +136,7 @@ pub(super) fn earlier_beat_too_far_error(
     earlier: &AwaitedCondition,
 ) -> Diagnostic {
     let (first, waited, what) = (earlier.beat_number, &earlier.raw, &condition.value);
-    let message = format!("sentence {first} goes too far: after it, `{what}` no longer happens");
+    let message = format!("sentence {first} goes too far: after it, `{what}` can no longer happen");
     let n_actors = match &earlier.until {
         Until::Gets(n_actors, ..) | Until::Does(n_actors, ..) => n_actors.len(),
         _ => 1,
@@ -149,7 +150,7 @@ pub(super) fn earlier_beat_too_far_error(
             waited.value,
             waited.value.replacen(role, &format!("{role} 1"), 1)
         ),
-        _ => format!("let sentence {first} wait for something that happens earlier"),
+        _ => format!("make sentence {first} wait for an earlier event"),
     };
 
     let label = format!("sentence {beat_number} waits for this");
@@ -175,8 +176,8 @@ pub(super) fn condition_no_longer_holds_error(
         condition.value
     );
     let help = format!(
-        "what happens after it makes it {again} again: tell that in the next sentence, or choose a \
-         condition that still holds then"
+        "a later step makes it {again} again; describe that in the next sentence, or choose a \
+         condition that lasts until this one ends"
     );
     Diagnostic::error(condition.span.clone(), message).help(help)
 }
@@ -232,12 +233,12 @@ pub fn runtime_error_diagnostic(
     };
 
     let help = if error.message.ends_with(ENDLESS_LOOP_MESSAGE) {
-        "let time pass before it acts again, `action NAME after 800`, or add a guard that \
-             stops it: `when …`"
+        "add a delay, `action NAME after 800`, or a guard that stops it: `when …`"
     } else if concerns_whole_run {
-        "use a smaller cast, tell less, or add a guard to whatever never stops: `when …`"
+        "use a smaller cast, shorten the story, or add a guard to the rule that keeps running: \
+         `when …`"
     } else {
-        "add a guard so that it only happens when it can: `when …`, `if …`"
+        "add a guard or a condition that rules this case out: `when …`, `if …`"
     };
 
     Diagnostic::error(span, error.message.clone()).help(help)

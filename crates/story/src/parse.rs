@@ -40,7 +40,7 @@ pub(super) fn parse_story(
 ) -> Option<Vec<Option<ParsedBeat>>> {
     if let Some(extra) = story.get(BEATS_MAX) {
         let message = format!("this story has more than {BEATS_MAX} sentences");
-        let help = "tell it on two slides";
+        let help = "split it across two slides";
         return reader.error(&extra.say.span, message, help).into_none();
     }
 
@@ -68,7 +68,7 @@ pub(super) fn parse_story(
 
     let mut has_sentences = true;
     for beat in story.iter().filter(|beat| beat.say.value.trim().is_empty()) {
-        let help = "say in one sentence what happens, or remove the beat";
+        let help = "describe what happens, or remove the sentence";
         reader.error(&beat.say.span, "this sentence is empty", help);
         has_sentences = false;
     }
@@ -105,7 +105,7 @@ fn check_eventually_only_in_last_beat(
         let Some((_, raw)) = endless else { continue };
 
         let message = format!("`{}` can only end a story", raw.value);
-        let help = "move it to the last sentence: what repeats forever has nothing after it";
+        let help = "move it to the last sentence: nothing can follow a run that repeats forever";
         reader.error(&raw.span, message, help);
         is_valid = false;
     }
@@ -127,16 +127,23 @@ fn check_durations_and_click_times(
             .position(|condition| matches!(condition, Until::Time(_)));
         if let Some(time) = time.filter(|time| time + 1 < until.len()) {
             let raw = &beat.until[time];
-            let message = format!("`{}` is not the last thing that this waits for", raw.value);
-            reader.error(&raw.span, message, "write it at the end of the list");
+            let message = format!(
+                "the duration `{}` must be the last thing that a sentence waits for",
+                raw.value
+            );
+            reader.error(&raw.span, message, "move it to the end of the list");
             is_valid = false;
         }
 
         let clicks = does.iter().flatten().zip(&beat.does);
         for (intervention, raw) in clicks.filter(|_| time.is_none()) {
             if matches!(intervention, Intervention::Click(click) if click.time_ms.is_some()) {
-                let help = "remove `@ …`: the build works out when things happen";
-                reader.warning(&raw.span, "a story needs no times", help);
+                let help = "remove `@ …`; the build works out the timing";
+                reader.warning(
+                    &raw.span,
+                    "this time has no effect in a sentence without a duration",
+                    help,
+                );
             }
         }
     }
@@ -182,7 +189,7 @@ fn parse_message_and_sender(
 
     let message_names = &rules.program.messages;
     let Some(message) = message_names.iter().position(|known| known == name) else {
-        let message = format!("no message is called `{name}`");
+        let message = format!("unknown message `{name}`");
 
         let help = if context.value.contains(" and ") {
             let list = context.value.replace(" and ", "\", \"");
@@ -255,8 +262,8 @@ fn parse_until_condition(
     let text = until.value.trim();
     if text == "rest" {
         if rules.program.find_claim(text).is_some() {
-            let help = "rename the claim, and wait for its new name";
-            let message = "this waits until no message is under way, not for the claim `rest`";
+            let help = "to wait for the claim, rename it and use the new name here";
+            let message = "this waits until no messages are in flight, not for the claim `rest`";
             reader.warning(&until.span, message, help);
         }
         return Some(Some(Until::Rest));
@@ -331,7 +338,10 @@ fn wrong_receiver_error(
         .iter()
         .find(|role| role.rules_for_message(message).next().is_some())?;
     let name = &rules.program.messages[message];
-    let error = format!("`{name}` goes to {}, not to {}", to.plural, role.plural);
+    let error = format!(
+        "`{name}` is handled by {}, not by {}",
+        to.plural, role.plural
+    );
     let help = format!("write `{} gets {name}`, or choose another message", to.name);
     Some((error, help))
 }

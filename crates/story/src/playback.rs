@@ -67,8 +67,9 @@ pub fn play_clicks(
             result.map_err(report_here)?;
         }
         if click.time_ms.is_some_and(|at| at < previous_ms) {
-            let message =
-                format!("this click comes before the previous one, which is at {previous_ms} ms");
+            let message = format!(
+                "this click is earlier than the previous one, which is at {previous_ms} ms"
+            );
             reader.error(span, message, "sort the clicks by time");
         }
 
@@ -87,7 +88,7 @@ pub fn play_clicks(
 
         if !does_something {
             let help = ineffective_click_help(click, config, &timeline);
-            reader.error(span, "this click does nothing", help);
+            reader.error(span, "this click has no effect", help);
             has_errors = true;
         }
     }
@@ -174,7 +175,8 @@ fn are_actors_unchanged(before: &World, after: &World) -> bool {
 /// Returns the help text for a click that does nothing.
 fn ineffective_click_help(click: &RawClick, config: RunConfig<'_>, timeline: &Timeline) -> String {
     if click.time_ms.is_none() && matches!(click.action, RawClickAction::FaultOnOldestMessage(..)) {
-        let help = "without a time, this comes when everything has arrived; say when: `… @ 100ms`";
+        let help =
+            "without a time, this happens after all messages have arrived; add one: `… @ 100ms`";
         return help.to_string();
     }
 
@@ -194,14 +196,11 @@ fn endless_run_error(
     }
 
     let (span, message) = match last_click {
-        Some(span) => (span, "the run does not come to rest after this click"),
-        None => (
-            scene_span,
-            "this scene never comes to rest, even if nobody clicks",
-        ),
+        Some(span) => (span, "the run never settles after this click"),
+        None => (scene_span, "this scene never settles, even without clicks"),
     };
     let help = format!(
-        "{}; change the protocol so that it comes to rest",
+        "{}; change the protocol so that its actors eventually stop",
         error.message
     );
     Diagnostic::error(span.clone(), message).help(help)

@@ -542,7 +542,7 @@ impl<'a> ScriptWriter<'a, '_> {
         let explicit = self.list_events_explicitly(phrases)?;
         let mut draft = self
             .draft_if_script_reproduces_beat(&explicit, &[])
-            .ok_or("there is too much to play")?;
+            .ok_or("the run is too long to replay")?;
 
         // Each condition may make different items unnecessary, so try them all, starting with none.
         let untils = conditions.iter().map(from_ref);
@@ -799,7 +799,7 @@ impl<'a> ScriptWriter<'a, '_> {
         // a different run.
         match (1..=items.len()).find(|count| self.play_script(&items[..*count], &[]).is_none()) {
             Some(count) => format!("`{}` cannot happen here in a story", items[count - 1]),
-            None => "two messages overtake each other in a way that a story cannot tell".into(),
+            None => "two messages overtake each other in a way that a story cannot express".into(),
         }
     }
 
