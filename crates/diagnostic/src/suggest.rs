@@ -37,7 +37,7 @@ pub fn unknown_name_help<'a>(word: &str, known: impl IntoIterator<Item = &'a str
                 .map(|name| format!("`{name}`"))
                 .collect();
             if names.is_empty() {
-                "there are none yet: add one, or remove this name".to_string()
+                "none are defined yet; add one, or remove this name".to_string()
             } else {
                 format!("available: {}", names.join(", "))
             }
@@ -58,7 +58,7 @@ pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
         .iter()
         .find(|(_, display_name)| matches_word(display_name))
     {
-        let text = format!("here, {display_name} is called `{name}`");
+        let text = format!("refer to {display_name} as `{name}` here");
         return Help::from(text).with_replacement(word, name);
     }
 
@@ -131,7 +131,7 @@ mod tests {
         );
         assert_eq!(
             &*unknown_name_help("x", []),
-            "there are none yet: add one, or remove this name"
+            "none are defined yet; add one, or remove this name"
         );
     }
 }
