@@ -316,8 +316,8 @@ fn read_wordings(mut keys: TableReader<'_>) -> SpannedWordings {
 
         for (form, _) in &forms {
             if !PLURAL_FORMS.contains(&form.value.as_str()) {
-                let message = format!("no language has a form `{}`", form.value);
-                let help = format!("the forms are {}", PLURAL_FORMS.join(", "));
+                let message = format!("unknown plural form `{}`", form.value);
+                let help = format!("the plural forms are {}", PLURAL_FORMS.join(", "));
                 reader.error(&form.span, message, help);
             }
         }
@@ -328,8 +328,8 @@ fn read_wordings(mut keys: TableReader<'_>) -> SpannedWordings {
         let forms: BTreeMap<String, String> = forms.collect();
 
         if !forms.contains_key("other") {
-            let message = format!("`{}` has no form `other`", name.value);
-            let help = "every language needs it, for all numbers that have no other form";
+            let message = format!("`{}` is missing the plural form `other`", name.value);
+            let help = "add `other`; it is used for every number that no other form covers";
             reader.error(&name.span, message, help);
         }
 
@@ -353,7 +353,8 @@ fn check_against_english(
             "not translated: {}",
             format_truncated_name_list(&untranslated)
         );
-        let help = "pages show the English texts, which are in words/en.toml";
+        let help = "pages fall back to the English text; copy these keys from words/en.toml and \
+                    translate them";
         reader.warning(&reader.span(0..0), message, help);
     }
 
@@ -361,8 +362,8 @@ fn check_against_english(
     if let Some((first, span)) = unused.first() {
         let names: Vec<&str> = unused.iter().map(|(name, _)| *name).collect();
         let help = match suggest::closest_match(first, english_texts.keys().map(String::as_str)) {
-            Some(closest) => format!("did you mean `{closest}`? Otherwise, it can be removed"),
-            None => "pages have changed since; remove what they no longer use".to_string(),
+            Some(closest) => format!("did you mean `{closest}`? If not, remove it"),
+            None => "remove the unused keys".to_string(),
         };
         reader.warning(
             span,
@@ -388,8 +389,8 @@ fn check_translation_is_usable(
 ) -> bool {
     if std::mem::discriminant(text) != std::mem::discriminant(english) {
         let message = format!("`{name}` is in the wrong table");
-        let help = "words/en.toml has it in the other one of [words] and [counted]. Until you \
-                    move it, pages show the English text";
+        let help = "move it between [words] and [counted] to match words/en.toml; until then, \
+                    pages show the English text";
         reader.warning(span, message, help);
         return false;
     }
@@ -404,9 +405,12 @@ fn check_translation_is_usable(
         } else {
             ", so pages show the English text"
         };
-        let message = format!("`{name}` is filled with {}", format_placeholders(&expected));
+        let message = format!(
+            "wrong placeholders in `{name}`: expected {}",
+            format_placeholders(&expected)
+        );
         let help = format!(
-            "it has places for {}{consequence}",
+            "this translation uses {}{consequence}",
             format_placeholders(&actual)
         );
         reader.warning(span, message, help);
@@ -440,7 +444,7 @@ fn format_truncated_name_list(names: &[&str]) -> String {
 /// Formats placeholders for a message: `{from}, {to}`.
 fn format_placeholders(placeholders: &BTreeSet<&str>) -> String {
     if placeholders.is_empty() {
-        return "nothing".to_string();
+        return "none".to_string();
     }
     placeholders
         .iter()
