@@ -72,15 +72,18 @@ impl fmt::Display for Error {
             Error::NotPdf => write!(out, "is not a PDF; export your slides as PDF"),
             Error::Incomplete => write!(out, "is incomplete; download or export it again"),
             Error::Damaged => write!(out, "is damaged; export it again"),
-            Error::Encrypted => write!(out, "needs a password; save a copy without one"),
+            Error::Encrypted => {
+                write!(out, "is password-protected; save a copy without a password")
+            }
             Error::TooLarge => write!(
                 out,
-                "is too large: a PDF can have {} MB, and its pages {} MB as images; {smaller}",
+                "is too large: the limit is {} MB for the PDF and {} MB for its pages as images; \
+                 {smaller}",
                 FILE_BYTES_MAX >> 20,
                 OUTPUT_BYTES_MAX >> 20
             ),
             Error::TooManyPages(n) => {
-                write!(out, "has {n} pages, and the limit is {PAGES_MAX}; split it")
+                write!(out, "has {n} pages, but the limit is {PAGES_MAX}; split it")
             }
             Error::ImageTooLarge(page) => write!(
                 out,
@@ -144,7 +147,7 @@ fn convert_pages(bytes: Vec<u8>) -> Result<Document, Error> {
     for (index, (page, scan)) in pdf.pages().iter().zip(&scans).enumerate() {
         let (drawing, mut problems) = draw_page(page, &cache);
         let (links, has_media) = destinations.list_links(page, index);
-        problems.extend(has_media.then_some("a video or a sound does not play"));
+        problems.extend(has_media.then_some("embedded video or audio will not play"));
         let warnings = problems
             .iter()
             .map(|it| format!("page {}: {it}", index + 1));
