@@ -111,9 +111,9 @@ pub fn check_exportable(program: &Program) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
 
     if let Some(span) = &program.order {
-        let message = "channels that keep order are not exported";
-        let help = "in the module messages under way are a bag: leave this line out, or number \
-                    what is sent and let a guard take the next one";
+        let message = "`channels keep order` cannot be exported to TLA+";
+        let help = "the TLA+ module treats messages in flight as unordered; remove this line, or \
+                    add sequence numbers and a guard that accepts only the next one";
         diagnostics.push(Diagnostic::error(span.clone(), message).help(help));
     }
 
@@ -123,9 +123,10 @@ pub fn check_exportable(program: &Program) -> Diagnostics {
                 && !are_iterations_independent(*member, block)
             {
                 let span = program.source.span(statement.range.clone());
-                let message = "TLA+ has no lines that are done one after the other";
-                let help = "a `for` can be exported if each member only sends, changes its own \
-                            place in a table or becomes a member of a set";
+                let message = "this loop cannot be exported to TLA+, because its iterations may \
+                               depend on each other";
+                let help = "a `for` loop can be exported if each iteration only sends messages, \
+                            changes its own table entry or adds to a set";
                 diagnostics.push(Diagnostic::error(span, message).help(help));
             }
         });
