@@ -35,9 +35,9 @@ pub struct DisplayedCell {
 pub fn lost_link_warning(text: &str, address: &str) -> Option<CellWarning> {
     let is_in_text = text.contains(address.trim_end_matches('/'));
     (!is_in_text).then(|| CellWarning {
-        message: "the link of this cell is not on the slide".to_string(),
+        message: "this cell's hyperlink does not appear on the slide".to_string(),
         help: format!(
-            "write it into the text: `[{}]({address})`",
+            "write it as a Markdown link: `[{}]({address})`",
             text.trim().replace('\n', " ")
         ),
     })
@@ -46,25 +46,26 @@ pub fn lost_link_warning(text: &str, address: &str) -> Option<CellWarning> {
 /// Returns the warning for a cell that is merged across rows.
 pub fn merged_cell_warning() -> CellWarning {
     CellWarning {
-        message: "this cell covers several rows, but only the first one has its text".to_string(),
-        help: "split the cell, and write the text into each row".to_string(),
+        message: "this cell is merged across rows, but only the first row gets its text"
+            .to_string(),
+        help: "unmerge the cell and copy the text into each row".to_string(),
     }
 }
 
 /// Returns the warning for superscript, subscript or strikethrough.
 pub fn text_style_warning() -> CellWarning {
     CellWarning {
-        message: "raised, lowered and crossed-out letters are ordinary ones on the slide"
+        message: "superscript, subscript and strikethrough appear as plain text on the slide"
             .to_string(),
-        help: "write a formula, `$n^2$`, or the letter itself, `n²`".to_string(),
+        help: "use a formula, `$n^2$`, or a Unicode character, `n²`".to_string(),
     }
 }
 
 /// Returns the warning for a formula without a cached result.
 pub fn uncalculated_formula_warning() -> CellWarning {
     CellWarning {
-        message: "the formula in this cell has no result yet".to_string(),
-        help: "open the file in Excel or LibreOffice and save it, or write the text itself"
+        message: "the formula in this cell has not been calculated".to_string(),
+        help: "open and save the file in Excel or LibreOffice, or replace the formula with text"
             .to_string(),
     }
 }

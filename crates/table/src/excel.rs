@@ -269,10 +269,11 @@ fn format_text_value(format: Option<&NumberFormat>, value: &Data) -> String {
 
 fn text_became_date_warning(text: &str) -> CellWarning {
     CellWarning {
-        message: format!("a spreadsheet has taken this text for a date, `{text}`"),
-        help: "every computer shows it in another way, so write it as a text, with an apostrophe \
-               before it: `'7 May`"
-            .to_string(),
+        message: format!("the spreadsheet converted this text to a date, `{text}`"),
+        help:
+            "dates look different on different computers; type an apostrophe first to keep it as \
+             text: `'7 May`"
+                .to_string(),
     }
 }
 

@@ -146,7 +146,7 @@ pub fn separator_name(separator: char) -> &'static str {
     match separator {
         ',' => "comma",
         ';' => "semicolon",
-        '|' => "vertical line",
+        '|' => "vertical bar",
         _ => "tab",
     }
 }
@@ -156,7 +156,7 @@ pub fn separator_in_cell_help(separator: char) -> String {
     match separator {
         '\t' => "a tab always starts a new cell; inside a cell, use a space".to_string(),
         other => format!(
-            "put quotes around a text with a {}: `\"one{other} two\"`",
+            "put quotes around text that contains a {}: `\"one{other} two\"`",
             separator_name(other)
         ),
     }
@@ -209,7 +209,7 @@ pub fn parse(
                 span,
                 format!("unknown column `{}`", truncate_for_message(name)),
             );
-            reader.report(warning.label("not read").help(help));
+            reader.report(warning.label("ignored").help(help));
             continue;
         };
 
@@ -219,8 +219,10 @@ pub fn parse(
             continue;
         };
         let message = format!("column `{name}` appears twice in the header");
-        let error = Diagnostic::error(span, message)
-            .with_related_span(reader.span(cells[first].range.clone()), "first here");
+        let error = Diagnostic::error(span, message).with_related_span(
+            reader.span(cells[first].range.clone()),
+            "first defined here",
+        );
         reader.report(error.help("keep one of them"));
     }
 
@@ -243,7 +245,7 @@ fn report_missing_header(reader: &Reader, cells: &[RawCell], columns: &[Column])
         "start the table with its header: {}",
         example_header(columns)
     );
-    reader.error(&span, "this row names no columns", help);
+    reader.error(&span, "this row is not a header", help);
 }
 
 /// Reports that `columns[column_index]` is missing. Points at where it belongs: before the next
@@ -268,8 +270,8 @@ fn report_missing_column(
     let Column { name, kind, .. } = columns[column_index];
     let message = format!("column `{name}` is missing");
     let help = format!(
-        "add `{name}:{kind}` {side}, or wherever the rows have it: cells are in the order of the \
-         header"
+        "add `{name}:{kind}` {side}, or wherever the rows have that cell: the header must be in \
+         the same order as the cells"
     );
     reader.error(&reader.span(position..position), message, help);
 }
@@ -285,7 +287,7 @@ fn check_column_type(reader: &Reader, column: &Column, kind: Option<&str>, span:
         return;
     };
     let message = format!(
-        "column `{name}` is `{expected}`, not `{}`",
+        "column `{name}` has type `{expected}`, not `{}`",
         truncate_for_message(kind)
     );
     reader.error(span, message, format!("write `{name}:{expected}`"));
@@ -308,8 +310,8 @@ fn check_columns_are_separated(reader: &Reader, cells: &[RawCell], columns: &[Co
 
     let span = reader.span(cell.range.clone());
     if span.cell().is_some() {
-        let help = "split them in the spreadsheet; in Excel: Data, Text to Columns";
-        reader.error(&span, "several columns are in one cell", help);
+        let help = "split them in the spreadsheet (in Excel: Data > Text to Columns)";
+        reader.error(&span, "this cell contains several column names", help);
         return false;
     }
 

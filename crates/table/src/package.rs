@@ -44,7 +44,7 @@ impl<'b> Package<'b> {
             Ok(archive) => Ok(Package { archive }),
             // It starts like a ZIP file, so it was probably cut off: the directory is at the end.
             Err(_) if bytes.starts_with(b"PK\x03\x04") => {
-                Err(ReadError::Damaged("its end is missing".to_string()))
+                Err(ReadError::Damaged("the file is truncated".to_string()))
             }
             Err(_) => Err(ReadError::OtherFormat),
         }
@@ -135,11 +135,11 @@ pub fn parse_xml<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadErro
                 let before = text[..offset].rsplit('>').next().unwrap_or_default();
                 let start = before.ceil_char_boundary(before.len().saturating_sub(QUOTED_MAX));
                 let location = match before[start..].trim() {
-                    "" => "at the start of a text".to_string(),
+                    "" => "at the start of some text".to_string(),
                     before => format!("after `{before}`"),
                 };
                 let code = u32::from(ch);
-                format!("it has the forbidden character U+{code:04X} {location}")
+                format!("it contains the invalid character U+{code:04X} {location}")
             }
             None => format!("its part `{path}` is not valid XML ({error})"),
         })

@@ -47,13 +47,13 @@ pub fn read_spreadsheet(
     let others = visible.len().saturating_sub(1);
     let first = sheet.map_or("", |sheet| &sheet.name);
     let warning = if let Some(hidden) = hidden.iter().find(|sheet| is_named_slides(sheet)) {
-        let message = format!("the sheet `{}` is hidden, so it is not read", hidden.name);
-        Some((message, "show it in the spreadsheet, or remove it"))
+        let message = format!("the sheet `{}` is hidden, so it is ignored", hidden.name);
+        Some((message, "unhide it in the spreadsheet, or delete it"))
     } else if others > 0 && named.is_none() {
         let message = format!("only the first sheet, `{first}`, is read");
         Some((
             message,
-            "call the sheet with the slides `slides`, or remove the others",
+            "rename the sheet that holds your slides to `slides`, or delete the other sheets",
         ))
     } else {
         None
@@ -85,17 +85,17 @@ fn unreadable_file_error(path: &str, bytes: &[u8], error: &ReadError) -> Diagnos
     let (message, help) = match error {
         ReadError::Damaged(reason) => (
             format!("cannot be read completely: {reason}"),
-            "restore an earlier copy; or save it again with Excel or LibreOffice, and check that \
-             no rows have got lost",
+            "restore an earlier copy, or save it again in Excel or LibreOffice and check that no \
+             rows are missing",
         ),
         ReadError::OtherFormat if bytes.starts_with(OLE_SIGNATURE) => (
-            "has a password, or is in an old format".to_string(),
+            "is password-protected or in an old format".to_string(),
             "save it without a password, as an Excel workbook (.xlsx)",
         ),
         ReadError::OtherFormat => (
             "is not a spreadsheet".to_string(),
-            "save it again with Excel or LibreOffice; a text file with cells between commas or \
-             semicolons is called `slides.csv`",
+            "save it again in Excel or LibreOffice; if it is text separated by commas or \
+             semicolons, rename it to `slides.csv`",
         ),
     };
     let span = Source::new(path, "").span(0..0);

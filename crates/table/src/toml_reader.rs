@@ -125,8 +125,8 @@ fn replace_unquoted_no_break_spaces(text: &str) -> String {
 }
 
 /// The help text for a backslash that was not meant as an escape.
-const BACKSLASH_HELP: &str = "put a text with a backslash in single quotes, `'` `'`; in double \
-                              quotes, it changes the next letter";
+const BACKSLASH_HELP: &str = "in double quotes, a backslash starts an escape sequence; put the \
+                              string in single quotes instead: `'…'`";
 
 /// Builds the diagnostic for a syntax error. The parser often fails some way after the real cause,
 /// so this looks for the usual ones: curly quotes, a missing quote, and a missing comma at the end
@@ -140,16 +140,17 @@ fn syntax_error(source: &Arc<Source>, range: Range<usize>, message: String) -> D
     let line = source.text[line_start..line_end].trim_end();
 
     if after.starts_with(['“', '”', '„', '‘', '’']) {
-        return Diagnostic::error(source.span(range), "this text has curly quotes")
-            .help("put it in straight quotes, `\"`; some editors replace them as you type");
+        return Diagnostic::error(source.span(range), "this string uses curly quotes")
+            .help("use straight quotes, `\"`; some editors replace them as you type");
     }
 
     // An odd number of quotes proves nothing if the file has multi-line strings.
     let quotes = line.replace("\\\"", "").matches('"').count();
     if quotes % 2 == 1 && !source.text.contains("\"\"\"") {
         let span = source.span(line_start..line_start + line.len());
-        return Diagnostic::error(span, "a quote `\"` is missing on this line")
-            .help("put `\"` before and after each text; inside a text, write `\\\"`");
+        return Diagnostic::error(span, "a quote `\"` is missing on this line").help(
+            "put `\"` before and after each string; for a quote inside a string, write `\\\"`",
+        );
     }
 
     // The parser points at the next value, but the comma belongs at the end of an earlier line.
@@ -162,13 +163,13 @@ fn syntax_error(source: &Arc<Source>, range: Range<usize>, message: String) -> D
     let help = match message.as_str() {
         message if message.starts_with("missing escaped value") => BACKSLASH_HELP,
         message if message.starts_with("invalid unquoted key") => {
-            "use the letters a to z, or put the key in quotes; to show readers another name for a \
-             role, set `name` in deck.toml"
+            "use the letters a to z, or put the key in quotes; to give a role a display name, set \
+             `name` in deck.toml"
         }
         message if message.starts_with("missing comma") && last.ends_with('"') => {
-            "put `,` between two values; inside a text, write `\\\"` for a quote"
+            "put `,` between values; for a quote inside a string, write `\\\"`"
         }
-        _ => "write `key = value`, with texts in `\"` `\"`, lists in `[` `]`, tables in `{` `}`",
+        _ => "write `key = value`, with strings in `\"…\"`, lists in `[…]` and tables in `{…}`",
     };
     Diagnostic::error(source.span(range), message).help(help)
 }

@@ -207,15 +207,18 @@ impl Translation {
             let message = match missing.len() - 1 {
                 0 => format!("`{}` has no translation", truncate_for_message(&first.text)),
                 more => format!(
-                    "`{}` has no translation, and {more} more texts",
+                    "`{}` and {more} more have no translation",
                     truncate_for_message(&first.text)
                 ),
             };
             let help = if missing.iter().all(|entry| entry.is_listed) {
-                "write it in the column `translation`; if the text stays as it is, copy it"
+                "fill in the `translation` column; if the text needs no translation, copy it there"
                     .to_string()
             } else {
-                format!("`synod translate {}` adds them to the table", self.language)
+                format!(
+                    "run `synod translate {}` to add the missing rows to the table",
+                    self.language
+                )
             };
 
             let listed = self.texts.get(&normalize_for_lookup(&first.text));
@@ -237,10 +240,12 @@ impl Translation {
             // printed.
             let others = missing.iter().filter(|_| index < RENDERED_MAX);
             let help = match suggest::closest_match(key, others.map(|entry| entry.text.as_str())) {
-                Some(similar) => format!("it is now `{}`", truncate_for_message(similar)),
-                None => "correct the text, or remove the row".to_string(),
+                Some(similar) => {
+                    format!("it may have changed to `{}`", truncate_for_message(similar))
+                }
+                None => "update the text to match the deck, or remove the row".to_string(),
             };
-            let message = "the deck no longer has this text";
+            let message = "this text is no longer in the deck";
             diagnostics.push(Diagnostic::warning(text.span.clone(), message).help(help));
         }
     }

@@ -201,7 +201,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
             let message = if n_rows > ROWS_MAX {
                 format!("more than {ROWS_MAX} rows")
             } else {
-                "too many mistakes; the rest of the file was not read".to_string()
+                "too many errors; the rest of the file was not read".to_string()
             };
             let span = reader.span(cells[0].range.start..cells[0].range.start);
             reader.error(&span, message, "split the table into several decks");
@@ -225,7 +225,7 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
     if let Some(range) = first_unnamed {
         let warning = Diagnostic::warning(reader.span(range), "this column has no name");
         let help = "name it in the first row, like `notes:string`, or remove it";
-        reader.report(warning.label("not read").help(help));
+        reader.report(warning.label("ignored").help(help));
     }
 
     if n_rows == 0 {
@@ -247,9 +247,9 @@ fn should_skip_row(reader: &Reader, separator: char, cells: &[RawCell]) -> bool 
         && filled.next().is_none()
         && cells[0].range == first.range
     {
-        let message = "this code fence is not a row of the table, so it is left out";
+        let message = "this code fence is not a table row, so it is ignored";
         let span = reader.span(first.range.clone());
-        reader.warning(&span, message, "remove the fences around the table");
+        reader.warning(&span, message, "remove the code fences around the table");
         return true;
     }
     separator == '|' && is_markdown_delimiter_row(source_text, cells)
@@ -272,8 +272,8 @@ fn warn_if_cell_looks_like_rows(reader: &Reader, table: &Table, cells: &[RawCell
             .find(|cell| cell.text(source_text).contains('\n'))
     {
         let message = "the lines between these quotes look like rows, but are read as one cell";
-        let help = "if they are one cell, replace its tabs with spaces; if they are rows, write \
-                    the quotes as “ and ”";
+        let help = "if this is one cell, replace its tabs with spaces; if these are rows, use \
+                    curly quotes, “ and ”";
         let quote = reader.span(cell.range.start..cell.range.start + 1);
         reader.warning(&quote, message, help);
     }
@@ -323,7 +323,7 @@ fn report_space_separated_rows(reader: &Reader, rows: &[Range<usize>]) {
         more => format!("and {more} more in this file"),
     };
 
-    let message = "there are spaces instead of tabs in this row";
+    let message = "this row uses spaces instead of tabs";
     let error = Diagnostic::error(reader.span(first.clone()), message).label(label);
     let help = "separate cells with tabs; some editors insert spaces instead";
     reader.report(error.help(help));
@@ -369,8 +369,8 @@ fn parse_row(
             .next()
             .unwrap_or_default();
         let help = format!(
-            "separate cells with one {} each, even if a cell is empty; for a new line inside a \
-             cell, write `<br>`",
+            "put one {} between cells, even empty ones; for a line break inside a cell, write \
+             `<br>`",
             header::separator_name(header.separator)
         );
         let error = Diagnostic::error(
@@ -385,7 +385,7 @@ fn parse_row(
     if let Some(extra) = extra.find(|cell| !cell.is_blank(source_text)) {
         let span = reader.span(extra.range.start..end);
         let error = Diagnostic::error(span, wrong_cell_count_message(header, cells))
-            .label("the header has no columns for this");
+            .label("the header has no column for this");
         let help = header::separator_in_cell_help(header.separator);
         return reader.report(error.help(help)).into_none();
     }
@@ -415,7 +415,7 @@ fn parse_row(
 
 fn wrong_cell_count_message(header: &Header, cells: &[RawCell]) -> String {
     let expected = format_count_with_noun(header.names.len(), "cell");
-    format!("expected {expected} but found {}", cells.len())
+    format!("expected {expected}, found {}", cells.len())
 }
 
 /// Reports cells over [`CELL_BYTES_MAX`], and returns whether there are none.
@@ -444,15 +444,14 @@ fn warn_about_mangled_cells(reader: &Reader, header: &Header, cells: &[RawCell])
         let text = cell.text(&reader.source.text).trim();
         let span = reader.span(cell.range.clone());
         if is_formula_error(text) {
-            let message =
-                format!("a spreadsheet has taken this text for a formula and made it `{text}`");
-            let help = "correct the formula, or write the text again, with an apostrophe before \
-                        it: `'- one`";
+            let message = format!("this cell contains the spreadsheet error `{text}`");
+            let help = "fix the formula; if you meant plain text, retype it with an apostrophe \
+                        first: `'- one`";
             reader.warning(&span, message, help);
         // A spreadsheet displays a number that does not fit as `###`.
         } else if text.len() > 2 && text.trim_matches('#').is_empty() {
             let message = "this column was too narrow for its number when the table was saved";
-            reader.warning(&span, message, "make it wider, and save the table again");
+            reader.warning(&span, message, "widen the column and save the table again");
         } else if let Some(warning) = span.cell().and_then(|cell| cell.note.as_ref()) {
             reader.warning(&span, warning.message.as_str(), warning.help.as_str());
         }

@@ -488,14 +488,14 @@ mod tests {
             (set_cell_change(1, "title", "x"), "reload the page"),
             (Change::MoveRow { row: 0, to: 1 }, "reload the page"),
             (insert_row_change(2, &[("title", "x")]), "reload the page"),
-            (insert_row_change(0, &[]), "a row without any text"),
+            (insert_row_change(0, &[]), "a row cannot be empty"),
             (
                 rename_column_change("hidden", "title"),
                 "already a column `title`",
             ),
             (
                 rename_column_change("title", "name"),
-                "make it in the table itself",
+                "edit the file directly",
             ),
         ] {
             let error = apply_change("slides.tsv", file.as_bytes(), &COLUMNS, &change)

@@ -85,9 +85,7 @@ pub fn apply_change(
     }
 
     let Some(table) = parse_table_file(path, bytes, columns) else {
-        return Err(format!(
-            "correct the mistakes in the header of `{path}` first"
-        ));
+        return Err(format!("fix the errors in the header of `{path}` first"));
     };
     let before = TableContent::from_table(&table);
 
@@ -120,7 +118,7 @@ pub fn apply_change(
     }
 
     Err(format!(
-        "`{path}` cannot hold this change: make it in the table itself"
+        "this change cannot be saved to `{path}`: edit the file directly"
     ))
 }
 
@@ -331,22 +329,20 @@ fn is_workbook(path: &str) -> bool {
 }
 
 fn missing_row_or_column_message(path: &str) -> String {
-    format!("`{path}` no longer has this row or column: reload the page, and try again")
+    format!("`{path}` no longer has this row or column: reload the page and try again")
 }
 
 /// Rejects a change that leaves no rows, a blank row, or two columns with the same name.
 fn check_rows_and_column_names(before: &TableContent, after: &TableContent) -> Result<(), String> {
     if after.rows.is_empty() && !before.rows.is_empty() {
         return Err(
-            "this is the only row, and a table needs one: change its texts instead".to_string(),
+            "a table needs at least one row: edit this one instead of deleting it".to_string(),
         );
     }
 
     let is_blank = |row: &Vec<String>| row.iter().all(|text| text.trim().is_empty());
     if after.rows.iter().any(is_blank) {
-        return Err(
-            "a row without any text is not a slide: write some, or remove the row".to_string(),
-        );
+        return Err("a row cannot be empty: add some text, or remove the row".to_string());
     }
 
     if after.columns == before.columns {
@@ -510,7 +506,7 @@ mod tests {
                     std::mem::replace(&mut current, after),
                 )),
                 Err(error) => {
-                    let is_expected = ["this is the only row", "a row without any text"];
+                    let is_expected = ["a table needs at least one row", "a row cannot be empty"];
                     let is_expected = is_expected.iter().any(|start| error.starts_with(start));
                     assert!(is_expected, "{error} {change:?} {content:?}");
                 }

@@ -159,7 +159,9 @@ pub fn shift_sheet_rows(
     };
     let data = first.range().start..last.range().end;
     if moves_merged_rows(&document, shift) {
-        return Err("a cell covers several rows: split it in your spreadsheet first".to_string());
+        return Err(
+            "a cell is merged across rows: unmerge it in your spreadsheet first".to_string(),
+        );
     }
 
     // Renumber each row and its cells, which repeat the row number in their addresses.

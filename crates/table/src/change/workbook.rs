@@ -94,7 +94,7 @@ fn validate_cell_text(text: &str) -> Result<(), String> {
     if let Some(ch) = text.chars().find(|ch| is_forbidden_in_xml(*ch)) {
         let code = u32::from(ch);
         return Err(format!(
-            "a workbook cannot hold the invisible character U+{code:04X}: remove it from the text"
+            "a workbook cannot store the invisible character U+{code:04X}: remove it from the text"
         ));
     }
 
@@ -102,8 +102,8 @@ fn validate_cell_text(text: &str) -> Result<(), String> {
     if length > CELL_LENGTH_MAX {
         let [length, max] = [length, CELL_LENGTH_MAX].map(|it| format_thousands(it as u64));
         return Err(format!(
-            "this text has {length} characters, and a cell of Excel holds {max}: shorten it, or \
-             split the slide"
+            "this text has {length} characters, but an Excel cell holds at most {max}: shorten it, \
+             or split the slide"
         ));
     }
     Ok(())
@@ -143,7 +143,7 @@ fn reject_stale_setting_formulas(
             let name = cell_address(*formula.results.rows.start(), column);
             return Err(format!(
                 "the formula in {name} depends on this cell, and only your spreadsheet can \
-                 calculate it: make this change there, or replace the formula by its result"
+                 recalculate it: make this change there, or replace the formula with its result"
             ));
         }
     }
@@ -324,8 +324,8 @@ impl<'b> WorkbookEditor<'b> {
         let sheet = self.read_part(&self.sheet_path.clone()).unwrap_or_default();
         if has_formulas(&sheet) || self.is_referenced_by_other_sheets() {
             return Err(
-                "formulas refer to these rows, so only your spreadsheet can move them: \
-                        do it there, or replace the formulas by their results"
+                "formulas refer to these rows, so only your spreadsheet can move them: do it \
+                 there, or replace the formulas with their results"
                     .to_string(),
             );
         }
@@ -468,8 +468,8 @@ impl<'b> WorkbookEditor<'b> {
                     .is_some_and(|cells| cells.contains(':'))
                 {
                     return Err(
-                        "other cells get their texts from the formula in this one: change \
-                                it in your spreadsheet"
+                        "other cells depend on the formula in this one: change it in your \
+                         spreadsheet"
                             .to_string(),
                     );
                 }
