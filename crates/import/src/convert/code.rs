@@ -120,7 +120,7 @@ impl Converter<'_> {
             "in the notes"
         };
         self.record_loss(format!(
-            "a `{language}` diagram is not drawn, and its code is {place}; add it as an SVG"
+            "a `{language}` diagram is not rendered, and its code is {place}; add it as an SVG"
         ));
         // With its language, every build would repeat this message as a warning.
         let block = Block::Code {
@@ -139,7 +139,9 @@ impl Converter<'_> {
         let mut stages = self.convert_nodes(&self.renderer.parse(markdown).children, context);
         let last = stages.pop();
         self.notes.extend(stages);
-        self.record_loss("code that changes shows its last stage; the others are in the notes");
+        self.record_loss(
+            "animated code shows only its last step; the earlier steps are in the notes",
+        );
         Vec::from_iter(last)
     }
 }

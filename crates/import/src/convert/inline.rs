@@ -47,7 +47,10 @@ impl Converter<'_> {
     fn convert_inline(&mut self, element: &Element, mut context: Context) -> Vec<Inline> {
         self.record_component(element);
         if css::is_step(element) {
-            self.record_loss("a step inside a line or a table appears with the text around it");
+            self.record_loss(
+                "an animation step inside a line or a table is shown together with the surrounding \
+                 text",
+            );
         }
         if element.classes().any(|class| class.starts_with("width-")) {
             context.image_width = css::size(element, "width");
@@ -67,7 +70,7 @@ impl Converter<'_> {
                         .any(|it| code.starts_with(it))
                 {
                     self.record_loss(format!(
-                        "`{}` is shown in place of its result",
+                        "`{}` is shown instead of its result",
                         excerpt(&code)
                     ));
                 }

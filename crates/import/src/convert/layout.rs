@@ -45,7 +45,7 @@ impl Converter<'_> {
         }
         if context.depth > 0 || columns.len() < 2 {
             if columns.len() > 1 && !context.is_in_notes {
-                self.record_loss("columns inside a column, a box or a list stand below each other");
+                self.record_loss("columns inside a column, a box or a list are stacked vertically");
             }
             return columns.into_iter().flat_map(|it| it.blocks).collect();
         }
@@ -114,7 +114,7 @@ impl Converter<'_> {
     ) -> Vec<Block> {
         let mut blocks = self.convert_nodes(&element.children, context.nested());
         if blocks.is_empty() && !element.has("title") {
-            self.record_loss("a shape that is drawn with CSS is left out");
+            self.record_loss("a shape drawn with CSS is left out");
         }
         // A frame around an image is decoration.
         if !element.has("title")

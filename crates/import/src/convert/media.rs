@@ -65,7 +65,7 @@ impl Converter<'_> {
             .trim_matches('\'');
         let (options, description) = split_description(element, self.deck.dialect == Dialect::Marp);
         if let Some(target) = self.resolve_link(url).filter(|_| url.contains("//")) {
-            self.record_loss(format!("an image on the web is now a link: {url}"));
+            self.record_loss(format!("a remote image is now a link: {url}"));
             let host = url.split('/').nth(2).unwrap_or_default();
             let words = if description.is_empty() {
                 host
@@ -172,7 +172,7 @@ impl Converter<'_> {
             return self.host.add_image(&format!("embedded.{extension}"), bytes);
         }
         if url.contains("//") && !is_relative(url) {
-            return Err("is not downloaded; save it into the deck".to_string());
+            return Err("is not downloaded; save a copy in the deck".to_string());
         }
 
         let path = url.split(['?', '#']).next().unwrap_or_default();
@@ -181,7 +181,9 @@ impl Converter<'_> {
             .replace('\\', "/");
         let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
         if !is_one_of(&extension, IMAGE_EXTENSIONS) {
-            return Err("has a format that browsers do not show; save it as PNG or SVG".into());
+            return Err(
+                "is in a format that browsers cannot display; save it as PNG or SVG".into(),
+            );
         }
         // A leading slash stands for the root of the project, or for Slidev's folder `public`.
         let inner = path.trim_start_matches('/');

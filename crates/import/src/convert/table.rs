@@ -37,7 +37,7 @@ impl Converter<'_> {
                 let [width, height] = ["colspan", "rowspan"]
                     .map(|it| cell.get(it).parse().unwrap_or(1).clamp(1, SPAN_MAX));
                 if width > 1 || height > 1 {
-                    self.record_loss("merged cells of a table are split");
+                    self.record_loss("merged table cells are split");
                 }
                 let (start, end) = (cells.len(), cells.len() + width);
                 cells.push(trim_line(self.convert_inlines(&cell.children, context)));

@@ -60,9 +60,10 @@ pub fn read(text: &str, deck: &mut SourceDeck) {
                 "_backgroundImage" => slide.add_background(value, ""),
                 "_footer" | "_header" => slide.text += &format!("\n\n<aside>{value}</aside>\n"),
                 "footer" | "header" if !margins.contains(value) => {
-                    slide
-                        .losses
-                        .push(format!("the {key} does not change to `{}`", excerpt(value)));
+                    slide.losses.push(format!(
+                        "changing the {key} to `{}` is not supported",
+                        excerpt(value)
+                    ));
                 }
                 _ => {}
             }

@@ -161,11 +161,14 @@ impl InlineSyntax {
             .find(|(prefix, _)| key.starts_with(prefix))
         {
             Some(("sec-", words)) => format!("[{words}](#{key})"),
-            Some((_, words)) => format!("{words}{}", loss_tag(&format!("`@{key}` has no number"))),
+            Some((_, words)) => format!(
+                "{words}{}",
+                loss_tag(&format!("the cross-reference `@{key}` has no number"))
+            ),
             None => format!(
                 "@{key}{}",
                 loss_tag(&format!(
-                    "the citation `@{}` is in no `.bib` file",
+                    "the citation `@{}` was not found in any `.bib` file",
                     excerpt(key)
                 ))
             ),

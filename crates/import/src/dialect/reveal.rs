@@ -116,7 +116,7 @@ fn read_section(section: &Element, content: &str, host: &dyn Host, deck: &mut So
     let markdown = match section.get("data-markdown") {
         "" => dedent(&Element::parse(&inline).text()),
         path => read_text(host, path, &["md", "markdown"]).unwrap_or_else(|| {
-            text::loss_tag(&format!("the slides of `{}` cannot be read", excerpt(path)))
+            text::loss_tag(&format!("the slides in `{}` cannot be read", excerpt(path)))
         }),
     };
     deck.link_source.extend(["\n\n", &markdown]);

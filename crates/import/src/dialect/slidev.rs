@@ -58,7 +58,7 @@ pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
                     continue;
                 }
                 None => slide.losses.push(format!(
-                    "the slides of `{}` cannot be read",
+                    "the slides in `{}` cannot be read",
                     excerpt(source)
                 )),
             }

@@ -120,7 +120,7 @@ impl Splitter {
         } else {
             if mark.starts_with("+--") || mark.starts_with("+:-") {
                 self.append(&loss_tag(
-                    "a grid table is shown as its text; rewrite it with `|`",
+                    "a grid table is shown as plain text; rewrite it as a pipe table, with `|`",
                 ));
             }
             self.append(line);
