@@ -14,6 +14,9 @@ use std::collections::BTreeSet;
 /// The number of variants of one exercise beyond which sheets differ only in how they are combined.
 const VARIANTS_MAX: usize = 100;
 
+/// The maximum number of sheets in an exam.
+pub const SHEETS_MAX: u16 = 5000;
+
 /// The exam to make.
 #[derive(Clone, Copy, Debug)]
 pub struct Exam<'a> {

@@ -23,6 +23,7 @@ use crate::workspace::edit::story::{
 use crate::workspace::edit::suggest::Condition;
 use crate::workspace::edit::text::SetTextRequest;
 use crate::workspace::error::EditError;
+use crate::workspace::exercise_choices::ExerciseChoices;
 use crate::workspace::history::HistoryStatus;
 use crate::workspace::ide::code::{CodeRequest, CodeResponse};
 use crate::workspace::outline::Outline;
@@ -194,6 +195,7 @@ pub enum Response {
     },
     Form {
         keys: Vec<FormKey>,
+        exercise: ExerciseChoices,
     },
     Story {
         story: Vec<StoryBeat>,

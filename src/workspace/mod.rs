@@ -7,6 +7,7 @@ pub mod api;
 pub mod deck_files;
 pub mod edit;
 pub mod error;
+pub mod exercise_choices;
 pub mod export;
 pub mod history;
 pub mod ide;

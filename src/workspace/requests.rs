@@ -13,6 +13,7 @@ use crate::workspace::edit::shortest_path::FindPathRequest;
 use crate::workspace::edit::slides::{LessonSlides, SlideEdit};
 use crate::workspace::edit::{Edit, claims, image, keys, shortest_path, slides, story};
 use crate::workspace::error::EditError;
+use crate::workspace::exercise_choices::list_exercise_choices;
 use crate::workspace::ide::{code, hover_docs};
 use crate::workspace::outline::{Outline, build_outline};
 use crate::workspace::parsed::{ParsedDeck, split_page_path};
@@ -157,11 +158,7 @@ impl Workspace {
                 conditions: claims::suggest_conditions(self.parsed_deck(), &request),
             },
             Request::ShortestPath(request) => self.find_shortest_path(&request)?,
-            Request::Form { scene } => {
-                let deck = self.parsed.get_or_parse(&mut self.inputs, None);
-                let keys = scene_form::build_form(&self.inputs, deck, &scene);
-                Response::Form { keys }
-            }
+            Request::Form { scene } => self.describe_scene(&scene),
             Request::Story { page } => Response::Story {
                 story: story::list_beats(self.parsed_deck(), &page),
             },
@@ -305,6 +302,15 @@ impl Workspace {
         let (language, page) = split_page_path(path);
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
         list_editable_fields(&self.inputs, deck, page)
+    }
+
+    fn describe_scene(&mut self, name: &str) -> Response {
+        let deck = self.parsed.get_or_parse(&mut self.inputs, None);
+        let scene = deck.content.scenes.iter().find(|it| it.name == name);
+        Response::Form {
+            keys: scene_form::build_form(&self.inputs, deck, name),
+            exercise: scene.map(list_exercise_choices).unwrap_or_default(),
+        }
     }
 
     fn list_all_slides(&mut self) -> Response {

@@ -8,16 +8,17 @@ use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{Expr, Program, Register};
 use crate::protocol::value::Value;
 use crate::scene::Scene;
-use crate::scene::exercise::resolve::name_of_action;
 use crate::scene::picture::palette::{Fill, Mark};
 use crate::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
 use crate::table::toml_patch::{KeyValue, read_value};
 use crate::workspace::deck_files::{SETTINGS_FILE, protocol_name};
+use crate::workspace::exercise_choices::{ExerciseChoices, list_exercise_choices};
 use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::slice::{SCENES_FILE, decode_text_file};
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// A key with its value, and the control that changes it.
 #[derive(Debug, Serialize)]
@@ -149,8 +150,8 @@ struct Names {
     /// Expressions for the numbers that the actors have.
     numbers: Vec<String>,
     /// Conditions and values that an exercise may ask about, for an actor called `one`.
-    conditions: Vec<String>,
-    values: Vec<String>,
+    conditions: BTreeSet<String>,
+    values: BTreeSet<String>,
     words: Vec<String>,
     messages: Vec<String>,
     actions: Vec<String>,
@@ -175,7 +176,7 @@ impl Names {
         let Some(scene @ Scene { cast, play, .. }) = scene else {
             return names;
         };
-        names.add_exercise_examples(scene);
+        names.add_exercise_choices(scene);
         names.cast = cast.roles.iter().map(|(role, _)| role.clone()).collect();
         names.roles.clone_from(&names.cast);
         names.actors = cast.actors().map(|it| cast.actor_name(it)).collect();
@@ -185,18 +186,12 @@ impl Names {
         names
     }
 
-    fn add_exercise_examples(&mut self, scene: &Scene) {
-        for ((role, index), seen) in &scene.seen_values {
-            let actor = scene.cast.actors_of_role(*role).next();
-            let Some(shown) = actor.and_then(|it| scene.registers.get(&it)?.get(*index)) else {
-                continue;
-            };
-            let value = format!("one.{}", shown.register);
-            let words = scene.play.iter().flat_map(|it| &it.program.words);
-            let words = words.filter(|word| seen.texts.contains(&word.replace('_', " ")));
-            self.conditions
-                .extend(words.map(|word| format!("{value} = {word}")));
-            self.values.push(value);
+    fn add_exercise_choices(&mut self, scene: &Scene) {
+        let ExerciseChoices { roles, actions } = list_exercise_choices(scene);
+        self.actions = actions.into_iter().map(|(name, _)| name).collect();
+        for role in roles {
+            (self.conditions).extend(role.conditions.into_iter().map(|(code, _)| code));
+            (self.values).extend(role.values.into_iter().map(|(code, _)| code));
         }
     }
 
@@ -219,11 +214,6 @@ impl Names {
         }
         self.words.clone_from(&program.words);
         self.messages.clone_from(&program.messages);
-        for action in program.rules().filter_map(name_of_action) {
-            if !self.actions.iter().any(|it| it == action) {
-                self.actions.push(action.to_string());
-            }
-        }
         self.limits = program.limits.iter().map(|it| it.0.clone()).collect();
         let claims = program.claims.iter();
         let claims = claims.filter(|it| !matches!(it.kind, ClaimKind::Judge { .. }));
@@ -285,6 +275,8 @@ impl Names {
             .cast
             .iter()
             .map(|role| format!("one in {}", default_plural(role)));
+        let [conditions, values] =
+            [&self.conditions, &self.values].map(|it| Vec::from_iter(it.clone()));
         let reasons = || items([("say", text("")), ("when", text(""))]);
         fields([
             ("ask", text("Which servers can win?")),
@@ -292,8 +284,8 @@ impl Names {
                 "for",
                 suggest(&members.collect::<Vec<_>>(), "one in servers"),
             ),
-            ("can", suggest(&self.conditions, "one.state = leader")),
-            ("value", suggest(&self.values, "one.clock")),
+            ("can", suggest(&conditions, "one.state = leader")),
+            ("value", suggest(&values, "one.clock")),
             ("once", text("")),
             ("occur", toggles(self.registers_of(None))),
             (

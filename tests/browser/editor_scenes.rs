@@ -296,3 +296,42 @@ pub async fn picture_follows_its_settings(browser: &mut Browser) {
     assert!(!watched.read_file("scenes.toml").contains("scene.free"));
     close_editor(editor, &watched).await;
 }
+
+/// The form offers conditions in the words of the picture, and tells students what it assumes.
+pub async fn exercise_is_made_without_code_and_printed(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Insert").await;
+    editor.click_control("An exercise").await;
+    editor.click_on(".panel input[placeholder*=next]").await;
+    editor.type_text("Who can get the pear?").await;
+    for label in ["client", "has is pear"] {
+        let option = format!(
+            "[...document.querySelectorAll('.panel option')].find((it) => it.text === '{label}')"
+        );
+        let choose = "it.selected = true, it.parentNode.dispatchEvent(new Event('change'))";
+        editor
+            .eval(&format!("((it) => ({choose}))({option})"))
+            .await;
+    }
+    editor.replace_text(".panel input[type=number]", "2").await;
+    editor.click_control("Make the exercise").await;
+    assert_saved(editor, &watched, "scenes.toml", "one.answer = pear").await;
+    let question = "Who can get the pear? Assume no further ask or change.";
+    editor.wait_for_slide_text(".ask", question).await;
+
+    editor.click_on_slide(".exercise > .ask").await;
+    editor.wait_for_focus("[data-key=exercise] input").await;
+
+    // A real download would leave a file behind.
+    let catch = "HTMLAnchorElement.prototype.click = function () { window.named = this.download; }";
+    editor.eval(&format!("({catch}, true)")).await;
+    editor.click_control("Export").await;
+    editor.click_control("Exam sheets").await;
+    editor.replace_text("dialog input", "2").await;
+    editor.click_control("Download").await;
+    editor
+        .wait_for("window.named === 'a-deck-exam-1.zip'")
+        .await;
+    close_editor(editor, &watched).await;
+}

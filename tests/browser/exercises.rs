@@ -46,6 +46,12 @@ pub async fn exercise_is_answered_in_the_picture(browser: &mut Browser) {
     assert_eq!(browser.eval("location.hash").await, json!("#variant=2"));
     browser.press_keys(&Key::Right).await;
     wait_for_status(browser, "is behind.").await;
+
+    // Checking with nothing picked is an answer, too.
+    browser.click(".actions .main:not([hidden])").await;
+    wait_for_status(browser, "Given.").await;
+    browser.click(".actions .main:not([hidden])").await;
+    wait_for_status(browser, "Not quite.").await;
     browser.press_keys(&Key::Right).await;
     browser.wait_for_slide(1).await;
 }

@@ -166,8 +166,8 @@ export class Canvas {
     if (sentence) return { kind: "field", slide: slide.key, label: sentence.called, nth: 0 };
     // During a run, the protocol speaks there.
     const status = slide.scene ? frame.document?.querySelector("[role=status]") : undefined;
-    const isRunning =
-      status && !status.querySelector(".caption") && frame.document?.querySelector(".stage.begun");
+    const hasBegun = frame.document?.querySelector(".stage.begun, main[data-answered=true]");
+    const isRunning = status && !status.querySelector(".caption") && hasBegun;
     return isRunning ? undefined : { kind: "cell", slide: slide.key, column: "subtitle" };
   }
 

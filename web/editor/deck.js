@@ -2,7 +2,8 @@
  * The editor's copy of the deck: its slides, the selected one, and the state of its build. Edits
  * go through one queue, so each is made on the result of the one before.
  *
- * @import { EditError, FormKey, LiveStatus, Outline, StoryBeat, TextField } from "../api.js"
+ * @import { EditError, ExerciseChoices, FormKey, LiveStatus, Outline } from "../api.js"
+ * @import { StoryBeat, TextField } from "../api.js"
  * @import { Ask, Slide } from "./types.js"
  *
  * @typedef {object} Details what the editor knows only about the selected slide
@@ -10,6 +11,7 @@
  * @property {TextField[]} texts
  * @property {StoryBeat[]} story
  * @property {FormKey[]} form
+ * @property {ExerciseChoices} [exercise]
  */
 import { listenToBuilds } from "../listen.js";
 import { SERVER, send } from "./server.js";
@@ -347,11 +349,11 @@ export class Deck extends EventTarget {
   async fetchDetails(slide) {
     const { key, scene, page } = slide;
     if (!scene) return { key, texts: [], story: [], form: [] };
-    const [{ texts = [] }, { story = [] }, { keys: form = [] }] = await Promise.all([
+    const [{ texts = [] }, { story = [] }, { keys: form = [], exercise }] = await Promise.all([
       this.ask({ do: "texts", page: this.pathOf(slide) }),
       this.ask({ do: "story", page: page ?? "" }),
       this.ask({ do: "form", scene }),
     ]);
-    return { key, texts, story, form };
+    return { key, texts, story, form, exercise };
   }
 }

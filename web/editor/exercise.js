@@ -2,11 +2,13 @@
  * Sets up an exercise: first the few things that every one needs, and afterwards all of its keys.
  *
  * @import { Tool } from "./story_tab.js"
+ * @import { ExerciseChoices } from "../api.js"
  * @import { Editor } from "./types.js"
  */
 import { make } from "../make.js";
 import { makeKeyControl } from "./form.js";
-import { button, hint, labelled, section, select } from "./widgets.js";
+import { IN_STUDIO } from "./server.js";
+import { button, hint, labelled, section, select, toast, toggle } from "./widgets.js";
 
 /** The keys that a scene loses when it becomes an exercise. */
 const REPLACED_KEYS = [
@@ -16,22 +18,33 @@ const REPLACED_KEYS = [
 
 /** For each kind of question: its key, its name, and the label of its field. */
 const KINDS = [
-  ["can", "Which of these can still happen?", "What has to become true"],
-  ["value", "What value belongs here?", "The value"],
-  ["occur", "Can this state occur at all?", "The register to compare"],
+  ["can", "Which of these can still happen?", "For which of them can this become true?"],
+  ["value", "What value belongs here?", "The value to fill in"],
+  ["occur", "Can this state occur at all?", "The value to compare"],
 ];
+
+/** @type {ExerciseChoices} */
+const NO_CHOICES = { roles: [], actions: [] };
+
+/** @param {string} name */
+const inWords = (name) => name.replaceAll("_", " ");
 
 /**
  * Turns a scene into an exercise, in one step that can be undone.
  * @type {(editor: Editor, form: Record<string, string>) => Promise<boolean>}
  */
 async function createExercise({ deck, drafts }, form) {
+  const { actions } = deck.current?.exercise ?? NO_CHOICES;
+  const stopped = form.kind === "can" ? form.stopped.split(" ").filter(Boolean) : [];
+  const allowed = actions.map(([name]) => name).filter((name) => !stopped.includes(name));
+  // Students cannot answer without knowing this.
+  const names = new Intl.ListFormat("en", { type: "disjunction" }).format(stopped.map(inWords));
   const entries = [
-    ["ask", form.question],
+    ["ask", stopped.length ? `${form.question} Assume no further ${names}.` : form.question],
     form.kind === "occur" ? ["change", form.change] : ["for", form.for],
     [form.kind, form.typed],
     ["steps", Number(form.steps)],
-    ["after", form.after ? form.after.split(" ") : null],
+    ["after", stopped.length ? allowed : null],
   ].filter(([, value]) => value);
   const replaced = REPLACED_KEYS.filter((name) => deck.sceneKey(name)?.value);
   if (deck.sceneKey("drive")?.value === "network") replaced.push("drive");
@@ -64,28 +77,60 @@ function listOptions({ deck }, name) {
 }
 
 /**
- * For each action, the list of all the others, and its name.
- * @type {(actions: string[]) => [string, string][]}
+ * The controls that depend on the kind of question. `set` saves a field of the form.
+ * @type {(editor: Editor, form: Record<string, string>,
+ *   set: (name: string) => (value: string) => void, typed: HTMLInputElement) => HTMLElement[]}
  */
-const listWaysToStop = (actions) => [
-  ["", "None"],
-  ...(actions.length > 1 ? actions : []).map((left) => /** @type {[string, string]} */ (
-    [actions.filter((it) => it !== left).join(" "), left.replaceAll("_", " ")])),
-];
+function drawDetails(editor, form, set, typed) {
+  const { roles, actions } = editor.deck.current?.exercise ?? NO_CHOICES;
+  const [kind, , label] = KINDS.find(([key]) => key === form.kind) ?? KINDS[0];
+  const role = roles.find(({ members }) => members === form.for);
+  const named = (/** @type {string} */ key) =>
+    listOptions(editor, key).map((it) => /** @type {[string, string]} */ ([it, inWords(it)]));
+  const offered = { can: role?.conditions, value: role?.values, occur: named("occur") }[kind] ?? [];
+
+  const isOffered = offered.some(([code]) => code === form.typed);
+  const choice = select([["", "Choose…"], ...offered], isOffered ? form.typed : "", (code) => {
+    typed.value = code;
+    set("typed")(code);
+  });
+  const asked = [labelled(label, choice), labelled("Or write it as in the protocol", typed)];
+  if (kind === "occur") {
+    const lines = select([["", "None"], ...named("change")], form.change ?? "", set("change"));
+    return [labelled("The line that a faulty protocol gets wrong", lines), ...asked];
+  }
+
+  /** @type {[string, string][]} */
+  const members = roles.map(({ members, name }) => [members, inWords(name)]);
+  const each = select([...members, ["", "Nobody in particular"]], form.for, set("for"));
+  const stops = actions.map(([name]) =>
+    toggle("checkbox", inWords(name), form.stopped.split(" ").includes(name), (isOn) => {
+      const others = form.stopped.split(" ").filter((it) => it && it !== name);
+      set("stopped")([...others, ...(isOn ? [name] : [])].join(" "));
+    }));
+  const legend = make("legend", {}, "After the question, these no longer happen");
+  const limits = kind === "can" && stops.length ? [make("fieldset", {}, legend, ...stops)] : [];
+  return [labelled("Ask about each", each), ...asked, ...limits];
+}
 
 /** @type {(editor: Editor, finish: () => void) => Tool} */
 export function startExercise(editor, finish) {
   const { deck, drafts } = editor;
   const target = /** @type {const} */ ({ kind: "local", slide: deck.selected, name: "exercise" });
-  const optionsOf = (/** @type {string} */ name) => listOptions(editor, name);
-  const blank = { kind: "can", steps: "6", for: optionsOf("for")[0] };
+  const { roles, actions } = deck.current?.exercise ?? NO_CHOICES;
+  // While new requests can still be made, almost anything can happen in the end.
+  const requests = actions.flatMap(([name, isByHand]) => (isByHand ? name : []));
+  const blank = { kind: "can", steps: "6", for: roles.at(-1)?.members ?? "" };
   /** @type {Record<string, string>} */
-  const form = JSON.parse(drafts.read(target) || "null") ?? blank;
+  const form = { ...blank, stopped: requests.join(" "), ...JSON.parse(drafts.read(target) || "0") };
+
   /** @type {(name: string) => (value: string) => void} */
   const set = (name) => (value) => {
     form[name] = value;
     drafts.write(target, JSON.stringify(form));
-    if (name === "kind") drawDetails();
+    if (name !== "kind" && name !== "for") return;
+    redrawDetails();
+    if (name === "for") details.querySelector("select")?.focus();
   };
   /** @type {(name: string, attributes: Record<string, string>) => HTMLInputElement} */
   const field = (name, attributes) => {
@@ -93,27 +138,11 @@ export function startExercise(editor, finish) {
     input.oninput = () => set(name)(input.value);
     return input;
   };
-  /** @type {(name: string, none: string) => HTMLElement} */
-  const choose = (name, none) =>
-    select(["", ...optionsOf(name)].map((it) => [it, it || none]), form[name] ?? "", set(name));
 
   const details = make("div", {});
-  const drawDetails = () => {
-    const [kind, , label] = KINDS.find(([key]) => key === form.kind) ?? KINDS[0];
-    const examples = optionsOf(kind);
-    const typed = field("typed", { list: "exercise-examples", placeholder: "Choose or type" });
-    const stops = listWaysToStop(optionsOf("after"));
-    details.replaceChildren(
-      kind === "occur"
-        ? labelled("The line that a faulty protocol gets wrong", choose("change", "None"))
-        : labelled("Ask about each", choose("for", "Nobody in particular")),
-      labelled(label, typed),
-      make("datalist", { id: "exercise-examples" }, ...examples.map((it) => new Option(it))),
-      hint(`For example: ${examples.slice(0, 3).join(", ")}. “one” is each actor in turn.`),
-      labelled("An action that stops there", select(stops, form.after ?? "", set("after"))),
-    );
-  };
-  drawDetails();
+  const redrawDetails = () =>
+    details.replaceChildren(...drawDetails(editor, form, set, field("typed", {})));
+  redrawDetails();
 
   const close = () => {
     drafts.discard(target);
@@ -142,6 +171,13 @@ export function startExercise(editor, finish) {
   return { element, stop() {} };
 }
 
+/** Opens the form, or the step that has to come before it. @param {Editor} editor */
+export function openExercise({ deck, open }) {
+  const isReady = deck.slide?.protocol && !deck.sceneKey("exercise")?.value;
+  open("Story", isReady ? "exercise" : undefined);
+  if (!deck.slide?.protocol) toast("Add an animation first, then choose “Make it an exercise”.");
+}
+
 /** @param {Editor} editor */
 export function drawExercise(editor) {
   const { deck } = editor;
@@ -154,7 +190,7 @@ export function drawExercise(editor) {
   return section(
     "Exercise",
     hint("Try it on the slide, and check its caption. In a reason, {one} becomes “client 2”."),
-    hint("To print 30 different exam sheets, run “synod pdf --exam 30” in the deck’s folder."),
+    ...(IN_STUDIO ? [] : [hint("Export has exam sheets with new variants, and an answer key.")]),
     ...(key ? [makeKeyControl(editor, key)] : []),
     button("Remove the exercise", remove, { class: "outlined" }),
   );

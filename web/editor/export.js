@@ -6,7 +6,7 @@
 import { make } from "../make.js";
 import { waitForBuild } from "./present.js";
 import { IN_STUDIO, post, previewOf } from "./server.js";
-import { openDialog, openMenu, toast } from "./widgets.js";
+import { button, hint, labelled, openDialog, openMenu, toast } from "./widgets.js";
 
 /** @type {(editor: Editor, anchor: Element) => void} */
 export function openExportMenu(editor, anchor) {
@@ -32,7 +32,26 @@ function listDocuments(editor) {
   return [
     ["PowerPoint", () => download(editor, "pptx"), "One slide per sentence, with your notes"],
     ["PDF", () => download(editor, "pdf"), "One page per sentence, in the shape of a screen"],
+    ["Exam sheets…", () => askForExam(editor), "New variants of the exercises, with an answer key"],
   ];
+}
+
+/** @param {Editor} editor */
+function askForExam(editor) {
+  const number = { type: "number", min: "1", max: "5000", required: "" };
+  const [sheets, seed] = ["30", "1"].map((value) => make("input", { ...number, value }));
+  const start = () => {
+    if (!sheets.reportValidity() || !seed.reportValidity()) return;
+    dialog.close();
+    download(editor, `exam ${sheets.valueAsNumber} ${seed.valueAsNumber}`);
+  };
+  const dialog = openDialog(
+    "Exam sheets",
+    hint("Every sheet has all exercises of this lesson. To leave one out, hide its slide."),
+    labelled("Number of different sheets", sheets),
+    labelled("Exam number: the same number gives the same sheets again", seed),
+    make("p", { class: "actions" }, button("Download", start, { class: "main" })),
+  );
 }
 
 /** @type {(editor: Editor, format: string) => Promise<void>} */

@@ -5,7 +5,7 @@
  * @import { TextField } from "../api.js"
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { find, make } from "../make.js";
 import { shownTexts } from "./shown_texts.js";
 import { button, labelled, openDialog } from "./widgets.js";
 
@@ -36,6 +36,12 @@ export function startLabels(editor) {
   frame.addEventListener("press", (event) => {
     const click = /** @type {CustomEvent<MouseEvent>} */ (event).detail;
     if (!click.isTrusted || !click.detail) return;
+    // The question of an exercise has values in braces, so it is edited in the panel.
+    if (/** @type {Element} */ (click.target).closest(".exercise > .ask")) {
+      editor.open("Story");
+      find("[data-key=exercise] input")?.focus();
+      return;
+    }
     mark();
     const element = /** @type {Element} */ (click.target).closest("[data-edits]");
     const text = element && shown.get(element);

@@ -6,6 +6,7 @@
 import { make } from "../make.js";
 import { openLessons } from "./animations.js";
 import { SLIDE_WIDTH } from "./canvas.js";
+import { openExercise } from "./exercise.js";
 import { addStyle } from "./frame.js";
 import { choosePdf } from "./pdf.js";
 import { previewOf } from "./server.js";
@@ -97,6 +98,7 @@ function openInsertMenu(editor, anchor) {
   openMenu(anchor, [
     ["From a lesson…", () => openLessons(editor, false), "A finished slide that plays"],
     ["From a PDF…", () => choosePdf(editor), "Each page becomes a slide. A newer PDF updates them"],
+    ["An exercise…", () => openExercise(editor), "Asks about the animation on this slide"],
   ]);
 }
 

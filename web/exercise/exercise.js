@@ -33,7 +33,7 @@ export class Exercise {
   #options = make("div", { class: "guess", role: "group", "aria-labelledby": "ask" });
   #count = make("span", { class: "count" });
   #buttons = {
-    check: this.#makeButton(() => this.check()),
+    check: this.#makeButton(() => this.#submit()),
     watch: this.#makeButton(() => this.#watch(!this.#playback)),
     another: this.#makeButton(() => this.#open(`#variant=${this.#nth + 2}`, true)),
   };
@@ -106,6 +106,12 @@ export class Exercise {
       this.#updateControls = update;
     }
     this.changed(isShared);
+  }
+
+  /** Unlike Next, the button judges an answer in which no option is picked. */
+  #submit() {
+    if (this.#variant().kind === "options" && !this.given.some(Boolean)) this.given.fill("no");
+    this.check();
   }
 
   check() {

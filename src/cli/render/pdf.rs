@@ -64,7 +64,7 @@ fn print_site(site: &Site, layout: &str, file: &Path) -> Result<Vec<u8>, Failure
 }
 
 /// Returns a page as a PDF document. `layout` is the fragment of its address.
-pub(super) fn print_page(page: &str, layout: &str, file: &Path) -> Result<Vec<u8>, Failure> {
+pub fn print_page(page: &str, layout: &str, file: &Path) -> Result<Vec<u8>, Failure> {
     let mut browser = Browser::find_installed(file)?;
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen(

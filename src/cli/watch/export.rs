@@ -2,9 +2,11 @@
 
 use crate::archive;
 use crate::cli::Failure;
+use crate::cli::render::pdf::print_page;
 use crate::cli::render::screen::ScreenFormat;
 use crate::diagnostic::Diagnostics;
 use crate::site::Inputs;
+use crate::site::exam::{Exam, SHEETS_MAX, render_exam};
 use crate::site::screen::{Selection, render_screen_page};
 use crate::workspace::deck_files::to_project_files;
 use crate::workspace::export::{
@@ -20,8 +22,41 @@ pub fn export_deck(inputs: &Inputs, format: &str) -> Exported {
         "copy" => export_editable_copy(inputs, &to_project_files(inputs)),
         "pdf" => export_for_screen(inputs, ScreenFormat::Pdf),
         "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint),
-        _ => Err("unknown export format".to_string()),
+        _ => export_exam(inputs, parse_exam(format).ok_or("unknown export format")?),
     }
+}
+
+/// Parses `exam SHEETS SEED`.
+fn parse_exam(format: &str) -> Option<Exam<'static>> {
+    let (n_sheets, seed) = format.strip_prefix("exam ")?.split_once(' ')?;
+    let is_allowed = |it: &u16| (1..=SHEETS_MAX).contains(it);
+    Some(Exam {
+        n_sheets: n_sheets.parse().ok().filter(is_allowed)?.into(),
+        seed: seed.parse().ok()?,
+        language: None,
+    })
+}
+
+/// Exports an archive with the exam sheets and their answer key.
+fn export_exam(inputs: &Inputs, exam: Exam<'_>) -> Exported {
+    let (site, _) = build_for_export(inputs.clone(), false)?;
+    let title = archive::folder_name_for_title(&site.title);
+    let stem = format!("{title}-exam-{}", exam.seed);
+
+    let mut diagnostics = Diagnostics::new();
+    let pages = render_exam(inputs, exam, &mut diagnostics).ok_or_else(|| {
+        let error = diagnostics.last().expect("a failure has a reason");
+        let help = error.help.as_deref().unwrap_or_default();
+        format!("{}\n{help}", error.message)
+    })?;
+
+    let mut files = archive::Files::new();
+    for (name, page) in ["sheets.pdf", "answers.pdf"].into_iter().zip(pages) {
+        let file = print_page(&page, "", &env::temp_dir().join(name));
+        files.insert(name.to_string(), file.map_err(Failure::into_message)?);
+    }
+    let bytes = archive::pack(&stem, &files).map_err(|error| error.to_string())?;
+    Ok((format!("{stem}.zip"), bytes))
 }
 
 /// Exports one slide per sentence. The PowerPoint file is for the author, so it has the notes.

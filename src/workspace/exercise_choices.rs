@@ -1,0 +1,102 @@
+//! Turns a scene into the choices that the editor offers for a new exercise, in the words of its
+//! picture.
+
+use crate::protocol::analysis::names::default_plural;
+use crate::protocol::format::{format_register, replace_none_with_dash};
+use crate::protocol::program::{RegisterId, Trigger};
+use crate::protocol::value::{ActorId, Value};
+use crate::scene::Scene;
+use crate::scene::exercise::resolve::name_of_action;
+use crate::scene::play::Play;
+use serde::Serialize;
+
+/// The things that an exercise in a scene can ask about.
+#[derive(Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ExerciseChoices {
+    /// The roles that have values in the picture.
+    pub roles: Vec<RoleChoices>,
+    /// The names of the actions, each with whether a click starts it.
+    pub actions: Vec<(String, bool)>,
+}
+
+/// The things to ask about each actor of a role. Each is its code, and its label.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RoleChoices {
+    /// The name of the role.
+    pub name: String,
+    /// The value of the key `for`.
+    pub members: String,
+    /// Conditions for the key `can`.
+    pub conditions: Vec<(String, String)>,
+    /// Values for the key `value`.
+    pub values: Vec<(String, String)>,
+}
+
+/// Lists the choices for a scene. They are empty if it does not play.
+pub fn list_exercise_choices(scene: &Scene) -> ExerciseChoices {
+    let mut choices = ExerciseChoices::default();
+    let Some(play) = &scene.play else {
+        return choices;
+    };
+
+    for rule in play.program.rules() {
+        let is_new = |name: &&str| choices.actions.iter().all(|(other, _)| other != name);
+        if let Some(name) = name_of_action(rule).filter(is_new) {
+            let by_hand = matches!(rule.trigger, Trigger::Action { by_hand: true, .. });
+            choices.actions.push((name.to_string(), by_hand));
+        }
+    }
+
+    let first_actors = play.program.role_ids();
+    let first_actors = first_actors.filter_map(|role| play.cluster.actors_of_role(role).next());
+    let roles = first_actors.filter_map(|actor| list_role_choices(scene, play, actor));
+    choices.roles = roles.filter(|role| !role.values.is_empty()).collect();
+    choices
+}
+
+fn list_role_choices(scene: &Scene, play: &Play, id: ActorId) -> Option<RoleChoices> {
+    let actor = play.actor_id_to_cast_actor(&scene.cast, id)?;
+    let role = play.rules().role(id);
+    let mut choices = RoleChoices {
+        name: role.name.clone(),
+        members: format!("one in {}", default_plural(&role.name)),
+        conditions: Vec::new(),
+        values: Vec::new(),
+    };
+
+    for (index, shown) in scene.registers.get(&actor)?.iter().enumerate() {
+        let mut registers = (0..).map(RegisterId).zip(&role.registers);
+        let (register, _) = registers.find(|(_, it)| it.name == shown.register)?;
+        let code = format!("one.{}", shown.register);
+        let name = [&shown.name, &shown.register].map(String::as_str);
+        let name = name.into_iter().find(|it| !it.is_empty())?;
+
+        let seen = scene.seen_values.get(&(actor.role, index));
+        for text in seen.iter().flat_map(|it| &it.texts) {
+            if let Some(literal) = find_literal(play, id, register, text) {
+                let label = format!("{name} is {}", replace_none_with_dash(text));
+                (choices.conditions).push((format!("{code} = {literal}"), label));
+            }
+        }
+        choices.values.push((code, name.to_string()));
+    }
+    Some(choices)
+}
+
+/// Returns the word or the number that a register holds while the picture shows `text`: `10` for
+/// `10:00`.
+fn find_literal(play: &Play, actor: ActorId, register: RegisterId, text: &str) -> Option<String> {
+    let words = (0..).map(Value::Word).zip(play.program.words.clone());
+    let numbers = text.split(|it: char| !it.is_ascii_digit() && it != '-');
+    let numbers = numbers.filter_map(|it| it.parse().ok());
+    let numbers = numbers.map(|number| (Value::Number(number), number.to_string()));
+
+    let mut registers = play.opening.actors[actor].registers.clone();
+    words.chain(numbers).find_map(|(value, literal)| {
+        registers[register] = value;
+        let shown = format_register(&play.program, &play.cluster, actor, &registers, register);
+        (shown.as_deref() == Some(text)).then_some(literal)
+    })
+}
