@@ -73,6 +73,11 @@ fn the_reference_describes_every_function() {
             has_call(reference, name),
             "describe `{name}(…)` in docs/language.md"
         );
+        let compact = include_str!("../docs/llms.txt");
+        assert!(
+            compact.contains(&format!("`{name}")),
+            "docs/llms.txt lacks `{name}`"
+        );
     }
 }
 

@@ -207,7 +207,7 @@ fn a_click_that_cannot_be_chosen_lists_those_that_can() {
             "node 1: cast perhaps",
             "`node 1: cast yes`, `node 1: cast no`",
         ),
-        ("node 1: rest now", "there is nothing to choose for `rest`"),
+        ("node 1: rest now", "the action `rest` takes no parameter"),
         ("node 1: cats yes", "did you mean `cast`?"),
     ] {
         let deck = format!(

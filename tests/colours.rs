@@ -252,22 +252,22 @@ fn errors_in_settings_have_a_position_and_a_remedy() {
         (
             "show = [\"dihs\"]",
             "",
-            ["called `dihs`", "scenes.toml:5:", "`dish`"],
+            ["labelled register `dihs`", "scenes.toml:5:", "`dish`"],
         ),
         (
             "show = [\"guest.dish\"]",
             "",
-            ["called `guest.dish`", "scenes.toml:5:", "help"],
+            ["labelled register `guest.dish`", "scenes.toml:5:", "help"],
         ),
         (
             "fill = { cok = \"dish\" }",
             "",
-            ["called `cok`", "scenes.toml:5:", "`cook`"],
+            ["no role `cok`", "scenes.toml:5:", "`cook`"],
         ),
         (
             "fill = { cook = \"wants\" }",
             "",
-            ["called `wants`", "scenes.toml:5:", "`mood`"],
+            ["labelled register `wants`", "scenes.toml:5:", "`mood`"],
         ),
         (
             "fill = \"dish\"",
@@ -277,12 +277,16 @@ fn errors_in_settings_have_a_position_and_a_remedy() {
         (
             "picture = \"card\"",
             "",
-            ["not a picture", "scenes.toml:5:", "\"cards\""],
+            [
+                "not a valid value for `picture`",
+                "scenes.toml:5:",
+                "\"cards\"",
+            ],
         ),
         (
             "",
             "[value]\nsoup = \"red\"",
-            ["`red` is not a colour", "deck.toml:3:", "`crown`"],
+            ["`red` is not a valid colour", "deck.toml:3:", "`crown`"],
         ),
         ("", "[value]\nsoup = 1", ["error", "deck.toml:3:", "help"]),
     ] {
@@ -460,7 +464,7 @@ fn a_theme_may_set_the_colours_of_values_which_also_work_without_css() {
 
     let (_, messages) = check("--value-blue: #123456;");
     assert!(
-        messages.contains("`on-value` on `value-blue` has a contrast of 1.3"),
+        messages.contains("`on-value` on `value-blue` has a contrast ratio of 1.3"),
         "{messages}"
     );
     let (_, messages) = check("--on-value: #ffffff;");

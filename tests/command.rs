@@ -83,7 +83,7 @@ fn check_writes_nothing() {
     let output = run_synod(folder.path(), &["check"]);
     assert_eq!(
         (output.status.code(), stdout_and_stderr(&output).0.as_str()),
-        (Some(0), "no mistakes\n")
+        (Some(0), "no errors\n")
     );
     assert!(!folder.path().join("dist").exists());
     fs::write(folder.path().join("content/slides.tsv"), "").expect("it can be written");
@@ -111,10 +111,13 @@ fn a_failed_build_keeps_the_old_output_and_pipes_get_no_colours() {
     let (out, err) = stdout_and_stderr(&output);
     assert_eq!(out, "");
     assert!(
-        err.starts_with("error: `2` is not an opacity\n --> content/slides.tsv:2:7\n"),
+        err.starts_with("error: `2` is not a valid opacity\n --> content/slides.tsv:2:7\n"),
         "{err}"
     );
-    assert!(err.ends_with("1 mistake\nnothing was written\n"), "{err}");
+    assert!(
+        err.ends_with("1 error\nbuild failed; no files were written\n"),
+        "{err}"
+    );
     assert_eq!(
         fs::read(folder.path().join("dist/1.html")).expect("it is still there"),
         before
@@ -178,6 +181,10 @@ fn help_prints_the_reference_of_the_language_and_the_help_of_commands() {
         include_str!("../docs/language.md")
     );
     assert_eq!(
+        stdout_and_stderr(&run_synod(here, &["help", "formats"])).0,
+        include_str!("../docs/llms.txt")
+    );
+    assert_eq!(
         stdout_and_stderr(&run_synod(here, &["help"])),
         stdout_and_stderr(&run_synod(here, &["--help"]))
     );
@@ -218,7 +225,7 @@ fn a_missing_content_folder_exits_with_3() {
     assert!(
         stdout_and_stderr(&output)
             .1
-            .contains("there is no folder `content`")
+            .contains("cannot find the folder `content`")
     );
 }
 

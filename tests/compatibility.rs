@@ -196,6 +196,7 @@ fn collect_page_text(deck: &Inputs, site: &Site) -> String {
     let front = site::build_front_page(
         &deck.templates,
         "All decks",
+        &[],
         &cards,
         &mut Diagnostics::new(),
     );
@@ -301,6 +302,7 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
         let front = site::build_front_page(
             &deck.templates,
             "A",
+            &[],
             &[("a".to_string(), site.card.clone())],
             &mut Diagnostics::new(),
         );

@@ -81,5 +81,5 @@ fn a_game_that_cannot_be_won_is_searched_within_the_bounds_of_its_protocol() {
 #[test]
 fn a_search_without_bounds_says_that_it_is_endless() {
     let search = build_dare_page(DOOR, "counts_up").expect_err("the search is long");
-    assert!(search.contains("endless; stops at 3,000,000"), "{search}");
+    assert!(search.contains("unbounded; stops at 3,000,000"), "{search}");
 }

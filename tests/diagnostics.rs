@@ -211,7 +211,7 @@ fn a_runtime_error_that_several_scenes_hit_is_reported_once() {
         messages.contains("an empty list has no first entry"),
         "{messages}"
     );
-    assert!(messages.ends_with("\n1 mistake\n"), "{messages}");
+    assert!(messages.ends_with("\n1 error\n"), "{messages}");
 }
 
 #[test]

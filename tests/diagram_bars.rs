@@ -132,7 +132,7 @@ fn a_run_that_is_too_long_loses_its_beginning() {
 #[test]
 fn mistakes_get_an_error_with_a_remedy() {
     for (keys, message, help) in [
-        (r#"label = "x""#, "nothing says when", "write `while"),
+        (r#"label = "x""#, "need either `while`", "write `while"),
         (
             r#"while = "phase = paying or fase = idle""#,
             "`fase`",
@@ -140,12 +140,12 @@ fn mistakes_get_an_error_with_a_remedy() {
         ),
         (
             r#"while = "shows = 1", to = "2""#,
-            "have `while`",
+            "combined with `while`",
             "write `while",
         ),
         (
             r#"while = "shows = 1", label = ["a", "b"]"#,
-            "has 2 texts",
+            "has 2 entries",
             "one for each",
         ),
         (
@@ -160,7 +160,7 @@ fn mistakes_get_an_error_with_a_remedy() {
         ),
         (
             r#"while = "shows = 1", effect = "server 1 gets pay""#,
-            "neither",
+            "or a condition",
             "without numbers",
         ),
         (
@@ -175,7 +175,7 @@ fn mistakes_get_an_error_with_a_remedy() {
         ),
         (
             r#"from = "1", to = "2", result = "x""#,
-            "no `while`",
+            "only allowed for bars",
             "`order`",
         ),
         (

@@ -95,7 +95,7 @@ fn wrong_keys_of_a_chart_are_explained() {
     for (keys, expected) in [
         ("", "exactly one number"),
         (r#"a = "1", b = "2""#, "exactly one number"),
-        (r#"" " = "1""#, "needs 1 to 60 characters"),
+        (r#"" " = "1""#, "must have 1 to 60 characters"),
         (r#"a = "phone(1).list""#, "number"),
         (r#"a = "count(phoens)""#, "`phoens`"),
         (r#"a = "1) < 2 and (3""#, "this is not a number"),

@@ -179,7 +179,7 @@ fn wrong_keys_get_an_error_with_a_position_and_a_remedy() {
         ("list = \"notez\"".into(), "did you mean `notes`?"),
         ("list = \"round\"".into(), "`round` is not a list"),
         ("list = \"bare\"".into(), "`bare` has no label"),
-        ("list = \"text\"".into(), "shows a text, not the list"),
+        ("list = \"text\"".into(), "shows text instead of the list"),
         (notes("colour = \"rond\""), "did you mean `round`?"),
         (notes("solid = \"words\""), "does not hold an index"),
         (notes("solid = \"sent\""), "does not hold an index"),

@@ -93,10 +93,13 @@ fn wrong_keys_of_a_ring_are_explained() {
     for (keys, expected) in [
         ("size = 12", "this ring has no `at`"),
         ("at = \"place\"", "this ring has no `size`"),
-        ("size = 65, at = \"place\"", "use 2 to 64 places"),
+        ("size = 65, at = \"place\"", "use a size from 2 to 64"),
         ("size = 12, at = \"place\", first = 2", "write 0 or 1"),
         ("size = 12, at = \"plaec\"", "`place`"),
-        ("size = 12, at = \"place\", from = \"asked\"", "of `node`"),
+        (
+            "size = 12, at = \"place\", from = \"asked\"",
+            "`node` has no register",
+        ),
         ("size = 12, at = \"mood\"", "holds `calm`"),
         ("size = 10, at = \"place\"", "holds `12`"),
     ] {

@@ -9,10 +9,13 @@ use expect_test::expect_file;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
 use std::fs;
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use synod::deck::columns::COLUMNS;
+use synod::diagnostic::Diagnostics;
 use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
+use synod::site::{self, Inputs};
 use tempfile::TempDir;
 
 /// A part of a page that can be tested.
@@ -38,8 +41,6 @@ fn links_between_pages_lead_somewhere() {
     let mut tried = 0;
     for page in &pages {
         let links = page.parts.iter().filter_map(|part| match part {
-            // GitHub has a page that says where a repository is published.
-            PagePart::Link(link) if link.starts_with("../../deployments/") => None,
             PagePart::Link(link) if !link.contains("://") => Some(link),
             _ => None,
         });
@@ -55,6 +56,11 @@ fn links_between_pages_lead_somewhere() {
             let file = file
                 .canonicalize()
                 .unwrap_or_else(|_| panic!("{place} is not there"));
+            let manual = project_root().join("docs");
+            assert!(
+                !page.path.starts_with(&manual) || file.starts_with(&manual),
+                "{place} is not part of the published manual"
+            );
             if !anchor.is_empty() {
                 let other = pages.iter().find(|page| page.path == file);
                 let other = other.unwrap_or_else(|| panic!("{place} is no page with headings"));
@@ -71,32 +77,29 @@ fn links_between_pages_lead_somewhere() {
 }
 
 #[test]
-fn the_readme_is_short_and_leads_to_every_page() {
+fn the_readme_is_short() {
+    assert!(include_str!("../README.md").split_whitespace().count() <= 700);
+}
+
+#[test]
+fn the_readme_and_the_table_of_contents_link_to_every_page() {
     let pages = read_all_pages();
-    let readme = pages
-        .iter()
-        .find(|page| page.path.ends_with("README.md"))
-        .expect("there is one");
-    let text = fs::read_to_string(&readme.path).expect("it is text");
-    assert!(
-        text.split_whitespace().count() <= 700,
-        "the README has more than 700 words"
-    );
-    for page in pages
-        .iter()
-        .filter(|page| page.path.starts_with(project_root().join("docs")))
-    {
-        let path = page
-            .path
-            .strip_prefix(project_root())
-            .expect("it is ours")
-            .display()
-            .to_string();
-        let leads = readme
-            .parts
-            .iter()
-            .any(|part| matches!(part, PagePart::Link(to) if *to == path));
-        assert!(leads, "the README does not lead to {path}");
+    let manual = pages.iter().map(|page| &page.path);
+    let manual: Vec<_> = manual
+        .filter(|path| path.starts_with(project_root().join("docs")))
+        .filter(|path| !path.ends_with("SUMMARY.md") && !path.ends_with("llms.txt"))
+        .collect();
+
+    for name in ["README.md", "docs/SUMMARY.md"] {
+        let index = parse_page(project_root().join(name));
+        for path in &manual {
+            let is_link = |part: &PagePart| matches!(part, PagePart::Link(to) if index.path.with_file_name(to) == **path);
+            assert!(
+                index.parts.iter().any(is_link),
+                "{name} lacks {}",
+                path.display()
+            );
+        }
     }
 }
 
@@ -115,7 +118,7 @@ fn readers_install_the_program_that_was_tested() {
             tried += 1;
         }
     }
-    assert!(tried >= 4, "the programs are installed differently now");
+    assert!(tried >= 3, "the programs are installed differently now");
 }
 
 /// A path such as `src/draw/look.rs` in a sentence must be an existing file of the project.
@@ -130,6 +133,7 @@ fn files_that_the_documentation_names_exist() {
                 "crates/",
                 "web/",
                 "tests/",
+                "tools/",
                 "docs/",
                 "lessons/",
                 ".github/",
@@ -186,10 +190,10 @@ fn the_reference_of_scenes_lists_exactly_the_keys_of_the_schema() {
 
     for (heading, mut expected) in [
         (
-            "A picture that stands still",
+            "Static scenes",
             SceneKey::names_where(|key| !is_for_plays(key)),
         ),
-        ("A picture that plays", SceneKey::names_where(is_for_plays)),
+        ("Interactive scenes", SceneKey::names_where(is_for_plays)),
     ] {
         let rows = reference_table("docs/scenes.md", heading);
         let mut documented: Vec<&str> = rows.iter().flat_map(|row| code_spans(&row[0])).collect();
@@ -202,7 +206,7 @@ fn the_reference_of_scenes_lists_exactly_the_keys_of_the_schema() {
 #[test]
 fn the_examples_in_the_reference_of_scenes_have_the_types_of_the_schema() {
     let mut n_examples = 0;
-    for row in reference_table("docs/scenes.md", "A picture that plays") {
+    for row in reference_table("docs/scenes.md", "Interactive scenes") {
         let Some(example) = code_spans(&row[1]).next() else {
             continue;
         };
@@ -240,6 +244,72 @@ fn the_reference_of_slides_lists_exactly_the_columns_of_the_schema() {
     documented.sort();
     expected.sort();
     assert_eq!(documented, expected);
+}
+
+#[test]
+fn both_references_list_every_key_that_the_parsers_accept() {
+    let keys = list_accepted_keys();
+    for key in [
+        "reveal", "learn", "shape", "until", "size", "tricky", "answer",
+    ] {
+        assert!(keys.contains(key), "`{key}` is missing from {keys:?}");
+    }
+
+    let pages = ["decks", "scenes", "pictures", "diagrams", "exercises"];
+    let read = |page| fs::read_to_string(project_root().join(format!("docs/{page}.md")));
+    let manual = pages.map(|page| read(page).expect("it is text")).concat();
+    let first_cells = manual
+        .lines()
+        .filter_map(|line| line.strip_prefix("| ")?.split(" | ").next());
+    let in_manual: BTreeSet<&str> = first_cells.flat_map(code_spans).collect();
+
+    let compact = include_str!("../docs/llms.txt");
+    let is_missing =
+        |key: &&String| !in_manual.contains(key.as_str()) || !compact.contains(&format!("`{key}`"));
+    assert_eq!(keys.iter().filter(is_missing).collect::<Vec<_>>(), [""; 0]);
+    for column in COLUMNS {
+        assert!(
+            compact.contains(&format!("`{}", column.name)),
+            "{}",
+            column.name
+        );
+    }
+}
+
+/// Asks the parsers for their keys: an error about an unknown key lists the known ones. Each of
+/// these is then given a table and a list of tables, to find the keys below it.
+fn list_accepted_keys() -> BTreeSet<String> {
+    let mut keys = BTreeSet::new();
+    let mut tables = vec![
+        ("deck.toml", "KEY".to_string()),
+        ("deck.toml", "[role.server]\nKEY".to_string()),
+        ("scenes.toml", "[scene.one]\nKEY".to_string()),
+    ];
+    while let Some((file, pattern)) = tables.pop() {
+        let mut inputs = Inputs::default();
+        let files = &mut inputs.content.files;
+        files.insert("deck.toml".into(), "title = \"A\"".into());
+        files.insert("slides.tsv".into(), "title\tsubtitle\nA\tB".into());
+        files.insert(file.into(), pattern.replace("KEY", "unheard_of = 1").into());
+        let mut diagnostics = Diagnostics::new();
+        site::build(
+            &inputs,
+            &mut |_| ControlFlow::Continue(()),
+            &mut diagnostics,
+        );
+
+        let error = diagnostics
+            .iter()
+            .find(|it| it.message == "unknown key `unheard_of`");
+        let suggestion = error.and_then(|it| it.help.as_ref()?.instead.as_ref());
+        for key in suggestion.iter().flat_map(|it| &it.known) {
+            keys.insert(key.clone());
+            for value in ["{ KEY }", "[{ KEY }]"] {
+                tables.push((file, pattern.replace("KEY", &format!("{key} = {value}"))));
+            }
+        }
+    }
+    keys
 }
 
 /// Returns the cells of the first table under a heading, without its header.
@@ -424,13 +494,14 @@ impl Newcomer<'_> {
 
     /// Checks that a command in a sentence exists, by asking for its help.
     fn ask_for_help(&mut self, command: &str) {
+        let command = command.replace(" SLIDE", " 1");
         self.run_command(&format!("{command} --help"), true);
     }
 }
 
 /// Parses all pages of the documentation.
 fn read_all_pages() -> Vec<Page> {
-    let mut paths = Vec::new();
+    let mut paths = vec![project_root().join("docs/llms.txt")];
     for folder in [project_root(), project_root().join("docs")] {
         let entries = fs::read_dir(folder).expect("the folder is there");
         let entries = entries.map(|entry| entry.expect("it can be listed").path());

@@ -373,7 +373,7 @@ fn nothing_is_written_through_a_link_that_leads_elsewhere() {
 
     let response = watched.set_text_by_label("one.html", "text", "Elsewhere");
     let why = first_problem(&response);
-    assert!(why.contains("outside of this deck"), "{response}");
+    assert!(why.contains("outside this deck"), "{response}");
     assert_eq!(fs::read(&shared).ok(), Some(before));
     assert!(Path::new(&own).is_symlink());
 }
@@ -513,7 +513,7 @@ fn an_image_is_stored_under_a_plain_name() {
         let dropped = json!({ "do": "add_image", "name": name, "data": image });
         let response = watched.send_request(&dropped);
         assert!(
-            first_problem(&response).contains("this kind of file"),
+            first_problem(&response).contains("this file type"),
             "{response}"
         );
     }

@@ -108,7 +108,7 @@ fn an_unsupported_use_of_any_of_gets_a_hint() {
     for (rule, expected_hint) in [
         (
             "on hi(n) from a\n        send hi(any of 0 to 1) to others",
-            "let the liar act by itself",
+            "send this message from an `action`",
         ),
         (
             "action go by hand when x = 0\n        for a in others\n            x = any of 0 to 1",
@@ -117,21 +117,21 @@ fn an_unsupported_use_of_any_of_gets_a_hint() {
         (
             "action go by hand when x = 0\n        x = any of 0 to 1\n        \
              send hi(0) to any of others",
-            "write another action for the other choice",
+            "move the other choice to a separate action",
         ),
         (
             "action go by hand when x = 0\n        remove self from seen\n        \
              send hi(0) to any of seen",
-            "choose first, and change it afterwards",
+            "make the choice before changing the register",
         ),
         (
             "action go when x = 0\n        x = any of 1 to 2",
-            "add `by hand`, and readers choose",
+            "add `by hand` to let the reader choose",
         ),
         (
             "action go by hand when x = 0\n        send hi(any of 0 to 1) to others\n        \
              send hi(any of 0 to 1) to others",
-            "write another action for the rest",
+            "an action can choose only one value for each receiver",
         ),
         (
             "action go by hand when x = 0\n        send hi(any of 0 to 1) to seen",
@@ -139,11 +139,11 @@ fn an_unsupported_use_of_any_of_gets_a_hint() {
         ),
         (
             "action go when x = 0\n        send hi(any of 0 to 1) to others",
-            "add `by hand`, and readers choose",
+            "add `by hand` to let the reader choose",
         ),
         (
             "action go(n in others) by hand when x = 0\n        send hi(any of 0 to 1) to others",
-            "write another action for the rest",
+            "an action can choose only one value for each receiver",
         ),
     ] {
         let text = format!(

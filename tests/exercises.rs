@@ -126,8 +126,8 @@ fn a_bad_exercise_is_refused_with_a_remedy() {
             "exactly one of `can`, `value` and `occur`",
         ),
         ("s.state = leader", "s.stat = leader", "`state`"),
-        ("s in servers\"", "servers\"", "not a name with its members"),
-        ("{s} gets", "{s gets", "is not closed"),
+        ("s in servers\"", "servers\"", "expected `NAME in MEMBERS`"),
+        ("{s} gets", "{s gets", "is never closed"),
         (
             "can = \"s.state = leader\"",
             "can = \"1 = 2\"",
@@ -146,7 +146,7 @@ fn a_bad_exercise_is_refused_with_a_remedy() {
         (
             small,
             "cast = { server = 5 }\nbudget = { states = 1 }",
-            "some searches did not end",
+            "some searches did not finish",
         ),
         (
             small,
@@ -159,9 +159,13 @@ fn a_bad_exercise_is_refused_with_a_remedy() {
             "grid = { list = \"log\" }\nexercise = { ask = \"Can the logs look like this?\", occur = \"log\", \
           change = \"ordered\"",
             "exercise = { ask = \"Log?\", value = \"server(1).log\"",
-            "and so the answer",
+            "gives away the answer",
         ),
-        ("steps = [4, 6]", "steps = [6, 4]", "not a number of steps"),
+        (
+            "steps = [4, 6]",
+            "steps = [6, 4]",
+            "invalid number of steps",
+        ),
         (
             "steps = [4, 6]",
             "before = \"extent\"",

@@ -170,7 +170,7 @@ fn a_million_rows_are_one_short_message() {
         messages.contains(&format!("slides.tsv:{}:1", ROWS_MAX + 2)),
         "{messages}"
     );
-    assert!(messages.contains("1 mistake\n"), "{messages}");
+    assert!(messages.contains("1 error\n"), "{messages}");
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn all_errors_are_counted_but_only_the_first_100_are_printed() {
     }
     let (_, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(
-        messages.contains("… and 4900 more\n5000 mistakes\n"),
+        messages.contains("… and 4900 more\n5000 errors\n"),
         "{}",
         messages.len()
     );

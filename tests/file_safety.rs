@@ -133,7 +133,7 @@ fn nothing_is_written_through_a_link_to_a_folder() {
         assert!(
             stdout_and_stderr(&output)
                 .1
-                .contains("is a link, not a folder")
+                .contains("is a symbolic link, not a folder")
         );
         assert_precious_files_intact(folder.path(), &format!("{arguments:?}"));
         fs::remove_file(link).expect("it stays");
@@ -211,7 +211,7 @@ fn a_pipe_at_any_path_is_reported_without_blocking() {
             err.contains(&format!("{place}` is a pipe")),
             "{place}: {err}"
         );
-        assert!(err.contains("move it away"), "{place}: {err}");
+        assert!(err.contains("move it out of the way"), "{place}: {err}");
         assert!(
             fs::symlink_metadata(&path)
                 .expect("it stays")
@@ -488,7 +488,7 @@ fn an_export_replaces_only_what_it_wrote() {
             err.contains(&format!("`specs/{name}` was not written by Synod")),
             "{err}"
         );
-        assert!(err.contains("move it away"), "{err}");
+        assert!(err.contains("move it out of the way"), "{err}");
         assert_eq!(
             fs::read_to_string(specs.join(name)).ok().as_deref(),
             Some("mine")
@@ -544,7 +544,7 @@ fn a_file_name_that_is_not_utf_8_is_reported() {
     assert!(
         stdout_and_stderr(&output)
             .1
-            .contains("is not UTF-8; rename it"),
+            .contains("is not valid UTF-8; rename it"),
         "{}",
         stdout_and_stderr(&output).1
     );
@@ -565,7 +565,7 @@ fn file_system_errors_come_with_a_hint() {
         (
             "true",
             &["zip", "-q", "nowhere/deck.zip"],
-            "make the folder",
+            "create the folder",
         ),
         ("touch templates", &["-q"], "move it"),
     ] {
@@ -640,7 +640,7 @@ fn a_full_stdout_exits_with_3_and_a_closed_pipe_is_ignored() {
         let (_, err) = stdout_and_stderr(&output);
         assert_eq!(output.status.code(), Some(3), "{arguments:?}: {err}");
         assert!(
-            err.contains("cannot write the result"),
+            err.contains("cannot write to standard output"),
             "{arguments:?}: {err}"
         );
         let closed = format!("{} {} | true", synod_binary(), arguments.join(" "));
@@ -664,7 +664,7 @@ fn a_missing_explicit_templates_folder_is_reported() {
     assert_eq!(output.status.code(), Some(3), "{output:?}");
     let (_, err) = stdout_and_stderr(&output);
     assert!(
-        err.contains("there is no folder `nope`") && err.contains("--templates"),
+        err.contains("cannot find the folder `nope`") && err.contains("--templates"),
         "{err}"
     );
     fs::create_dir(folder.path().join("nope")).expect("it is new");

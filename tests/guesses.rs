@@ -265,10 +265,10 @@ fn a_story_may_end_by_breaking_a_claim() {
 #[test]
 fn errors_in_answers_say_what_to_write() {
     for (answers, message) in [
-        (SAME.to_string(), "a guess has 2 to 4 answers"),
+        (SAME.to_string(), "a guess must have 2 to 4 answers"),
         (
             "  { say = \"x\" },\n  { say = \"y\" },\n".to_string(),
-            "nothing says which of these answers is right",
+            "no answer is marked as right",
         ),
         (
             // At the end of the story, the logs differ.

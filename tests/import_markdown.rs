@@ -495,7 +495,7 @@ fn a_text_that_fits_no_cell_is_cut_and_reported() {
     assert!(
         deck.expect("it is a deck")
             .report
-            .contains("slide 1: all but the first")
+            .contains("slide 1: only the first")
     );
 }
 
@@ -573,7 +573,7 @@ fn the_command_includes_text_only_from_the_repository_of_the_lecture() {
         let output = run_synod(folder.path(), &["import", "course/week/talk.md"]);
         let (report, errors) = stdout_and_stderr(&output);
         assert!(
-            report.contains("`../../out.py` is not read"),
+            report.contains("`../../out.py` was skipped"),
             "{report}{errors}"
         );
         let table = fs::read_to_string(path("talk/content/slides.tsv")).expect("it is written");

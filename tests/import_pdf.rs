@@ -39,7 +39,7 @@ impl Desk {
         fs::write(self.path(name), make_pdf(pages)).expect("it can be written");
         let (is_ok, text) = self.run("", &["import", name, "deck"]);
         assert!(is_ok, "{text}");
-        assert_eq!(self.run("deck", &["check"]), (true, "no mistakes\n".into()));
+        assert_eq!(self.run("deck", &["check"]), (true, "no errors\n".into()));
         text
     }
 
@@ -130,7 +130,7 @@ fn a_newer_pdf_keeps_inserted_slides_and_notes() {
     });
     let before = read_all_files(&desk.path("deck"));
     let output = desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT, LEARN, LEADERS]);
-    assert_eq!(output, "paxos.pdf: no page has changed\n");
+    assert_eq!(output, "paxos.pdf: no pages changed\n");
     assert!(before == read_all_files(&desk.path("deck")));
 
     let changed = "Phase one\nThe proposer picks a number and asks\nSee the end\n-> 4";
@@ -178,7 +178,7 @@ fn moved_pages_take_their_slides_along_and_deleted_ones_stay_out() {
     )
     .expect("written");
     let (is_ok, output) = desk.run("deck", &["import", "../new.pdf"]);
-    assert!(is_ok && output.contains("1 page left out"), "{output}");
+    assert!(is_ok && output.contains("1 page skipped"), "{output}");
     assert_eq!(
         desk.summarize_rows(),
         ["Prepare", "Accept", "Leaders", "Quorums", "Mine"]
@@ -244,7 +244,7 @@ fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
         (
             "a.pdf",
             make_pdf_with(&[QUORUMS], &encryption),
-            "needs a password",
+            "is password-protected",
         ),
         ("a.pdf", whole[..whole.len() / 2].to_vec(), "is incomplete"),
         ("a.pdf", b"%PDF-1.4\nnonsense\n%%EOF".to_vec(), "is damaged"),
@@ -252,7 +252,7 @@ fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
         (
             "a.pdf",
             make_pdf(&[""; 501]),
-            "has 501 pages, and the limit is 500",
+            "has 501 pages, but the limit is 500",
         ),
         ("a.pptx", b"PK".to_vec(), "export it as PDF"),
     ] {

@@ -332,6 +332,18 @@ fn build_front_page(extra_settings: &str) -> (String, String) {
 }
 
 #[test]
+fn the_front_page_has_the_links_from_the_command_line() {
+    let folder = create_temp_deck();
+    let arguments = ["site", "a=content", "--link", "Q&A=help.html?a=1"];
+    assert!(run_synod(folder.path(), &arguments).status.success());
+    let page = fs::read_to_string(folder.path().join("dist/index.html")).expect("it is there");
+    assert!(
+        page.contains("<a href=\"help.html?a=1\">Q&amp;A</a>"),
+        "{page}"
+    );
+}
+
+#[test]
 fn a_link_to_another_deck_only_works_in_a_site() {
     let slides = "title\tsubtitle\nOne\tSee [Raft](../raft/3.html#variant=2).\n";
     let mut inputs = crate::deck::make_inputs(slides.as_bytes(), "");
@@ -385,7 +397,7 @@ fn the_front_page_tells_the_story_that_its_author_has_chosen() {
     assert!(page.contains("class=\"moving\""), "{page}");
     let (page, warnings) = build_front_page("picture = \"nowhere\"\n");
     assert!(
-        warnings.contains("no scene called `nowhere` has a story"),
+        warnings.contains("no scene `nowhere` with a story"),
         "{warnings}"
     );
     assert!(warnings.contains("deck.toml:6:"), "{warnings}");
@@ -455,7 +467,7 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
     assert!(
         stdout_and_stderr(&output)
             .1
-            .ends_with("nothing was written\n"),
+            .ends_with("build failed; no files were written\n"),
         "{}",
         stdout_and_stderr(&output).1
     );
@@ -463,10 +475,10 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
 
     for (arguments, expected) in [
         (&["site"][..], "<[NAME=]DIR>"),
-        (&["site", "content"], "give its folder a name"),
+        (&["site", "content"], "name its output folder"),
         (
             &["site", "a=content", "a=lock/content"],
-            "two decks are called `a`",
+            "two decks are named `a`",
         ),
     ] {
         let output = run_synod(folder.path(), arguments);

@@ -63,6 +63,7 @@ mod reference_runs;
 mod role_names;
 mod runs;
 mod scenes;
+mod scripting;
 mod searches;
 mod shapes;
 mod slide_regressions;

@@ -53,7 +53,7 @@ fn a_page_that_somebody_else_wrote_is_not_overwritten() {
     assert!(
         stdout_and_stderr(&output)
             .1
-            .contains("`dist/1.html` was not written by Synod, or has been changed"),
+            .contains("`dist/1.html` was not written by Synod, or has been modified"),
         "{}",
         stdout_and_stderr(&output).1
     );
@@ -76,7 +76,9 @@ fn an_output_folder_that_holds_inputs_is_refused() {
         let output = run_synod(folder.path(), &["--out", out]);
         assert_eq!(output.status.code(), Some(3), "{out}");
         assert!(
-            stdout_and_stderr(&output).1.contains("contains the other"),
+            stdout_and_stderr(&output)
+                .1
+                .contains("overlaps the input folder"),
             "{out}: {}",
             stdout_and_stderr(&output).1
         );
@@ -226,7 +228,10 @@ fn a_second_build_waits_and_says_so() {
         let mut err = BufReader::new(second.stderr.take().expect("it is piped"));
         if prints_notice {
             err.read_line(&mut line).expect("it is text");
-            assert_eq!(line, "waiting for another command that writes to `dist`…\n");
+            assert_eq!(
+                line,
+                "waiting for another command to finish writing to `dist`…\n"
+            );
             assert!(!dist.join("1.html").exists());
         }
         drop(lock);
@@ -301,8 +306,8 @@ fn a_page_that_somebody_has_edited_is_replaced_with_a_warning() {
     let output = run_synod(folder.path(), &[]);
     let (out, err) = stdout_and_stderr(&output);
     assert!(out.contains("5 files written"), "{out}{err}");
-    let warning = "warning: `dist/1.html` had been changed since Synod wrote it, and has been \
-                   replaced (and 1 more like it)";
+    let warning = "warning: `dist/1.html` was edited after Synod wrote it, and has been \
+                   overwritten (and 1 more like it)";
     assert!(err.contains(warning), "{err}");
     assert!(fs::read_to_string(page("index.html")).is_ok_and(|page| page.contains("B</title>")));
 }
@@ -343,8 +348,7 @@ fn only_files_that_are_as_synod_wrote_them_are_removed() {
     let (out, err) = stdout_and_stderr(&output);
     assert!(out.contains("4 files written, 0 removed"), "{out}");
     for name in ["1.html", "CNAME"] {
-        let warning =
-            format!("warning: `dist/{name}` is no longer in the deck, but has been changed");
+        let warning = format!("warning: `dist/{name}` is no longer part of the deck, but was kept");
         assert!(err.contains(&warning), "{err}");
     }
     assert_eq!(fs::read_to_string(dist.join("1.html")).ok(), Some(edited));

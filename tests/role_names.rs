@@ -134,6 +134,6 @@ fn renaming_a_role_invalidates_only_cached_results_that_mention_it() {
 fn two_roles_of_a_picture_have_different_names() {
     let names = ROLE_SETTINGS.replace("Alice", "Käufer");
     let (site, messages) = try_build(&shop_deck(SHOP, &names));
-    let expected = "readers see the name `Käufer` for `seller` and for `buyer`";
+    let expected = "the name `Käufer` is shown for both `seller` and `buyer`";
     assert!(site.is_none() && messages.contains(expected), "{messages}");
 }

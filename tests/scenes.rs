@@ -520,7 +520,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     };
     let (site, messages) = try_build(&deck_with_protocol(ASKING, &scene(&demo)));
     assert!(
-        site.is_none() && messages.contains("this click does nothing"),
+        site.is_none() && messages.contains("this click has no effect"),
         "it never crashed"
     );
     let mut demo = demo.to_vec();
@@ -959,9 +959,9 @@ fn every_key_is_reported_where_the_schema_does_not_allow_it() {
     for key in SceneKey::ALL {
         let (protocol, expected, builds) = match key.spec().protocol {
             ProtocolUse::Optional => continue,
-            ProtocolUse::Required => ("", "no protocol, so it cannot play anything", false),
+            ProtocolUse::Required => ("", "this key needs a protocol", false),
             ProtocolUse::Expected => ("", "` is ignored", true),
-            ProtocolUse::Forbidden => ("protocol = \"p\"\n", "only for pictures that stand", false),
+            ProtocolUse::Forbidden => ("protocol = \"p\"\n", "only for static pictures", false),
         };
         let line = sample_line(*key);
         let scenes = format!("[scene.a]\ncast = {{ client = 1 }}\n{protocol}{line}");

@@ -216,7 +216,7 @@ fn a_search_of_no_states_is_a_mistake() {
     for states in ["-1", "0"] {
         let messages = assert_fails(&protocol(states), scene);
         assert!(
-            messages.contains(&format!("a search cannot have {states} states")),
+            messages.contains(&format!("must be positive, not {states}")),
             "{messages}"
         );
         assert!(messages.contains("p.protocol:11:43"), "{messages}");
@@ -307,7 +307,7 @@ fn a_claim_that_is_too_expensive_to_evaluate_is_an_error() {
     let long =
         wide("a, b, c, d, e, f").replace("f.sent = a.sent", &["f.sent = a.sent"; 10].join(" or "));
     let messages = assert_fails(&long, scene);
-    assert!(messages.contains("`wide` looks at "), "{messages}");
+    assert!(messages.contains("`wide` evaluates "), "{messages}");
     assert_builds(&long, "cast = { client = 2 }\n");
 }
 
@@ -410,7 +410,7 @@ fn all_invalid_clicks_of_a_demo_are_reported() {
     let demo = "demo = [\"client 1\", \"client 1\", \"server 1\"]\n";
     let messages = assert_fails(&protocol, &format!("{cast}{demo}"));
     assert_eq!(
-        messages.matches("this click does nothing").count(),
+        messages.matches("this click has no effect").count(),
         2,
         "{messages}"
     );
@@ -466,7 +466,7 @@ fn watch_reports_the_verdict_on_a_scene_with_many_queued_messages() {
         ("protocols/p.protocol", MANY_QUEUED_MESSAGES),
     ]);
     watched.wait_until("a verdict", |watched| {
-        watched.count_output_lines("all searches are done: nothing is broken") == 1
+        watched.count_output_lines("all searches finished: no errors found") == 1
     });
 }
 
@@ -487,7 +487,10 @@ fn a_search_that_stops_at_its_limit_says_so() {
         messages
     };
     let messages = search("");
-    assert!(messages.contains("warning: incomplete: "), "{messages}");
+    assert!(
+        messages.contains("warning: this search is incomplete: "),
+        "{messages}"
+    );
     assert!(
         messages.contains(" states, including all up to depth "),
         "{messages}"
@@ -528,10 +531,10 @@ fn a_possible_claim_must_survive_the_loss_of_all_messages() {
     for told in [
         "`an_answer` is no longer possible",
         "the shortest run that breaks it has 2 steps:",
-        "If all messages in transit are lost, nothing leads there from",
+        "If all messages in transit are lost, it is unreachable from this state",
         "server 1: got none",
         "found here",
-        "1 mistake",
+        "1 error",
     ] {
         assert!(messages.contains(told), "{told}: {messages}");
     }
@@ -570,11 +573,11 @@ fn a_token_comes_round_only_where_channels_lose_nothing() {
     assert_eq!(collect_warnings(&protocol, scene), "");
     let messages = assert_fails(&protocol.replace("channels lose nothing\n", ""), scene);
     assert!(
-        messages.contains("If all messages in transit are lost, nothing leads"),
+        messages.contains("If all messages in transit are lost, it is unreachable"),
         "{messages}"
     );
     let messages = assert_fails(&TOKEN.replace("RESTS", "number(self) = 3"), scene);
-    assert!(messages.contains("Nothing leads there from"), "{messages}");
+    assert!(messages.contains("It is unreachable from"), "{messages}");
     let messages = assert_fails(&protocol.replace("3 nodes\n", "3 nodes, crashes\n"), scene);
     assert!(messages.contains("node 2 crashes."), "{messages}");
 }
@@ -934,7 +937,7 @@ fn eventually_always_fails_if_the_condition_does_not_last() {
     let blinks = text("always bright").replace("when times < 3", "when times < 4");
     let messages = assert_fails(&blinks, scene);
     assert!(
-        messages.contains("`bright` may never hold for good"),
+        messages.contains("`bright` may never hold permanently"),
         "{messages}"
     );
     assert_builds(&blinks.replace("always ", ""), scene);
@@ -1022,7 +1025,7 @@ fn a_disabled_line_exists_only_where_a_scene_enables_it() {
         "cast = { client = 1, server = 1 }\nwith = [\"newest\"]\n",
     );
     assert!(
-        advice.contains("the protocol has the line `@newest` anyway"),
+        advice.contains("the line `@newest` is already enabled"),
         "{advice}"
     );
 }
@@ -1037,7 +1040,7 @@ fn crashes_where_everybody_stands_outside_are_a_mistake() {
     assert_eq!(collect_warnings(&format!("{protocol}\n"), scene), "");
     let messages = assert_fails(&format!("{protocol}, crashes\n"), scene);
     assert!(
-        messages.contains("nobody can crash, because every role is `outside`"),
+        messages.contains("no actor can crash, because every role is `outside`"),
         "{messages}"
     );
 }
@@ -1150,7 +1153,7 @@ fn a_lease_is_safe_in_timed_runs_but_not_in_every_order() {
         "{messages}"
     );
     assert!(
-        messages.contains("`search 10000 runs of …` respects these times"),
+        messages.contains("`search 10000 runs of …` respects them"),
         "{messages}"
     );
     let messages = assert_fails(&lease_protocol("5500 to 6000", "2000 runs"), scene);
@@ -1160,7 +1163,7 @@ fn a_lease_is_safe_in_timed_runs_but_not_in_every_order() {
         " ms: client ",
         "client 1: phase holding",
         "client 2: phase holding",
-        "1 mistake",
+        "1 error",
     ] {
         assert!(messages.contains(told), "{told}: {messages}");
     }
@@ -1359,7 +1362,7 @@ fn a_demo_that_never_ends_is_a_mistake_before_it_takes_the_memory() {
     let output = verify_with_memory_limit(1_500_000, FLOOD, scene);
     let told = String::from_utf8_lossy(&output.stderr);
     assert!(
-        told.contains("the run does not come to rest after this click"),
+        told.contains("the run never settles after this click"),
         "{told}"
     );
 }

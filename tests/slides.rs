@@ -93,7 +93,7 @@ fn slides_with_pages_stay_in_the_order_of_their_rows() {
         .collect();
     assert_eq!(
         said,
-        ["a table has either the column `page` or the column `state`"]
+        ["a table cannot have both a `page` column and a `state` column"]
     );
 }
 
@@ -206,7 +206,7 @@ fn a_hidden_slide_keeps_its_row_and_its_number() {
     let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     assert!(
-        messages.contains("`2` is hidden, so this is no link"),
+        messages.contains("`2` is hidden, so this link is shown as plain text"),
         "{messages}"
     );
     assert!(page_html(&site, "index.html").contains("<a>x</a> and <a href=\"3.html\">y</a>"));
@@ -229,7 +229,7 @@ fn points_appear_one_by_one_if_the_author_asks_for_it() {
     // Going back leads to the last point.
     assert!(page_html(&site, "2.html").contains("rel=\"prev\" href=\"index.html#beat=2\""));
     assert!(
-        messages.contains("there are no points that could appear one by one"),
+        messages.contains("no bullet points to reveal one by one"),
         "{messages}"
     );
 }
@@ -254,7 +254,7 @@ fn a_table_may_be_called_csv() {
     );
     let (site, messages) = try_build(&deck);
     assert!(page_html(&site.expect("it builds"), "index.html").contains("<h1>C</h1>"));
-    assert!(messages.contains("this table is not read"), "{messages}");
+    assert!(messages.contains("this table is ignored"), "{messages}");
 }
 
 #[test]

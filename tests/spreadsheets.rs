@@ -217,7 +217,7 @@ fn a_slide_shows_what_its_cell_shows() {
     assert!(page_html(&site, "index.html").contains(">99,9%<"));
     assert!(page_html(&site, "4.html").contains(">1.234.567<"));
     assert!(
-        messages.contains("taken this text for a date, `2026-03-01`"),
+        messages.contains("converted this text to a date, `2026-03-01`"),
         "{messages}"
     );
 }
@@ -308,7 +308,7 @@ fn a_row_is_hidden_however_the_file_says_so() {
 fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
     let rows = |cell: &str| row_xml(1, &["title", "subtitle"]) + &row_xml(2, &["One", cell]);
     let whole = build_xlsx(&[("A", &rows("Text"))]);
-    let forbidden = "the forbidden character U+FFFE after `Some text`";
+    let forbidden = "the invalid character U+FFFE after `Some text`";
 
     for (name, file, expected) in [
         (
@@ -337,7 +337,7 @@ fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
         (
             "slides.xlsx",
             whole[..whole.len() / 2].to_vec(),
-            "its end is missing",
+            "the file is truncated",
         ),
         (
             "slides.ods",
@@ -347,7 +347,7 @@ fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
     ] {
         let (site, messages) = try_build(&deck_with_table(name, &file));
         assert!(site.is_none(), "{expected}");
-        for expected in [expected, "cannot be read completely", "1 mistake"] {
+        for expected in [expected, "cannot be read completely", "1 error"] {
             assert!(messages.contains(expected), "{expected}: {messages}");
         }
     }
@@ -466,8 +466,8 @@ fn what_a_spreadsheet_shows_and_a_slide_cannot_is_a_warning() {
     for expected in [
         "slides.xlsx, B2",
         "slides.xlsx, C2",
-        "no result yet",
-        "made it `#N/A`",
+        "has not been calculated",
+        "spreadsheet error `#N/A`",
     ] {
         assert!(messages.contains(expected), "{expected}: {messages}");
     }
@@ -513,10 +513,7 @@ fn a_spreadsheet_of_libreoffice_is_read_as_it_is_shown() {
 #[test]
 fn a_file_that_is_no_spreadsheet_says_what_it_is() {
     for (file, expected) in [
-        (
-            &b"title;subtitle\nA;B\n"[..],
-            "a text file with cells between commas",
-        ),
+        (&b"title;subtitle\nA;B\n"[..], "text separated by commas"),
         (
             // The signature of an OLE container, in which Excel stores encrypted workbooks.
             b"\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1",
@@ -526,7 +523,7 @@ fn a_file_that_is_no_spreadsheet_says_what_it_is() {
         for name in ["slides.xlsx", "slides.ods"] {
             let (site, messages) = try_build(&deck_with_table(name, file));
             assert!(site.is_none() && messages.contains(expected), "{messages}");
-            assert!(messages.contains("1 mistake"), "{messages}");
+            assert!(messages.contains("1 error"), "{messages}");
         }
     }
 }
@@ -537,8 +534,8 @@ fn formula_errors_and_mojibake_get_a_warning() {
     let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(site.is_some(), "{messages}");
     for expected in [
-        "made it `#NAME?`",
-        "`â†’` was `→`",
+        "spreadsheet error `#NAME?`",
+        "`â†’` should be `→`",
         "slides.tsv:2:4",
         "slides.tsv:3:12",
     ] {
@@ -593,7 +590,7 @@ fn a_file_with_nearly_the_right_name_is_found() {
         (
             "slides.fods",
             "slides.tsv",
-            "open `slides.fods` in its program",
+            "open `slides.fods` in your spreadsheet program",
         ),
         (
             "slides.txt",

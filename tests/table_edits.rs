@@ -306,7 +306,7 @@ fn no_slide_keeps_the_old_result_of_a_formula() {
         let has_result = page_html(&site.expect("it is a deck"), "2.html").contains(">4<");
         assert_eq!(has_result, !is_dependent, "{formula}: {answer}");
         assert_eq!(
-            messages.contains("no result yet"),
+            messages.contains("has not been calculated"),
             is_dependent,
             "{formula}"
         );

@@ -181,14 +181,14 @@ fn an_untitled_slide_keeps_its_heading_for_templates() {
 #[test]
 fn mistakes_in_blocks_have_a_remedy() {
     for (text, expected) in [
-        ("$\\clock$", "to the `macros` of the deck"),
+        ("$\\clock$", "to `macros` in deck.toml"),
         ("```pseudocode\n$\\clock$\n```", "unknown command `\\clock`"),
         (
             "```go {one}\na\n```",
-            "the lines to highlight cannot be read",
+            "invalid line numbers, so no lines are highlighted",
         ),
         ("> [!QUESTION]\n> a", "`[!TIP]`"),
-        ("a\n--", "a heading begins with `## `"),
+        ("a\n--", "start the line with `## `"),
     ] {
         let (_, messages) = try_build(&make_deck("T", text, false));
         assert!(messages.contains(expected), "{text}: {messages}");

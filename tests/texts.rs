@@ -150,7 +150,7 @@ fn names_of_files_from_a_mac_are_those_that_authors_type() {
         let output = run_synod(folder.path(), &["check"]);
         assert_eq!(
             stdout_and_stderr(&output),
-            ("no mistakes\n".to_string(), String::new()),
+            ("no errors\n".to_string(), String::new()),
             "{name}"
         );
     }
@@ -165,7 +165,7 @@ fn a_photo_that_a_drawing_lacks_is_a_warning() {
         .insert("ledger.svg".to_string(), drawing.into());
     let (site, messages) = try_build(&deck);
     assert!(
-        site.is_some() && messages.contains("`ledger.svg` shows `photo.jpg`"),
+        site.is_some() && messages.contains("`ledger.svg` refers to `photo.jpg`"),
         "{messages}"
     );
 }
@@ -206,7 +206,7 @@ fn notes_in_a_block_are_in_no_output() {
 
         let (site, messages) = try_build(&deck);
         let site = site.unwrap_or_else(|| panic!("{messages}"));
-        assert!(messages.contains("this block is left out"), "{messages}");
+        assert!(messages.contains("this block is not shown"), "{messages}");
         let files = site.all_files();
         assert!(files["de/index.html"].text().contains("<p>Vorher</p>"));
         assert!(files["index.html"].text().contains("<p>After</p>"));
@@ -232,7 +232,7 @@ fn markup_of_other_programs_that_may_be_text_stays_with_a_warning() {
         ("A", "::: {.fragment}<br>Shown<br>:::", "line is ignored"),
         ("A", "Why?<br><br>--<br><br>Shown", "a pause"),
         ("A", "Why? \\pause Shown", "a pause"),
-        ("A", "> [!QUESTION]<br>> Shown", "a box"),
+        ("A", "> [!QUESTION]<br>> Shown", "a callout"),
         ("A", "| Shown |<br>| — |", "part of a table"),
         ("A", "| a |<br>|---|<br>| Shown | lost |", "more cells"),
     ] {
@@ -267,7 +267,7 @@ fn notes_in_html_are_errors_that_name_the_column_for_notes() {
     for text in ["<aside class='notes'>a</aside>", "a <!-- b -->"] {
         let (site, messages) = try_build(&deck_with_image(&[text], ""));
         assert!(site.is_none(), "{text}");
-        assert!(messages.contains("the column `notes`"), "{messages}");
+        assert!(messages.contains("the `notes` column"), "{messages}");
     }
 }
 
@@ -301,13 +301,13 @@ fn points_on_one_line_stay_points_in_a_cell_with_several_lines() {
 fn what_a_slide_cannot_show_is_a_warning() {
     let (site, messages) = try_build(&make_inputs(b"title\tsubtitle\tmore\n\t\tDetails\n", ""));
     assert!(site.is_some(), "{messages}");
-    assert!(messages.contains("ignores the column `more`"), "{messages}");
+    assert!(messages.contains("ignores the `more` column"), "{messages}");
 
     let (_, messages) = try_build(&deck_with_image(&["+ simple<br>- slow", ".center[Hi]"], ""));
     assert!(messages.contains("look the same"), "{messages}");
     let (_, product) = try_build(&deck_with_image(&["*Wait* 2*10*3 seconds"], ""));
-    assert_eq!(product.matches("begins italics").count(), 1, "{product}");
-    assert!(messages.contains("read this as a style"), "{messages}");
+    assert_eq!(product.matches("starts italics").count(), 1, "{product}");
+    assert!(messages.contains("treat this as a style"), "{messages}");
 
     let (_, messages) = try_build(&deck_with_image(&["Read it.<br><br>[1]: Lamport1978"], ""));
     assert!(messages.contains("defines a link"), "{messages}");

@@ -167,7 +167,8 @@ fn only_the_command_line_does_input_and_output() {
         "std::io::std",
     ];
     for (path, text) in sources() {
-        if path.starts_with(root().join("src/cli")) || path.ends_with("src/main.rs") {
+        let is_binary = path.ends_with("src/main.rs") || path.ends_with("src/wheel_alias.rs");
+        if path.starts_with(root().join("src/cli")) || is_binary {
             continue;
         }
         for name in forbidden {
@@ -241,12 +242,13 @@ fn a_lesson_is_a_folder_with_the_files_of_a_deck() {
 
 #[test]
 fn scripts_have_a_summary_and_short_lines_and_functions() {
-    let mut scripts = files(&["src", "web"], "js");
+    let mut scripts = files(&["src", "tools", "web"], "js");
     scripts.retain(|(path, _)| !path.to_string_lossy().contains("/bundles/"));
     assert!(scripts.len() > 30, "the modules are somewhere else");
     for (path, text) in scripts {
         assert!(
-            text.starts_with("/**"),
+            text.trim_start_matches("#!/usr/bin/env node\n")
+                .starts_with("/**"),
             "{} does not say what it is",
             path.display()
         );

@@ -840,8 +840,7 @@ fn a_protocol_that_tla_cannot_express_is_not_exported() {
     assert_eq!(output.status.code(), Some(1));
     let told = stdout_and_stderr(&output).1;
     assert_eq!(
-        told.matches("TLA+ has no lines that are done one after the other")
-            .count(),
+        told.matches("this loop cannot be exported to TLA+").count(),
         4,
         "{told}"
     );

@@ -378,7 +378,7 @@ fn no_state_disappears_without_a_message() {
         at("State 4") + 20,
     ] {
         let told = convert_in_memory("a.txt", &SEAT[..end]);
-        let ends = "State 3 of 3 | s1: crash | s1 is down\nthis trace ends in the middle of a state, which is not told\n";
+        let ends = "State 3 of 3 | s1: crash | s1 is down\nthis trace ends in the middle of a state, which is skipped\n";
         assert!(told.ends_with(ends), "{told}");
     }
     let json = r#"{"states": [{"n": 0}, {"n": 1}, {"n": "#;
@@ -449,7 +449,7 @@ fn a_settings_file_overrides_the_generated_texts() {
           |
           = help: did you mean `s1`?
 
-        2 mistakes
+        2 errors
     "#]]
     .assert_eq(&stdout_and_stderr(&output).1);
 }
@@ -461,23 +461,23 @@ fn a_mistake_in_a_trace_has_a_place_and_a_remedy() {
     let output = run_synod(folder.path(), &["trace", "seat.txt"]);
     assert_eq!(output.status.code(), Some(1));
     expect![[r#"
-        error: this trace cannot be read: expected `:>`
+        error: cannot parse this trace: expected `:>`
           --> seat.txt:21:6
            |
         21 |   s2 => "bob" )
            |      ^
            |
-           = help: give the file as the tool has written it; if it is, please report this
+           = help: use the model checker's output unmodified; if you did, please report a bug
 
-        1 mistake
+        1 error
     "#]]
     .assert_eq(&stdout_and_stderr(&output).1);
     assert!(!folder.path().join("seat").exists());
     for (text, expected) in [
-        ("", "save what TLC or `quint run` prints"),
+        ("", "save the output of TLC or `quint run`"),
         (
             "Model checking completed. No error has been found.\n",
-            "has found no mistake",
+            "found no error",
         ),
         ("{\"states\": [{\"a\": [1, 2}", "expected"),
     ] {
@@ -508,7 +508,7 @@ fn what_people_have_edited_is_never_replaced() {
     assert!(
         stdout_and_stderr(&output)
             .1
-            .contains("has been changed since"),
+            .contains("has been modified since"),
         "{}",
         stdout_and_stderr(&output).1
     );
@@ -642,18 +642,18 @@ registers = { \"node 2\" = { \"last vote\" = \"a long value\" } }
         1 | [scene.b]
           |        ^
           |
-          = help: say who takes part: `cast = { client = 1, server = 1 }`
+          = help: list the roles and their numbers of actors: `cast = { client = 1, server = 1 }`
 
-        error: no scene above this one is called `a`
+        error: there is no scene `a` above this one
          --> content/scenes.toml:2:9
           |
         2 | after = "a"
           |         ^^^
           |
-          = help: there are none yet: add one, or remove this name
+          = help: none are defined yet; add one, or remove this name
 
-        2 mistakes
-        nothing was written
+        2 errors
+        build failed; no files were written
     "#]]
     .assert_eq(&stdout_and_stderr(&output).1);
 }

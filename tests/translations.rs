@@ -67,7 +67,7 @@ fn a_deck_is_in_two_languages_once_its_texts_are_translated() {
     assert_eq!(read_text(&path("content/translations/de.tsv")), table);
     let (_, advice) = stdout_and_stderr(&run_synod(folder.path(), &["check"]));
     assert!(
-        advice.contains("`Paying` has no translation, and 18 more texts"),
+        advice.contains("`Paying` and 18 more have no translation"),
         "{advice}"
     );
     let translated = [
@@ -141,7 +141,7 @@ fn a_text_that_has_changed_is_translated_again() {
     let (_, advice) = stdout_and_stderr(&run_synod(folder.path(), &["check"]));
     for expected in [
         "translations/fr.csv:2:1",
-        "it is now `Paying`",
+        "it may have changed to `Paying`",
         "translations/fr.csv:3:12",
     ] {
         assert!(advice.contains(expected), "{expected}: {advice}");
@@ -174,10 +174,7 @@ fn a_translation_has_its_own_mistakes() {
         .files
         .insert("translations/de.tsv".to_string(), table);
     let (site, messages) = try_build(&deck);
-    assert!(
-        site.is_none() && messages.contains("1 mistake"),
-        "{messages}"
-    );
+    assert!(site.is_none() && messages.contains("1 error"), "{messages}");
     assert!(
         messages.contains("content/translations/de.tsv:2:"),
         "{messages}"
@@ -190,7 +187,7 @@ fn translating_a_deck_into_its_own_language_is_refused() {
     let folder = create_deck_folder();
     let (_, messages) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "en"]));
     assert!(
-        messages.contains("the deck itself is in `en`"),
+        messages.contains("the deck is already written in `en`"),
         "{messages}"
     );
     assert!(!folder.path().join("content/translations").exists());
@@ -217,7 +214,7 @@ fn texts_that_begin_like_formulas_stay_texts_in_a_translation() {
     let table = table.replace("\t\n", "\t'+49\n");
     fs::write(path("translations/de.tsv"), table).expect("it can be written");
     let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["translate", "de"]));
-    assert!(out.contains("every text has its translation"), "{out}");
+    assert!(out.contains("all texts are already translated"), "{out}");
     assert!(run_synod(folder.path(), &["-q"]).status.success());
     assert!(read_text(&folder.path().join("dist/de/2.html")).contains(">+49<"));
 }
@@ -277,7 +274,7 @@ fn the_player_gets_the_translations_of_what_registers_hold() {
 fn the_translation_of_a_hidden_slide_is_still_needed() {
     let slides = "title\tsubtitle\tscene\thidden\nOne\t\tpay\t\nTwo\tLater.\t\t1\n";
     let messages = build_with_translation(slides, "Two\tZwei\nLater.\tSpäter.\nGone\tWeg\n").1;
-    assert_eq!(messages.matches("no longer has").count(), 1, "{messages}");
+    assert_eq!(messages.matches("is no longer in").count(), 1, "{messages}");
 }
 
 /// Builds a deck with these rows in its German translation. Returns the first German page and the

@@ -185,7 +185,7 @@ fn folders_come_and_go() {
     let (content, away) = (watched.content_path(""), watched.folder.path().join("away"));
     fs::rename(&content, &away).expect("it can be renamed");
     watched.wait_until("a message", |watched| {
-        watched.count_output_lines("there is no folder") == 1
+        watched.count_output_lines("cannot find the folder") == 1
     });
     fs::rename(&away, &content).expect("it can be renamed");
     watched.save_file("slides.tsv", &slides_with_caption("It is back."));
@@ -270,7 +270,7 @@ fn mistakes_leave_the_last_good_deck_and_go_away() {
     let watched = WatchProcess::start(create_temp_deck(), &[]);
     watched.save_file("slides.tsv", &slides_with_caption("A <b> bad one"));
     watched.wait_until("a mistake", |watched| {
-        watched.count_output_lines("1 mistake") == 1
+        watched.count_output_lines("1 error") == 1
     });
     let event = read_first_event(&watched);
     assert!(event.contains("slides.tsv:3:"), "{event}");
@@ -346,7 +346,7 @@ fn a_warning_is_shown_when_it_is_new_and_not_with_every_save() {
         watched.save_file("slides.tsv", &table(caption, on));
         watched.wait_until("a build", |watched| watched.count_builds() == builds);
         assert_eq!(
-            watched.count_output_lines("this slide has no button to go on"),
+            watched.count_output_lines("this slide has neither a Next nor a Back button"),
             warnings,
             "{builds}"
         );
@@ -360,7 +360,7 @@ fn an_error_at_the_start_is_waited_out() {
     let watched = WatchProcess::start(folder, &[]);
     // Errors and the port arrive through two pipes, in any order.
     watched.wait_until("a mistake", |watched| {
-        watched.count_output_lines("mistake") > 0
+        watched.count_output_lines("1 error") > 0
     });
     assert!(
         watched.fetch_page("/").contains("synod-live"),
@@ -384,7 +384,7 @@ fn verdicts_come_after_the_pages() {
     .expect("it can be written");
     let watched = WatchProcess::start(folder, &[]);
     watched.wait_until("a verdict", |watched| {
-        watched.count_output_lines("nothing is broken") == 1
+        watched.count_output_lines("no errors found") == 1
     });
     assert!(fs::read_to_string(watched.content_path(".checks")).is_ok_and(|kept| !kept.is_empty()));
     let broken = (crate::deck::paxos_without_searches() + SEARCH)

@@ -44,6 +44,11 @@ struct WelcomeProcess {
 
 impl WelcomeProcess {
     fn new() -> WelcomeProcess {
+        WelcomeProcess::start(false)
+    }
+
+    /// The working directory is also the home folder.
+    fn start(is_in_temporary_folder: bool) -> WelcomeProcess {
         let folder = TempDir::new().expect("a folder can be made");
         let program = folder.path().join("synod");
         // Copied with `cp`: if this process wrote the file, a child forked by another test could
@@ -63,12 +68,20 @@ impl WelcomeProcess {
         fs::set_permissions(&browser, Permissions::from_mode(0o755)).expect("it is ours");
         let path = env::var("PATH").expect("there are programs");
 
+        let temporary = if is_in_temporary_folder {
+            &folder
+        } else {
+            &elsewhere
+        };
+
         // `script` gives the program a pseudo-terminal.
         let mut terminal = Command::new("script")
             .args(["--quiet", "--command"])
             .arg(&program)
             .arg("/dev/null")
             .env("PATH", format!("{}:{path}", elsewhere.path().display()))
+            .env("HOME", elsewhere.path())
+            .env("TMPDIR", temporary.path())
             .current_dir(&elsewhere)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -139,6 +152,15 @@ fn a_double_click_opens_a_page_with_the_lessons_around_the_program() {
 }
 
 #[test]
+fn lessons_are_never_saved_in_a_temporary_folder() {
+    let started = WelcomeProcess::start(true);
+    assert_eq!(started.post_choice("{\"new\":null}"), "");
+    assert!(!started.folder.path().join("lesson").exists());
+    let home = started.working_dir.path();
+    assert!(home.join("Synod/lesson/content/deck.toml").exists());
+}
+
+#[test]
 fn an_empty_lesson_opens_in_the_editor() {
     let started = WelcomeProcess::new();
     started.wait_for_opened_urls(1);
@@ -191,7 +213,7 @@ fn the_page_hears_why_a_lesson_cannot_be_written_or_watched() {
     fs::remove_dir_all(&output).expect("it is ours");
     symlink("content", &output).expect("a link can be made");
     let reason = started.post_choice("{\"open\":\"mine\"}");
-    assert!(reason.contains("contains the other"), "{reason}");
+    assert!(reason.contains("overlaps the input folder"), "{reason}");
 
     fs::remove_file(&output).expect("it is ours");
     assert_eq!(started.post_choice("{\"open\":\"mine\"}"), "");

@@ -185,11 +185,11 @@ fn every_mistake_in_words_has_a_place_and_a_remedy() {
     for (own, expected) in [
         (
             english_words_without("other = \"{n} minutes\"\n"),
-            "`minutes_to_read` has no form `other`",
+            "`minutes_to_read` is missing the plural form `other`",
         ),
         (
             english_words_toml().replace("one = \"{n} minute\"", "uno = \"{n} minute\""),
-            "no language has a form",
+            "unknown plural form",
         ),
     ] {
         let (site, messages) = try_build(&deck_in_language("it", Some(&own)));
@@ -217,7 +217,7 @@ fn a_text_that_pages_cannot_use_is_a_warning() {
         ),
         (
             english_words_toml().replace("{who} crashes", "{whom} esplode"),
-            "`crashes` is filled with {who}",
+            "wrong placeholders in `crashes`: expected {who}",
             "\"{who} crashes",
         ),
         // One plural form may leave out the number, but not all of them.
@@ -225,12 +225,12 @@ fn a_text_that_pages_cannot_use_is_a_warning() {
             english_words_toml()
                 .replace(minute, "\"un minuto\"")
                 .replace(minutes, "\"minuti\""),
-            "`minutes_to_read` is filled with {n}",
+            "wrong placeholders in `minutes_to_read`: expected {n}",
             "",
         ),
         (
             english_words_toml().replace("{who} crashes", "si rompe"),
-            "`crashes` is filled with {who}",
+            "wrong placeholders in `crashes`: expected {who}",
             "\"si rompe",
         ),
         (

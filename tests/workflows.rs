@@ -10,11 +10,12 @@ use yaml_rust2::{Yaml, YamlLoader};
 const TEST_WORKFLOW: &str = "./.github/workflows/tests.yml";
 
 /// The first version of each action that runs on Node 24. Runners have no older Node any more.
-const MIN_ACTION_VERSIONS: [(&str, u32); 6] = [
+const MIN_ACTION_VERSIONS: [(&str, u32); 7] = [
     ("actions/cache", 5),
     ("actions/checkout", 5),
     ("actions/deploy-pages", 5),
     ("actions/download-artifact", 7),
+    ("actions/setup-node", 5),
     ("actions/upload-artifact", 6),
     ("actions/upload-pages-artifact", 5),
 ];
@@ -69,7 +70,10 @@ fn jobs_run_on_the_latest_runners() {
             if runner != "${{ matrix.runner }}" {
                 runners = vec![runner];
             }
-            let are_latest = runners.iter().all(|runner| runner.ends_with("-latest"));
+            // There is no such name for these processors.
+            let suffixes = ["-latest", "-arm", "-intel"];
+            let is_latest = |runner: &&str| suffixes.iter().any(|it| runner.ends_with(it));
+            let are_latest = runners.iter().all(is_latest);
             assert!(
                 are_latest && !runners.is_empty(),
                 "{name}, {job}: {runners:?}"
@@ -129,7 +133,32 @@ fn nothing_is_published_before_the_tests_have_passed() {
             publishing += 1;
         }
     }
-    assert_eq!(publishing, 2, "pages and releases are published");
+    assert_eq!(publishing, 4, "Pages, GitHub, PyPI and npm");
+}
+
+#[test]
+fn every_platform_is_tried_before_anything_is_released() {
+    let release = &repository_workflows()["release.yml"];
+    let jobs = jobs_by_name(release);
+    for job in ["github", "pypi", "npm", "crates-io"] {
+        let needed: Vec<&str> = needed_jobs(jobs[job]).collect();
+        assert_eq!(needed, ["test", "build", "extras"], "{job}");
+    }
+
+    let steps = jobs["build"]["steps"].as_vec().expect("it has steps");
+    let tries = |step: &Yaml| {
+        let command = step["run"].as_str().unwrap_or_default();
+        command.starts_with("tools/release/try-packages") && step["if"].is_badvalue()
+    };
+    assert!(steps.iter().any(tries));
+
+    // The npm launcher depends on a package for each of these.
+    let packed = include_str!("../tools/release/targets.js").split(": { os:");
+    let packed = packed.filter_map(|text| text.strip_suffix('"')?.rsplit('"').next());
+    let matrix = jobs["build"]["strategy"]["matrix"]["include"].as_vec();
+    let built = matrix.into_iter().flatten();
+    let built: Vec<&str> = built.filter_map(|it| it["target"].as_str()).collect();
+    assert_eq!((built.len(), built), (5, packed.collect()));
 }
 
 #[test]

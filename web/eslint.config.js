@@ -17,7 +17,7 @@ export default [
   js.configs.recommended,
   { files: ["web/**", "tests/browser/**"], languageOptions: { globals: globals.browser } },
   {
-    files: ["editors/**", "tests/{player,scripts}/**", "web/*.config.js"],
+    files: ["{editors,tools}/**", "tests/{player,scripts}/**", "web/*.config.js"],
     languageOptions: { globals: globals.node },
   },
 ];

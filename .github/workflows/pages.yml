@@ -1,5 +1,5 @@
-# Runs the tests at every push to `main`. If they pass, builds the deck about Paxos, the lessons and
-# the studio, and publishes them on GitHub Pages.
+# Runs the tests at every push to `main`. If they pass, builds the deck about Paxos, the lessons,
+# the studio and the manual, and publishes them on GitHub Pages.
 name: pages
 on:
   push:
@@ -34,11 +34,12 @@ jobs:
       - run: src/studio/build target/studio/page
       - run: >-
           cargo run --release -- site --title "Distributed protocols, one step at a time"
-          --studio target/studio/page
+          --studio target/studio/page --link Manual=manual/index.html
           lessons/one-seat paxos=content lessons/paxos-without lessons/replicated-log
           lessons/primary-backup lessons/raft lessons/two-phase-commit lessons/quorums
           lessons/reads lessons/clocks lessons/mutual-exclusion lessons/snapshot
           lessons/who-keeps-what lessons/gossip lessons/byzantine
+      - run: tools/manual dist
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

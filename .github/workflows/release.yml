@@ -1,81 +1,146 @@
-# For each tag such as v1.2.0: runs the tests, then builds `synod` for Linux, macOS and Windows and
-# attaches them,
-# the studio and the extension for VS Code to the release of that tag.
+# For a tag such as v1.2.0: runs the tests, builds and tries the packages on every platform, and only
+# then publishes them. See CONTRIBUTING.md.
 name: release
 on:
   push:
     tags: ['v*']
 permissions:
   contents: read
+defaults:
+  run:
+    shell: bash
 jobs:
   test:
     uses: ./.github/workflows/tests.yml
+
   build:
-    needs: test
     strategy:
+      fail-fast: false
       matrix:
         include:
-          # A program runs on every Linux with this C library or a newer one, so it is built on Debian 12.
-          - { system: linux-x86_64, runner: ubuntu-latest, container: 'rust:1-bookworm', program: synod, pack: tar czf, ending: tar.gz }
-          - { system: macos-arm64, runner: macos-latest, program: synod, pack: tar czf, ending: tar.gz }
-          - { system: windows-x86_64, runner: windows-latest, program: synod.exe, pack: 7z a, ending: zip }
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-latest, old_linux: manylinux2014_x86_64 }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, old_linux: manylinux2014_aarch64 }
+          - { target: x86_64-apple-darwin, runner: macos-15-intel }
+          - { target: aarch64-apple-darwin, runner: macos-latest }
+          - { target: x86_64-pc-windows-msvc, runner: windows-latest, extension: .exe }
     runs-on: ${{ matrix.runner }}
-    container: ${{ matrix.container }} # none for the others
-    defaults:
-      run:
-        shell: bash
+    env:
+      TARGET: ${{ matrix.target }}
+      PROGRAM: target/${{ matrix.target }}/published/synod${{ matrix.extension }}
+      # Zig links against glibc 2.17, whatever the runner has.
+      LINK: ${{ matrix.old_linux && '--zig --compatibility manylinux2014' || '' }}
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: rustup update stable --no-self-update && pipx install uv
+      - run: tools/release/set-repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: |
+          # shellcheck disable=SC2086
+          uvx --from 'maturin[zig]==1.17.1' maturin build --target "$TARGET" --out packages/wheels $LINK
+      - name: The tag is the version
+        run: test "$("$PROGRAM" --version)" = "synod ${GITHUB_REF_NAME#v}"
+      - run: node tools/release/pack.js "$TARGET" "$PROGRAM" packages
+      - run: tools/release/try-packages packages
+      - name: It runs on CentOS 7
+        if: matrix.old_linux
+        run: docker run --rm -v "$PWD:/synod" -w /synod quay.io/pypa/${{ matrix.old_linux }} "$PROGRAM" check
+      - name: It needs no Visual C++ runtime
+        if: runner.os == 'Windows'
+        run: if grep -aiq 'vcruntime[0-9]*\.dll' "$PROGRAM"; then exit 1; fi
+      # Every job has made the same launcher.
+      - if: matrix.target != 'x86_64-unknown-linux-gnu'
+        run: rm packages/npm/synod-slides-[0-9]*.tgz
+      - uses: actions/upload-artifact@v7
+        with:
+          name: ${{ matrix.target }}
+          path: packages
+          if-no-files-found: error
+
+  extras:
+    runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
       - run: rustup update stable --no-self-update
-      - run: cargo build --profile published --locked --package synod --features pdf
-      - run: |
-          cp target/published/${{ matrix.program }} .
-          ${{ matrix.pack }} synod-${{ matrix.system }}.${{ matrix.ending }} ${{ matrix.program }} LICENSE-MIT LICENSE-APACHE
+      - run: cargo package --locked --workspace --exclude synod-tests --exclude synod-wasm --exclude synod-pdf-wasm
+      - run: src/studio/build synod-studio && mkdir -p packages/archives
+      - run: zip -r packages/archives/synod-studio.zip synod-studio
+      - run: for project in tools editors/vscode; do npm ci --prefix "$project"; done
+      - run: npm run package --prefix editors/vscode && mv editors/vscode/synod.vsix packages/archives
       - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.system }}
-          path: synod-${{ matrix.system }}.${{ matrix.ending }}
+          name: extras
+          path: packages
           if-no-files-found: error
-  studio:
-    needs: test
-    runs-on: ubuntu-latest
-    steps:
-      - uses: actions/checkout@v6
-      - run: src/studio/build synod-studio
-      - run: zip -r synod-studio.zip synod-studio
-      - uses: actions/upload-artifact@v7
-        with:
-          name: studio
-          path: synod-studio.zip
-          if-no-files-found: error
-  extension:
-    needs: test
-    runs-on: ubuntu-latest
-    defaults:
-      run:
-        working-directory: editors/vscode
-    steps:
-      - uses: actions/checkout@v6
-      - run: npm ci
-      - run: npm run package
-      - uses: actions/upload-artifact@v7
-        with:
-          name: vscode
-          path: editors/vscode/synod.vsix
-          if-no-files-found: error
-  publish:
-    needs: [test, build, studio, extension]
+
+  # Each destination has a job of its own, so that a failed one can be run again.
+  github:
+    needs: [test, build, extras]
     runs-on: ubuntu-latest
     permissions:
       contents: write
     env:
       GH_TOKEN: ${{ github.token }}
-      GH_REPO: ${{ github.repository }}
-      TAG: ${{ github.ref_name }}
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/download-artifact@v8
+        with:
+          path: packages
+          merge-multiple: true
+      - run: awk '/^## / { n++; next } n == 1' CHANGELOG.md >notes.md
+      - run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file notes.md
+      - run: gh release upload "$GITHUB_REF_NAME" packages/archives/* --clobber
+
+  pypi:
+    needs: [test, build, extras]
+    runs-on: ubuntu-latest
+    environment: release
+    permissions:
+      id-token: write
     steps:
       - uses: actions/download-artifact@v8
         with:
-          path: programs
+          path: packages
           merge-multiple: true
-      - run: gh release view "$TAG" || gh release create "$TAG" --verify-tag --generate-notes
-      - run: gh release upload "$TAG" programs/* --clobber
+      - run: pipx run uv publish --trusted-publishing always packages/wheels/*
+
+  npm:
+    needs: [test, build, extras]
+    runs-on: ubuntu-latest
+    environment: release
+    permissions:
+      id-token: write
+    env:
+      NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+    steps:
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      # npm reads the variable when it needs it, so the token is not written to the disk.
+      - run: |
+          registry=$(npm config get registry)
+          npm config set "${registry#https:}:_authToken" "\${NODE_AUTH_TOKEN}"
+      - uses: actions/download-artifact@v8
+        with:
+          path: packages
+          merge-multiple: true
+      # The launcher comes last, because it depends on the others.
+      - run: |
+          version=${GITHUB_REF_NAME#v}
+          for file in ./packages/npm/synod-slides-[a-z]*.tgz "./packages/npm/synod-slides-$version.tgz"; do
+            published=$(npm view "$(basename "$file" "-$version.tgz")@$version" version 2>/dev/null || true)
+            [ -n "$published" ] || npm publish "$file"
+          done
+
+  crates-io:
+    needs: [test, build, extras]
+    runs-on: ubuntu-latest
+    environment: release
+    env:
+      CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup update stable --no-self-update
+      - run: tools/release/set-repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: tools/release/publish-crates

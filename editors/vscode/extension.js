@@ -11,8 +11,7 @@ import {
 import { LanguageClient } from "vscode-languageclient/node";
 
 /** How to get the program. */
-const INSTALL = "Install it with `cargo install --locked --path .` in the folder of Synod, or set " +
-  "`synod.path`, and reload the window.";
+const INSTALL = "Install Synod or set `synod.path`, then reload the window.";
 
 /** The names of the table of slides. */
 const TABLES = ["slides.tsv", "slides.csv", "slides.xlsx", "slides.xlsm", "slides.ods"];

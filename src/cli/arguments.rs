@@ -1,8 +1,11 @@
 //! The command line: its commands and options, and the help for them.
 
+use crate::cli::render::browser::Size;
 use crate::deck::settings;
+use crate::page::context::ExitLink;
 use crate::scene::authoring::record::RecordingStop;
 use crate::scene::run::link::{self, RunLink};
+use crate::site::exam::SHEETS_MAX;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use std::path::{Component, Path, PathBuf};
@@ -11,163 +14,32 @@ use std::str::FromStr;
 /// The first port that a server tries, unless `--port` names another.
 pub const DEFAULT_PORT: u16 = 4680;
 
-/// Turns slide texts, scenes and protocols into self-contained HTML slides.
+/// Builds interactive HTML slides about distributed protocols.
 #[derive(Debug, Parser)]
-#[command(name = "synod", version, about, after_help = EXIT_CODES_HELP)]
+#[command(name = "synod", version, about, after_help = AFTER_HELP)]
 #[command(disable_help_subcommand = true)]
 pub struct Cli {
-    /// What to do; by default, build.
+    /// The command; by default, build.
     #[command(subcommand)]
     pub command: Option<Command>,
-    /// Where things are, and how much to say.
+    /// The options that all commands share.
     #[command(flatten)]
     pub options: Options,
 }
 
-/// What Synod does.
+/// A subcommand.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Build the deck (the default)
+    /// Build the deck into HTML pages (the default)
     Build {
         /// Also write deck.html, a single file with all slides
         #[arg(long)]
         single: bool,
-        /// Include the speaker's notes, in the presenter's window and for printing
+        /// Include speaker notes, for the presenter view and for printing
         #[arg(long)]
         notes: bool,
     },
-    /// Build several decks, each in its own folder, and a page with links to them
-    Site {
-        /// The folders of the decks, in the order of the page. `NAME=DIR` calls the output
-        /// folder NAME
-        #[arg(required = true, value_name = "[NAME=]DIR")]
-        decks: Vec<DeckFolder>,
-        /// The title of the page with the links
-        #[arg(long, default_value = "Lessons")]
-        title: String,
-        /// Include the speaker's notes, in the presenter's window and for printing
-        #[arg(long)]
-        notes: bool,
-        /// Add the studio in this folder, where readers can change the decks that allow it
-        #[arg(long, value_name = "DIR")]
-        studio: Option<PathBuf>,
-        /// Offer each deck as a PowerPoint file and a PDF file; needs Chromium, Chrome or Edge
-        #[arg(long)]
-        downloads: bool,
-    },
-    /// Report all mistakes without writing anything
-    Check,
-    /// Run the model checker on all protocols and scenes, and print the results
-    Verify {
-        /// Ignore saved results and search everything again
-        #[arg(long)]
-        again: bool,
-    },
-    /// Print each sentence of a story with what really happens during it
-    Tell {
-        /// The name of the scene in scenes.toml [default: all scenes with a protocol]
-        scene: Option<String>,
-    },
-    /// Print the story of a run that you have played: the lines for scenes.toml
-    Record {
-        /// The name of the scene in scenes.toml
-        scene: String,
-        /// The link to the run, from the address of its page: `#run=…`
-        #[arg(value_parser = parse_run_link)]
-        run: RunLink,
-        /// The sentences, each with the time in the run at which it ends
-        #[arg(required = true, value_name = "MS: SENTENCE", value_parser = parse_timed_sentence)]
-        stops: Vec<RecordingStop>,
-    },
-    /// Write a story or a demo as a picture, for a README, a blog or other slides
-    Picture {
-        /// The name of the scene in scenes.toml
-        scene: String,
-        /// The file to write: .svg or .gif for a picture that moves, or .png for the end of the
-        /// story [default: an SVG to standard output]
-        file: Option<PathBuf>,
-        /// A language into which the deck is translated [default: that of the deck]
-        #[arg(long)]
-        language: Option<String>,
-    },
-    /// Print the deck to a PDF file, with Chromium, Chrome or Edge
-    Pdf {
-        /// The file to write [default: the deck's title with the ending .pdf]
-        file: Option<PathBuf>,
-        /// Slides with their stories, slides only, several slides per sheet, questions for
-        /// students, slides with notes, or one 16:9 page per sentence for a screen
-        #[arg(long, value_name = "WHAT", default_value = "stories",
-            value_parser = ["stories", "slides", "2", "4", "6", "quiz", "notes", "screen"])]
-        print: String,
-        /// Instead of the slides, this many different exam sheets with their exercises, and an
-        /// answer key in a second file
-        #[arg(long, value_name = "SHEETS", conflicts_with_all = ["print", "scene"],
-            value_parser = clap::value_parser!(u16).range(1..=5000))]
-        exam: Option<u16>,
-        /// With `--exam`, the number from which the sheets are made
-        #[arg(long, value_name = "NUMBER", requires = "exam", default_value = "1")]
-        seed: u32,
-        /// With `--print screen`, only the slide of this scene [default: the whole deck]
-        #[arg(long, value_name = "NAME")]
-        scene: Option<String>,
-        /// A language into which the deck is translated [default: that of the deck]
-        #[arg(long)]
-        language: Option<String>,
-    },
-    /// Write a PowerPoint file with one slide per sentence, with Chromium, Chrome or Edge
-    Pptx {
-        /// The file to write [default: the deck's title with the ending .pptx]
-        file: Option<PathBuf>,
-        /// Only the slide of this scene [default: the whole deck]
-        #[arg(long, value_name = "NAME")]
-        scene: Option<String>,
-        /// A language into which the deck is translated [default: that of the deck]
-        #[arg(long)]
-        language: Option<String>,
-    },
-    /// Rebuild whenever a file changes, and serve the deck on this machine
-    Watch(WatchOptions),
-    /// Serve an editor: mistakes, completion and names while you type (docs/editors.md)
-    Lsp {
-        /// Ignored: this is the only way to talk to editors, but some of them ask for it
-        #[arg(long, hide = true)]
-        stdio: bool,
-    },
-    /// Pack the deck into a ZIP archive
-    Zip {
-        /// The archive to write [default: the deck's title with the ending .zip]
-        file: Option<PathBuf>,
-        /// Include the speaker's notes, in the presenter's window and for printing
-        #[arg(long)]
-        notes: bool,
-    },
-    /// Turn a trace of TLC, Apalache or Quint into a deck that tells it step by step
-    Trace {
-        /// What the tool has printed or written, or a file with settings that names it
-        file: PathBuf,
-        /// The folder for the deck [default: the name of the file, without its ending]
-        dir: Option<PathBuf>,
-        /// Serve the deck on this machine, and tell the trace again whenever it changes
-        #[arg(long)]
-        watch: bool,
-        /// Open the deck in a browser
-        #[arg(long)]
-        open: bool,
-    },
-    /// Translate a protocol for another model checker
-    Export {
-        /// The name of the protocol: its file in content/protocols, without the ending
-        name: String,
-        /// The folder for the TLA+ module, and for a configuration per `search every order`
-        #[arg(long, value_name = "DIR")]
-        tla: PathBuf,
-    },
-    /// Print a completion script for your shell
-    Completions {
-        /// The shell
-        shell: clap_complete::Shell,
-    },
-    /// Create a small deck to start from, or a copy of a lesson
+    /// Create a starter deck, or a copy of a built-in lesson
     New {
         /// The folder to create; if it exists, it must be empty
         #[arg(required_unless_present = "list")]
@@ -175,37 +47,201 @@ pub enum Command {
         /// Start from a copy of this lesson
         #[arg(long, value_name = "NAME")]
         lesson: Option<String>,
-        /// List the lessons
+        /// List the built-in lessons
         #[arg(long, conflicts_with_all = ["dir", "lesson"])]
         list: bool,
     },
-    /// Make a deck from a lecture that you have: a PDF, or Markdown for Marp, Slidev, Quarto,
-    /// remark or reveal.js
+    /// Serve the deck and its editor locally, and rebuild when a file changes
+    Watch(WatchOptions),
+    /// Report errors and warnings without writing any files
+    Check {
+        /// Print the result as JSON, with positions and suggested fixes
+        #[arg(long)]
+        json: bool,
+    },
+    /// Create a deck from a PDF, or from Marp, Slidev, Quarto, remark or reveal.js Markdown
     Import {
-        /// The lecture
+        /// The file to import
         file: PathBuf,
-        /// The folder of the deck. If there is a deck already, a PDF adds its pages to it, or
-        /// updates them [default: the current folder if its deck has pages from a PDF, or else the
-        /// name of the file without its ending]
+        /// The deck's folder. Importing a PDF into an existing deck adds or updates its pages
+        /// [default: the current folder if its deck has pages from a PDF, otherwise the file name
+        /// without its extension]
         dir: Option<PathBuf>,
     },
-    /// Add the texts of the deck to a table, in which you translate them into another language
+    /// Build several decks into one site with a front page
+    Site(SiteOptions),
+    /// Pack the deck into a ZIP archive for offline use
+    Zip {
+        /// The archive to write [default: TITLE.zip]
+        file: Option<PathBuf>,
+        /// Include speaker notes, for the presenter view and for printing
+        #[arg(long)]
+        notes: bool,
+    },
+    /// Export the deck or exam sheets as PDF (needs Chromium, Chrome or Edge)
+    Pdf {
+        /// The file to write [default: TITLE.pdf]
+        file: Option<PathBuf>,
+        /// The layout: slides with their stories, slides only, 2, 4 or 6 slides per page, a quiz,
+        /// slides with notes, or one 16:9 page per sentence
+        #[arg(long, value_name = "LAYOUT", default_value = "stories",
+            value_parser = ["stories", "slides", "2", "4", "6", "quiz", "notes", "screen"])]
+        print: String,
+        /// Generate this many different exam sheets from the exercises, with a separate answer key
+        #[arg(long, value_name = "SHEETS", conflicts_with_all = ["print", "scene"],
+            value_parser = clap::value_parser!(u16).range(1..=i64::from(SHEETS_MAX)))]
+        exam: Option<u16>,
+        /// The random seed for `--exam`; the same seed gives the same sheets
+        #[arg(long, value_name = "NUMBER", requires = "exam", default_value = "1")]
+        seed: u32,
+        /// With `--print screen`, export only this scene's slide
+        #[arg(long, value_name = "NAME")]
+        scene: Option<String>,
+        /// Use this translation of the deck
+        #[arg(long)]
+        language: Option<String>,
+    },
+    /// Export the deck to PowerPoint, one slide per sentence (needs Chromium, Chrome or Edge)
+    Pptx {
+        /// The file to write [default: TITLE.pptx]
+        file: Option<PathBuf>,
+        /// Export only this scene's slide
+        #[arg(long, value_name = "NAME")]
+        scene: Option<String>,
+        /// Use this translation of the deck
+        #[arg(long)]
+        language: Option<String>,
+    },
+    /// Save a slide as a PNG image (needs Chromium, Chrome or Edge)
+    Screenshot(ScreenshotOptions),
+    /// Export a scene's animation as SVG, GIF or PNG, for a README, a blog or other slides
+    Picture {
+        /// The name of the scene in scenes.toml
+        scene: String,
+        /// The file to write: .svg or .gif for the animation, .png for its last frame [default: SVG
+        /// to standard output]
+        file: Option<PathBuf>,
+        /// Use this translation of the deck
+        #[arg(long)]
+        language: Option<String>,
+    },
+    /// Print each sentence of a story next to the events that happen during it
+    Tell {
+        /// The name of the scene in scenes.toml [default: all scenes with a protocol]
+        scene: Option<String>,
+    },
+    /// Turn a run that you played in the browser into a story for scenes.toml
+    Record {
+        /// The name of the scene in scenes.toml
+        scene: String,
+        /// The run, from the page's URL: `#run=…`
+        #[arg(value_parser = parse_run_link)]
+        run: RunLink,
+        /// The sentences, each with the time in the run at which it ends
+        #[arg(required = true, value_name = "MS: SENTENCE", value_parser = parse_timed_sentence)]
+        stops: Vec<RecordingStop>,
+    },
+    /// Run the model checker on all protocols and scenes, and print the results
+    Verify {
+        /// Ignore cached results and repeat every search
+        #[arg(long)]
+        again: bool,
+    },
+    /// Export a protocol to TLA+
+    Export {
+        /// The protocol: its file name in content/protocols, without the extension
+        name: String,
+        /// The output folder for the TLA+ module and one TLC configuration per `search every order`
+        #[arg(long, value_name = "DIR")]
+        tla: PathBuf,
+    },
+    /// Turn a TLC, Apalache or Quint trace into a step-by-step deck
+    Trace {
+        /// The tool's output, or a settings file that points to it
+        file: PathBuf,
+        /// The folder for the deck [default: the file name without its extension]
+        dir: Option<PathBuf>,
+        /// Serve the deck locally, and rebuild it when the trace changes
+        #[arg(long)]
+        watch: bool,
+        /// Open the deck in a browser
+        #[arg(long)]
+        open: bool,
+    },
+    /// Create or update the table in which you translate the deck
     Translate {
-        /// The tag of the language, such as `de`
+        /// The language tag, such as `de`
         #[arg(value_parser = parse_language_tag)]
         language: String,
     },
-    /// Make a theme of your own: a copy of the built-in one in your folder of templates
+    /// Copy the built-in theme into your templates folder, to customise it
     Theme {
-        /// The name of the theme: small letters, digits and `-` [default: print the built-in one]
+        /// The name, in lowercase letters, digits and `-` [default: print the built-in theme]
         #[arg(value_parser = parse_theme_name)]
         name: Option<String>,
     },
-    /// Print help for a command; `help language` explains how to write protocols
+    /// Run the language server for text editors
+    Lsp {
+        /// Ignored: the server always uses standard input and output, but some editors pass it
+        #[arg(long, hide = true)]
+        stdio: bool,
+    },
+    /// Print a completion script for your shell
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
+    /// Print help for a command, the protocol `language`, or all file `formats`
     Help {
-        /// A command, or `language` [default: list all commands]
+        /// A command, `language` or `formats` [default: list all commands]
         topic: Option<String>,
     },
+}
+
+/// The options of `site`.
+#[derive(Args, Debug)]
+pub struct SiteOptions {
+    /// The decks' folders, in the order of the front page. `NAME=DIR` names the output folder
+    #[arg(required = true, value_name = "[NAME=]DIR")]
+    pub decks: Vec<DeckFolder>,
+    /// The title of the front page
+    #[arg(long, default_value = "Lessons")]
+    pub title: String,
+    /// Add a link to the front page; can be repeated
+    #[arg(long = "link", value_name = "TEXT=URL", value_parser = parse_link)]
+    pub links: Vec<ExitLink>,
+    /// Include speaker notes, for the presenter view and for printing
+    #[arg(long)]
+    pub notes: bool,
+    /// Add the studio from this folder, so that readers can edit the decks that allow it
+    #[arg(long, value_name = "DIR")]
+    pub studio: Option<PathBuf>,
+    /// Offer each deck as PowerPoint and PDF downloads (needs Chromium, Chrome or Edge)
+    #[arg(long)]
+    pub downloads: bool,
+}
+
+/// The options of `screenshot`.
+#[derive(Args, Debug)]
+pub struct ScreenshotOptions {
+    /// The slide number, as shown on the slide
+    pub slide: u32,
+    /// The file to write [default: slide-SLIDE.png]
+    #[arg(value_parser = parse_png_path)]
+    pub file: Option<PathBuf>,
+    /// Show the slide after this sentence of its story, or this point of its list; 0 is the start
+    /// [default: the last]
+    #[arg(long, value_name = "N")]
+    pub sentence: Option<usize>,
+    /// The size of the screen in pixels; try 390x844 for a phone
+    #[arg(long, value_name = "WIDTHxHEIGHT", default_value = "1280x720", value_parser = parse_size)]
+    pub size: Size,
+    /// Use the dark colour scheme
+    #[arg(long)]
+    pub dark: bool,
+    /// Use this translation of the deck
+    #[arg(long)]
+    pub language: Option<String>,
 }
 
 /// The options of `watch`.
@@ -214,13 +250,13 @@ pub struct WatchOptions {
     /// Open the deck in a browser
     #[arg(long)]
     pub open: bool,
-    /// The port; if it is taken, the next free one
+    /// The port to listen on; if it is taken, the next free one is used
     #[arg(long, default_value_t = DEFAULT_PORT)]
     pub port: u16,
-    /// Check for changes regularly, for file systems that do not report them
+    /// Poll for changes, for file systems that do not report them
     #[arg(long)]
     pub poll: bool,
-    /// Include the speaker's notes, in the presenter's window and for printing
+    /// Include speaker notes, for the presenter view and for printing
     #[arg(long)]
     pub notes: bool,
 }
@@ -247,7 +283,7 @@ impl FromStr for DeckFolder {
         let content = PathBuf::from(content);
         match name.or_else(|| default_deck_name(&content)) {
             Some(name) if is_valid_folder_name(&name) => Ok(DeckFolder { name, content }),
-            _ => Err("give its folder a name, for example `paxos=content`".to_string()),
+            _ => Err("name its output folder, for example `paxos=content`".to_string()),
         }
     }
 }
@@ -269,10 +305,39 @@ fn is_valid_folder_name(name: &str) -> bool {
     !is_taken && !name.is_empty() && !name.starts_with('.') && !name.contains(['/', '\\'])
 }
 
+/// Parses `TEXT=URL`.
+fn parse_link(text: &str) -> Result<ExitLink, String> {
+    let parts = text.split_once('=');
+    let (words, page) = (parts.filter(|(words, page)| !words.is_empty() && !page.is_empty()))
+        .ok_or("expected TEXT=URL, for example `Syllabus=https://example.org/course`")?;
+    Ok(ExitLink {
+        page: page.to_string(),
+        words: words.to_string(),
+    })
+}
+
+/// Parses the path of a PNG file to write.
+fn parse_png_path(text: &str) -> Result<PathBuf, &'static str> {
+    let is_png = text.to_lowercase().ends_with(".png");
+    (is_png.then(|| text.into())).ok_or("the file name must end in `.png`")
+}
+
+/// Parses `WIDTHxHEIGHT`.
+fn parse_size(text: &str) -> Result<Size, &'static str> {
+    let parse = |side: &str| side.parse().ok().filter(|it| (200..=4096).contains(it));
+    let size = text.split_once('x').and_then(|(width, height)| {
+        Some(Size {
+            width: parse(width)?,
+            height: parse(height)?,
+        })
+    });
+    size.ok_or("expected two numbers from 200 to 4096, for example `1280x720`")
+}
+
 /// Parses the link to a run.
 fn parse_run_link(text: &str) -> Result<RunLink, String> {
     link::parse_run_from_url(text)
-        .ok_or_else(|| "copy all of the address, from `#run=` on".to_string())
+        .ok_or_else(|| "copy the whole URL, including `#run=`".to_string())
 }
 
 /// Parses `MS: SENTENCE`: a sentence, and the time at which it ends.
@@ -284,7 +349,9 @@ fn parse_timed_sentence(text: &str) -> Result<RecordingStop, String> {
             at,
             say: say.trim().to_string(),
         }),
-        Err(_) => Err("write the time in milliseconds, `1200: The client asks.`".to_string()),
+        Err(_) => {
+            Err("start with the time in milliseconds, as in `1200: The client asks.`".to_string())
+        }
     }
 }
 
@@ -294,7 +361,7 @@ fn parse_theme_name(text: &str) -> Result<String, String> {
     if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_allowed) {
         Ok(text.to_string())
     } else {
-        Err("use small letters, digits and `-`, for example `mine`".to_string())
+        Err("use lowercase letters, digits and `-`, for example `mine`".to_string())
     }
 }
 
@@ -303,7 +370,7 @@ fn parse_language_tag(text: &str) -> Result<String, String> {
     if settings::is_language_tag(text) {
         Ok(text.to_string())
     } else {
-        Err("write a tag like `de` or `pt-BR`".to_string())
+        Err("expected a language tag such as `de` or `pt-BR`".to_string())
     }
 }
 
@@ -317,27 +384,27 @@ pub fn duplicate_name_error(decks: &[DeckFolder]) -> Option<String> {
         if earlier.any(|earlier| earlier.name.to_lowercase() == lower) {
             let (name, content) = (&deck.name, deck.content.display());
             return Some(format!(
-                "two decks are called `{name}`; rename one of them: `OTHER={content}`"
+                "two decks are named `{name}`; rename one with `OTHER={content}`"
             ));
         }
     }
     None
 }
 
-/// Where things are, and how much to say.
+/// The options that all commands share.
 #[derive(Args, Clone, Debug)]
 pub struct Options {
-    /// The folder with deck.toml, slides.tsv, scenes.toml and protocols
+    /// The deck's folder, with deck.toml, slides.tsv, scenes.toml and protocols
     #[arg(long, global = true, value_name = "DIR", default_value = "content")]
     pub content: PathBuf,
-    /// A folder with your own templates, which replace built-in ones of the same name [default:
+    /// A folder of custom templates, which override the built-in ones by name [default:
     /// templates, if it exists]
     #[arg(long, global = true, value_name = "DIR")]
     pub templates: Option<PathBuf>,
-    /// The folder to write the pages to
+    /// The output folder
     #[arg(long, global = true, value_name = "DIR", default_value = "dist")]
     pub out: PathBuf,
-    /// Print only mistakes
+    /// Print only errors
     #[arg(short, long, global = true)]
     pub quiet: bool,
     /// List every page and every file written
@@ -362,8 +429,11 @@ pub fn clap_command(lessons: &[&'static str]) -> clap::Command {
     })
 }
 
-const EXIT_CODES_HELP: &str = "Exit codes: 0 success, 1 mistakes in the deck, 2 wrong arguments, \
-                               3 a problem with files or the network";
+const AFTER_HELP: &str = "\
+To get started, run `synod new lesson`, `cd lesson` and `synod watch --open`.
+`synod help formats` prints a compact reference of every file format.
+
+Exit codes: 0 success, 1 errors in the deck, 2 invalid arguments, 3 a file or system error";
 
 #[cfg(test)]
 mod tests {

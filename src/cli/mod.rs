@@ -38,6 +38,11 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
+/// The last line of a build with errors.
+const BUILD_FAILED: &str = "build failed; no files were written\n";
+/// The compact reference of all formats.
+const FORMATS_REFERENCE: &str = include_str!("../../docs/llms.txt");
+
 /// The reason why a command failed.
 pub(crate) enum Failure {
     /// Errors in the content, which have already been reported.
@@ -114,7 +119,9 @@ fn run_subcommand(
         Command::Completions { shell } => print_shell_completions(command, shell),
         Command::Lsp { .. } => lsp::serve(options),
         Command::Zip { file, notes } => write_deck_as_zip(options, file, notes),
-        Command::Check => check_deck_without_writing(options),
+        Command::Check { json: false } => commands::check::check_deck(options),
+        Command::Check { json: true } => commands::check::check_deck_as_json(options),
+        Command::Screenshot(request) => render::screenshot::write_screenshot(options, &request),
         Command::Export { name, tla } => export_tla_command(options, &name, &tla),
         Command::Verify { again } => model_check_deck(options, again),
         Command::Record { scene, run, stops } => {
@@ -159,17 +166,11 @@ fn run_subcommand(
         Command::New { dir, lesson, .. } => {
             create_deck_or_list_lessons(options, dir, lesson.as_deref(), lessons)
         }
-        Command::Site {
-            decks,
-            title,
-            notes,
-            studio,
-            downloads,
-        } => {
-            if let Some(message) = arguments::duplicate_name_error(&decks) {
+        Command::Site(site) => {
+            if let Some(message) = arguments::duplicate_name_error(&site.decks) {
                 command.error(UsageError::ValueValidation, message).exit();
             }
-            build_multi_deck_site(options, &decks, &title, notes, downloads, studio.as_deref())
+            build_multi_deck_site(options, &site)
         }
     }
 }
@@ -184,7 +185,7 @@ fn print_deck(
     if layout == "screen" {
         export_for_screen(options, file, ScreenFormat::Pdf, [scene, language])
     } else if scene.is_some() {
-        let message = "paper always has the whole deck; add `--print screen` for one scene";
+        let message = "`--scene` only works with `--print screen`";
         Err(Failure::System(message.to_string()))
     } else {
         print_deck_to_pdf(options, file, layout, language.as_deref())
@@ -238,10 +239,11 @@ fn print_shell_completions(
     print_bytes(std::io::stdout(), &script)
 }
 
-/// Prints the language reference, or the same help for a command as `--help`.
+/// Prints a reference, or the same help for a command as `--help`.
 fn print_help(command: clap::Command, topic: Option<String>) -> Result<(), Failure> {
     match topic.as_deref() {
         Some("language") => print_bytes(std::io::stdout(), LANGUAGE_PAGE.as_bytes()),
+        Some("formats") => print_bytes(std::io::stdout(), FORMATS_REFERENCE.as_bytes()),
         // This prints the help, or an error if there is no such command, and exits.
         _ => {
             let words = ["synod".to_string()].into_iter().chain(topic);
@@ -263,7 +265,7 @@ fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(
     let (mut site, previous_cache) =
         build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?.ok_or_else(
             || {
-                eprint_escaped("nothing was written\n");
+                eprint_escaped(BUILD_FAILED);
                 Failure::Content
             },
         )?;
@@ -273,18 +275,6 @@ fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(
 
     let changes = write_site(options, &site)?;
     print_build_summary(options, &site, &changes, started.elapsed())
-}
-
-fn check_deck_without_writing(options: &Options) -> Result<(), Failure> {
-    // Everything optional is built too, so that no error can hide in it.
-    let extras = BuildOptions {
-        advice: true,
-        single: true,
-        notes: true,
-    };
-    build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?
-        .ok_or(Failure::Content)?;
-    print_unless_quiet(options, "no mistakes\n")
 }
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
@@ -323,7 +313,7 @@ fn write_deck_as_zip(options: &Options, file: Option<PathBuf>, notes: bool) -> R
     let folder = archive::folder_name_for_title(&site.title);
     let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
     let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
-        .map_err(|error| Failure::System(format!("cannot pack the deck: {error}")))?;
+        .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
 
     check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
     fs::disk::write_atomically(&file, &bytes)?;
@@ -349,7 +339,7 @@ fn check_safe_to_overwrite(
 ) -> Result<(), Failure> {
     match fs::disk::read_non_symlink_file(file)? {
         Some(existing) if !is_ours(&existing) => Err(Failure::System(format!(
-            "`{}` is not {kind} that Synod wrote; move it, or name another file",
+            "`{}` is not {kind} that Synod wrote; move it, or choose another file name",
             file.display()
         ))),
         _ => Ok(()),
@@ -462,16 +452,16 @@ fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
     if let Some(first) = edited.first() {
         let (path, more) = (path(first), fs::output::and_n_more_suffix(edited.len()));
         warnings.push(format!(
-            "`{path}` had been changed since Synod wrote it, and has been replaced{more}; to \
-             change pages for good, change the deck or its templates"
+            "`{path}` was edited after Synod wrote it, and has been overwritten{more}; to \
+             keep a change, make it in the deck or its templates"
         ));
     }
 
     warnings.extend(kept.iter().map(|name| {
         let path = path(name);
         format!(
-            "`{path}` is no longer in the deck, but has been changed since Synod wrote it; \
-             remove it if you do not need it"
+            "`{path}` is no longer part of the deck, but was kept because it has been edited; \
+             delete it if you do not need it"
         )
     }));
 
@@ -511,7 +501,7 @@ fn print_unless_quiet(options: &Options, text: &str) -> Result<(), Failure> {
 fn print_bytes(mut out: impl Write, bytes: &[u8]) -> Result<(), Failure> {
     match out.write_all(bytes).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Failure::System(format!(
-            "cannot write the result: {error}; {}",
+            "cannot write to standard output: {error}; {}",
             fs::disk::io_error_hint(&error)
         ))),
         _ => Ok(()),

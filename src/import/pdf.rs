@@ -206,7 +206,7 @@ pub fn plan_import(
         ),
         (
             paths.iter().filter(is_left_out).count(),
-            "skipped because you deleted them earlier",
+            "skipped, as you deleted the slide earlier",
         ),
     ];
     plan.summary = format_summary(&document.name, &counts);

@@ -93,6 +93,8 @@ pub struct FrontPage<'a> {
     pub head: PageHead<'a>,
     /// The URL of the studio, where readers can write lessons, or empty.
     pub studio: String,
+    /// Further links, from `--link`.
+    pub links: &'a [ExitLink],
     /// The decks in order.
     pub decks: Vec<FrontPageEntry<'a>>,
 }
@@ -361,7 +363,7 @@ pub struct OtherLanguage {
 }
 
 /// A link out of the deck.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct ExitLink {
     /// The URL of the target.
     pub page: String,

@@ -132,6 +132,7 @@ fn resolve_prerequisites<'a>(
 pub fn render_front_page(
     templates: &Templates,
     title: &str,
+    links: &[ExitLink],
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Option<Contents> {
@@ -175,6 +176,7 @@ pub fn render_front_page(
         } else {
             String::new()
         },
+        links,
         decks: decks.collect(),
     };
     Some(insert_csp(templates.render("front.html", &context, diagnostics)?).html)

@@ -14,7 +14,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, has_errors, s
 use crate::draw::animation::{self, AnimatedSvg};
 use crate::page::built_in;
 use crate::page::chunks::Contents;
-use crate::page::context::{Card, OtherLanguage};
+use crate::page::context::{Card, ExitLink, OtherLanguage};
 use crate::page::csp::FinishedPage;
 use crate::page::front_page;
 use crate::page::overview;
@@ -113,8 +113,41 @@ pub struct Site {
     /// The pages with a list that appears one point at a time. Their previews show all points.
     #[doc(hidden)]
     pub pages_with_points: BTreeSet<String>,
+    /// The slides in order.
+    #[doc(hidden)]
+    pub slides: Vec<SlidePage>,
     /// The same deck in other languages, by language tag. The tag is also the name of its folder.
     pub translations: BTreeMap<String, Site>,
+}
+
+/// The page of a slide.
+#[derive(Clone, Debug)]
+pub struct SlidePage {
+    /// The number that readers see.
+    pub number: u32,
+    /// The name of its file.
+    pub page: String,
+    /// How often Next stays on the slide: for a sentence, a point of a list, or an answer.
+    pub n_steps: usize,
+    /// Whether it is an exercise.
+    pub is_exercise: bool,
+}
+
+impl SlidePage {
+    fn new(slide: &Slide, scene: Option<&Scene>) -> SlidePage {
+        let is_exercise = scene.is_some_and(|scene| scene.exercise.is_some());
+        let n_steps = match scene.and_then(|scene| scene.play.as_ref()) {
+            _ if is_exercise => 1,
+            Some(play) => play.story.beats.len(),
+            None => count_text_steps(slide, scene),
+        };
+        SlidePage {
+            number: slide.number,
+            page: slide.page.clone(),
+            n_steps,
+            is_exercise,
+        }
+    }
 }
 
 impl Site {
@@ -383,6 +416,9 @@ fn build_one_language(
             .filter(|(slide, scene)| count_text_steps(slide, **scene) > 0)
             .map(|(slide, _)| slide.page.clone())
             .collect(),
+        slides: (deck.slides.iter().zip(&scenes))
+            .map(|(slide, scene)| SlidePage::new(slide, *scene))
+            .collect(),
         address,
         translations: BTreeMap::new(),
     };
@@ -402,6 +438,7 @@ pub fn parse_deck_title(inputs: &Inputs) -> Option<String> {
 pub fn build_front_page(
     own_templates: &Folder,
     title: &str,
+    links: &[ExitLink],
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -416,7 +453,7 @@ pub fn build_front_page(
     let theme = first.map_or(deck::settings::DEFAULT_THEME, |card| &card.theme);
     let templates = Templates::new(&files, theme, &words, diagnostics);
 
-    let page = front_page::render_front_page(&templates, title, cards, diagnostics)?;
+    let page = front_page::render_front_page(&templates, title, links, cards, diagnostics)?;
     let files = [("index.html".to_string(), page)].into();
     let site = Site {
         title: title.to_string(),

@@ -26,8 +26,8 @@ async function choose(choice) {
 /** Why a lesson has not opened. @param {Response | undefined} response */
 async function failure(response) {
   if (response?.status === 500) return `This lesson cannot be opened: ${await response.text()}.`;
-  if (response?.status === 403) return "Synod has been started again. Load this page again.";
-  return "Synod is not running any more. Open it again.";
+  if (response?.status === 403) return "Synod has been restarted. Reload this page.";
+  return "Synod is no longer running. Start it again.";
 }
 
 /** @type {(title: string, choice: LessonChoice, words: string) => HTMLElement} */

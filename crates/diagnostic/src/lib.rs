@@ -221,10 +221,11 @@ impl Source {
         if let Some((range, original)) = encoding::find_mojibake(&self.text) {
             let garbled = truncate_for_message(&self.text[range.clone()]).into_owned();
             let intended = truncate_for_message(&original);
-            let message =
-                format!("`{garbled}` was `{intended}` before a program misread this file");
-            let help = "open the earlier file as UTF-8 (in Excel: Data, From Text/CSV, 65001), or \
-                        write these letters again";
+            let message = format!(
+                "`{garbled}` should be `{intended}`; a program read the file in the wrong encoding"
+            );
+            let help = "open the original file as UTF-8 (in Excel: Data, From Text/CSV, 65001), or \
+                        retype these characters";
             diagnostics.push(Diagnostic::warning(self.span(range), message).help(help));
         }
 
@@ -333,7 +334,7 @@ pub fn is_forbidden_control_char(ch: char) -> bool {
 pub fn control_character_error(span: Span, ch: char) -> Diagnostic {
     let code = u32::from(ch);
     let message = format!("this text contains a control character, U+{code:04X}");
-    Diagnostic::error(span, message).help("remove it, or write a space")
+    Diagnostic::error(span, message).help("remove it, or replace it with a space")
 }
 
 /// Returns whether any of these diagnostics stops the build.

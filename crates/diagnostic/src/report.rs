@@ -14,13 +14,7 @@ pub const RENDERED_MAX: usize = 100;
 /// An error that several scenes have run into is shown once. The colours are the only escape
 /// sequences in the text, so it is safe to strip them for a pipe.
 pub fn render(diagnostics: &[Diagnostic]) -> String {
-    let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
-    sorted.sort_by_key(|one| (path_and_start_offset(one), one.severity));
-    // Duplicates have the same position, so the quadratic search only runs within small groups.
-    let by_position =
-        sorted.chunk_by(|one, other| path_and_start_offset(one) == path_and_start_offset(other));
-    let sorted: Vec<&Diagnostic> = by_position.flat_map(deduplicate).collect();
-
+    let sorted = sort_and_deduplicate(diagnostics);
     let mut text = String::new();
     for diagnostic in sorted.iter().take(RENDERED_MAX) {
         text.push_str(&render_diagnostic(diagnostic));
@@ -36,6 +30,16 @@ pub fn render(diagnostics: &[Diagnostic]) -> String {
         text.push('\n');
     }
     text
+}
+
+/// Returns the diagnostics in the order of their positions, each once.
+pub fn sort_and_deduplicate(diagnostics: &[Diagnostic]) -> Vec<&Diagnostic> {
+    let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
+    sorted.sort_by_key(|one| (path_and_start_offset(one), one.severity));
+    // Duplicates have the same position, so the quadratic search only runs within small groups.
+    let by_position =
+        sorted.chunk_by(|one, other| path_and_start_offset(one) == path_and_start_offset(other));
+    by_position.flat_map(deduplicate).collect()
 }
 
 /// Returns the path and offset that a diagnostic points at.
@@ -164,7 +168,7 @@ fn enclosing_lines<'a>(text: &str, spans: impl Iterator<Item = &'a Span>) -> Ran
     around
 }
 
-/// Formats the last line of a report, such as `2 mistakes, 1 warning`.
+/// Formats the last line of a report, such as `2 errors, 1 warning`.
 fn format_severity_counts(diagnostics: &[&Diagnostic]) -> String {
     let is_error = |diagnostic: &&&Diagnostic| diagnostic.severity == Severity::Error;
     let errors = diagnostics.iter().filter(is_error).count();
@@ -172,7 +176,7 @@ fn format_severity_counts(diagnostics: &[&Diagnostic]) -> String {
 
     let mut parts = Vec::new();
 
-    for (number, noun) in [(errors, "mistake"), (warnings, "warning")] {
+    for (number, noun) in [(errors, "error"), (warnings, "warning")] {
         match number {
             0 => {}
             1 => parts.push(format!("1 {noun}")),

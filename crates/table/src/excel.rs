@@ -11,7 +11,8 @@ use crate::displayed_cell::{
 use crate::package::{Package, ReadError, parse_xml};
 use calamine::{CellType, Data, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
 use diagnostic::CellWarning;
-use num_format::Locale;
+use icu_decimal::DecimalFormatter;
+use icu_locale::Locale;
 use roxmltree::{Document, Node};
 use ssfmt::ast::{DatePart, FormatPart};
 use ssfmt::{DateSystem, FormatOptions, NumberFormat};
@@ -277,21 +278,33 @@ fn text_became_date_warning(text: &str) -> CellWarning {
     }
 }
 
+/// Returns the thousands separator and the decimal separator of a language.
+fn number_separators(language: &str) -> Option<(String, String)> {
+    // Excel writes Latin digits in every language.
+    let locale: Locale = format!("{language}-u-nu-latn").parse().ok()?;
+    let formatter = DecimalFormatter::try_new(locale.into(), Default::default()).ok()?;
+    // The library has no stable way to ask for these symbols, so they are read from a sample.
+    let sample = formatter.format(&"11111.1".parse().ok()?).to_string();
+    let mut symbols = sample.split('1').filter(|it| !it.is_empty()).rev();
+    let decimal = symbols.next()?.to_string();
+    Some((symbols.next().unwrap_or_default().to_string(), decimal))
+}
+
 /// The conventions for numbers and dates in the deck's language.
 struct NumberLocale {
     options: FormatOptions,
     is_english: bool,
-    decimal_separator: &'static str,
-    thousands_separator: &'static str,
+    decimal_separator: String,
+    thousands_separator: String,
 }
 
 impl NumberLocale {
     fn new(language: &str, date_system: DateSystem) -> NumberLocale {
         let primary_tag = language.split('-').next().unwrap_or_default();
-        let locale = [language, primary_tag]
+        let mut separators = [language, primary_tag, "en"]
             .into_iter()
-            .find_map(|tag| Locale::from_name(tag).ok())
-            .unwrap_or(Locale::en);
+            .filter_map(number_separators);
+        let (thousands_separator, decimal_separator) = separators.next().unwrap_or_default();
 
         NumberLocale {
             options: FormatOptions {
@@ -299,8 +312,8 @@ impl NumberLocale {
                 ..FormatOptions::default()
             },
             is_english: primary_tag.eq_ignore_ascii_case("en"),
-            decimal_separator: locale.decimal(),
-            thousands_separator: locale.separator(),
+            decimal_separator,
+            thousands_separator,
         }
     }
 
@@ -326,8 +339,8 @@ impl NumberLocale {
             // A dot or a comma without a digit after it is literal text of the format.
             let is_in_number = chars.peek().is_some_and(char::is_ascii_digit);
             match ch {
-                '.' if is_in_number => text.push_str(self.decimal_separator),
-                ',' if is_in_number => text.push_str(self.thousands_separator),
+                '.' if is_in_number => text.push_str(&self.decimal_separator),
+                ',' if is_in_number => text.push_str(&self.thousands_separator),
                 ch => text.push(ch),
             }
         }

@@ -198,13 +198,17 @@ fn parse_table(reader: &Reader, columns: &[Column]) -> Table {
 
         n_rows += 1;
         if n_rows > ROWS_MAX || reader.has_too_many_diagnostics() {
-            let message = if n_rows > ROWS_MAX {
-                format!("more than {ROWS_MAX} rows")
+            let (message, help) = if n_rows > ROWS_MAX {
+                (
+                    format!("more than {ROWS_MAX} rows"),
+                    "split the table into several decks",
+                )
             } else {
-                "too many errors; the rest of the file was not read".to_string()
+                let message = "too many errors; the rest of the file was not read";
+                (message.to_string(), "fix the errors above first")
             };
             let span = reader.span(cells[0].range.start..cells[0].range.start);
-            reader.error(&span, message, "split the table into several decks");
+            reader.error(&span, message, help);
             break;
         }
 

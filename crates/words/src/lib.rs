@@ -8,12 +8,12 @@
 
 use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostics, Source, Span, suggest};
-use intl_pluralrules::{PluralCategory, PluralRuleType, PluralRules};
+use icu_locale::{LanguageIdentifier, LocaleExpander};
+use icu_plurals::{PluralCategory, PluralRules};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use table::toml_reader::{self, Spanned, TableReader};
-use unic_langid::LanguageIdentifier;
 
 /// The fallback if there are no texts in the deck's language.
 pub const DEFAULT_LANGUAGE: &str = "en";
@@ -36,17 +36,13 @@ const PLURAL_FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 pub struct Words {
     /// The language tag.
     pub language: String,
-    /// The rules that choose the plural form for a number.
-    plural_rules: PluralRules,
     /// The texts by name.
     texts: BTreeMap<String, Wording>,
 }
 
 impl std::fmt::Debug for Words {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_tuple("Words")
-            .field(&self.plural_rules.get_locale())
-            .finish()
+        f.debug_tuple("Words").field(&self.language).finish()
     }
 }
 
@@ -125,7 +121,7 @@ pub fn is_right_to_left(language: &str) -> bool {
     };
 
     // This adds the usual script of the language, unless the tag names one.
-    tag.maximize();
+    LocaleExpander::new_extended().maximize(&mut tag);
     let script = tag.script;
     script.is_some_and(|script| RIGHT_TO_LEFT_SCRIPTS.contains(&script.as_str()))
 }
@@ -149,12 +145,9 @@ impl Words {
             }
         }
 
-        let tag = language.split('-').next().unwrap_or(DEFAULT_LANGUAGE);
-        let rules = plural_rules(tag).or_else(|| plural_rules(DEFAULT_LANGUAGE));
         let texts = texts.into_iter().map(|(name, (_, text))| (name, text));
         Words {
             language: language.to_string(),
-            plural_rules: rules.expect("English has rules"),
             texts: texts.collect(),
         }
     }
@@ -239,13 +232,14 @@ impl Words {
         let Some(Wording::Counted(forms)) = self.texts.get(name) else {
             panic!("no word `{name}` is counted")
         };
-        let form = match self.plural_rules.select(count) {
-            Ok(PluralCategory::ZERO) => "zero",
-            Ok(PluralCategory::ONE) => "one",
-            Ok(PluralCategory::TWO) => "two",
-            Ok(PluralCategory::FEW) => "few",
-            Ok(PluralCategory::MANY) => "many",
-            _ => "other",
+        let rules = plural_rules(&self.language).or_else(|| plural_rules(DEFAULT_LANGUAGE));
+        let form = match rules.expect("English has rules").category_for(count) {
+            PluralCategory::Zero => "zero",
+            PluralCategory::One => "one",
+            PluralCategory::Two => "two",
+            PluralCategory::Few => "few",
+            PluralCategory::Many => "many",
+            PluralCategory::Other => "other",
         };
 
         let text = forms.get(form).or_else(|| forms.get("other"));
@@ -265,10 +259,12 @@ impl Words {
     }
 }
 
-/// Returns the plural rules of a language, if the library has them.
-fn plural_rules(tag: &str) -> Option<PluralRules> {
-    let tag: LanguageIdentifier = tag.parse().ok()?;
-    PluralRules::create(tag, PluralRuleType::CARDINAL).ok()
+/// Returns the plural rules of a language. Returns `None` if it is unknown or has no plural,
+/// because some of its texts may then be the English ones.
+fn plural_rules(language: &str) -> Option<PluralRules> {
+    let tag: LanguageIdentifier = language.split('-').next()?.parse().ok()?;
+    let rules = PluralRules::try_new_cardinal(tag.into()).ok()?;
+    (rules.categories().count() > 1).then_some(rules)
 }
 
 /// Fills in the placeholders of `template`. An unknown placeholder becomes empty, and braces inside

@@ -2,14 +2,14 @@
 //! or nothing.
 
 use crate::archive::{self, Files};
-use crate::cli::arguments::{DeckFolder, Options};
+use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
 use crate::cli::{
-    Failure, build_and_print_diagnostics, commit_staged_output, eprint_escaped,
+    BUILD_FAILED, Failure, build_and_print_diagnostics, commit_staged_output, eprint_escaped,
     format_changed_files, print_diagnostics, print_unless_quiet, read_build_inputs,
     stage_site_files,
 };
@@ -41,24 +41,27 @@ const STUDIO_FILES: [&str; 9] = [
     "synod.wasm.xz",
     "worker.js",
 ];
-/// The files with which the studio imports PDF files. It also works without them.
-const OPTIONAL_STUDIO_FILES: [&str; 2] = ["pdf.wasm.xz", "pdf_worker.js"];
+/// The files that older studios lack: its licences, and those with which it imports PDF files.
+const OPTIONAL_STUDIO_FILES: [&str; 5] = [
+    "LICENSE-APACHE",
+    "LICENSE-MIT",
+    "THIRD-PARTY-NOTICES.txt",
+    "pdf.wasm.xz",
+    "pdf_worker.js",
+];
 /// Their maximum size, in bytes.
 const STUDIO_BYTES_MAX: u64 = 1 << 24;
 
-/// Builds the decks into folders inside `--out`, and a front page called `title`. If there is a
-/// `studio`, it is copied beside them, and readers can change the decks that allow it. With
-/// `downloads`, each deck is also offered as a PowerPoint file and a PDF file.
-pub fn build_multi_deck_site(
-    options: &Options,
-    decks: &[DeckFolder],
-    title: &str,
-    notes: bool,
-    downloads: bool,
-    studio: Option<&Path>,
-) -> Result<(), Failure> {
+/// Builds the decks into folders inside `--out`, and a front page that links to them.
+pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<(), Failure> {
+    let SiteOptions {
+        decks,
+        title,
+        links,
+        ..
+    } = site;
     let started = Instant::now();
-    let studio = studio.map(read_studio_files).transpose()?;
+    let studio = site.studio.as_deref().map(read_studio_files).transpose()?;
     let deck_options: Vec<Options> = decks
         .iter()
         .map(|deck| options_for_series_deck(options, deck))
@@ -72,7 +75,7 @@ pub fn build_multi_deck_site(
     }
 
     let extras = BuildOptions {
-        notes,
+        notes: site.notes,
         ..BuildOptions::default()
     };
     let inputs = read_series_inputs(&deck_options, decks, extras, studio.is_some())?;
@@ -82,7 +85,7 @@ pub fn build_multi_deck_site(
             &warn_about_scripts_beside_studio(&inputs.templates),
         );
     }
-    let sites = build_all_decks(&deck_options, inputs, downloads)?;
+    let sites = build_all_decks(&deck_options, inputs, site.downloads)?;
 
     let cards: Vec<(String, Card)> = decks
         .iter()
@@ -92,7 +95,7 @@ pub fn build_multi_deck_site(
     // The front page uses the templates of the first deck.
     let templates = files::read_deck(&deck_options[0])?.templates;
     let mut diagnostics = Diagnostics::new();
-    let page = site::build_front_page(&templates, title, &cards, &mut diagnostics);
+    let page = site::build_front_page(&templates, title, links, &cards, &mut diagnostics);
     print_diagnostics(options, &diagnostics);
     let page = page.ok_or(Failure::Content)?;
 
@@ -118,7 +121,7 @@ pub fn build_multi_deck_site(
         ));
         if site.card.change {
             text.push_str(&format!(
-                "  {SOURCE_ARCHIVE} is public, with your notes and hidden slides\n"
+                "  {SOURCE_ARCHIVE} is public, and includes your notes and hidden slides\n"
             ));
         }
     }
@@ -152,7 +155,7 @@ fn read_studio_files(folder: &Path) -> Result<Files, Failure> {
         let bytes = bytes.ok_or_else(|| {
             let folder = folder.display();
             Failure::System(format!(
-                "`{folder}` has no {name}; unpack the studio of a release there, or build it with \
+                "`{folder}` has no {name}; unzip a release's studio there, or build it with \
                  `src/studio/build {folder}`"
             ))
         })?;
@@ -236,7 +239,7 @@ fn build_all_decks(
     let sites: Result<Vec<Site>, Failure> = sites.into_iter().collect();
     let mut sites = sites.inspect_err(|failure| {
         if matches!(failure, Failure::Content) {
-            eprint_escaped("nothing was written\n");
+            eprint_escaped(BUILD_FAILED);
         }
     })?;
 
@@ -327,9 +330,9 @@ fn warn_about_scripts_beside_studio(templates: &Folder) -> Diagnostics {
         .take(1);
     let warn = |path| {
         let file = Source::new(format!("{}/{path}", templates.name), "");
-        let message = "published beside the studio, a deck's own templates and scripts can read \
-                       all lessons that a reader has stored there";
-        let help = "read them first if somebody else wrote them, or publish the studio elsewhere";
+        let message = "custom templates and scripts on the same site as the studio can read every \
+                       lesson that a visitor has saved in it";
+        let help = "review them if someone else wrote them, or host the studio on another site";
         Diagnostic::warning(file.span(0..0), message).help(help)
     };
     first.map(warn).collect()

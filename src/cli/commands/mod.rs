@@ -1,6 +1,7 @@
 //! The commands that need more than a few lines, each in a file of its own.
 
 pub(crate) mod build_site;
+pub(crate) mod check;
 pub(crate) mod export_tla;
 pub(crate) mod import;
 pub(crate) mod new_deck;

@@ -52,7 +52,7 @@ struct ServerState {
 /// Serves the page, and watches the lessons that are opened there, until the user interrupts it.
 pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     let (events, received) = channel();
-    let folder = lessons_folder();
+    let folder = lessons_folder()?;
     let state = ServerState {
         folder: folder.clone().into(),
         built_in_lessons: lessons.into(),
@@ -78,7 +78,11 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
     let address = format!("http://127.0.0.1:{port}/");
     print_unless_quiet(
         options,
-        &format!("Synod is in your browser, at {address}\nTo end it, close this window.\n"),
+        &format!(
+            "Synod is running at {address}\nYour lessons are saved in {}\n\
+             To quit, close this window or press Ctrl+C.\n",
+            folder.display()
+        ),
     )?;
     open_in_browser(&address);
 
@@ -110,20 +114,35 @@ pub fn serve_welcome_page(options: &Options, lessons: &[Lesson]) -> Result<(), F
     Ok(())
 }
 
-/// Returns the folder in which people expect their lessons: that of the program if they have put it
-/// there themselves, and the current one if it was installed.
-fn lessons_folder() -> PathBuf {
-    let current_folder = env::current_dir().unwrap_or_default();
-    let program = env::current_exe().unwrap_or_default();
-    let program_folder = program.parent().unwrap_or(&current_folder);
+/// Returns the folder for lessons: the current one or that of the program if it already has some,
+/// and otherwise `Synod` in the home folder.
+///
+/// The program's folder cannot be the default. It may be the cache of `npx` or `uvx`, or a
+/// temporary copy: Windows makes one of a program that is opened inside a ZIP archive.
+fn lessons_folder() -> Result<PathBuf, Failure> {
+    let program = env::current_exe().ok();
+    let program_folder = program.as_deref().and_then(Path::parent).map(PathBuf::from);
+    let mut nearby = [env::current_dir().ok(), program_folder]
+        .into_iter()
+        .flatten();
 
-    let search_path = env::var_os("PATH").unwrap_or_default();
-    let is_installed = env::split_paths(&search_path).any(|folder| folder == program_folder);
-    if is_installed {
-        current_folder
-    } else {
-        program_folder.to_path_buf()
-    }
+    let in_use = nearby.find(|folder| !is_temporary(folder) && has_lessons(folder));
+    let folder = in_use.or_else(|| Some(env::home_dir()?.join("Synod")));
+    folder.ok_or_else(|| {
+        let message = "cannot find your home folder; create a deck with `synod new FOLDER`";
+        Failure::System(message.to_string())
+    })
+}
+
+fn is_temporary(folder: &Path) -> bool {
+    // macOS names its temporary folder through a link, and Windows with short names like `ADA~1`.
+    let paths = (folder.canonicalize(), env::temp_dir().canonicalize());
+    matches!(paths, (Ok(folder), Ok(temporary)) if folder.starts_with(&temporary))
+}
+
+fn has_lessons(folder: &Path) -> bool {
+    let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.any(|entry| entry.path().join("content/deck.toml").is_file())
 }
 
 /// Writes a new lesson into a new subfolder of `folder`, and returns its path.

@@ -205,7 +205,7 @@ pub fn quick_fixes_for_diagnostic(
     let actions = fixes.into_iter().map(|fix| lsp::CodeAction {
         title: match fix.new_text.trim() {
             "" => "Remove it".to_string(),
-            text => format!("Write `{text}`"),
+            text => format!("Replace with `{text}`"),
         },
         kind: Some(lsp::CodeActionKind::QuickFix),
         diagnostics: Some(vec![diagnostic.clone()]),

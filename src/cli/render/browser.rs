@@ -123,8 +123,8 @@ impl Browser {
     pub fn find_installed(output_file: &Path) -> Result<Browser, Failure> {
         let program = find_browser_executable().ok_or_else(|| {
             Failure::System(format!(
-                "this needs Chromium, Chrome or Edge, and none of them is installed; install one, \
-                 or name its program in the variable {BROWSER_VARIABLE}"
+                "this needs Chromium, Chrome or Edge, but none was found; install one, or set \
+                 {BROWSER_VARIABLE} to its path"
             ))
         })?;
 
@@ -215,8 +215,8 @@ impl Browser {
             if self.is_confined {
                 let program = self.program.display();
                 return Err(Failure::System(format!(
-                    "`{program}` has not drawn the page; update it, or name another browser in \
-                     {BROWSER_VARIABLE}"
+                    "`{program}` failed to render the page; update it, or set \
+                     {BROWSER_VARIABLE} to another browser"
                 )));
             }
             self.switch_to_unsandboxed_fallback()?;
@@ -348,7 +348,7 @@ impl Browser {
     fn spawn_error(&self, error: &io::Error) -> Failure {
         let program = self.program.display();
         Failure::System(format!(
-            "cannot start `{program}`: {error}; see the variable {BROWSER_VARIABLE}"
+            "cannot start `{program}`: {error}; check the environment variable {BROWSER_VARIABLE}"
         ))
     }
 }

@@ -7,3 +7,4 @@ pub(crate) mod picture;
 pub(crate) mod pixels;
 pub(crate) mod previews;
 pub(crate) mod screen;
+pub(crate) mod screenshot;

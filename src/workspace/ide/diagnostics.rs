@@ -70,7 +70,7 @@ pub fn group_by_file<T: PartialEq>(
 }
 
 /// Returns an edit for each word that the help suggests.
-fn quick_fixes(diagnostic: &Diagnostic) -> Vec<TextEdit> {
+pub fn quick_fixes(diagnostic: &Diagnostic) -> Vec<TextEdit> {
     // A text editor cannot change a spreadsheet.
     if diagnostic.place.cell().is_some() {
         return Vec::new();

@@ -1,0 +1,88 @@
+//! Turns one slide into a PNG file, as readers see it in a browser.
+
+use crate::cli::arguments::{Options, ScreenshotOptions};
+use crate::cli::fs::{disk, files};
+use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
+use crate::cli::render::pdf::missing_translation_error;
+use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
+use crate::cli::render::pixels::Pixels;
+use crate::cli::{
+    Failure, build_and_print_diagnostics, check_safe_to_overwrite, print_unless_quiet,
+};
+use crate::site::{Site, SlidePage};
+
+/// Builds the deck in memory, and writes a picture of one of its slides.
+pub fn write_screenshot(options: &Options, request: &ScreenshotOptions) -> Result<(), Failure> {
+    let (site, previous_cache) = build_and_print_diagnostics(options, files::read_deck(options)?)?
+        .ok_or(Failure::Content)?;
+    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    let site = match &request.language {
+        Some(tag) => (site.translations.get(tag)).ok_or_else(|| missing_translation_error(tag))?,
+        None => &site,
+    };
+
+    let slide = find_slide(site, request.slide)?;
+    let fragment = fragment_for_step(slide, request.sentence)?;
+    let default_file = || format!("slide-{}.png", slide.number).into();
+    let file = request.file.clone().unwrap_or_else(default_file);
+    check_safe_to_overwrite(&file, "a picture", has_valid_checksum_trailer)?;
+
+    let mut browser = Browser::find_installed(&file)?;
+    browser.write_temporary_page(&slide.page, &site.files[&slide.page].bytes())?;
+    let png = draw_page(&mut browser, &format!("{}{fragment}", slide.page), request)?;
+    disk::write_atomically(&file, &append_checksum_trailer(&png))?;
+
+    let (number, kilobytes) = (slide.number, png.len() / 1000);
+    let summary = format!("slide {number} in {}, {kilobytes} kB\n", file.display());
+    print_unless_quiet(options, &summary)
+}
+
+fn find_slide(site: &Site, number: u32) -> Result<&SlidePage, Failure> {
+    let slide = site.slides.iter().find(|slide| slide.number == number);
+    slide.ok_or_else(|| {
+        let [first, last] = [site.slides.first(), site.slides.last()];
+        let [first, last] = [first, last].map(|slide| slide.map_or(0, |it| it.number));
+        Failure::System(format!(
+            "there is no slide {number}; the slides are numbered {first} to {last}"
+        ))
+    })
+}
+
+/// Returns the fragment of the URL that shows a slide after this many steps, or after all.
+fn fragment_for_step(slide: &SlidePage, step: Option<usize>) -> Result<String, Failure> {
+    match step.unwrap_or(slide.n_steps) {
+        step if step > slide.n_steps => Err(Failure::System(format!(
+            "slide {} has no sentence {step}; use a number from 0 to {}",
+            slide.number, slide.n_steps
+        ))),
+        0 if slide.is_exercise => Ok(String::new()),
+        _ if slide.is_exercise => Ok("#variant=1/answer".to_string()),
+        step => Ok(format!("#beat={step}")),
+    }
+}
+
+fn draw_page(
+    browser: &mut Browser,
+    url: &str,
+    request: &ScreenshotOptions,
+) -> Result<Vec<u8>, Failure> {
+    // A frame can have any size, while a window has a minimum width. Its page takes the colour
+    // scheme from the element.
+    let scheme = if request.dark { "dark" } else { "light" };
+    let style = format!("iframe{{width:100%;height:100%;border:0;color-scheme:{scheme}}}");
+    let frame = format!("<iframe src=\"{url}\"></iframe>");
+    let page = browser::element_grid_html(&[frame], request.size, &style);
+    browser.write_temporary_page("frame.html", page.as_bytes())?;
+
+    let Size { width, height } = request.size;
+    let window = Size {
+        width,
+        height: height + WINDOW_CHROME_HEIGHT,
+    };
+    // Otherwise, the picture could catch an animation halfway.
+    let flags = ["--force-prefers-reduced-motion"];
+    let drawn = Pixels::decode_png(&browser.screenshot("frame.html", window, &flags)?);
+    let rect = [0, 0, width as usize, height as usize];
+    let png = drawn.and_then(|drawn| drawn.crop(rect)?.encode_png());
+    png.ok_or_else(|| Failure::System("the browser's screenshot is too small".to_string()))
+}
