@@ -262,6 +262,19 @@ scene: string | null,
 problems: Array<Problem>, };
 
 /**
+ * The things that an exercise in a scene can ask about.
+ */
+export type ExerciseChoices = {
+/**
+ * The roles that have values in the picture.
+ */
+roles: Array<RoleChoices>,
+/**
+ * The names of the actions, each with whether a click starts it.
+ */
+actions: Array<[string, boolean]>, };
+
+/**
  * The forms in which readers can get a deck.
  */
 export type ExportFormat = "zip" | "single";
@@ -650,7 +663,7 @@ conditions: Array<Condition>, } | { "type": "shortest_path",
 /**
  * Empty if the search has found no run.
  */
-steps: Array<PathStep>, } | { "type": "form", keys: Array<FormKey>, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "image",
+steps: Array<PathStep>, } | { "type": "form", keys: Array<FormKey>, exercise: ExerciseChoices, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "image",
 /**
  * A data URL, if the deck has the image.
  */
@@ -671,6 +684,27 @@ undone: string, outline: Outline, } | { "type": "redo",
  * Tells the author where the edit is.
  */
 redone: string, outline: Outline, } | { "type": "search" } | { "type": "error", error: EditError, };
+
+/**
+ * The things to ask about each actor of a role. Each is its code, and its label.
+ */
+export type RoleChoices = {
+/**
+ * The name of the role.
+ */
+name: string,
+/**
+ * The value of the key `for`.
+ */
+members: string,
+/**
+ * Conditions for the key `can`.
+ */
+conditions: Array<[string, string]>,
+/**
+ * Values for the key `value`.
+ */
+values: Array<[string, string]>, };
 
 /**
  * A request to change a text file, such as a protocol.

@@ -30,7 +30,8 @@ const NO_CHOICES = { roles: [], actions: [] };
 const inWords = (name) => name.replaceAll("_", " ");
 
 /**
- * Turns a scene into an exercise, in one step that can be undone.
+ * Turns a scene into an exercise, in one step that can be undone. A slide that already tells
+ * something is copied first.
  * @type {(editor: Editor, form: Record<string, string>) => Promise<boolean>}
  */
 async function createExercise({ deck, drafts }, form) {
@@ -49,7 +50,9 @@ async function createExercise({ deck, drafts }, form) {
   const replaced = REPLACED_KEYS.filter((name) => deck.sceneKey(name)?.value);
   if (deck.sceneKey("drive")?.value === "network") replaced.push("drive");
 
-  const options = { key: deck.selected, group: drafts.openGroup() };
+  const group = drafts.openGroup();
+  if (replaced.length && !(await deck.changeSlide("copy", { group }))) return false;
+  const options = { key: deck.selected, group };
   const isDone = await deck.edit(
     ({ scene }) => ({
       do: "set_keys",
@@ -156,7 +159,8 @@ export function startExercise(editor, finish) {
   const kinds = select(KINDS.map(([key, name]) => [key, name]), form.kind, set("kind"));
   const element = section(
     "Make it an exercise",
-    hint("Synod makes variants of your question and proves each answer. This replaces the story."),
+    hint("Synod makes variants of your question and proves each answer."),
+    hint("If this slide has a story, the exercise goes on a copy of it."),
     labelled("Kind of question", kinds),
     labelled("Question", field("question", { placeholder: "e.g. Who can be next?" })),
     details,
