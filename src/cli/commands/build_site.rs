@@ -54,12 +54,7 @@ const STUDIO_BYTES_MAX: u64 = 1 << 24;
 
 /// Builds the decks into folders inside `--out`, and a front page that links to them.
 pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<(), Failure> {
-    let SiteOptions {
-        decks,
-        title,
-        links,
-        ..
-    } = site;
+    let decks = &site.decks;
     let started = Instant::now();
     let studio = site.studio.as_deref().map(read_studio_files).transpose()?;
     let deck_options: Vec<Options> = decks
@@ -95,7 +90,13 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
     // The front page uses the templates of the first deck.
     let templates = files::read_deck(&deck_options[0])?.templates;
     let mut diagnostics = Diagnostics::new();
-    let page = site::build_front_page(&templates, title, links, &cards, &mut diagnostics);
+    let page = site::build_front_page(
+        &templates,
+        &site.title,
+        &site.links,
+        &cards,
+        &mut diagnostics,
+    );
     print_diagnostics(options, &diagnostics);
     let page = page.ok_or(Failure::Content)?;
 
