@@ -40,7 +40,7 @@ async function answerWrongly(page) {
 
 /** @param {Page} page */
 async function guessAndAdvance(page) {
-  await page.getByText("The one with the highest version").click();
+  await page.getByRole("button", { name: "The one with the highest version" }).click();
   await page.evaluate("location.hash = '#beat=2'");
   await page.getByRole("status").getByText("Replica 2 replies first").waitFor();
 }
