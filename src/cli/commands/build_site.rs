@@ -127,14 +127,7 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
         }
     }
     if let Some(files) = studio {
-        let studio_folder = options.out.join(STUDIO_FOLDER);
-        StagedOutput::prepare(
-            &studio_folder,
-            OutputKind::Deck,
-            archive::borrowed_file_entries(&files),
-            options.quiet,
-        )?
-        .move_into_place()?;
+        write_studio(options, &files)?;
     }
     // The front page comes last, so that it never links to a deck that is not there yet.
     let changes = commit_staged_output(options, front)?;
@@ -146,6 +139,13 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
     );
     let ms = started.elapsed().as_secs_f64() * 1000.0;
     print_unless_quiet(options, &format!("{text}{n_decks} in {out}, {ms:.1} ms\n"))
+}
+
+fn write_studio(options: &Options, files: &Files) -> Result<(), Failure> {
+    let folder = options.out.join(STUDIO_FOLDER);
+    let entries = archive::borrowed_file_entries(files);
+    StagedOutput::prepare(&folder, OutputKind::Deck, entries, options.quiet)?.move_into_place()?;
+    Ok(())
 }
 
 /// Reads the files of the studio.
