@@ -494,7 +494,9 @@ impl Newcomer<'_> {
 
     /// Checks that a command in a sentence exists, by asking for its help.
     fn ask_for_help(&mut self, command: &str) {
-        let command = command.replace(" SLIDE", " 1");
+        // Optional arguments are in brackets.
+        let required = command.split(" [").next().unwrap_or_default();
+        let command = required.replace(" SLIDE", " 1");
         self.run_command(&format!("{command} --help"), true);
     }
 }
