@@ -401,12 +401,8 @@ impl Painter<'_> {
         for time in (0..=self.axis.length / stride).map(|n| self.axis.first + n * stride) {
             let x = self.axis.x(time);
             let data = format!("M{x} {top}V{}", bottom - font * 3 / 4);
-            // The margin after the axis has room for half a digit.
-            let label = (time / unit).to_string();
-            let overhang = (label.len() as i64 - 1) * font / 3;
-            let label_x = x.min(self.axis.metrics.end - overhang);
             group = (group.add(self.line("tick", "line", data)))
-                .add(text(&label, label_x, bottom).set("class", "axis"));
+                .add(text(&(time / unit).to_string(), x, bottom).set("class", "axis"));
         }
         group
     }
