@@ -32,7 +32,7 @@ function listDocuments(editor) {
   return [
     ["PowerPoint", () => download(editor, "pptx"), "One slide per sentence, with your notes"],
     ["PDF", () => download(editor, "pdf"), "One page per sentence, in the shape of a screen"],
-    ["Exam sheets…", () => askForExam(editor), "New variants of the exercises, with an answer key"],
+    ["Exam sheets…", () => askForExam(editor), "Variants of the exercises, with an answer key"],
   ];
 }
 
@@ -48,6 +48,7 @@ function askForExam(editor) {
   const dialog = openDialog(
     "Exam sheets",
     hint("Every sheet has all exercises of this lesson. To leave one out, hide its slide."),
+    hint("If an exercise has few variants, the sheets may repeat some from its slide."),
     labelled("Number of different sheets", sheets),
     labelled("Exam number: the same number gives the same sheets again", seed),
     make("p", { class: "actions" }, button("Download", start, { class: "main" })),
