@@ -28,6 +28,22 @@ fn replace_in(inputs: &mut Inputs, file: &str, old: &str, new: &str) {
     *bytes = text.replacen(old, new, 1).into_bytes();
 }
 
+/// Reduces a deck to the first scene that contains `text`, so that no other is searched.
+fn keep_only_scene_with(inputs: &mut Inputs, text: &str) {
+    let files = &mut inputs.content.files;
+    let scenes = String::from_utf8_lossy(&files["scenes.toml"]).into_owned();
+    let tables = scenes.split("[scene.");
+    let found = tables.clone().find(|it| it.contains(text)).expect(text);
+    let (name, _) = found.split_once(['.', ']']).expect("it has a name");
+    let kept: String = tables
+        .filter(|table| table.starts_with(name))
+        .flat_map(|table| ["[scene.", table])
+        .collect();
+    let slides = format!("scene\ttitle\tsubtitle\n{name}\tAn exercise\t\n");
+    files.insert("scenes.toml".into(), kept.into());
+    files.insert("slides.tsv".into(), slides.into());
+}
+
 #[test]
 fn variants_differ_and_half_of_them_are_tricky() {
     let variants = variants_in(&read_clean_content("exercises", &read_exercises()), "win");
@@ -119,7 +135,7 @@ fn the_page_hides_values_and_gives_reasons() {
 
 #[test]
 fn a_bad_exercise_is_refused_with_a_remedy() {
-    let small = "cast = { server = 5 }";
+    let small = "cast = { server = 3 }";
     for (old, new, expected) in [
         (
             "can = \"s.state = leader\"",
@@ -146,12 +162,12 @@ fn a_bad_exercise_is_refused_with_a_remedy() {
         ),
         (
             small,
-            "cast = { server = 5 }\nbudget = { states = 1 }",
+            "cast = { server = 3 }\nbudget = { states = 1 }",
             "some searches did not finish",
         ),
         (
             small,
-            "cast = { server = 5 }\ndemo = [\"server 1\"]",
+            "cast = { server = 3 }\ndemo = [\"server 1\"]",
             "cannot have `demo`",
         ),
         ("change = \"ordered\"", "change = \"orderd\"", "`ordered`"),
@@ -179,8 +195,9 @@ fn a_bad_exercise_is_refused_with_a_remedy() {
         ),
     ] {
         let mut inputs = read_exercises();
-        inputs.checks =
-            read_deck(&Path::new(env!("SYNOD_ROOT")).join("tests/kept/exercises/content")).checks;
+        // Some errors come only after all attempts, which takes long with five servers.
+        replace_in(&mut inputs, "scenes.toml", "cast = { server = 5 }", small);
+        keep_only_scene_with(&mut inputs, old);
         replace_in(&mut inputs, "scenes.toml", old, new);
         let (site, messages) = try_build(&inputs);
         assert!(

@@ -148,11 +148,12 @@ async fn run_axe(browser: &Browser) -> Value {
     run_axe_with_rules(browser, RULES).await
 }
 
-/// Returns the violations of `rules`.
+/// Returns the violations of `rules`. Describing the elements that pass would only cost time.
 async fn run_axe_with_rules(browser: &Browser, rules: &str) -> Value {
     let script = format!(
         "const done = arguments[arguments.length - 1];
-         axe.run(document, {rules}).then((result) => done(result.violations.map((found) =>
+         const options = {{ ...{rules}, resultTypes: ['violations'] }};
+         axe.run(document, options).then((result) => done(result.violations.map((found) =>
            [found.id, found.nodes.map((node) => node.html.slice(0, 200))])),
            (error) => done(String(error)));"
     );

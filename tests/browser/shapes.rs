@@ -82,10 +82,13 @@ pub async fn colours_and_marks_equal_those_on_paper(browser: &mut Browser) {
     let shipped = browser.shipped_deck_dir();
     let mut seen = String::new();
     for (folder, states) in [(deck(), [SPREAD, SPLIT, 2]), (shipped, [5, 16, 22])] {
+        browser.open(&file_url(folder, "print.html")).await;
+        let mut on_paper = Vec::new();
         for state in states {
-            browser.open(&file_url(folder, "print.html")).await;
             let frames = format!(".run[aria-label*=\"slide {state},\"] svg.stage");
-            let frames = map_elements(browser, &frames, &format!("{LOOKS}(it)")).await;
+            on_paper.push(map_elements(browser, &frames, &format!("{LOOKS}(it)")).await);
+        }
+        for (state, frames) in states.into_iter().zip(on_paper) {
             let frames = frames.as_array().expect("it is a list");
             assert!(frames.len() > 1, "slide {state} has key frames");
 
