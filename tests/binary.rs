@@ -6,8 +6,8 @@ use std::env;
 use std::process::Command;
 use std::sync::LazyLock;
 
-/// The path of the command, built from today's sources with the profile of the tests and with the
-/// PDF reader. `SYNOD_BINARY` names another one.
+/// The path of the command, built from today's sources with the profile and features of the tests.
+/// `SYNOD_BINARY` names another one.
 pub fn synod_binary() -> &'static str {
     static PATH: LazyLock<String> =
         LazyLock::new(|| env::var("SYNOD_BINARY").unwrap_or_else(|_| build()));
@@ -22,7 +22,8 @@ fn build() -> String {
 
     let status = Command::new(env!("CARGO"))
         .args(["build", "--quiet", "--bin", "synod"])
-        .args(["--features", "pdf", "--profile"])
+        .args(cfg!(feature = "pdf").then_some("--features=pdf"))
+        .arg("--profile")
         .arg(if profile == "debug" {
             "dev".as_ref()
         } else {

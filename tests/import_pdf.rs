@@ -86,6 +86,7 @@ fn read_all_files(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn pages_keep_their_text_titles_and_links() {
     let desk = Desk::new();
     let links = "Read *more* <here>\nThe paper\n-> https://example.org/a?b&c\n\
@@ -116,6 +117,7 @@ fn pages_keep_their_text_titles_and_links() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn a_newer_pdf_keeps_inserted_slides_and_notes() {
     let desk = Desk::new();
     desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT, LEARN, LEADERS]);
@@ -160,6 +162,7 @@ fn a_newer_pdf_keeps_inserted_slides_and_notes() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn moved_pages_take_their_slides_along_and_deleted_ones_stay_out() {
     let desk = Desk::new();
     desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT, LEARN, LEADERS]);
@@ -186,6 +189,7 @@ fn moved_pages_take_their_slides_along_and_deleted_ones_stay_out() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn another_lecture_with_the_same_name_is_appended() {
     let desk = Desk::new();
     desk.import("slides.pdf", &[QUORUMS, PREPARE]);
@@ -197,6 +201,7 @@ fn another_lecture_with_the_same_name_is_appended() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn another_lecture_with_the_same_first_and_last_page_is_appended() {
     let desk = Desk::new();
     desk.import("one.pdf", &[QUORUMS, PREPARE, ACCEPT, LEADERS]);
@@ -205,6 +210,7 @@ fn another_lecture_with_the_same_first_and_last_page_is_appended() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn a_hidden_page_waits_until_it_is_back() {
     let desk = Desk::new();
     desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT]);
@@ -224,6 +230,7 @@ fn a_hidden_page_waits_until_it_is_back() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn a_page_without_text_is_removed_like_any_other() {
     let desk = Desk::new();
     desk.import("Scan 1.pdf", &["", "", ""]);
@@ -232,6 +239,7 @@ fn a_page_without_text_is_removed_like_any_other() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
 fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
     let whole = make_pdf(&[QUORUMS]);
     let key = "00".repeat(32);
@@ -272,4 +280,14 @@ fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
         !is_ok && output.contains("the maximum is") && !desk.path("huge").exists(),
         "{output}"
     );
+}
+
+#[test]
+#[cfg(not(feature = "pdf"))]
+fn a_program_without_the_reader_says_how_to_get_it() {
+    let desk = Desk::new();
+    fs::write(desk.path("a.pdf"), make_pdf(&[QUORUMS])).expect("it can be written");
+    let (is_ok, output) = desk.run("", &["import", "a.pdf", "deck"]);
+    assert!(!is_ok && output.contains("--features pdf"), "{output}");
+    assert!(!desk.path("deck").exists());
 }

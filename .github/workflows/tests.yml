@@ -21,7 +21,7 @@ jobs:
             target
           key: tests-${{ hashFiles('Cargo.lock') }}
       - run: rustup component add clippy rustfmt
-      - run: tests/run
+      - run: tests/run pdf
       # The quick suite leaves the studio out, but it is published, too.
       - run: src/studio/build
       - run: >-

@@ -6,6 +6,7 @@ use crate::player::{
     PICTURE_STATE, SEEK_TO_END, actor_element_script, click_actor, click_element, click_menu_item,
     open_large_slide, open_slide, seek_to_end, select_tab,
 };
+use crate::suite::quick_or_full;
 use serde_json::json;
 
 pub const RUN_TIME_MS: &str = "Number(document.querySelector('.stage').dataset.time)";
@@ -253,7 +254,7 @@ pub async fn diagram_click_seeks_and_history_restores_runs(browser: &mut Browser
 
 /// If a reader goes on without clicking, the slide shows the missing step first.
 pub async fn next_plays_the_missing_step_first(browser: &mut Browser) {
-    for state in 14..=20 {
+    for state in 14..=quick_or_full(15, 20) {
         open_slide(browser, state, "").await;
         browser.click("a[rel=next]").await;
         browser.wait_for(&format!("{RUN_TIME_MS} > 0")).await;

@@ -215,24 +215,26 @@ pub async fn failing_or_endless_run_stops_with_a_message(browser: &mut Browser) 
     assert_eq!(browser.eval(shown).await, drawn, "as the page draws it");
     let turns = "Stopped here: worker 1 acted 100 times in the same instant and would never stop.";
     let divides = "Stopped here: worker 1 cannot continue: division by zero.";
-    for (run, end) in [
+    let runs = [
         ("1d0-4", turns),
         ("1d0-1", divides),
         (
             "1d0-7",
             "Stopped here: worker 1 cannot continue: there is nobody to send it to.",
         ),
-        ("1d0-5", "The run was stopped after 600 s."),
         (
             "1d0-8",
             "The run ends here: the same steps would repeat forever.",
         ),
-        ("1d0-6", "The run was stopped after 5000 events."),
         (
             "1r7",
             "Stopped here: worker 3 acted 100 times in the same instant and would never stop.",
         ),
-    ] {
+        // These two take longer than all the others together.
+        ("1d0-5", "The run was stopped after 600 s."),
+        ("1d0-6", "The run was stopped after 5000 events."),
+    ];
+    for &(run, end) in &runs[..runs.len() - quick_or_full(2, 0)] {
         open_second_slide(browser, &folder, &format!("#run=0/{run}/999999")).await;
         let says = format!("document.querySelector('{STATUS}').textContent === \"{end}\"");
         browser.wait_for(&says).await;
@@ -353,6 +355,7 @@ pub async fn page_stays_responsive_in_a_message_storm(browser: &mut Browser) {
 /// more.
 pub async fn links_cannot_contain_forbidden_clicks(browser: &mut Browser) {
     let refused = "This link includes actions that this slide does not allow. They were skipped.";
+    let (mut opening_state, mut opening) = (None, json!(null));
     for (state, run, is_refused) in [
         (5, "0/0k0.0k1", true),
         (5, "0/0k2", true),
@@ -369,8 +372,10 @@ pub async fn links_cannot_contain_forbidden_clicks(browser: &mut Browser) {
             22 | 23 => open_large_slide(browser, state, fragment).await,
             _ => open_slide(browser, state, fragment).await,
         };
-        open("").await;
-        let opening = browser.eval(PICTURE_STATE).await;
+        if opening_state.replace(state) != Some(state) {
+            open("").await;
+            opening = browser.eval(PICTURE_STATE).await;
+        }
         open(&format!("#run={run}/5")).await;
         let said = browser.text_content(".notice").await == refused;
         assert_eq!(said, is_refused, "{state} {run}");

@@ -48,7 +48,7 @@ pub async fn random_typing_loses_nothing(browser: &mut Browser) {
             is_locked: false,
         };
 
-        for step in 0..quick_or_full(30, 60) {
+        for step in 0..quick_or_full(20, 60) {
             let mut pick = |count: usize| chance.next_below(count as u32) as usize;
             let (action, row, column) = (pick(12), pick(author.rows().len()), pick(3));
             println!("seed {seed}, step {step}: action {action} at {row}, {column}");

@@ -104,6 +104,7 @@ in_every_engine! {
     guesses::guess_stays_on_its_slide,
     keys::full_screen_persists_across_slides,
     keys::theme_persists_across_pages,
+    #[ignore = "slow: tests/run full"]
     picture_layout::no_texts_overlap_in_any_cast,
     player::every_interactive_slide_plays_and_resets,
     player::status_texts_match_the_run,
@@ -169,6 +170,7 @@ in_every_engine! {
     editor_blocks::pdf_page_is_left_alone,
     editor_paste::pasted_text_keeps_its_form,
     editor_paste::dropped_files_arrive_or_get_an_answer,
+    #[cfg_attr(not(feature = "pdf"), ignore = "tests/run pdf")]
     imported::dropped_pdf_becomes_slides,
     imported::blocks_and_lines_of_code_appear_in_steps,
     imported::clicks_do_what_they_do_in_other_programs,
@@ -346,6 +348,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     shapes::shapes_are_visible_with_forced_colours,
     dares::solution_has_the_fewest_moves,
     resting_messages::messages_rest_apart_after_each_sentence,
+    #[ignore = "slow: tests/run full"]
     peer_layout::peers_do_not_overlap_in_any_cast,
     #[ignore = "slow: tests/run full"]
     peer_layout::moving_messages_rarely_cover_a_text,
@@ -368,6 +371,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     ordinary_slides::code_shrinks_to_fit_a_phone,
     ordinary_slides::slides_fit_with_an_older_template,
     page_layout::slides_fit_every_screen,
+    #[ignore = "slow: tests/run full"]
     page_layout::talk_windows_fit_every_screen,
     #[ignore = "slow: tests/run full"]
     page_layout::other_pages_fit_every_screen,
@@ -375,6 +379,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     page_layout::pages_are_readable_with_styles_blocked,
     older_browsers::colours_and_menu_work_in_an_older_browser,
     older_browsers::beat_marks_are_visible_with_forced_colours,
+    #[ignore = "slow: tests/run full"]
     page_layout::slides_fit_with_any_text_size,
     page_layout::handout_has_the_chosen_slides_per_sheet,
     page_layout::slide_is_printed_with_its_story,

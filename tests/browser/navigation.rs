@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 /// goes through half of them.
 pub async fn links_and_keys_reach_every_slide(browser: &mut Browser) {
     let rows = shipped_slide_rows();
-    let last = quick_or_full(5, rows.len() - 1);
+    let last = quick_or_full(3, rows.len() - 1);
     browser
         .open(&file_url(browser.shipped_deck_dir(), "index.html"))
         .await;
@@ -26,7 +26,7 @@ pub async fn links_and_keys_reach_every_slide(browser: &mut Browser) {
         }
     }
     // Going back leads to the end of the previous slide's story.
-    for row in rows[..last].iter().rev().take(quick_or_full(4, last)) {
+    for row in rows[..last].iter().rev() {
         for _ in 0..=current_beat(browser).await {
             browser.click("nav a[rel=prev]").await;
         }

@@ -7,7 +7,6 @@ use crate::deck::{
 };
 use crate::engine::Browser;
 use crate::lessons::read_slide_states;
-use crate::suite::quick_or_full;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -69,7 +68,7 @@ fn build_peer_deck() -> (PathBuf, u32) {
     }
     let casts = (1..=7).flat_map(|peers| (0..=3).map(move |clients| (peers, clients)));
     let mut state = 0;
-    for (peers, clients) in casts.step_by(quick_or_full(9, 1)) {
+    for (peers, clients) in casts {
         state += 1;
         // Vary the number of registers from cast to cast. The largest cast has the most
         // registers.

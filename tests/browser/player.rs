@@ -422,7 +422,7 @@ pub async fn random_clicks_break_nothing(browser: &mut Browser) {
 async fn run_monkey(browser: &Browser, state: u32, seed: u32) {
     let found = browser
         .client
-        .execute_async(MONKEY, vec![json!(quick_or_full(120, 250)), json!(seed)])
+        .execute_async(MONKEY, vec![json!(quick_or_full(60, 250)), json!(seed)])
         .await;
     assert_eq!(
         found.expect("the monkey comes to an end"),
