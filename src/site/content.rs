@@ -20,7 +20,6 @@ use crate::scene::play::{Play, Protocols};
 use crate::scene::run::guess;
 use crate::scene::{self, Scene};
 use crate::site::{Folder, Inputs, Progress, ProgressCallback};
-use crate::table::sheet;
 use crate::table::toml_reader::Spanned;
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
@@ -32,6 +31,7 @@ use crate::words::{self, Words};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Arc;
+use table_file::sheet;
 
 /// The prefix of protocol comments that are shown to readers.
 const READER_COMMENT_PREFIX: &str = "#:";

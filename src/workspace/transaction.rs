@@ -9,7 +9,7 @@
 use crate::diagnostic::{Diagnostics, Source, Span};
 use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
-use crate::table::change::{Change, apply_change};
+use crate::table::change::Change;
 use crate::table::header::Column;
 use crate::table::toml_patch::{Edit, KeyValue, edit_to_set_key};
 use crate::workspace::error::EditError;
@@ -18,6 +18,7 @@ use crate::workspace::slice::{self, SCENES_FILE};
 use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
+use table_file::change::apply_change;
 
 /// Changes to the files of a deck. Dropping it without [`Transaction::commit`] rolls them back.
 pub struct Transaction<'w> {

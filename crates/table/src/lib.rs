@@ -1,5 +1,5 @@
-//! Parses tables (TSV, CSV, Markdown, Excel, OpenDocument) and TOML files into values with source
-//! spans, and edits them in place.
+//! Parses tables (TSV, CSV, Markdown, the cells of a sheet) and TOML files into values with source
+//! spans, and edits TOML in place.
 //!
 //! This crate knows the file formats, but not what the values mean.
 
@@ -7,12 +7,7 @@ mod ambiguous_quotes;
 pub mod apostrophe;
 pub mod cells;
 pub mod change;
-mod displayed_cell;
-mod excel;
 pub mod header;
-mod open_document;
-mod package;
-pub mod sheet;
 pub mod toml_patch;
 pub mod toml_reader;
 pub mod toml_syntax;

@@ -27,11 +27,11 @@ pub struct Table {
     /// The rows, in file order.
     pub rows: Vec<Row>,
     /// The cell separator. Meaningless for a spreadsheet.
-    pub(crate) separator: char,
+    pub separator: char,
     /// The offset of the header in the source.
-    pub(crate) header_start: usize,
+    pub header_start: usize,
     /// The requested column at each position of the header.
-    pub(crate) layout: Vec<Option<Column>>,
+    pub layout: Vec<Option<Column>>,
 }
 
 /// One row of a table.
@@ -40,7 +40,7 @@ pub struct Row {
     /// One cell per requested column, in that order; `None` if an optional column is missing.
     cells: Vec<Option<RawCell>>,
     /// Its offset in the source.
-    pub(crate) start: usize,
+    pub start: usize,
     /// Whether a spreadsheet hides it.
     pub is_hidden: bool,
 }
@@ -103,7 +103,7 @@ impl Table {
 
     /// Splits the row at offset `start` into cells, including those of columns that were not
     /// requested.
-    pub(crate) fn raw_cells_of_row_at(&self, start: usize) -> Vec<RawCell> {
+    pub fn raw_cells_of_row_at(&self, start: usize) -> Vec<RawCell> {
         if !self.source.cells.is_empty() {
             return cells::split_sheet_row(&self.source, start);
         }

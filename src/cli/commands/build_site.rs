@@ -20,7 +20,6 @@ use crate::page::context::Card;
 use crate::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, url_to_copy_deck_in_studio};
 use crate::site::screen::Selection;
 use crate::site::{self, BuildOptions, Folder, Inputs, Site};
-use crate::table::sheet;
 use crate::words;
 use crate::workspace::deck_files::to_project_files;
 use percent_encoding::percent_decode_str;
@@ -28,6 +27,7 @@ use std::collections::BTreeMap;
 use std::env;
 use std::path::Path;
 use std::time::Instant;
+use table_file::sheet;
 
 /// The files of the studio, as `src/studio/build` makes them.
 const STUDIO_FILES: [&str; 9] = [

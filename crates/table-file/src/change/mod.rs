@@ -12,56 +12,12 @@ mod shift;
 mod workbook;
 mod xml;
 
-use crate::header::Column;
-use crate::tsv::{self, Table};
-use crate::{cells, sheet};
+use crate::sheet;
 use diagnostic::Source;
-
-/// A change to a table. Rows are indices into [`Table::rows`], and columns are named as in the
-/// header, without their type.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Change {
-    /// Sets the text of a cell. A column that the table lacks is appended.
-    SetCell {
-        /// The row of the cell.
-        row: usize,
-        /// The column of the cell.
-        column: String,
-        /// The new text.
-        text: String,
-    },
-    /// Moves a row.
-    MoveRow {
-        /// Its current index.
-        row: usize,
-        /// Its index after the move.
-        to: usize,
-    },
-    /// Removes a row.
-    RemoveRow {
-        /// The row.
-        row: usize,
-    },
-    /// Unhides a row of a spreadsheet.
-    UnhideRow {
-        /// The row.
-        row: usize,
-    },
-    /// Inserts a row.
-    InsertRow {
-        /// The index of the new row.
-        index: usize,
-        /// Its texts by column. Columns that the table lacks are added, unless their text is empty.
-        cells: Vec<(String, String)>,
-    },
-    /// Renames a column, keeping its type.
-    RenameColumn {
-        /// The old name.
-        column: String,
-        /// The new name.
-        name: String,
-    },
-}
+use table::cells;
+use table::change::Change;
+use table::header::Column;
+use table::tsv::{self, Table};
 
 /// Applies `change` to a table file and returns its new bytes. `columns` are the columns that the
 /// table is parsed with.
@@ -427,7 +383,7 @@ fn map_cell_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change
 #[cfg(test)]
 mod tests {
     use super::{Change, TableContent, apply_change, parse_table_file};
-    use crate::header::Column;
+    use table::header::Column;
 
     pub const COLUMNS: [Column; 4] = [
         column("title", "string", false),

@@ -1,11 +1,11 @@
 //! Applies a change to a text table, whose cells are separated by tabs, commas, semicolons or `|`.
 
 use super::{Change, WriteTask};
-use crate::apostrophe;
-use crate::cells::RawCell;
-use crate::tsv::Table;
 use diagnostic::{Segment, Source};
 use std::ops::Range;
+use table::apostrophe;
+use table::cells::RawCell;
+use table::tsv::Table;
 
 /// Which new cells are quoted, in order of preference.
 #[derive(Clone, Copy)]

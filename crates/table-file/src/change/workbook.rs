@@ -13,11 +13,12 @@ use super::xml::{
 };
 use super::{Change, WriteTask, excel_table};
 use crate::package::{Package, is_forbidden_in_xml};
-use crate::{apostrophe, excel, sheet};
+use crate::{excel, sheet};
 use diagnostic::{SheetCell, format_thousands};
 use roxmltree::{Document, Node};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Write};
+use table::apostrophe;
 use zip::ZipWriter;
 use zip::result::ZipResult;
 
