@@ -1,7 +1,7 @@
 //! Reads Excel and OpenDocument spreadsheets, and writes changes to table files.
 //!
-//! This is separate from `synod-table` because most builds need none of it. It is compiled without
-//! optimisation, which shortens the first build.
+//! This is separate from `synod-table` because most decks need none of it. The `release` profile
+//! compiles it without optimisation, which shortens the first build.
 
 pub mod change;
 mod displayed_cell;
