@@ -55,7 +55,7 @@ fn fragment_for_step(slide: &SlidePage, step: Option<usize>) -> Result<String, F
             "slide {} has no sentence {step}; use a number from 0 to {}",
             slide.number, slide.n_steps
         ))),
-        0 if slide.is_exercise => Ok(String::new()),
+        0 => Ok(String::new()),
         _ if slide.is_exercise => Ok("#variant=1/answer".to_string()),
         step => Ok(format!("#beat={step}")),
     }
@@ -85,4 +85,20 @@ fn draw_page(
     let rect = [0, 0, width as usize, height as usize];
     let png = drawn.and_then(|drawn| drawn.crop(rect)?.encode_png());
     png.ok_or_else(|| Failure::System("the browser's screenshot is too small".to_string()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SlidePage, fragment_for_step};
+
+    #[test]
+    fn a_slide_without_a_story_needs_no_fragment() {
+        let slide = SlidePage {
+            number: 1,
+            page: "1.html".into(),
+            n_steps: 0,
+            is_exercise: false,
+        };
+        assert!(fragment_for_step(&slide, None).is_ok_and(|it| it.is_empty()));
+    }
 }
