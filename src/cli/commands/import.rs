@@ -11,6 +11,7 @@ use crate::diagnostic::format_count_with_noun;
 use crate::import::markdown::import_markdown;
 use crate::import::pdf::{self, PdfDocument};
 use crate::site::Inputs;
+use crate::site::content::TABLE_EXTENSIONS;
 use crate::workspace::Workspace;
 use crate::workspace::deck_files::SETTINGS_FILE;
 use crate::workspace::error::EditError;
@@ -35,6 +36,15 @@ pub fn import_lecture(options: &Options, file: &Path, dir: Option<PathBuf>) -> R
         return Err(fail(
             "is in an unsupported format; export it as PDF and import that",
         ));
+    }
+    if TABLE_EXTENSIONS.contains(&extension.as_str()) {
+        let table = options.content.join(format!("slides.{extension}"));
+        return Err(fail(&format!(
+            "is a table, which needs no import; save it as `{}` in place of the deck's own table, \
+             and run `synod`. If you have no deck yet, create one with \
+             `synod new DIR --lesson paxos`",
+            table.display()
+        )));
     }
     let bytes = disk::read_file_with_limit(file, pdf_reader::FILE_BYTES_MAX as u64)
         .map_err(|failure| failure.with_note("nothing was imported"))?
