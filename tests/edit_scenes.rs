@@ -467,6 +467,7 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Dare | Find => json!("served"),
         Faults => json!(["kill", "restart"]),
         Seeds => json!([7, 11]),
+        Delays => json!([600, 3000]),
         Story | Buttons => json!([[["say", "Ask."], ["do", ["client 1"]]]]),
         Guess => json!([[["say", "Yes"], ["right", true]], [["say", "No"]]]),
         Reveal => json!("server 1: state"),

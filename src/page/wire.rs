@@ -26,7 +26,7 @@ use crate::simulation::story_timing::TIMED_ACTION_GAP_MS;
 use crate::simulation::timeline::{
     Click, ClickAction, EVENTS_MAX, MESSAGES_MAX, RUN_MS_MAX, StorySchedule, TRAVEL_MS,
 };
-use crate::simulation::timing::{FIFO_GAP_MS, LATENCY_MS};
+use crate::simulation::timing::FIFO_GAP_MS;
 use crate::story::{RunVerdict, Story, Until};
 use serde_json::{Map, Value, json};
 
@@ -207,7 +207,7 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
         "off": play.switchable_labels()
             .filter(|label| play.is_label_off_by_default(label)).collect::<Vec<_>>(),
         "limits": limit_labels_and_values(play),
-        "constants": simulation_constants(),
+        "constants": simulation_constants(play),
     });
 
     let Value::Object(mut fields) = scene else {
@@ -224,7 +224,7 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
 }
 
 /// Returns the bounds and times that the player has to share with the simulation.
-fn simulation_constants() -> Value {
+fn simulation_constants(play: &Play) -> Value {
     json!({
         "runMs": RUN_MS_MAX,
         "events": EVENTS_MAX,
@@ -232,7 +232,7 @@ fn simulation_constants() -> Value {
         "acts": ACTS_MAX,
         "values": LIST_MAX,
         "sends": SENDS_MAX,
-        "latencyMs": LATENCY_MS,
+        "latencyMs": play.timings[0].latency_range_ms,
         "inOrderMs": FIFO_GAP_MS,
         "travelMs": TRAVEL_MS,
         "waitMs": TIMED_ACTION_GAP_MS,

@@ -131,6 +131,8 @@ scene_keys! {
     Faults faults: Strings, Required, Setup, Picture, "faults", NoText;
     /// The seeds of the runs.
     Seeds seeds: Integers, Required, Setup, Protocol, "seeds", NoText;
+    /// The shortest and the longest delay of a message, in milliseconds.
+    Delays delays: Integers, Required, Setup, Protocol, "message delays", NoText;
     /// The clicks before the slide opens.
     Start start: Strings, Required, Setup, Story, "start", NoText;
     /// The clicks of a demo.

@@ -3,7 +3,7 @@
 use crate::rng::{NUMBER_MAX, TABLE_LEN, random_table, random_table_index};
 use protocol::value::ActorId;
 
-/// The minimum and maximum latency of a message, in milliseconds.
+/// The default minimum and maximum latency of a message, in milliseconds.
 pub const LATENCY_MS: (u32, u32) = (400, 1200);
 
 /// Where channels keep order, the minimum time between a message's arrival and that of the one
@@ -17,6 +17,8 @@ pub struct Timing {
     pub seed: u32,
     /// The seed's table of random numbers.
     pub numbers: [u8; TABLE_LEN],
+    /// The minimum and maximum latency of a message, in milliseconds.
+    pub latency_range_ms: (u32, u32),
 }
 
 impl Timing {
@@ -25,12 +27,13 @@ impl Timing {
         Timing {
             seed,
             numbers: random_table(seed),
+            latency_range_ms: LATENCY_MS,
         }
     }
 
     /// Returns the latency of the message with this sequence number, in milliseconds.
     pub fn latency_ms(&self, from: ActorId, to: ActorId, sequence: u32) -> u32 {
-        let (min_ms, max_ms) = LATENCY_MS;
+        let (min_ms, max_ms) = self.latency_range_ms;
         self.sample_range(
             min_ms,
             max_ms,

@@ -1,20 +1,25 @@
-//! Resolves the simple keys of a scene that plays: its drive, faults, seeds, limits and search
-//! budget, and the run to find.
+//! Resolves the simple keys of a scene that plays: its drive, faults, seeds, delays, limits and
+//! search budget, and the run to find.
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostic, Span, suggest};
+use crate::protocol::ast::Runs;
 use crate::protocol::claim::{ClaimKind, ClaimScope};
 use crate::protocol::program::{ClaimId, Program, Role};
 use crate::scene::schema::{RawScene, SceneKey};
 use crate::simulation::fault::{FAULTS, Fault, FaultSet};
 use crate::simulation::settle::Drive;
-use crate::simulation::timing::Timing;
+use crate::simulation::timing::{LATENCY_MS, Timing};
 use crate::story::clicks;
 use serde::Serialize;
+use std::ops::RangeInclusive;
 
 /// The maximum number of seeds in a scene.
 pub const SEEDS_MAX: usize = 9;
+
+/// The delays that a scene can give its messages, in milliseconds. Faster ones could not be seen.
+const DELAYS_MS: RangeInclusive<u32> = 100..=10_000;
 
 /// The maximum number of kinds of messages in a protocol whose messages wait for readers.
 /// `Drive::Network` has one bit for each.
@@ -256,7 +261,7 @@ pub(crate) fn resolve_allowed_faults(
 }
 
 /// Returns the timing for each seed. A scene without seeds has the seed 1.
-pub(crate) fn timings_from_seeds(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
+pub(crate) fn resolve_timings(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
         reader.error(&extra.span, message, "keep only the interesting ones");
@@ -267,7 +272,42 @@ pub(crate) fn timings_from_seeds(raw: &RawScene, reader: &Reader) -> Vec<Timing>
     if timings.is_empty() {
         timings.push(Timing::from_seed(1));
     }
+
+    let latency_range_ms = resolve_delays(raw, program, reader).unwrap_or(LATENCY_MS);
+    for timing in &mut timings {
+        timing.latency_range_ms = latency_range_ms;
+    }
     timings
+}
+
+/// Returns the shortest and the longest delay of a message, if the scene sets valid ones.
+fn resolve_delays(raw: &RawScene, program: &Program, reader: &Reader) -> Option<(u32, u32)> {
+    let span = &raw.delays.first()?.span;
+    // Timed searches use the default delays, so their verdict would not apply to this scene.
+    if program
+        .searches
+        .iter()
+        .any(|it| matches!(it.runs, Runs::Timed(_)))
+    {
+        let message = "this protocol is checked by timed runs, which assume the default delays";
+        reader.error(
+            span,
+            message,
+            "remove `delays`, and change the protocol's timers instead",
+        );
+        return None;
+    }
+
+    if let [min, max] = &raw.delays[..]
+        && [*DELAYS_MS.start(), min.value, max.value, *DELAYS_MS.end()].is_sorted()
+    {
+        return Some((min.value, max.value));
+    }
+    let (min, max) = DELAYS_MS.into_inner();
+    let message = format!("`delays` must be two numbers from {min} to {max}, the smaller first");
+    let help = "write the shortest and the longest delay in milliseconds, like `[400, 3000]`";
+    reader.error(span, message, help);
+    None
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.

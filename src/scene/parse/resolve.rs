@@ -15,7 +15,7 @@ use crate::scene::controls::Controls;
 use crate::scene::parse::numbers;
 use crate::scene::parse::options::{
     resolve_allowed_faults, resolve_budget, resolve_drive, resolve_find_or_dare, resolve_limits,
-    timings_from_seeds,
+    resolve_timings,
 };
 use crate::scene::parse::switches;
 use crate::scene::picture::channels;
@@ -92,7 +92,7 @@ impl PlayResolver<'_> {
         let faults = resolve_allowed_faults(raw, &program, reader);
         let find = resolve_find_or_dare(raw, &self.protocol.value, &program, reader);
         let budget = resolve_budget(raw, reader);
-        let timings = timings_from_seeds(raw, reader);
+        let timings = resolve_timings(raw, &program, reader);
 
         let rules = Rules {
             program: &program,
