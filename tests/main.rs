@@ -52,6 +52,7 @@ mod meaning;
 mod messages_in_flight;
 mod mutants;
 mod output_folder;
+mod own_table;
 mod page;
 mod parity;
 mod pdf_files;

@@ -360,10 +360,20 @@ fn build_and_print_diagnostics(
     options: &Options,
     inputs: Inputs,
 ) -> Result<Option<(Site, String)>, Failure> {
+    build_among_and_print_diagnostics(options, inputs, None)
+}
+
+/// Like [`build_and_print_diagnostics`], with the `folders` of [`site::build_among`].
+fn build_among_and_print_diagnostics(
+    options: &Options,
+    inputs: Inputs,
+    folders: Option<&[&str]>,
+) -> Result<Option<(Site, String)>, Failure> {
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::new(options, VerdictFilter::Uncached);
-    let site = site::build(
+    let site = site::build_among(
         &inputs,
+        folders,
         &mut |event| progress.update(event),
         &mut diagnostics,
     );

@@ -31,10 +31,16 @@ pub fn is_page_name(target: &str) -> bool {
     name.bytes().all(is_plain) && name.ends_with(".html")
 }
 
-/// Turns the links to other decks into plain text, for a deck that is built alone.
-pub fn disable_links_to_other_decks(html: &mut String) {
-    if html.contains("<a href=\"../") {
-        *html = html.replace("<a href=\"../", "<a data-href=\"../");
+/// Turns the links to other decks into plain text, unless the deck is in one of `kept_folders`.
+pub fn disable_links_to_other_decks(html: &mut String, kept_folders: &[&str]) {
+    const LINK: &str = "<a href=\"../";
+    let starts: Vec<usize> = html.match_indices(LINK).map(|(start, _)| start).collect();
+    // Going backwards keeps the remaining offsets valid.
+    for start in starts.into_iter().rev() {
+        let folder = html[start + LINK.len()..].split('/').next();
+        if !kept_folders.contains(&folder.unwrap_or_default()) {
+            html.insert_str(start + "<a ".len(), "data-");
+        }
     }
 }
 

@@ -81,6 +81,17 @@ pub struct Deck {
     pub logo: String,
 }
 
+impl Deck {
+    /// Turns links to other decks into plain text, except for those to these folders.
+    pub fn keep_links_only_to(&mut self, folders: &[&str]) {
+        for slide in &mut self.slides {
+            for text in [&mut slide.caption, &mut slide.more, &mut slide.notes] {
+                links::disable_links_to_other_decks(&mut text.html, folders);
+            }
+        }
+    }
+}
+
 /// Parses the slides of a deck with these settings. They can show any of `scenes`. With
 /// `has_numbered_pages`, no page is named after its scene. Returns `None` if there are no slides or
 /// no settings.

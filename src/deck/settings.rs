@@ -27,6 +27,8 @@ pub struct Settings {
     pub prerequisites: Vec<Spanned<String>>,
     /// The scene that represents the deck on the front page, if the author has chosen one.
     pub picture: Option<Spanned<String>>,
+    /// The highest state of the table for which the scenes list their `slides`.
+    pub last_state: Option<Spanned<u32>>,
     /// A language tag (BCP 47), for `<html lang>`.
     pub language: String,
     /// The author; may be empty.
@@ -129,6 +131,7 @@ fn parse_settings_table(
     let learn = keys.take_string_or_strings("learn");
     let needs = keys.take_string_or_strings("needs");
     let picture = keys.take_string("picture");
+    let last_state = keys.take_integer("last-state");
     let language = keys.take_string("language");
     let author = keys.take_string("author");
     let theme = keys.take_string("theme");
@@ -183,6 +186,7 @@ fn parse_settings_table(
         learn: learn.into_iter().map(|point| point.value).collect(),
         prerequisites: needs,
         picture,
+        last_state,
         language: value(language).unwrap_or_else(|| "en".to_string()),
         author: value(author).unwrap_or_default(),
         theme: value(theme).unwrap_or_else(|| DEFAULT_THEME.to_string()),

@@ -13,6 +13,8 @@ pub struct SceneNames<'a> {
     pub slides: Vec<(&'a str, &'a [Spanned<u32>])>,
     /// Whether these are all scenes. Some may be missing if their file has errors.
     pub is_complete: bool,
+    /// The highest state of the table for which these lists were written, if the deck says so.
+    pub last_state: Option<Spanned<u32>>,
 }
 
 /// Returns the scene name for each slide number that has one. `scene_cells` has the slides whose
@@ -115,6 +117,36 @@ pub fn report_unknown_slides(
             diagnostics.push(Diagnostic::error(slide.span.clone(), message).help(help));
         }
     }
+}
+
+/// Warns if the `highest` state of the table suggests that its rows have been renumbered. Scenes
+/// that list their slides stay with the numbers, and would appear under the wrong texts.
+pub fn warn_if_renumbered(
+    scenes: &SceneNames<'_>,
+    highest: Spanned<u32>,
+    diagnostics: &mut Diagnostics,
+) {
+    let uses_numbers = scenes.slides.iter().any(|(_, slides)| !slides.is_empty());
+    let Spanned { value: state, span } = highest;
+    let Some(last) = scenes
+        .last_state
+        .as_ref()
+        .filter(|last| uses_numbers && last.value < state)
+    else {
+        return;
+    };
+
+    let message = format!(
+        "pictures may be on the wrong slides: the states go up to {state}, but scenes expect {}",
+        last.value
+    );
+    let help = format!(
+        "a picture stays with its number, so give the rows their old numbers, and leave the \
+         `state` of a new row empty; or check `slides` in scenes.toml, and set \
+         `last-state = {state}`"
+    );
+    let warning = Diagnostic::warning(span, message).help(help);
+    diagnostics.push(warning.with_related_span(last.span.clone(), "expected here"));
 }
 
 /// Returns a hint that lists the slides, `choose 1, 2 or 3`, or gives their range if there are

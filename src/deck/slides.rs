@@ -9,6 +9,7 @@ use crate::diagnostic::{
     Diagnostic, Diagnostics, Source, Span, has_errors, is_diagnostic_limit_reached,
     truncate_for_message,
 };
+use crate::table::toml_reader::Spanned;
 use crate::table::translation::Translation;
 use crate::table::tsv::{self, Cell, Row, Table};
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,6 +20,11 @@ pub const STATE_MAX: u32 = 9_999_999;
 
 /// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
 const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
+
+/// The Latin, full-width and Arabic question marks.
+const QUESTION_MARKS: [char; 3] = ['?', '？', '؟'];
+/// The maximum number of words in a heading or caption that counts as a question.
+const QUESTION_WORDS_MAX: usize = 25;
 
 /// The slides of a table.
 #[derive(Debug, Default)]
@@ -110,6 +116,15 @@ impl Slide {
     pub fn heading_text(&self) -> &str {
         &self.heading().text
     }
+
+    /// Whether the slide asks something to which the answers of a guess can refer. A question
+    /// amid a long caption is rhetorical.
+    pub fn asks_question(&self) -> bool {
+        let asks = |text: &str| {
+            text.contains(QUESTION_MARKS) && text.split_whitespace().count() <= QUESTION_WORDS_MAX
+        };
+        !self.question.text.is_empty() || asks(self.heading_text()) || asks(&self.caption.text)
+    }
 }
 
 /// The navigation that a slide allows its reader, whether by button, key or swipe.
@@ -141,6 +156,9 @@ pub fn parse_slides(
     if !has_errors(&diagnostics[n_before..]) {
         let states = rows.iter().map(|row| row.state).collect();
         slide_scenes::report_unknown_slides(scenes, &states, source, diagnostics);
+    }
+    if let Some(highest) = find_highest_state(&table, &rows) {
+        slide_scenes::warn_if_renumbered(scenes, highest, diagnostics);
     }
 
     let named = rows.iter().filter_map(|numbered| {
@@ -256,6 +274,16 @@ fn number_and_sort_rows<'t>(
         rows.sort_by_key(|row| row.state);
     }
     rows
+}
+
+/// Returns the highest number that is written in the `state` column.
+fn find_highest_state(table: &Table, rows: &[NumberedRow<'_>]) -> Option<Spanned<u32>> {
+    let written = rows.iter().filter(|row| row.has_explicit_state);
+    let highest = written.max_by_key(|row| row.state)?;
+    Some(Spanned {
+        value: highest.state,
+        span: cell_in_column(table, highest.row, SlideColumn::State)?.span,
+    })
 }
 
 /// Parses the slide number of a row. Returns `None` if it is missing, invalid, or already in

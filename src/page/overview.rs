@@ -77,9 +77,9 @@ fn searchable_text(slide: &Slide, scene: Option<&Scene>) -> String {
     let play = scene.and_then(|scene| scene.play.as_ref());
     let beats = play.into_iter().flat_map(|play| &play.story.beats);
     // Answers are Markdown, whose markers are not displayed.
-    let answers: Vec<String> = play
+    let answers: Vec<String> = scene
         .into_iter()
-        .flat_map(|play| &play.answers)
+        .flat_map(|scene| scene.answers_on(slide))
         .map(|answer| answer.say.value.replace(['*', '`'], ""))
         .collect();
 

@@ -161,14 +161,11 @@ impl PageRenderer<'_> {
             exercise,
         } = printed.unwrap_or_default();
 
-        let answers = scene
-            .and_then(|it| it.play.as_ref())
-            .map(slide::build_answer_contexts);
         Sheet {
             page: &slide.page,
             state: slide.number,
             headings: self.build_heading_context(index, scene),
-            answers: answers.unwrap_or_default(),
+            answers: slide::build_answer_contexts(slide, scene),
             cover: self.is_cover(index),
             caption: caption.into_owned(),
             length: slide::word_count_class(&slide.caption.text),

@@ -3,6 +3,7 @@
 //!
 //! The page is no part of a site.
 
+use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
 use crate::draw::viewport::{BESIDE_PANEL, WIDE};
@@ -138,9 +139,8 @@ impl PageRenderer<'_> {
             picture: images.unwrap_or_default(),
             ..ScreenSheet::default()
         };
-        let has_question = !slide.question.text.is_empty();
         let mut sheets = match scene {
-            Some(scene) => self.build_scene_sheets(scene, opening, is_cover, has_question),
+            Some(scene) => self.build_scene_sheets(scene, opening, is_cover, slide),
             None => vec![opening],
         };
 
@@ -172,15 +172,17 @@ impl PageRenderer<'_> {
         scene: &Scene,
         opening: ScreenSheet,
         is_cover: bool,
-        has_question: bool,
+        slide: &Slide,
     ) -> Vec<ScreenSheet> {
+        let has_question = !slide.question.text.is_empty();
+
         // A file cannot check answers, so an exercise becomes its first variant and the answer.
         let variant = scene.exercise.as_ref().and_then(|it| it.variants.first());
         if let Some((variant, still)) = variant.zip(scene.first_variant_as_still_picture()) {
             let context = build_variant_context(scene, variant, &still, String::new());
             let options = context.parts.iter().filter(|it| it.actor.is_empty());
             let options = options.filter(|_| context.kind == "options");
-            let mut sheets = self.build_scene_sheets(&still, opening, is_cover, false);
+            let mut sheets = self.build_scene_sheets(&still, opening, is_cover, slide);
             sheets.push(sheets[0].clone());
             sheets[0].answers = options.map(|it| it.label.clone()).collect();
             sheets[0].text += &format!("<p><strong>{}</strong></p>", context.ask);
@@ -220,7 +222,7 @@ impl PageRenderer<'_> {
             sheets.push(sheets[0].clone());
         }
 
-        let answers = slide::build_answer_contexts(play).into_iter();
+        let answers = slide::build_answer_contexts(slide, Some(scene)).into_iter();
         sheets[0].answers = answers.map(|answer| answer.say).collect();
         for sheet in sheets.iter_mut().rev().skip(1) {
             sheet.asks = has_question;

@@ -208,7 +208,9 @@ impl<'a> PageRenderer<'a> {
             .and_then(|it| wire::serialize_scene_for_player(it, self.scene_mode));
         let script = self.select_script(slide, scene, wire.as_ref(), exercise.is_some());
         let play = play.zip(wire.as_ref());
-        let play = play.map(|(play, wire)| build_play_context(play, casts, self.looks, wire));
+        let answers = build_answer_contexts(slide, scene);
+        let play =
+            play.map(|(play, wire)| build_play_context(play, answers, casts, self.looks, wire));
 
         SlidePage {
             head: PageHead {
@@ -220,11 +222,7 @@ impl<'a> PageRenderer<'a> {
                 state: slide.number,
                 page: &slide.page,
                 headings: self.build_heading_context(index, scene),
-                score: is_last
-                    && scenes
-                        .iter()
-                        .flatten()
-                        .any(|scene| scene.has_quiz_answers()),
+                score: is_last && has_guesses(slides, scenes),
                 cover: is_cover,
                 caption,
                 points: count_text_steps(slide, scene),
@@ -690,6 +688,7 @@ pub fn word_count_class(text: &str) -> usize {
 
 fn build_play_context(
     play: &Play,
+    answers: Vec<AnswerContext>,
     casts: Vec<CastVariant>,
     looks: &RoleLooks,
     wire: &serde_json::Value,
@@ -718,7 +717,7 @@ fn build_play_context(
         causes: list_earlier_violations(&play.story),
         about: play.introduction_html.clone(),
         listing: listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks),
-        answers: build_answer_contexts(play),
+        answers,
         controls: control_html_by_key(play),
         values: !play.controls.values.is_empty(),
         opens_values: play.controls.opens_values,
@@ -818,10 +817,17 @@ pub(super) fn story_sentences_html(play: &Play) -> Vec<String> {
         .collect()
 }
 
+/// Whether readers can guess on any slide.
+fn has_guesses(slides: &[Slide], scenes: &[Option<&Scene>]) -> bool {
+    let mut pairs = slides.iter().zip(scenes);
+    pairs.any(|(slide, scene)| scene.is_some_and(|it| !it.answers_on(slide).is_empty()))
+}
+
 /// Lists the answers from which readers choose.
-pub(super) fn build_answer_contexts(play: &Play) -> Vec<AnswerContext> {
-    play.answers
+pub(super) fn build_answer_contexts(slide: &Slide, scene: Option<&Scene>) -> Vec<AnswerContext> {
+    scene
         .iter()
+        .flat_map(|scene| scene.answers_on(slide))
         .map(|answer| AnswerContext {
             say: answer.html.clone(),
             right: answer.is_right == Some(true),

@@ -236,6 +236,7 @@ fn parse_deck(
             .map(|scene| (scene.name.as_str(), scene.slides.as_slice()))
             .collect(),
         is_complete: slides.is_complete,
+        last_state: settings.as_ref().and_then(|it| it.last_state.clone()),
     };
 
     let has_numbered_pages = deprecations::assumes_numbered_pages(files);
@@ -247,10 +248,8 @@ fn parse_deck(
         has_numbered_pages,
         diagnostics,
     )?;
-    for slide in deck.slides.iter_mut().filter(|_| !slides.has_neighbours) {
-        for text in [&mut slide.caption, &mut slide.more, &mut slide.notes] {
-            deck::links::disable_links_to_other_decks(&mut text.html);
-        }
+    if !slides.has_neighbours {
+        deck.keep_links_only_to(&[]);
     }
     Some(deck)
 }

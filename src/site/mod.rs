@@ -202,7 +202,18 @@ pub fn build(
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let mut site = build_one_language(inputs, None, "", on_progress, diagnostics)?;
+    build_among(inputs, None, on_progress, diagnostics)
+}
+
+/// Like [`build`]. If the `folders` of all decks in the site are known, links to any other deck
+/// become plain text. They are not a part of [`Series`], whose fields other programs rely on.
+pub(crate) fn build_among(
+    inputs: &Inputs,
+    folders: Option<&[&str]>,
+    on_progress: &mut ProgressCallback<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Site> {
+    let mut site = build_one_language(inputs, folders, None, "", on_progress, diagnostics)?;
     content::warn_about_ignored_translations(&inputs.content, diagnostics);
     let languages = content::translation_languages(&inputs.content);
     if !languages.is_empty() {
@@ -244,6 +255,7 @@ fn build_translation(
     let site = translation.and_then(|translation| {
         let site = build_one_language(
             inputs,
+            None,
             Some(&translation),
             original_language,
             on_progress,
@@ -351,6 +363,7 @@ pub fn find_missing_translations(
 /// used only with a translation.
 fn build_one_language(
     inputs: &Inputs,
+    folders: Option<&[&str]>,
     translation: Option<&Translation>,
     original_language: &str,
     on_progress: &mut ProgressCallback<'_>,
@@ -374,7 +387,10 @@ fn build_one_language(
         .map_or(deck::settings::DEFAULT_THEME, |deck| &deck.settings.theme);
     // The templates are checked even if the deck has errors, so one build reports both.
     let templates = Templates::new(&files, theme, &words, diagnostics);
-    let deck = deck.filter(|_| !has_errors(diagnostics))?;
+    let mut deck = deck.filter(|_| !has_errors(diagnostics))?;
+    if let Some(folders) = folders {
+        deck.keep_links_only_to(folders);
+    }
 
     let all_scenes = &scenes;
     let scenes = scenes_by_slide(&deck, all_scenes);

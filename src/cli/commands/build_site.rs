@@ -9,7 +9,7 @@ use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
 use crate::cli::{
-    BUILD_FAILED, Failure, build_and_print_diagnostics, commit_staged_output, eprint_escaped,
+    BUILD_FAILED, Failure, build_among_and_print_diagnostics, commit_staged_output, eprint_escaped,
     format_changed_files, print_diagnostics, print_unless_quiet, read_build_inputs,
     stage_site_files,
 };
@@ -80,7 +80,8 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
             &warn_about_scripts_beside_studio(&inputs.templates),
         );
     }
-    let sites = build_all_decks(&deck_options, inputs, site.downloads)?;
+    let folders: Vec<&str> = decks.iter().map(|deck| deck.name.as_str()).collect();
+    let sites = build_all_decks(&deck_options, inputs, &folders, site.downloads)?;
 
     let cards: Vec<(String, Card)> = decks
         .iter()
@@ -223,6 +224,7 @@ fn options_for_series_deck(options: &Options, deck: &DeckFolder) -> Options {
 fn build_all_decks(
     deck_options: &[Options],
     inputs: Vec<Inputs>,
+    folders: &[&str],
     downloads: bool,
 ) -> Result<Vec<Site>, Failure> {
     let originals = if downloads {
@@ -233,7 +235,7 @@ fn build_all_decks(
     let sites = deck_options
         .iter()
         .zip(inputs)
-        .map(|(deck_options, inputs)| build_deck_for_publishing(deck_options, inputs));
+        .map(|(deck_options, inputs)| build_deck_for_publishing(deck_options, inputs, folders));
     // The first failure must not keep the others from being built.
     let sites: Vec<Result<Site, Failure>> = sites.collect();
 
@@ -268,10 +270,15 @@ fn add_downloads(options: &Options, inputs: &Inputs, site: &mut Site) -> Result<
     Ok(())
 }
 
-fn build_deck_for_publishing(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
+fn build_deck_for_publishing(
+    options: &Options,
+    inputs: Inputs,
+    folders: &[&str],
+) -> Result<Site, Failure> {
     let mut public = inputs.clone();
     let (mut site, previous_cache) =
-        build_and_print_diagnostics(options, inputs)?.ok_or(Failure::Content)?;
+        build_among_and_print_diagnostics(options, inputs, Some(folders))?
+            .ok_or(Failure::Content)?;
     files::save_search_cache(&options.content, &previous_cache, &site.checks);
 
     if site.card.change {

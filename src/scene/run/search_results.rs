@@ -3,10 +3,12 @@
 
 use crate::checker::finding::Unit;
 use crate::checker::result::SearchResult;
+use crate::deck::slides::Slide;
 use crate::diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::ClaimId;
 use crate::scene::Scene;
+use crate::scene::answer::Answer;
 use crate::scene::exercise::variant::VariantBuilder;
 use crate::scene::parse::options::RunQuery;
 use crate::scene::play::Play;
@@ -29,10 +31,10 @@ pub struct SceneSearchResults {
 }
 
 impl Scene {
-    /// Whether readers can choose an answer before its story.
-    pub fn has_quiz_answers(&self) -> bool {
-        let play = self.play.as_ref();
-        play.is_some_and(|play| !play.answers.is_empty())
+    /// Returns the answers that readers choose from on a slide: none, unless it asks a question.
+    pub fn answers_on(&self, slide: &Slide) -> &[Answer] {
+        let play = self.play.as_ref().filter(|_| slide.asks_question());
+        play.map_or(&[], |play| &play.answers)
     }
 
     /// Applies the search results. It is an error if the scene asks for a run that does not exist.
