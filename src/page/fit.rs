@@ -19,7 +19,7 @@ const FULL_BOX: BoxSize = (1184, 540);
 /// The box beside images.
 const BOX_BESIDE_IMAGES: BoxSize = (520, 540);
 /// The largest box below a drawn picture, which shrinks to make room for it.
-const CAPTION_BOX: BoxSize = (1184, 170);
+const CAPTION_BOX: BoxSize = (1184, 240);
 
 /// The smallest font size, in pixels.
 const FONT_SIZE_MIN: i32 = 18;
@@ -107,11 +107,10 @@ pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a str
 
 /// Whether a caption of this length class fits below a picture without scrolling.
 pub fn fits_below_picture(html: &str, length_class: usize) -> bool {
-    // As `[data-length]` in `slide.css`, where columns are 3rem apart.
-    let (size, columns) = [(32, 1), (26, 1), (22, 1), (18, 2)][length_class.clamp(1, 4) - 1];
-    let width = (CAPTION_BOX.0 - 48 * (columns - 1)) / columns;
-    let height = total_height_if_width_fits(&measure_html_blocks(html), width, size);
-    height.is_some_and(|height| height / columns <= CAPTION_BOX.1)
+    // As `[data-length]` in `slide.css`.
+    let size = [32, 26, 22, 17][length_class.clamp(1, 4) - 1];
+    let height = total_height_if_width_fits(&measure_html_blocks(html), CAPTION_BOX.0, size);
+    height.is_some_and(|height| height <= CAPTION_BOX.1)
 }
 
 /// A block of text, measured once for all font sizes.

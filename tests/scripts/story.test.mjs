@@ -8,7 +8,7 @@ import { heightsOf, placeLabels } from "../../web/player/draw/space_time_diagram
 import { fragment, fromFragment, isAsLinked } from "../../web/player/simulation/link.js";
 import { lastOf, storyOf, unticked } from "../../web/player/simulation/story.js";
 import { playRun } from "../../web/player/simulation/timeline.js";
-import { isAllOf, isTold } from "../../web/player/simulation/story_timing.js";
+import { isTold } from "../../web/player/simulation/story_timing.js";
 import { readBy } from "../../web/player/simulation/causes.js";
 import {
   action, binary, call, everyone, register, role, set, truth,
@@ -57,22 +57,6 @@ test("once a claim does not hold, nothing gets a ✓", () => {
   assert.equal(unticked(said, 9, verdict("✕ Too much.")), said);
   assert.equal(unticked(said, 10, verdict("✕ Too much.")), "Client 1 pays. Server 1 is glad.");
   assert.equal(unticked(said, 10, verdict("✓ Goal.")), said);
-});
-
-test("a click continues a story only if it is all that the next sentence needs", () => {
-  const asks = (at, id) => [at, "do", id, 0];
-  const one = scene({ cast: [2, 2] });
-  const fits = (clicks, click = ["act", 0]) =>
-    isAllOf(one, [clicks, [], [[900, [], []]], 1], 1, click);
-  assert.ok(fits([asks(5, 0)]) && fits([asks(5, 0)], ["do", 0, 0]));
-  assert.ok(!fits([asks(5, 1)]) && !fits([asks(1000, 0)]));
-  // Whoever clicks client 1 may want to do something else next.
-  assert.ok(!fits([asks(5, 0), asks(9, 0)]) && !fits([asks(5, 0), asks(9, 1)]));
-  assert.ok(!fits([asks(5, 0), [9, "kill", 2]]));
-  // Where actors act by themselves, a click does something else than their timers.
-  const waits = action("wait", false)([truth(true)], []);
-  const alone = scene({ drive: "auto", program: { roles: [role("lamp", [], [waits])] }, cast: [1] });
-  assert.ok(!isAllOf(alone, [[asks(5, 0)], [], [[900, [], []]], 1], 1, ["act", 0]));
 });
 
 test("of a long run only the last events are shown, but simultaneous ones stay together", () => {
@@ -154,7 +138,9 @@ test("a link to a beat opens the story at the end of that beat", () => {
     return [isTold(one, clicks), now];
   };
   assert.deepEqual([0, 1, 2, 999].map(at), [[true, 0], [true, 900], [true, 1700], [true, 1700]]);
-  assert.equal(fromFragment(scene(), "#beat=1"), undefined);
+  const isOther = (of) => [0, 2, 3, 99].map((beat) => fromFragment(of, `#beat=${beat}`).isOther);
+  assert.deepEqual(isOther(one), [false, false, true, false]);
+  assert.deepEqual(isOther(scene()), [false, true, true, false]);
 });
 
 test("an invalid link is ignored", () => {

@@ -151,7 +151,10 @@ class Recorder {
     const page = this.editor.frame.document;
     const status = page?.querySelector("[role=status]");
     if (!status) return;
-    const { x, y, width, height } = status.getBoundingClientRect();
+    const { x, y, width } = status.getBoundingClientRect();
+    // The sentence will also get the room that the caption takes during free play.
+    const lowest = page?.querySelector(".reminder:not([hidden])") ?? status;
+    const height = lowest.getBoundingClientRect().bottom - y;
     Object.assign(this.#field.style, {
       left: `${x}px`,
       top: `${y}px`,

@@ -66,6 +66,7 @@ const KEYS = {
   values: ["Values in a table beside the picture"],
   endings: ["List how runs end, after this word"],
   seeds: ["Seeds of other runs"],
+  delays: ["Shortest and longest message delay", "In milliseconds."],
   slides: ["Numbers of other slides that show it"],
   grid: ["Grid of lists"],
   "grid.list": ["The list"],

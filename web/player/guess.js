@@ -2,7 +2,7 @@
  * The question of a slide, and the answers from which readers choose before the story. At the end
  * of the story, the headline takes the place of the question, and the right answer is marked.
  *
- * @import { Run } from "./types.js"
+ * @import { Run, Scene } from "./types.js"
  */
 import { find, findAll } from "../make.js";
 import { word } from "../words.js";
@@ -12,16 +12,17 @@ import { HEAR, hereNumber, tellTalk } from "../reader/talk.js";
 /**
  * Whether the story has ended. A reader who leaves it after that still knows how it ends. What
  * readers were dared to do ends when they have done it, or know that it cannot be done.
- * @type {(run: Run, isInVain: boolean) => boolean}
+ * @type {(scene: Scene, run: Run, isInVain: boolean) => boolean}
  */
-function hasEnded(run, isInVain) {
+function hasEnded(scene, run, isInVain) {
   if (find(".dare")) return isInVain || !!run.verdict();
 
-  const story = run.story();
-  if (!story) return false;
-  const last = story[2].length;
-  if (run.told()) return run.beat() === last && !run.moves;
-  return run.clicks.length > 0 && run.ahead() === last;
+  const last = scene.stories[0]?.[2].length;
+  if (run.clickedBeat()) return run.clickedBeat() === last && run.isOver();
+
+  const beats = run.story()?.[2].length;
+  if (run.told()) return run.beat() === beats && !run.moves;
+  return run.clicks.length > 0 && run.ahead() === beats;
 }
 
 /**
@@ -38,9 +39,9 @@ function mark(answer, mark) {
 
 /**
  * Starts the answers of the page. The returned function updates them and the headline.
- * @type {(run: Run) => (isInVain?: boolean) => void}
+ * @type {(scene: Scene, run: Run) => (isInVain?: boolean) => void}
  */
-export function guessOf(run) {
+export function guessOf(scene, run) {
   const heading = find("h1.asks");
   const answers = findAll(".guess button");
 
@@ -61,8 +62,8 @@ export function guessOf(run) {
   };
 
   const draw = (isInVain = false) => {
-    const ended = hasEnded(run, isInVain);
-    const isTold = ended && !!run.told();
+    const ended = hasEnded(scene, run, isInVain);
+    const isTold = ended && !!(run.told() || run.clickedBeat());
 
     // With other lines or numbers, the headline may be false.
     heading?.classList.toggle("answered", ended && run.isWhole());

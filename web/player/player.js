@@ -24,6 +24,7 @@ import { listingOf } from "./listing.js";
 import { offer } from "./menu.js";
 import { still } from "./draw/messages.js";
 import { itemsOf } from "./simulation/offers.js";
+import { reminderOf } from "./reminder.js";
 import { Run, SPEEDS } from "./run.js";
 import { prepare } from "./simulation/scene.js";
 import { scrubberOf } from "./scrubber.js";
@@ -75,6 +76,8 @@ function listen(scene, run) {
     const element = target.closest?.("[data-click]");
     const about = element && ABOUT.get(element);
     if (!element || !about) return;
+    // The notice of a reset would cover the caption.
+    say("");
 
     /** @type {(what: Act, ...more: number[]) => void} */
     const does = (what, ...more) => run.click(what, ...about.ids, ...more);
@@ -89,7 +92,11 @@ function listen(scene, run) {
   };
 
   const main = find("main");
-  main.addEventListener("click", (/** @type {Event} */ event) => press(event.target));
+  main.addEventListener("click", (/** @type {MouseEvent} */ { target, detail }) => {
+    // If the pointer left the focus on an actor, the next key would draw a frame around it.
+    if (detail) find("svg.stage :focus:not([data-click=menu])")?.blur();
+    press(target);
+  });
   main.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
     const isOnPicture = /** @type {Element} */ (event.target).closest("svg.stage");
     if (!isOnPicture || (event.key !== "Enter" && event.key !== " ")) return;
@@ -124,7 +131,8 @@ function followLinks(scene, run) {
     const linked = fromFragment(scene, hash);
     if (linked) {
       run.open(linked);
-      if (linked.asksTooMuch) say(word("asks_too_much"));
+      // A page only writes links with clicks that it allows, and adds a check to them.
+      if (linked.asksTooMuch) say(linked.check ? word("other_version") : word("asks_too_much"));
       else compare(linked);
     } else {
       run.reset();
@@ -282,6 +290,7 @@ function startPlayer(parts) {
     drawGuess(isInVain);
     markWays(scene, run, begun, isUnsolved);
     const look = markPicture(scene, told, beat, knower);
+    drawReminder(hasLeft && !isInVain);
     sayAbout(moment, begun, aboutDare, knower);
     drawCause(run, stage.hasBlame());
 
@@ -297,7 +306,7 @@ function startPlayer(parts) {
   const knows = knowerOf(scene, draw);
   const run = new Run(scene, draw);
   const drawRule = listingOf(scene, run);
-  const drawGuess = guessOf(run);
+  const drawGuess = guessOf(scene, run);
   const drawHint = hintOf();
   const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw) || [];
   const drawScrubber = scrubberOf(scene, run);
@@ -305,6 +314,7 @@ function startPlayer(parts) {
   const panels = new Panels(scene, run, draw);
   const drawSwitches = switchesOf(scene, run);
   const drawNumbers = parts.numbersOf?.(scene, run);
+  const drawReminder = reminderOf();
   const sayAbout = sayerOf(scene, run);
   const follow = followerOf();
 

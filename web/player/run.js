@@ -2,16 +2,17 @@
  * The run that the reader plays: its clicks, its current time, and the earlier runs that it
  * branched off from.
  *
- * @import { Act, Branch, Click, Linked, Scene, Story } from "./types.js"
+ * @import { Act, Branch, Click, Linked, Scene, Story, Timeline } from "./types.js"
  */
 import { tellTalk } from "../reader/talk.js";
 import { addressKeeper } from "./address.js";
 import { Clock, WORK_MAX } from "./clock.js";
+import { raw } from "./simulation/evaluate.js";
 import { fragment } from "./simulation/link.js";
 import { strike } from "./simulation/scene.js";
 import { isOfNumbers } from "./simulation/strike.js";
 import { playRun } from "./simulation/timeline.js";
-import { beatAt, endOf, isAllOf, isTold, storyOf, telling } from "./simulation/story_timing.js";
+import { beatAt, endOf, isTold, storyOf, telling } from "./simulation/story_timing.js";
 
 export const SPEEDS = [1, 2, 4, 0.5];
 const BRANCHES_MAX = 8;
@@ -19,6 +20,10 @@ const BRANCHES_MAX = 8;
  * The time between two moves where readers deliver messages; the same as in src/scene/run/dare.rs.
  */
 const MOVE_MS = 1000;
+
+/** The state of all actors at the end of a run, as text. @param {Timeline} played */
+const stateOf = ({ world }) => JSON.stringify(
+  world.actors.map(({ alive, apart, registers }) => [alive, apart || 0, ...registers.map(raw)]));
 
 /**
  * The reader's run of a scene. Beats are those of the story that is being told; beat 0 is the
@@ -40,6 +45,8 @@ export class Run {
   #draw;
   #keep;
   #clock;
+  /** The results of `clickedBeat`, which replays the story. @type {WeakMap<Timeline, number>} */
+  #clickedBeats = new WeakMap();
 
   /**
    * @param {Scene} scene
@@ -132,23 +139,46 @@ export class Run {
     return story ? beatAt(story, isOneBeat ? this.#clock.until : this.now) : 0;
   }
 
+  /**
+   * The beat that the reader has reached by doing what the slide's story does, one click per beat,
+   * or else 0. The story goes on from there, so that nobody has to watch the same step twice.
+   */
+  clickedBeat() {
+    const { clicks, played } = this;
+    const scene = this.#scene;
+    const [story] = scene.stories;
+    if (!story || this.told() || !played.rests || (this.story() ?? story) !== story) return 0;
+
+    // Leaving the story is stored as a click, too.
+    const beat = clicks.length + (this.#hasLeft() ? beatAt(story, clicks[0][0]) - 1 : 0);
+    if (!beat || beat > story[2].length) return 0;
+
+    if (!this.#clickedBeats.has(played)) {
+      const told = playRun(scene, 0, telling(scene), endOf(story, beat));
+      this.#clickedBeats.set(played, stateOf(told) === stateOf(played) ? beat : 0);
+    }
+    return this.#clickedBeats.get(played) ?? 0;
+  }
+
   /** The beat to which `next` leads. */
   ahead() {
     const story = this.story() || this.#scene.stories[0];
     if (!story) return 0;
+    if (this.clickedBeat()) return this.clickedBeat() + 1;
     return this.#hasLeft() ? beatAt(story, this.clicks[0][0]) : this.beat() + 1;
   }
 
   /** Goes to the next beat, or back to the story. Returns whether it did. */
   next() {
-    if (this.#hasLeft()) return this.#comeBack();
+    const clicked = this.clickedBeat();
+    if (!clicked && this.#hasLeft()) return this.#comeBack();
     const [first] = this.#scene.stories;
     const story = first && (this.told() || first);
-    if (!story) return false;
+    if (!story || clicked === story[2].length) return false;
 
     if (!isTold(this.#scene, this.clicks)) {
       if (this.clicks.length) this.#branch();
-      this.#tell();
+      this.#tell(0, endOf(story, clicked));
     }
 
     const beat = this.beat();
@@ -221,13 +251,10 @@ export class Run {
   }
 
   /**
-   * Handles a click. One in the past starts a branch.
+   * Handles a click, and plays until nothing more happens. One in the past starts a branch.
    * @type {(act: Act, ...about: number[]) => void}
    */
   click(act, ...about) {
-    // A reader who does what the story does next stays in the story.
-    if (this.#isNext(act, about) && this.next()) return;
-
     const { clicks, played } = this;
     const { verdict } = played;
     const isNetwork = this.#scene.drive === "network";
@@ -253,15 +280,6 @@ export class Run {
     if (isBroken) this.#clock.stop();
     else this.#clock.go(Infinity);
     this.share();
-  }
-
-  /**
-   * Whether a click does only what the story does next anyway.
-   * @type {(act: Act, about: number[]) => boolean}
-   */
-  #isNext(act, about) {
-    const story = this.clicks.length ? this.told() : this.story();
-    return !!story && isAllOf(this.#scene, story, this.beat() + 1, [act, ...about]);
   }
 
   /** Plays or pauses. */
@@ -339,15 +357,21 @@ export class Run {
   again() {
     this.#branch();
     const from = this.#hasLeft() ? this.clicks[0][0] : 0;
-    this.#change((this.seed + 1) % this.#scene.seeds.length, this.clicks, from);
+    this.#change(this.#nextSeed(), this.clicks, from);
     this.#clock.go(Infinity);
     this.share();
   }
 
+  #nextSeed() {
+    return (this.seed + 1) % this.#scene.seeds.length;
+  }
+
+  /** Goes back to the opening. After free play, the next try gets other delays. */
   reset() {
+    const hasPlayed = !this.told() && (this.clicks.length > 0 || this.now > 0);
     this.branches = [];
     this.#strike(this.#scene.lacks);
-    this.#change(0, [], 0);
+    this.#change(hasPlayed ? this.#nextSeed() : this.seed, [], 0);
     this.to(0);
   }
 

@@ -1,16 +1,26 @@
 /** The script of a page without a player. */
 import "../older.js";
+import { find } from "../make.js";
+import { word } from "../words.js";
 import { arrange } from "./arrange.js";
 import { startArranging } from "./fit_text.js";
 import { pressKept } from "./keys.js";
 import { startPoints } from "./points.js";
+import { say } from "./say.js";
 import { start } from "./start.js";
 import { startTabs } from "./tabs.js";
+
+/** Says so if the address leads into a run or a story, which this picture must once have played. */
+function noticeOldLink() {
+  const isStill = find("svg.stage") && !find("[data-points]");
+  if (isStill && /#(run=|play=|beat=(?!0|99))/.test(location.hash)) say(word("other_version"));
+}
 
 addEventListener("DOMContentLoaded", () => {
   start();
   startArranging(arrange);
   startTabs(() => {});
   startPoints();
+  noticeOldLink();
   pressKept();
 });

@@ -18,6 +18,8 @@ import { isAction, isByHand } from "./world.js";
 
 /** The format of the links that we write. */
 const FORMAT = 2;
+/** From this number on, a link to a beat means the last one, however long the story is. */
+const LAST_BEAT = 99;
 /** The sign for an empty list of labels. */
 const NOTHING = ".";
 
@@ -138,8 +140,11 @@ export function fromFragment(scene, hash) {
   const opening = { seed: 0, clicks: [], now: 0, moves: false, without: scene.lacks };
   const [, beat] = hash.match(/^#beat=(\d{1,3})$/) || [];
   const [story] = scene.stories;
-  if (beat && story) {
-    return { ...opening, clicks: telling(scene), now: endOf(story, Number(beat)) };
+  if (beat) {
+    const nth = Number(beat);
+    const isOther = nth > (story?.[2].length ?? 0) && nth < LAST_BEAT;
+    if (!story) return { ...opening, isOther };
+    return { ...opening, clicks: telling(scene), now: endOf(story, nth), isOther };
   }
 
   const [core, format, check] = hash.split(/_(\d+)\.?/);
@@ -152,11 +157,14 @@ export function fromFragment(scene, hash) {
   // The link may be for another cast.
   const asWas = { ...scene, ...withoutLines(scene, asked) };
 
+  // A link that ends in a check has not been cut off, so the slide once had its actors and seed.
+  const unfit = check ? { ...opening, isOther: true } : undefined;
+
   /** @type {Click[]} */
   const clicks = [];
   for (const word of words.split(".").filter(Boolean)) {
     const click = clickOf(asWas, word);
-    if (!click) return undefined;
+    if (!click) return unfit;
     clicks.push(click);
   }
 
@@ -166,7 +174,7 @@ export function fromFragment(scene, hash) {
   const found = !format && foundRun(scene, stories, run.seed, clicks, run.now);
   if (found) return { ...run, ...found };
 
-  if (!seeds[run.seed] || clicks.length > constants.events) return undefined;
+  if (!seeds[run.seed] || clicks.length > constants.events) return unfit;
   const allowed = clicks.filter((click) => isAllowed(asWas, click));
   const asksTooMuch = allowed.length < clicks.length || without.length < asked.length;
   return { ...run, clicks: allowed, asksTooMuch, check };

@@ -8,7 +8,6 @@
 import { word } from "../../words.js";
 import { chosen, valueOrMissing } from "./evaluate.js";
 import { sentenceOf, unticked } from "./story.js";
-import { isByHand } from "./world.js";
 
 /**
  * The clicks of a run that tells a story: the slide's own, or that of a struck-out line.
@@ -38,30 +37,6 @@ export const endOf = ([, , beats], beat) => (beat ? beats[Math.min(beat, beats.l
 /** The beat at a time in milliseconds. @type {(story: Story, time: number) => number} */
 export const beatAt = ([, , beats], time) =>
   time > 0 ? Math.min(beats.length, 1 + beats.filter(([end]) => end < time).length) : 0;
-
-/**
- * Whether a click is all that a reader would have to do for a beat to happen: the beat begins with
- * the same, and everything else in it follows by itself.
- * @type {(scene: Pick<Scene, "actors" | "drive">, story: Story, beat: number, click: any[])
- *   => boolean}
- */
-export function isAllOf({ actors, drive }, story, beat, [act, who, ...more]) {
-  const [from, to] = [endOf(story, beat - 1), endOf(story, beat)];
-  const [first, ...others] = story[0].filter(([at]) => at > from && at <= to);
-  const [, what = "", leads, ...how] = first || [];
-
-  const isSame = act === "do" ? `${[what, ...how]}` === `${[act, ...more]}`
-    : what.replace("do", "act") === act;
-
-  // Where actors act by themselves, a click never means what they do after some time.
-  const isTimed = drive === "auto" && what === "do" &&
-    !isByHand(actors[leads].rules[how[0]].trigger);
-
-  const role = (/** @type {number} */ id) => actors[id].role;
-  return isSame && !isTimed && leads === who && others.every(([, what, id, rule]) =>
-    /^(do|act)$/.test(what) && (id === who || role(id) !== role(who)) &&
-    !(what === "do" && isByHand(actors[id].rules[rule].trigger)));
-}
 
 /** The events during a beat. @type {(story: Story, run: Timeline, beat: number) => Happening[]} */
 export function eventsOf(story, run, beat) {
