@@ -480,7 +480,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let file = folder.path().join("large.svg");
     let path = file.to_str().expect("it is text");
-    let output = run_synod(root, &["picture", "large"]);
+    let output = run_synod(root, &["picture", "automatic"]);
     let (svg, err) = stdout_and_stderr(&output);
     assert_eq!((output.status.code(), err.as_str()), (Some(0), ""));
     assert!(
@@ -492,7 +492,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
         "{svg}"
     );
     assert!(
-        svg.contains("Proposer 2 crashes before it can tell anyone."),
+        svg.contains("Proposer 2 crashes before it can count the votes."),
         "{svg}"
     );
     let unpainted = shapes_without_fill(&svg);
@@ -502,7 +502,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
     // The same picture can be written to a file, and can replace itself there, but not a version
     // that the user has changed.
     for _ in 0..2 {
-        let output = run_synod(root, &["picture", "large", path]);
+        let output = run_synod(root, &["picture", "automatic", path]);
         assert_eq!(
             output.status.code(),
             Some(0),
@@ -512,7 +512,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
         assert_eq!(fs::read_to_string(&file).expect("it was written"), svg);
     }
     fs::write(&file, svg.replace("Proposer 2 crashes", "It crashes")).expect("it can be written");
-    let output = run_synod(root, &["picture", "large", path]);
+    let output = run_synod(root, &["picture", "automatic", path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(
         stdout_and_stderr(&output)

@@ -484,9 +484,9 @@ fn whatever_fits_is_offered() {
         ("scenes.toml", "drive = \"auto\"", "drive = |", "auto"),
         (
             "scenes.toml",
-            "replica gets request",
-            "replica gets re|",
-            "request",
+            "replica gets write",
+            "replica gets wr|",
+            "write",
         ),
         ("slides.tsv", "headline", "head|", "headline"),
         ("deck.toml", "theme", "th|", "theme"),

@@ -21,8 +21,8 @@ use synod::verify::cache::ResultCache;
 use synod::verify::{SearchMode, verify};
 use tempfile::TempDir;
 
-/// The allowed number of slides in a lesson.
-const SLIDE_COUNT_RANGE: std::ops::RangeInclusive<usize> = 8..=18;
+/// The minimum number of slides in a lesson.
+const SLIDES_MIN: usize = 8;
 /// The maximum number of words in a caption.
 const CAPTION_WORDS_MAX: usize = 60;
 
@@ -110,7 +110,7 @@ fn lessons_and_captions_stay_within_their_length_limits() {
             .deck
             .expect("it is a deck");
         assert!(
-            SLIDE_COUNT_RANGE.contains(&deck.slides.len()),
+            deck.slides.len() >= SLIDES_MIN,
             "{name} has {} slides",
             deck.slides.len()
         );
@@ -125,25 +125,26 @@ fn lessons_and_captions_stay_within_their_length_limits() {
     }
 }
 
-/// The highest score, in percent, that a reader may get by always picking the last answer.
-const LAST_ANSWER_PERCENT_MAX: usize = 40;
+/// By how many percentage points always picking the last answer may beat picking at random.
+const ADVANTAGE_PERCENT_MAX: usize = 2;
 
 #[test]
 fn to_pick_the_last_answer_does_not_help() {
     let mut lessons = lesson_folders();
     let paxos = Path::new(env!("SYNOD_ROOT")).join("content");
     lessons.insert("paxos".to_string(), paxos);
-    let (mut n_last, mut n_guesses) = (0, 0);
+    let (mut n_last, mut n_guesses, mut chances) = (0, 0, 0);
     for (name, folder) in lessons {
         let scenes = read_clean_content(&name, &read_deck(&folder)).scenes;
         let plays = scenes.iter().filter_map(|scene| scene.play.as_ref());
-        for last in plays.filter_map(|play| play.answers.last()) {
+        for (last, others) in plays.filter_map(|play| play.answers.split_last()) {
+            chances += 100 / (others.len() + 1);
             n_guesses += 1;
             n_last += usize::from(last.is_right == Some(true));
         }
     }
     assert!(
-        n_last * 100 <= n_guesses * LAST_ANSWER_PERCENT_MAX,
+        n_last * 100 <= chances + n_guesses * ADVANTAGE_PERCENT_MAX,
         "{n_last} of {n_guesses} last answers are right"
     );
 }

@@ -146,7 +146,7 @@ const MUTANTS: &[Mutant] = &[
         &[
             ("-1    durable  \"promised", "-1  \"promised"),
             ("  @keep-promise", ""),
-            ("-1    durable  \"at serial", "-1  \"at serial"),
+            ("-1    durable  \"voted at", "-1  \"voted at"),
             ("  @keep-vote", ""),
             ("none  durable  \"voted for", "none  \"voted for"),
             ("  @keep-request", ""),

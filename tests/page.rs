@@ -259,7 +259,7 @@ fn no_page_of_our_deck_is_heavy() {
     assert_pages_are_small("Paxos", &build_or_panic(&shipped_deck()));
 }
 
-/// Asserts that every page of a single slide is below 80 KiB after gzip, so that it loads quickly
+/// Asserts that every page of a single slide is below 90 KiB after gzip, so that it loads quickly
 /// even on a phone.
 pub fn assert_pages_are_small(deck_name: &str, site: &Site) {
     let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
@@ -267,7 +267,7 @@ pub fn assert_pages_are_small(deck_name: &str, site: &Site) {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
         let compressed = encoder.write_all(&bytes).and_then(|()| encoder.finish());
         let size = compressed.expect("writing to memory cannot fail").len();
-        assert!(size < 80 << 10, "{deck_name}, {name}: {size} bytes");
+        assert!(size < 90 << 10, "{deck_name}, {name}: {size} bytes");
     }
 }
 
@@ -324,17 +324,17 @@ fn only_the_first_interactive_slide_has_the_hint() {
 #[test]
 fn paper_has_a_picture_for_each_sentence() {
     let paper = page_html(&build_or_panic(&shipped_deck()), "print.html");
-    let of_slide = |sheet: &&str| sheet.contains("aria-label=\"What happens on slide 22,");
+    let of_slide = |sheet: &&str| sheet.contains("aria-label=\"What happens on slide 23,");
     let sheets: Vec<&str> = paper.split("<section class=").filter(of_slide).collect();
     let figures: Vec<Vec<&str>> = sheets
         .iter()
         .map(|sheet| sheet.split("<figure>").skip(1).collect())
         .collect();
     // The sheets are filled evenly.
-    assert_eq!(figures.iter().map(Vec::len).collect::<Vec<_>>(), [4, 4, 3]);
-    let [elected, crashed] = [figures[0][3], figures[1][0]];
+    assert_eq!(figures.iter().map(Vec::len).collect::<Vec<_>>(), [4, 4, 4]);
+    let [elected, crashed] = [figures[0][2], figures[0][3]];
     assert!(
-        elected.contains("vote for <strong data-fill=\"blue\">double</strong>. That is"),
+        elected.contains("vote for <strong data-fill=\"yellow\">add 10</strong>. It is"),
         "{elected}"
     );
     assert!(

@@ -219,14 +219,7 @@ pub fn parse_deck_scenes_in_language(
     language: &str,
     scenes_toml: &[u8],
 ) -> BTreeMap<String, Scene> {
-    let protocols = [
-        "single",
-        "broadcast",
-        "primary",
-        "majorities",
-        "paxos",
-        "game",
-    ];
+    let protocols = ["single", "broadcast", "primary", "paxos"];
     let protocols = protocols.map(|name| {
         (
             name,

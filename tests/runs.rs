@@ -22,7 +22,9 @@ use synod::simulation::claims;
 use synod::simulation::moves;
 use synod::simulation::settle::Drive;
 use synod::simulation::story_timing::{self, UnscheduledBeat};
-use synod::simulation::timeline::{Click, ClickAction, RunConfig, Timeline, Until, play_run};
+use synod::simulation::timeline::{
+    Click, ClickAction, RunConfig, Timeline, Until, hash_world, play_run,
+};
 use synod::simulation::timing::Timing;
 use synod::simulation::world::{Rules, Step, World};
 
@@ -373,60 +375,74 @@ fn a_run_played_further_begins_the_same() {
     }
 }
 
-/// Slides 15 to 21 each tell what happens with or without a rule.
 #[test]
-fn without_a_rule_the_balances_differ() {
+fn each_slide_of_the_walkthrough_starts_where_the_last_one_ended() {
     let scenes = shipped_scenes();
-    let ends = [
-        ("prepare", false),
-        ("promise", false),
-        ("accept", true),
-        ("vote", false),
-        ("elected", false),
-        ("learn", true),
-        ("small", true),
+    let names = [
+        "request", "prepare", "promise", "accept", "vote", "elected", "learn",
     ];
-    for (name, agree) in ends {
-        let scene = find_play(&scenes, name);
-        let rules = scene.rules();
-        let claim = rules
-            .program
-            .find_claim("agreement")
-            .expect("it is claimed");
-        let agreement = &rules.program.claims[claim].condition;
-        let end = &scene.story.run.world;
-        let holds = claims::condition_holds_in_world(rules, agreement, end).expect("no fault");
-        assert_eq!(holds, agree, "{name}");
-        let learnt = find_actor(rules, "learner", 2);
-        assert_ne!(*register_value(rules, end, learnt, "request"), Value::None);
+    for pair in names.windows(2) {
+        let end = &find_play(&scenes, pair[0]).story.run.world;
+        let start = &find_play(&scenes, pair[1]).opening;
+        assert_eq!(hash_world(end, false), hash_world(start, false), "{pair:?}");
+    }
+}
+
+/// Returns clicks on both clients, in either order and up to a second apart.
+fn races() -> impl Iterator<Item = Vec<Click>> {
+    let gaps = (0..=1_000).step_by(250);
+    gaps.flat_map(|gap_ms| {
+        [0, 1].map(|first| {
+            let mut clicks = both_client_clicks();
+            clicks.rotate_left(first);
+            clicks[1].time_ms = gap_ms;
+            clicks
+        })
+    })
+}
+
+/// Returns the different values that the three actors of a role hold in a register.
+fn distinct_values(play: &Play, world: &World, role: &str, register: &str) -> Vec<Value> {
+    let actors = (1..=3).map(|number| find_actor(play.rules(), role, number));
+    let mut values: Vec<Value> = actors
+        .map(|actor| register_value(play.rules(), world, actor, register).clone())
+        .collect();
+    values.dedup();
+    values
+}
+
+#[test]
+fn on_slide_5_every_other_try_desynchronises_the_replicas() {
+    let scenes = shipped_scenes();
+    let play = find_play(&scenes, "broadcast");
+    for clicks in races() {
+        for seed in 0..play.timings.len() {
+            let run = play_run(play.run_config(seed), &clicks, Until::Rest).expect("it plays");
+            let balances = distinct_values(play, &run.world, "replica", "balance");
+            assert_eq!(balances.len() > 1, seed % 2 == 0, "seed {seed}: {clicks:?}");
+        }
     }
 }
 
 #[test]
-fn slide_5_has_a_seed_that_desynchronises_and_one_that_does_not() {
+fn slide_23_has_a_winner_within_20_seconds_despite_any_one_crash() {
     let scenes = shipped_scenes();
-    let scene = find_play(&scenes, "broadcast");
-    let rules = scene.rules();
-    let out_of_sync = rules
-        .program
-        .find_claim("out_of_sync")
-        .expect("it is claimed");
-    let out_of_sync = &rules.program.claims[out_of_sync].condition;
-    let ends: Vec<bool> = (0..scene.timings.len())
-        .map(|timing| {
-            play_run(scene.run_config(timing), &both_client_clicks(), Until::Rest)
-                .expect("it plays")
-                .world
-        })
-        .map(|world| {
-            claims::condition_holds_in_world(rules, out_of_sync, &world).expect("no fault")
-        })
-        .collect();
-    assert!(ends[0], "the first run shows the point: {ends:?}");
-    assert!(
-        ends.contains(&false),
-        "another shows that it need not be: {ends:?}"
-    );
+    let play = find_play(&scenes, "automatic");
+    // The actors from 2 to 7 are the proposers and the acceptors.
+    for (mut clicks, victim) in (2..=7).flat_map(|id| races().map(move |race| (race, id))) {
+        clicks.push(Click {
+            time_ms: 2_500,
+            action: ClickAction::ActorFault(Fault::Kill, ActorId(victim)),
+        });
+        for seed in 0..play.timings.len() {
+            let run = play_run(play.run_config(seed), &clicks, Until::Time(20_000));
+            let learnt = distinct_values(play, &run.expect("it plays").world, "learner", "request");
+            assert!(
+                learnt.len() == 1 && learnt[0] != Value::None,
+                "seed {seed}: {clicks:?}"
+            );
+        }
+    }
 }
 
 #[test]

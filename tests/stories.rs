@@ -81,7 +81,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
     let scenes = reference_runs::shipped_scenes();
     let promise = "        send promise(s, voted, request) to p";
     let takes_up = "        request = v\n        say \"{self} takes on";
-    let idle = "role learner\n    request = none  durable  \"carried out\"\n";
+    let idle = "role learner\n    request = none  durable  \"request\"\n";
     let yawns = "    yawned = no or yes\n\n    action yawn\n        when yawned = no\n        \
                  yawned = yes\n        say \"{self} yawns.\"\n";
     let notes =
@@ -110,7 +110,7 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
             assert!(paxos.contains(old), "{name}: {old}");
             paxos = paxos.replacen(old, &new, if old == ", queued" { 99 } else { 1 });
         }
-        let others = ["single", "broadcast", "primary", "majorities"];
+        let others = ["single", "broadcast", "primary"];
         let mut texts: Vec<(&str, Vec<u8>)> = others
             .iter()
             .map(|name| (*name, text(name).into_bytes()))
@@ -141,13 +141,13 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
 /// Without the line that makes a proposer adopt an earlier vote, the same story elects a different
 /// request.
 #[test]
-fn without_adopt_the_story_of_slide_22_elects_the_other_request() {
+fn without_adopt_the_story_of_slide_23_elects_the_other_request() {
     let scenes = reference_runs::shipped_scenes();
-    let whole = scenes["large"].play.as_ref().expect("it plays");
+    let whole = scenes["automatic"].play.as_ref().expect("it plays");
     let [struck] = whole.switch_variants.as_slice() else {
         panic!("one line can be struck out")
     };
-    for (play_of, expected) in [(whole, "double"), (struck, "add_10")] {
+    for (play_of, expected) in [(whole, "add_10"), (struck, "double")] {
         let stage = RunConfig {
             story: Some(&whole.story.schedule),
             ..play_of.run_config(0)
@@ -170,17 +170,16 @@ fn without_adopt_the_story_of_slide_22_elects_the_other_request() {
 #[test]
 fn a_translated_story_is_the_same_run() {
     let scenes = String::from_utf8(read_content_file("scenes.toml")).expect("it is text");
-    let said =
-        "The vote with the **highest serial** counts. So proposer 1 gives up its own request.";
+    let said = "Proposer 3 must **adopt** the highest-serial vote reported.";
     assert!(scenes.contains(said));
-    let german = "Die Stimme mit der **höchsten Nummer** zählt. Also verzichtet Antragsteller 1 auf seine eigene Anfrage.";
+    let german = "Antragsteller 3 muss die Stimme mit der höchsten Nummer **übernehmen**.";
     let german = reference_runs::parse_deck_scenes_in_language(
         "de",
         scenes.replace(said, german).as_bytes(),
     );
     let english = reference_runs::shipped_scenes();
     let steps = |scenes: &BTreeMap<String, Scene>| {
-        let play = scenes["large"].play.as_ref().expect("it plays");
+        let play = scenes["automatic"].play.as_ref().expect("it plays");
         play.story
             .events()
             .iter()

@@ -66,7 +66,7 @@ pub async fn svg_plays_every_sentence(browser: &mut Browser) {
         }
         time += 200.0;
     }
-    assert_eq!(told.len(), 11, "{told:#?}");
+    assert_eq!(told.len(), 8, "{told:#?}");
     assert!(moved.len() > 40, "messages were at {} places", moved.len());
     let described = browser.text_content("desc").await;
     for sentence in told {
@@ -120,7 +120,7 @@ pub async fn reduced_motion_shows_all_sentences(browser: &mut Browser) {
         .map((text) => text.textContent.trim()).join(' ')";
     let seen = browser.eval(seen).await;
     let seen = seen.as_str().expect("it is text");
-    for words in ["1. Proposer 1 wants add 10", "11. Double stays elected."] {
+    for words in ["1. The client sends add 10", "8. Proposer 2 announces"] {
         assert!(seen.contains(words), "{seen}");
     }
     let inside = "[...document.querySelectorAll('.all text')].every((text) => {

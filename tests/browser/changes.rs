@@ -13,7 +13,7 @@ use std::path::Path;
 pub async fn no_change_makes_a_sentence_false(browser: &mut Browser) {
     let lessons = list_lessons()
         .into_iter()
-        .take(quick_or_full(0, usize::MAX))
+        .filter(|(name, _)| quick_or_full(name == "paxos-without", true))
         .map(|(name, _)| lesson_output_dir(&name, false));
     let (mut n_changes, mut n_differing) = (0, 0);
 

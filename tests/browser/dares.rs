@@ -3,7 +3,7 @@
 use crate::accessibility;
 use crate::deck::{HEADER, build_with_protocols, file_url, lesson_output_dir, page_file_name};
 use crate::engine::Browser;
-use crate::player::{click_element, open_slide};
+use crate::player::{click_element, open_slide_in};
 use crate::suite::quick_or_full;
 use fantoccini::key::Key;
 use serde_json::json;
@@ -139,7 +139,8 @@ pub async fn solution_has_the_fewest_moves(browser: &mut Browser) {
 /// Nobody can break Paxos. When the reader gives up, a click leaves out one of its rules, and then
 /// two learners end with different balances.
 pub async fn paxos_breaks_only_without_a_rule(browser: &mut Browser) {
-    open_slide(browser, 23, "").await;
+    let folder = lesson_output_dir("paxos-without", browser.needs_error_listener());
+    open_slide_in(browser, &folder, 17, "").await;
     assert_eq!(browser.eval(MOVES).await, json!("0 moves"));
     browser.click("[data-do=show]").await;
     browser

@@ -281,6 +281,13 @@ fn copy_shipped_content(name: &str) -> PathBuf {
     content
 }
 
+/// Builds the scenes of the shipped deck with another table.
+pub fn build_with_table(name: &str, table: &str) -> PathBuf {
+    let content = copy_shipped_content(name);
+    fs::write(content.join("slides.tsv"), table).expect("target can be written");
+    build_for_engine(&content, name, false)
+}
+
 /// Builds the shipped deck with this `--text-size` in its theme.
 pub fn build_with_text_size(size: &str) -> PathBuf {
     let folder = repository_root()
@@ -318,16 +325,16 @@ pub fn file_url(folder: &Path, page: &str) -> String {
     format!("file://{}", folder.join(page).display())
 }
 
-/// Returns the URL of a slide. The first slide is `index.html`, whatever its number.
-pub fn slide_url(folder: &Path, state: u32) -> String {
-    let own = page_file_name(state);
+/// Returns the URL of the slide that shows this number. Its page may have another one, and the
+/// first slide is always `index.html`.
+pub fn slide_url(folder: &Path, number: u32) -> String {
+    let mark = format!("data-slide=\"{number}\"");
+    let has_mark =
+        |page: &String| fs::read_to_string(folder.join(page)).is_ok_and(|it| it.contains(&mark));
+    let mut pages = [number].into_iter().chain(0..100).map(page_file_name);
     file_url(
         folder,
-        if folder.join(&own).is_file() {
-            &own
-        } else {
-            "index.html"
-        },
+        &pages.find(has_mark).expect("there is such a slide"),
     )
 }
 

@@ -289,19 +289,19 @@ pub async fn theme_persists_across_pages(browser: &mut Browser) {
 /// scrubber does not.
 pub async fn swipes_go_forward_and_back(browser: &mut Browser) {
     browser
-        .open(&file_url(browser.shipped_deck_dir(), "10.html"))
+        .open(&file_url(browser.shipped_deck_dir(), "12.html"))
         .await;
-    browser.wait_for_slide(10).await;
+    browser.wait_for_slide(12).await;
     let time = "document.querySelector('[data-do=scrubber]')";
     let body = "document.body";
     for (on, from, to, expected, beat) in [
-        (body, 300, 100, 11, 0),
-        (body, 200, 180, 11, 0),
-        (body, 300, 100, 12, 0),
-        (body, 300, 100, 12, 1),
-        (time, 300, 100, 12, 1),
-        (body, 100, 300, 12, 0),
-        (body, 100, 300, 11, 0),
+        (body, 300, 100, 13, 0),
+        (body, 200, 180, 13, 0),
+        (body, 300, 100, 14, 0),
+        (body, 300, 100, 14, 1),
+        (time, 300, 100, 14, 1),
+        (body, 100, 300, 14, 0),
+        (body, 100, 300, 13, 0),
     ] {
         browser
             .eval(&format!(

@@ -19,11 +19,13 @@ const EVENTS_MAX: usize = 120;
 pub fn read_slide_states(lesson_dir: &Path) -> Vec<u32> {
     let table = fs::read_to_string(lesson_dir.join("slides.tsv")).expect("it is there");
     let state = |line: &str| line.split('\t').next().and_then(|cell| cell.parse().ok());
-    table
-        .lines()
-        .skip(1)
+    let rows = table.lines().skip(1);
+    let mut states: Vec<u32> = rows
         .map(|line| state(line).expect("states are numbers"))
-        .collect()
+        .collect();
+    // Readers see the numbers in order, even if the pages have another.
+    states.sort_unstable();
+    states
 }
 
 /// The lessons to play: one in the quick suite; in the full one, all in Chromium, and three in the

@@ -32,6 +32,7 @@ mod engine;
 mod exercises;
 mod exports;
 mod faults;
+mod free_play;
 mod guesses;
 mod hints;
 mod imported;
@@ -107,6 +108,11 @@ in_every_engine! {
     #[ignore = "slow: tests/run full"]
     picture_layout::no_texts_overlap_in_any_cast,
     player::every_interactive_slide_plays_and_resets,
+    free_play::clicks_run_to_their_end_and_keep_the_caption,
+    free_play::reset_takes_the_next_seed,
+    free_play::walkthrough_and_demos_wait_for_clicks,
+    free_play::finale_needs_a_majority,
+    free_play::old_links_get_a_notice,
     player::status_texts_match_the_run,
     player::every_ending_links_to_a_run,
     player::link_restores_the_moment,
@@ -334,6 +340,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     controls::restarted_actor_no_longer_looks_crashed,
     changes::step_list_warns_about_a_changed_rule,
     changes::dare_offers_to_remove_only_lines,
+    free_play::long_caption_never_covers_the_picture,
     keys::swipes_go_forward_and_back,
     pointer::finger_draws_and_does_not_swipe,
     imported::room_is_shared_as_the_author_asks,

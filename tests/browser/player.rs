@@ -1,7 +1,7 @@
 //! Tests the player: clicks, moving through time, and links to moments. Also has the helpers with
 //! which other scenarios operate a slide.
 
-use crate::deck::{HEADER, build_with_protocols, file_url, large_output_dir, page_file_name};
+use crate::deck::{HEADER, build_with_protocols, file_url, large_output_dir, slide_url};
 use crate::engine::Browser;
 use crate::reference_runs;
 use crate::suite::quick_or_full;
@@ -20,14 +20,14 @@ const INTERACTIVE_SLIDES: [(u32, &str); 15] = [
     (4, "client 1"),
     (5, "client 2"),
     (6, "client 1"),
-    (12, "acceptor 1"),
+    (7, "client 1"),
     (14, "client 1"),
-    (15, "proposer 2"),
-    (16, "proposer 2"),
-    (17, "proposer 2"),
-    (18, "proposer 1"),
+    (15, "proposer 1"),
+    (16, "acceptor 1"),
+    (17, "proposer 1"),
+    (18, "acceptor 1"),
     (19, "proposer 1"),
-    (20, "proposer 1"),
+    (20, "learner 1"),
     (21, "client 1"),
     (22, "client 1"),
 ];
@@ -52,14 +52,11 @@ pub async fn open_large_slide(browser: &Browser, state: u32, fragment: &str) {
     .await;
 }
 
-async fn open_slide_in(browser: &Browser, folder: &Path, state: u32, fragment: &str) {
+pub async fn open_slide_in(browser: &Browser, folder: &Path, state: u32, fragment: &str) {
     // Changing only the fragment would not reload the page.
     browser.open("about:blank").await;
     browser
-        .open(&format!(
-            "{}{fragment}",
-            file_url(folder, &page_file_name(state))
-        ))
+        .open(&format!("{}{fragment}", slide_url(folder, state)))
         .await;
     browser.wait_for_slide(state).await;
     select_tab(browser, "steps").await;
@@ -174,7 +171,6 @@ pub async fn status_texts_match_the_run(browser: &mut Browser) {
         click_actor(browser, actor).await;
         seek_to_end(browser).await;
     }
-    assert_eq!(browser.text_content(".judged").await, "no disagreement");
     let logs = "[...document.querySelectorAll('[data-role=replica] [data-register=log]')].map((log) => log.dataset.value)";
     let logs = browser.eval(logs).await;
     let orders = [["double,add_10"; 3], ["add_10,double"; 3]];
@@ -186,7 +182,7 @@ pub async fn status_texts_match_the_run(browser: &mut Browser) {
     seek_to_end(browser).await;
     assert!(
         browser
-            .text_content(".judged")
+            .text_content(".judged:not(:empty)")
             .await
             .contains("no majority")
     );
@@ -219,7 +215,7 @@ pub async fn every_ending_links_to_a_run(browser: &mut Browser) {
     open_slide(browser, 21, "").await;
     let phase = "document.querySelector('[data-do=phase]').textContent";
     assert_eq!(browser.eval(phase).await, json!("idle"));
-    // A reader who does what the story does next stays in the story.
+    // A reader who does what the story does next continues it from there.
     for actor in ["client 1", "proposer 1"] {
         browser
             .wait_for(&format!(
@@ -230,8 +226,10 @@ pub async fn every_ending_links_to_a_run(browser: &mut Browser) {
         click_actor(browser, actor).await;
     }
     browser.wait_for(&format!("{phase} === 'preparing'")).await;
+    seek_to_end(browser).await;
+    browser.click("[rel=next]").await;
     browser
-        .wait_for("document.querySelector('main').dataset.beat === '2'")
+        .wait_for("document.querySelector('main').dataset.beat === '3'")
         .await;
 }
 

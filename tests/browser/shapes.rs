@@ -2,7 +2,9 @@
 //! cards that remain for scenes that ask for them, and for decks with an older player.
 
 use crate::accessibility::load_and_run_axe;
-use crate::deck::{HEADER, build_with_settings, file_url, repository_root, slide_url};
+use crate::deck::{
+    HEADER, build_with_settings, file_url, lesson_output_dir, repository_root, slide_url,
+};
 use crate::engine::Browser;
 use crate::peer_layout::FIND_OVERLAPS;
 use crate::player::actor_element_script;
@@ -80,8 +82,13 @@ const LOOKS: &str = "((svg) => [...svg.querySelectorAll('.figure')].map((actor) 
 /// paper.
 pub async fn colours_and_marks_equal_those_on_paper(browser: &mut Browser) {
     let shipped = browser.shipped_deck_dir();
+    let broken = lesson_output_dir("paxos-without", browser.needs_error_listener());
     let mut seen = String::new();
-    for (folder, states) in [(deck(), [SPREAD, SPLIT, 2]), (shipped, [5, 16, 22])] {
+    for (folder, states) in [
+        (deck(), [SPREAD, SPLIT, 2]),
+        (shipped, [5, 22, 23]),
+        (&broken, [1, 5, 13]),
+    ] {
         browser.open(&file_url(folder, "print.html")).await;
         let mut on_paper = Vec::new();
         for state in states {

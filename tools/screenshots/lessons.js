@@ -20,7 +20,7 @@ const END = "#beat=99";
  *   play?: (page: Page) => Promise<void>][]}
  */
 const SLIDES = [
-  ["values", "content", "22.html#beat=5", "Which value will win?"],
+  ["values", "content", "23.html#beat=7", "Can two different requests both be elected?"],
   ["grid", "lessons/raft", `9.html${END}`, "The last term counts first"],
   ["ring", "lessons/who-keeps-what", `2.html${END}`, "On a ring"],
   ["bars", "lessons/reads", `5.html${END}`, "Linearizable"],
@@ -103,6 +103,7 @@ export async function captureTalk(sandbox, camera) {
   const [presenter] = await Promise.all([context.waitForEvent("page"), slide.keyboard.press("s")]);
   await presenter.setViewportSize({ width: 1280, height: 720 });
   await presenter.getByRole("button", { name: "Pointer" }).waitFor();
+  await presenter.getByText("But replica 3 gets").first().waitFor();
   await camera.save(presenter, "presenter");
   await context.close();
 

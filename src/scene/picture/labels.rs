@@ -193,7 +193,9 @@ fn value_as_cells_or_dots(
 
             // The dots of one role say nothing about a set of another.
             let is_of_role = members().is_none_or(|role| role == of);
-            is_of_role.then(|| set_as_dots(play, *set, of, shows_majority))
+            // A single dot does not look like a count, but `0/1` does.
+            let has_several = play.cluster.actors_of_role(of).count() > 1;
+            (is_of_role && has_several).then(|| set_as_dots(play, *set, of, shows_majority))
         }
         _ => None,
     }

@@ -242,14 +242,20 @@ impl Node {
         match *msg {
             Msg::Request(request) if proposer.request.is_none() => proposer.request = Some(request),
             Msg::Promise(s, voted, request)
-                if proposer.phase == Phase::Preparing && s == proposer.serial =>
+                if proposer.phase == Phase::Preparing
+                    && s == proposer.serial
+                    && proposer.prepared.count_ones() < self.cast.majority() =>
             {
                 proposer.prepared |= bit;
                 if self.cast.adopts && voted > proposer.adopted {
                     (proposer.adopted, proposer.request) = (voted, request);
                 }
             }
-            Msg::Vote(s) if proposer.phase == Phase::Voting && s == proposer.serial => {
+            Msg::Vote(s)
+                if proposer.phase == Phase::Voting
+                    && s == proposer.serial
+                    && proposer.votes.count_ones() < self.cast.majority() =>
+            {
                 proposer.votes |= bit;
             }
             Msg::Refuse(s, highest)

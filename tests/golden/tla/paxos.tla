@@ -158,6 +158,7 @@ ProposerOnPromise1(self, m) ==
     IN
     /\ me.phase = "preparing"
     /\ m.s = me.serial
+    /\ Cardinality(me.prepared) < Majority(acceptors)
     /\ proposer' = [proposer EXCEPT
            ![self].prepared = me.prepared \cup {m.from},
            ![self].adopted  = IF holds THEN m.voted ELSE me.adopted,  \* @adopt
@@ -183,6 +184,7 @@ ProposerOnVote1(self, m) ==
     LET me == proposer[self] IN
     /\ me.phase = "voting"
     /\ m.s = me.serial  \* @same-serial
+    /\ Cardinality(me.votes) < Majority(acceptors)
     /\ proposer' = [proposer EXCEPT ![self].votes = me.votes \cup {m.from}]
     /\ proposer' # proposer
     /\ Receive(m)
@@ -217,7 +219,7 @@ ProposerOnRefuse1(self, m) ==
 
 \* on refuse(s, h) from a: no step, as it changes nothing and sends nothing.
 
-\* action give_up after 4000 to 6000
+\* action give_up after 9000 to 11000
 ProposerGiveUp(self) ==
     LET me == proposer[self] IN
     /\ me.phase = "preparing" \/ me.phase = "voting"
@@ -229,7 +231,7 @@ ProposerGiveUp(self) ==
            ![self].adopted  = -1]
     /\ UNCHANGED <<client, acceptor, learner, network>>
 
-\* action retry after 1500 to 3000
+\* action retry after 3000 to 7000
 ProposerRetry(self) ==
     LET me == proposer[self] IN
     /\ me.phase = "refused"

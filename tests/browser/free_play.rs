@@ -1,0 +1,194 @@
+//! Does what the captions of the Paxos deck tell readers to do.
+
+use crate::deck::{HEADER, build_with_table, slide_url};
+use crate::engine::Browser;
+use crate::player::{click_actor, open_slide};
+use serde_json::json;
+
+/// Replaces the page's clock with one that only `elapse(ms)` advances. Unlike the scrubber, that
+/// stops wherever the player would.
+const FAKE_CLOCK: &str = "(() => {
+    const frames = new Map();
+    let [time, id] = [0, 0];
+    performance.now = () => time;
+    window.requestAnimationFrame = (callback) => (frames.set(++id, callback), id);
+    window.cancelAnimationFrame = (id) => frames.delete(id);
+    window.elapse = (ms) => {
+        for (const end = time + ms; time < end;) {
+            time += 250;
+            for (const [id, frame] of [...frames]) if (frames.delete(id)) frame(time);
+        }
+    };
+})()";
+
+/// The actors to click in one election, in order.
+const ELECTION: [&str; 7] = [
+    "client", "proposer", "acceptor", "proposer", "acceptor", "proposer", "learner",
+];
+
+pub async fn clicks_run_to_their_end_and_keep_the_caption(browser: &mut Browser) {
+    for (state, clicks, balances) in [
+        (3, &["client 1"][..], "60 60 60"),
+        (4, &["client 1"], "60 60 50"),
+        (6, &["client 2"], "50 50 50"),
+        (6, &["client 2", "primary 1"], "100 100 100"),
+        (7, &["client 2", "primary 1"], "50 50 50"),
+    ] {
+        open(browser, state).await;
+        let caption = json!(browser.text_content(".caption").await);
+        click_each(browser, clicks, 5_000).await;
+        assert_eq!(values(browser, "balance").await, balances, "slide {state}");
+        let is_visible = format!("document.body.innerText.includes({caption})");
+        assert_eq!(browser.eval(&is_visible).await, true, "slide {state}");
+    }
+}
+
+pub async fn reset_takes_the_next_seed(browser: &mut Browser) {
+    for (state, verdicts) in [
+        (5, ["the replicas disagree", ""]),
+        (23, ["add 10 is elected", "double is elected"]),
+    ] {
+        open(browser, state).await;
+        for expected in verdicts {
+            click_each(browser, &["client 1"], 750).await;
+            click_each(browser, &["client 2"], 20_000).await;
+            assert_eq!(verdict(browser).await, expected);
+            // A second reset must not skip a run.
+            browser.click("[data-do=reset]").await;
+            browser.click("[data-do=reset]").await;
+        }
+    }
+}
+
+pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
+    let ready = "[...document.querySelectorAll('.ready')].map((it) => it.dataset.role).join()";
+    for (step, state) in (14..=20).enumerate() {
+        open(browser, state).await;
+        assert_eq!(browser.eval(ready).await, ELECTION[step]);
+        click_each(browser, &[&format!("{} 1", ELECTION[step])], 5_000).await;
+        assert_eq!(
+            browser.eval(ready).await,
+            *ELECTION.get(step + 1).unwrap_or(&"")
+        );
+    }
+
+    for (state, n_actors, majority) in [(21, 1, 1), (22, 3, 2)] {
+        open(browser, state).await;
+        for role in ELECTION {
+            assert_eq!(
+                values(browser, "balance").await,
+                vec!["50"; n_actors].join(" ")
+            );
+            let n_clicks = if matches!(role, "client" | "proposer") {
+                1
+            } else {
+                n_actors
+            };
+            for number in 1..=n_clicks {
+                click_each(browser, &[&format!("{role} {number}")], 5_000).await;
+            }
+        }
+        assert_eq!(
+            values(browser, "balance").await,
+            vec!["60"; n_actors].join(" ")
+        );
+        for count in ["prepared", "votes"] {
+            assert_eq!(
+                values(browser, count)
+                    .await
+                    .matches(char::is_numeric)
+                    .count(),
+                majority
+            );
+        }
+    }
+}
+
+pub async fn finale_needs_a_majority(browser: &mut Browser) {
+    for (crashes, balances, expected) in [
+        (
+            &["acceptor 1", "proposer 3", "learner 2"][..],
+            "100 50 100",
+            "double is elected",
+        ),
+        (
+            &["acceptor 1", "acceptor 2"],
+            "50 50 50",
+            "no majority: too few acceptors",
+        ),
+    ] {
+        open(browser, 23).await;
+        click_each(browser, &["client 2"], 1_000).await;
+        click_each(browser, crashes, 1_000).await;
+        browser.eval("window.elapse(16000)").await;
+        assert_eq!(values(browser, "balance").await, balances);
+        assert_eq!(verdict(browser).await, expected);
+    }
+}
+
+/// The slides that these links were made for had other values, actors, faults or sentences.
+pub async fn old_links_get_a_notice(browser: &mut Browser) {
+    for (state, fragment) in [
+        (5, "#run=0/1a1/300_2.x4f"),
+        (12, "#run=0/1a0/900_2.x4f"),
+        (12, "#beat=2"),
+        (16, "#run=0/1a3.900a5/2000_2.x4f"),
+        (16, "#beat=6"),
+        (22, "#run=0/1k4/1_2.x4f"),
+    ] {
+        open_slide(browser, state, fragment).await;
+        let notice = browser.text_content(".notice").await;
+        assert!(
+            notice.contains("different version"),
+            "{state}{fragment}: {notice}"
+        );
+    }
+}
+
+pub async fn long_caption_never_covers_the_picture(browser: &mut Browser) {
+    let caption = "Every server keeps its promise, whatever happens next. ".repeat(21);
+    let rows: String = (0..24)
+        .map(|state| format!("{state}\tPaxos\t{caption}\t1\t1\t1\t1\n"))
+        .collect();
+    let folder = build_with_table("long-captions", &format!("{HEADER}{rows}"));
+    let is_whole = "(([picture, ...below]) => picture.height > 250 && picture.top >= 0
+        && below.every(({ top }) => picture.bottom <= top + 1))(['.stage', '.under', '.controls']
+        .map((name) => document.querySelector(name).getBoundingClientRect()))";
+
+    for (width, height) in [(1280, 720), (1024, 768), (390, 844)] {
+        browser.set_viewport(width, height).await;
+        for state in [6, 14, 23] {
+            browser.open(&slide_url(&folder, state)).await;
+            browser.wait_for_slide(state).await;
+            assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+            click_actor(browser, "client 1").await;
+            assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+        }
+    }
+}
+
+async fn open(browser: &Browser, state: u32) {
+    open_slide(browser, state, "").await;
+    browser.eval(FAKE_CLOCK).await;
+}
+
+async fn click_each(browser: &Browser, actors: &[&str], pause_ms: u32) {
+    for actor in actors {
+        click_actor(browser, actor).await;
+        browser.eval(&format!("window.elapse({pause_ms})")).await;
+    }
+}
+
+/// Returns what all actors show for a register, separated by spaces.
+async fn values(browser: &Browser, register: &str) -> String {
+    let all = format!("[...document.querySelectorAll('[data-register={register}]')]");
+    let joined = browser
+        .eval(&format!("{all}.map((it) => it.dataset.value).join(' ')"))
+        .await;
+    joined.as_str().expect("it is text").to_string()
+}
+
+async fn verdict(browser: &Browser) -> serde_json::Value {
+    let all = "[...document.querySelectorAll('.judged')].map((it) => it.textContent).join('')";
+    browser.eval(all).await
+}
