@@ -190,8 +190,8 @@ const MUTANTS: &[Mutant] = &[
     (
         "nobody gives up waiting",
         &[(
-            "    action give_up after 4000 to 6000\n        when phase = preparing or phase = voting",
-            "    action give_up after 4000 to 6000\n        when phase = elected and attempts < 0",
+            "    action give_up after 9000 to 11000\n        when phase = preparing or phase = voting",
+            "    action give_up after 9000 to 11000\n        when phase = elected and attempts < 0",
         )],
     ),
     (

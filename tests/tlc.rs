@@ -238,8 +238,10 @@ fn parse_tlc_verdict(output: &str) -> Verdict {
 fn tlc_finds_as_many_states_of_paxos() {
     let program = shipped_protocol("paxos");
     // These numbers were counted by an independent interpreter, with clients that forget their
-    // answers.
-    let text = include_str!("../content/protocols/paxos.protocol");
+    // answers, and proposers that count beyond a majority.
+    let text = include_str!("../content/protocols/paxos.protocol")
+        .replace("        when count(prepared) < majority(acceptors)\n", "")
+        .replace("        when count(votes) < majority(acceptors)\n", "");
     let forgetful = parse_protocol(&text.replace("        answer = v\n", ""));
     for (case, states) in [
         (with_crashes(&[1, 1, 3, 1], &[1]), 1_082),
