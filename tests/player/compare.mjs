@@ -113,6 +113,8 @@ function compareRun(scene, given, counts) {
   // Playing it in steps gives the same run.
   const slow = playRun(scene, seed, clicks, 0);
   while (!slow.rests && slow.now < until) slow.advance(until, 7);
+  // The last step may have stopped between two events that are due at exactly that time.
+  if (!slow.rests) slow.advance(until);
   same("the verdict bit by bit", broken, judged(slow));
   same("events bit by bit", ours, eventsOf(slow));
   // Playing it click by click, each time from the previous run, gives the same run.
