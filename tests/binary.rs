@@ -6,7 +6,7 @@ use std::env;
 use std::process::Command;
 use std::sync::LazyLock;
 
-/// The path of the command, built from today's sources with the profile and features of the tests.
+/// The path of the command, built from today's sources with the profile of the tests.
 /// `SYNOD_BINARY` names another one.
 pub fn synod_binary() -> &'static str {
     static PATH: LazyLock<String> =
@@ -22,7 +22,6 @@ fn build() -> String {
 
     let status = Command::new(env!("CARGO"))
         .args(["build", "--quiet", "--bin", "synod"])
-        .args(cfg!(feature = "pdf").then_some("--features=pdf"))
         .arg("--profile")
         .arg(if profile == "debug" {
             "dev".as_ref()

@@ -121,7 +121,7 @@ fn readers_install_the_program_that_was_tested() {
     assert!(tried >= 3, "the programs are installed differently now");
 }
 
-/// A path such as `src/draw/look.rs` in a sentence must be an existing file of the project.
+/// A path such as `src/main.rs` in a sentence must be an existing file of the project.
 #[test]
 fn files_that_the_documentation_names_exist() {
     let mut tried = 0;

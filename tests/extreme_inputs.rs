@@ -40,7 +40,6 @@ fn a_cell_of_a_megabyte_is_one_short_message() {
 
 /// Markdown that could take quadratic time to parse.
 #[test]
-#[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
 fn no_caption_takes_long() {
     for piece in [
         "- ",
@@ -103,7 +102,6 @@ fn no_caption_takes_long() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
 fn a_file_that_is_no_text_at_all_is_a_few_messages() {
     for bytes in [
         vec![0xFF; 20_000_000],

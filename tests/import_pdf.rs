@@ -86,7 +86,6 @@ fn read_all_files(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn pages_keep_their_text_titles_and_links() {
     let desk = Desk::new();
     let links = "Read *more* <here>\nThe paper\n-> https://example.org/a?b&c\n\
@@ -117,7 +116,6 @@ fn pages_keep_their_text_titles_and_links() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn a_newer_pdf_keeps_inserted_slides_and_notes() {
     let desk = Desk::new();
     desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT, LEARN, LEADERS]);
@@ -162,7 +160,6 @@ fn a_newer_pdf_keeps_inserted_slides_and_notes() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn moved_pages_take_their_slides_along_and_deleted_ones_stay_out() {
     let desk = Desk::new();
     desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT, LEARN, LEADERS]);
@@ -189,7 +186,6 @@ fn moved_pages_take_their_slides_along_and_deleted_ones_stay_out() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn another_lecture_with_the_same_name_is_appended() {
     let desk = Desk::new();
     desk.import("slides.pdf", &[QUORUMS, PREPARE]);
@@ -201,7 +197,6 @@ fn another_lecture_with_the_same_name_is_appended() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn another_lecture_with_the_same_first_and_last_page_is_appended() {
     let desk = Desk::new();
     desk.import("one.pdf", &[QUORUMS, PREPARE, ACCEPT, LEADERS]);
@@ -210,7 +205,6 @@ fn another_lecture_with_the_same_first_and_last_page_is_appended() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn a_hidden_page_waits_until_it_is_back() {
     let desk = Desk::new();
     desk.import("paxos.pdf", &[QUORUMS, PREPARE, ACCEPT]);
@@ -230,7 +224,6 @@ fn a_hidden_page_waits_until_it_is_back() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn a_page_without_text_is_removed_like_any_other() {
     let desk = Desk::new();
     desk.import("Scan 1.pdf", &["", "", ""]);
@@ -239,7 +232,6 @@ fn a_page_without_text_is_removed_like_any_other() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
 fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
     let whole = make_pdf(&[QUORUMS]);
     let key = "00".repeat(32);
@@ -280,14 +272,4 @@ fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
         !is_ok && output.contains("the maximum is") && !desk.path("huge").exists(),
         "{output}"
     );
-}
-
-#[test]
-#[cfg(not(feature = "pdf"))]
-fn a_program_without_the_reader_says_how_to_get_it() {
-    let desk = Desk::new();
-    fs::write(desk.path("a.pdf"), make_pdf(&[QUORUMS])).expect("it can be written");
-    let (is_ok, output) = desk.run("", &["import", "a.pdf", "deck"]);
-    assert!(!is_ok && output.contains("--features pdf"), "{output}");
-    assert!(!desk.path("deck").exists());
 }

@@ -18,10 +18,7 @@ const SETTINGS: &str = "title = \"A deck\"\n";
 type DeckFiles = BTreeMap<String, Vec<u8>>;
 
 #[test]
-#[cfg_attr(
-    not(all(feature = "ci", target_arch = "x86_64")),
-    ignore = "slow, and only recorded for x86-64: tests/run ci"
-)]
+#[cfg_attr(not(target_arch = "x86_64"), ignore = "only recorded for x86-64")]
 fn builds_take_no_more_instructions_than_before() {
     // The difference between the two decks is the cost of 200 slides without the fixed costs.
     let [few, many] =

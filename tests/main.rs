@@ -2,7 +2,7 @@
 //!
 //! Unless started by `tests/run full`, slow tests are ignored or do less.
 //!
-//! `UPDATE_EXPECT=1 cargo test --release --features ci` rewrites the golden files. Review the diff
+//! `UPDATE_EXPECT=1 cargo test --release` rewrites the golden files. Review the diff
 //! before you commit it.
 
 #![allow(clippy::too_many_lines, reason = "a test may be a long list of cases")]

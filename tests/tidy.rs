@@ -6,22 +6,23 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The modules of the root package. Each may use the layers before its own, and `crates/`.
-const LAYERS: [&[&str]; 9] = [
+/// The modules of the generator. Each may use the layers before its own, and other packages.
+const LAYERS: [&[&str]; 5] = [
     &["deck"],
     &["scene"],
     &["draw", "verify"],
-    &["page", "trace"],
+    &["page"],
     &["archive", "site"],
-    &["import"],
-    &["workspace"],
-    &["studio"],
-    &["cli"],
 ];
+const GENERATOR: &str = "crates/generator/src";
+
+/// The modules that their own parts import in turn: a `Scene` holds its diagram, palette and
+/// exercise, which are computed from it. Modules leave this list, and none joins it.
+const KNOWN_CYCLES: [&str; 2] = ["scene", "scene::exercise"];
 
 #[test]
 fn modules_import_only_from_lower_layers() {
-    for (path, text) in files(&["src"], "rs") {
+    for (path, text) in files(&[GENERATOR], "rs") {
         let Some(module) = top_module(&path) else {
             continue;
         };
@@ -38,7 +39,6 @@ fn modules_import_only_from_lower_layers() {
     }
 }
 
-/// A file may use the `mod.rs` of the folders around it, which hold what their files share.
 #[test]
 fn imports_form_no_cycle() {
     let packages = fs::read_dir(root().join("crates")).expect("the folder is there");
@@ -62,7 +62,7 @@ fn imports_form_no_cycle() {
     }
 }
 
-/// Maps each module of a package to the other modules that it imports, except its ancestors.
+/// Maps each module of a package to the other modules that it imports.
 fn import_graph(src: &Path) -> BTreeMap<String, BTreeSet<String>> {
     let mut modules = BTreeMap::new();
     for (path, text) in files(&[src.to_str().expect("it is text")], "rs") {
@@ -80,7 +80,8 @@ fn import_graph(src: &Path) -> BTreeMap<String, BTreeSet<String>> {
         let used = imports
             .iter()
             .filter_map(|path| modules.keys().rfind(|module| is_within(path, module)))
-            .filter(|module| !is_within(name, module));
+            .filter(|module| *module != name)
+            .filter(|module| !KNOWN_CYCLES.contains(&module.as_str()) || !is_within(name, module));
         graph.insert(name.clone(), used.cloned().collect());
     }
     graph
@@ -94,7 +95,7 @@ fn imports(text: &str) -> BTreeSet<String> {
         .unwrap_or_default()
         .lines();
     let code = code
-        .filter(|line| !line.trim_start().starts_with("//"))
+        .filter(|line| !line.trim_start().starts_with("//") && !line.contains("#[cfg_attr(test"))
         .collect::<String>();
     let is_path = |c: char| c.is_alphanumeric() || matches!(c, '_' | ':');
     let path = |from: &str| from.chars().take_while(|c| is_path(*c)).collect::<String>();
@@ -143,8 +144,8 @@ fn the_command_and_its_tests_use_the_same_features() {
             .collect()
     };
 
-    let in_tests = features(&["--workspace", "--features=pdf", "--edges=normal,build,dev"]);
-    let missing: Vec<String> = features(&["--features=pdf", "--edges=normal,build"])
+    let in_tests = features(&["--workspace", "--edges=normal,build,dev"]);
+    let missing: Vec<String> = features(&["--edges=normal,build"])
         .difference(&in_tests)
         .cloned()
         .collect();
@@ -167,8 +168,8 @@ fn only_the_command_line_does_input_and_output() {
         "std::io::std",
     ];
     for (path, text) in sources() {
-        let is_binary = path.ends_with("src/main.rs") || path.ends_with("src/wheel_alias.rs");
-        if path.starts_with(root().join("src/cli")) || is_binary {
+        let is_tool = path.ends_with("build.rs") || path.ends_with("script_types.rs");
+        if path.starts_with(root().join("src")) || is_tool {
             continue;
         }
         for name in forbidden {
@@ -198,7 +199,12 @@ fn files_have_a_summary_and_short_lines() {
 #[test]
 fn the_architecture_map_names_every_folder() {
     let page = fs::read_to_string(root().join("docs/architecture.md")).expect("it is there");
-    for (parent, indent) in [("", ""), ("src", "  "), ("crates", "  ")] {
+    for (parent, indent) in [
+        ("", ""),
+        ("src", "  "),
+        ("crates", "  "),
+        (GENERATOR, "    "),
+    ] {
         for entry in fs::read_dir(root().join(parent)).expect("the folder is there") {
             let entry = entry.expect("it can be listed");
             let name = entry.file_name().to_string_lossy().into_owned();
@@ -323,9 +329,13 @@ fn layer(module: &str) -> Option<usize> {
     LAYERS.iter().position(|layer| layer.contains(&module))
 }
 
-/// The folder in `src/` that a file is in; none for `lib.rs` and `main.rs`.
+/// The folder of the generator that a file is in; none for `lib.rs`.
 fn top_module(path: &Path) -> Option<String> {
-    let first = path.strip_prefix(root().join("src")).ok()?.iter().next()?;
+    let first = path
+        .strip_prefix(root().join(GENERATOR))
+        .ok()?
+        .iter()
+        .next()?;
     let first = first.to_string_lossy().into_owned();
     (!first.ends_with(".rs")).then_some(first)
 }
@@ -344,7 +354,8 @@ fn files(folders: &[&str], extension: &str) -> Vec<(PathBuf, String)> {
         for entry in fs::read_dir(&folder).expect("the folder is there") {
             let path = entry.expect("it can be listed").path();
             if path.is_dir() {
-                folders.extend((!path.ends_with("node_modules")).then_some(path));
+                let is_ours = !path.ends_with("node_modules") && !path.is_symlink();
+                folders.extend(is_ours.then_some(path));
             } else if path.extension().is_some_and(|it| it == extension) {
                 let text = fs::read_to_string(&path).expect("sources are text");
                 files.push((path, text));

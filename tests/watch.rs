@@ -142,7 +142,6 @@ fn every_way_of_saving_is_one_build_where_nothing_is_told() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
 fn many_saves_are_as_many_builds_and_no_memory() {
     let watched = WatchProcess::start(create_temp_deck(), &[]);
     let first = watched.count_builds();
@@ -541,7 +540,7 @@ fn an_interrupt_ends_it_cleanly() {
 /// Whatever was edited before, pages and messages are those of a fresh build.
 #[test]
 fn a_watch_says_what_a_fresh_build_says() {
-    const LOCK: &str = include_str!("../src/workspace/starter/lock.protocol");
+    const LOCK: &str = include_str!("../crates/workspace/src/starter/lock.protocol");
     const FOUND: &str = "[scene.one]\nslides = [1]\nprotocol = \"lock\"\n\
         cast = { client = 2, server = 1 }\nwithout = [\"free\"]\nfind = \"one_at_a_time\"\n\
         guess = [{ say = \"One\", when = \"one_at_a_time\" }, \

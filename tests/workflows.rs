@@ -165,7 +165,7 @@ fn every_platform_is_tried_before_anything_is_released() {
 fn the_tests_run_for_every_push_and_every_pull_request() {
     let workflows = repository_workflows();
     let (tests, pages) = (&workflows["tests.yml"], &workflows["pages.yml"]);
-    let runs = |step: &Yaml| step["run"].as_str() == Some("tests/run ci");
+    let runs = |step: &Yaml| step["run"].as_str() == Some("tests/run");
     assert!(jobs_by_name(tests).values().any(|job| {
         job["steps"]
             .as_vec()
@@ -253,13 +253,35 @@ fn scripts_that_workflows_run_exist() {
                 .filter_map(|step| step["run"].as_str())
                 .flat_map(str::lines)
             {
-                let program = line.split_whitespace().next().unwrap_or_default();
-                // A program without a slash is installed on the machine.
-                let exists = !program.contains('/') || repository_root().join(program).is_file();
-                assert!(exists, "{name}, {job}: {program} is not there");
+                for script in scripts_in_command(line) {
+                    let exists = repository_root().join(script).is_file();
+                    assert!(exists, "{name}, {job}: {script} is not there");
+                }
             }
         }
     }
+}
+
+/// The files of the project that a line of shell runs, directly or through an interpreter.
+fn scripts_in_command(line: &str) -> Vec<&str> {
+    let commands = line.split(['&', '|', ';', '(']);
+    let programs = commands.filter_map(|command| {
+        let mut words = command.split_whitespace();
+        let runs_next = ["bash", "do", "else", "node", "python3", "sh", "then"];
+        words
+            .find(|word| !runs_next.contains(word) && !word.contains('=') && !word.starts_with('-'))
+    });
+    // A program without a slash is installed on the machine.
+    let is_path = |c: char| c.is_alphanumeric() || "/._-".contains(c);
+    programs
+        .filter(|it| it.contains('/') && it.chars().all(is_path))
+        .collect()
+}
+
+#[test]
+fn scripts_are_found_anywhere_in_a_command() {
+    let line = "a/b c/d && A=1 node --e f/g.js h/i | ls j/k";
+    assert_eq!(scripts_in_command(line), ["a/b", "f/g.js"]);
 }
 
 /// Returns the workflows of this repository and the example in the documentation.

@@ -56,7 +56,7 @@ function listCrates() {
   const wasm = "wasm32-unknown-unknown";
   const tree = ["tree", "--edges=normal,no-proc-macro", "--prefix=none"];
   const lines = [
-    cargo(...tree, "-psynod-slides", "--features=pdf", ...natives.map((it) => `--target=${it}`)),
+    cargo(...tree, "-psynod-slides", ...natives.map((it) => `--target=${it}`)),
     cargo(...tree, "-psynod-wasm", "-psynod-pdf-wasm", `--target=${wasm}`),
   ].join("\n");
   const shipped = new Set(lines.match(/^\S+ v\S+/gm));

@@ -26,7 +26,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     env:
       TARGET: ${{ matrix.target }}
-      PROGRAM: target/${{ matrix.target }}/published/synod${{ matrix.extension }}
+      PROGRAM: target/${{ matrix.target }}/release/synod${{ matrix.extension }}
       # Zig links against glibc 2.17, whatever the runner has.
       LINK: ${{ matrix.old_linux && '--zig --compatibility manylinux2014' || '' }}
     steps:

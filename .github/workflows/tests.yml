@@ -21,9 +21,9 @@ jobs:
             target
           key: tests-${{ hashFiles('Cargo.lock') }}
       - run: rustup component add clippy rustfmt
-      - run: tests/run ci
+      - run: tests/run
       # The quick suite leaves the studio out, but it is published, too.
       - run: src/studio/build
       - run: >-
-          cargo test --release --workspace --features pdf --test browser --test synod --
+          cargo test --release --workspace --test browser --test synod --
           --ignored --skip firefox --skip webkit in_the_studio the_page_is_quickly_loaded

@@ -1,13 +1,13 @@
 //! The command line: its commands and options, and the help for them.
 
 use crate::cli::render::browser::Size;
-use crate::deck::settings;
-use crate::page::context::ExitLink;
-use crate::scene::authoring::record::RecordingStop;
-use crate::scene::run::link::{self, RunLink};
-use crate::site::exam::SHEETS_MAX;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
+use generator::deck::settings;
+use generator::page::context::ExitLink;
+use generator::scene::authoring::record::RecordingStop;
+use generator::scene::run::link::{self, RunLink};
+use generator::site::exam::SHEETS_MAX;
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
 

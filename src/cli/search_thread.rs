@@ -1,13 +1,13 @@
 //! Runs the search job of a workspace on a thread, for `synod watch` and the language server.
 
-use crate::site::Progress;
-use crate::verify::session::SearchEvent;
-use crate::workspace::rebuild::{JobId, SearchJob, SearchOutcome};
+use generator::site::Progress;
+use generator::verify::session::SearchEvent;
 use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
+use workspace::rebuild::{JobId, SearchJob, SearchOutcome};
 
 /// How often progress is reported at most.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);

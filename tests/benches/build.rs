@@ -24,6 +24,21 @@ const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\tp
 const CAPTION: &str = "An *acceptor* compares the serial with the highest that it has committed to, \
                        and answers with the last vote it cast, if it has cast one.";
 
+const CODE: [(&str, &str); 3] = [
+    (
+        "go",
+        "func vote(term int) error {\n  if term < current { // stale\n    return errors.New(\"old\")\n  }\n}",
+    ),
+    (
+        "python",
+        "def vote(self, term):\n  if term < self.current:  # stale\n    raise ValueError(\"old\")\n  return 1",
+    ),
+    (
+        "java",
+        "void vote(int term) {\n  if (term < current) { // stale\n    throw new Error(\"old\");\n  }\n}",
+    ),
+];
+
 /// The template of all pages that hugo makes: a headline, a text and two links.
 const LAYOUT: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">\
     <title>{{ .Title }}</title><h1>{{ .Title }}</h1>{{ .Content }}\
@@ -46,7 +61,7 @@ fn main() {
 
     for (slides, turns) in [(24, 21), (1_000, 9), (10_000, 5)] {
         let content = folder.path().join(format!("deck-{slides}"));
-        write_text_deck(&content, slides);
+        write_deck(&content, slides, |_| CAPTION.to_string());
         let other = before.as_ref().map_or_else(
             || prepare_hugo_build(&folder.path().join(format!("hugo-{slides}")), slides),
             |before| Some(synod_build_command(before, &content)),
@@ -74,6 +89,26 @@ fn main() {
         before.as_ref().map(lessons).as_ref(),
         5,
     );
+
+    println!(
+        "\n{:<26}{:>10}{:>10}",
+        "24 slides with code", "colours", "plain"
+    );
+    for (language, code) in CODE {
+        let [coloured, plain] = [language, "text"].map(|language| {
+            let content = folder.path().join(language);
+            // The colours of equal blocks are computed only once.
+            let block = |n: u32| {
+                format!(
+                    "```{language}\n{}\n```",
+                    code.replace("vote", &format!("vote{n}"))
+                )
+            };
+            write_deck(&content, 24, |n| block(n).replace('\n', "<br>"));
+            synod_build_command(&synod, &content)
+        });
+        compare_builds(language, &coloured, Some(&plain), 21);
+    }
 }
 
 /// A program and its arguments. The output folder is appended when it runs.
@@ -194,10 +229,11 @@ fn measure_cpu_seconds(command: &CommandLine) -> Option<f64> {
     Some(times.split_whitespace().map(seconds).sum())
 }
 
-fn write_text_deck(content_dir: &Path, n_slides: u32) {
+fn write_deck(content_dir: &Path, n_slides: u32, caption: impl Fn(u32) -> String) {
     let mut table = HEADER.to_string();
     for state in 0..n_slides {
-        let _ = writeln!(table, "{state}\tSlide {state}\t{CAPTION}\t1\t1\t1\t0");
+        let caption = caption(state);
+        let _ = writeln!(table, "{state}\tSlide {state}\t{caption}\t1\t1\t1\t0");
     }
     fs::create_dir_all(content_dir).expect("it is new");
     fs::write(content_dir.join("deck.toml"), "title = \"A deck\"\n").expect("it can be written");

@@ -94,7 +94,7 @@ fn watch_large_deck() -> WatchProcess {
         }
         table += &format!("\tSlide {number}\t{CAPTION}x\n");
     }
-    let protocol = include_str!("../../src/workspace/starter/lock.protocol");
+    let protocol = include_str!("../../crates/workspace/src/starter/lock.protocol");
     WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &table),

@@ -138,13 +138,10 @@ in_every_engine! {
     slide_layout::current_step_is_marked_in_every_panel,
     slide_layout::embedded_slide_shows_only_picture_and_controls,
     slide_layout::slide_works_in_an_initially_hidden_frame,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     player::random_clicks_break_nothing,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     switches::line_can_be_struck_out_and_restored,
     numbers::changing_a_number_updates_picture_and_result,
     dares::seat_is_sold_twice_in_two_moves,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     dares::paxos_breaks_only_without_a_rule,
     dares::next_shows_the_answer_first,
     dares::dead_end_says_why,
@@ -157,16 +154,12 @@ in_every_engine! {
     player::player_matches_the_reference_runs,
     edge_cases::texts_are_never_parsed_as_markup,
     edge_cases::key_on_an_actor_affects_only_that_actor,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     edge_cases::failing_or_endless_run_stops_with_a_message,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     edge_cases::links_cannot_contain_forbidden_clicks,
     talk::key_starts_a_talk,
     talk::talk_ignores_messages_from_other_pages,
     talk::keys_move_both_windows_by_one_beat,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     talk::windows_recover_after_reload_and_close,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     talk::windows_stay_in_sync,
     talk::single_file_deck_plays,
     talk::unpacked_archive_plays_offline,
@@ -183,7 +176,6 @@ in_every_engine! {
     editor_blocks::pdf_page_is_left_alone,
     editor_paste::pasted_text_keeps_its_form,
     editor_paste::dropped_files_arrive_or_get_an_answer,
-    #[cfg_attr(not(feature = "pdf"), ignore = "tests/run ci")]
     imported::dropped_pdf_becomes_slides,
     imported::blocks_and_lines_of_code_appear_in_steps,
     imported::clicks_do_what_they_do_in_other_programs,
@@ -198,17 +190,14 @@ in_every_engine! {
     editor_scenes::values_become_a_game_or_a_run,
     editor_scenes::counterexample_becomes_a_slide,
     editor_scenes::picture_follows_its_settings,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     editor_window::editor_passes_axe,
     editor_window::keyboard_alone_makes_a_slide,
     editor_window::talk_leads_back_to_the_editor,
     editor_window::endless_search_blocks_nothing,
     editor_window::own_scripts_stay_out_of_the_editor,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     editor_random::random_typing_loses_nothing,
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_slide_plays_and_resets,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     shapes::colours_and_marks_equal_those_on_paper,
     shapes::value_travels_to_its_receiver_and_fills_it,
     shapes::partition_is_a_wall,
@@ -324,17 +313,13 @@ in_one_engine! { with_a_network_log, LOGGING_CHROMIUM:
 }
 
 in_one_engine! { in_a_window, FULL_CHROMIUM:
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     motion::hidden_tab_pauses_the_run,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     motion::reduced_motion_shows_arrows,
 }
 
 in_one_engine! { in_chromium_only, CHROMIUM:
     editor_text::other_keyboards_and_input_methods_work,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     editor_window::editor_fits_and_its_buttons_stay,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     changes::no_change_makes_a_sentence_false,
     changes::story_yields_although_its_conditions_hold,
     controls::restarted_actor_no_longer_looks_crashed,
@@ -354,14 +339,12 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     powerpoint::texts_stay_text,
     powerpoint::story_has_a_slide_per_sentence,
     powerpoint::files_of_others_are_not_replaced,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     powerpoint::site_offers_downloads_without_notes,
     animated_svg::reduced_motion_shows_all_sentences,
     #[ignore = "slow: tests/run full"]
     edge_cases::page_stays_responsive_in_a_message_storm,
     #[ignore = "slow: tests/run full"]
     player::random_clicks_leak_no_memory,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     picture_layout::pictures_fit_small_screens,
     #[ignore = "slow: tests/run full"]
     slide_layout::layout_is_the_same_on_every_slide,
@@ -370,18 +353,15 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     shapes::still_picture_shows_the_messages_that_matter,
     shapes::shapes_are_visible_with_forced_colours,
     dares::solution_has_the_fewest_moves,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     resting_messages::messages_rest_apart_after_each_sentence,
     #[ignore = "slow: tests/run full"]
     peer_layout::peers_do_not_overlap_in_any_cast,
     #[ignore = "slow: tests/run full"]
     peer_layout::moving_messages_rarely_cover_a_text,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     peer_layout::nothing_overlaps_in_the_shipped_deck,
     lessons::no_text_is_covered_in_any_lesson,
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_passes_axe,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     lessons::front_page_links_to_every_lesson,
     lessons::front_page_pictures_play_on_click,
     lessons::last_slide_leads_to_the_next_lesson,
@@ -391,7 +371,6 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     talk::presenter_window_works_without_an_audience,
     talk::slide_ignores_a_foreign_parent_frame,
     player::play_is_disabled_without_a_demo,
-    #[cfg_attr(not(feature = "ci"), ignore = "slow: tests/run ci")]
     screens::sentence_and_picture_are_visible_in_every_window,
     ordinary_slides::ordinary_slides_fit_every_screen,
     ordinary_slides::page_works_in_a_window_too_low_for_its_image,

@@ -21,7 +21,7 @@ function findExecutable() {
   } catch {
     return fail(
       `the package ${name} is not installed; reinstall without --omit=optional. If it does not ` +
-        "exist for this system, run `cargo install --locked --features pdf synod-slides`",
+        "exist for this system, run `cargo install --locked synod-slides`",
     );
   }
 }

@@ -9,7 +9,8 @@ import { shape } from "../player/draw/shape.js";
 import { button, hint, labelled, openDialog, plainText, section } from "./widgets.js";
 
 /**
- * The starters of `src/workspace/edit/animation.rs`, each with the points and lines of its icon.
+ * The starters of `crates/workspace/src/edit/animation.rs`, each with the points and lines of its
+ * icon.
  * @type {[name: string, title: string, note: string, points: number[][], lines: string][]}
  */
 const STARTERS = [

@@ -22,8 +22,8 @@ import { EditorState, StateEffect, StateField, Transaction } from "@codemirror/s
 import { Decoration, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 
 /**
- * Sends a query about a text to `src/workspace/ide/code.rs`. If it fails, the response has none of
- * these keys.
+ * Sends a query about a text to `crates/workspace/src/ide/code.rs`. If it fails, the response has
+ * none of these keys.
  * @typedef {(query: "highlights" | "diagnostics" | { completions: number }, text: Text) =>
  *   Promise<any>} Ask
  */

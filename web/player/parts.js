@@ -1,5 +1,5 @@
 /**
- * The parts of the player that only some slides need. src/page/player_features.rs knows which
+ * The parts of the player that only some slides need. crates/generator/src/page/player_features.rs knows which
  * slides do.
  */
 import "./simulation/lists.js";

@@ -1,7 +1,7 @@
 /**
  * The types that the player's modules share.
  *
- * `WireScene` is what a page contains: src/page/wire.rs writes it. The types up to `Program` are
+ * `WireScene` is what a page contains: crates/generator/src/page/wire.rs writes it. The types up to `Program` are
  * those of crates/protocol/src/program.rs, with the same names, as far as the player uses them. All
  * values of other types are created by the player and are never stored.
  *
@@ -105,7 +105,7 @@
  * @property {any} [diagram] the settings of the diagram, which only its own script knows
  * @property {Constants} constants
  *
- * @typedef {object} WirePalette see src/scene/picture/palette.rs
+ * @typedef {object} WirePalette see crates/generator/src/scene/picture/palette.rs
  * @property {[text: string, fill: string][]} words
  * @property {[text: string, mark: string][]} marks
  * @property {([register: number, isByEquality: boolean] | null)[]} sources by role

@@ -1,7 +1,10 @@
 /** Shows text to the reader: below the picture, or as a notice. */
 import { find } from "../make.js";
 
-/** The numbers of words above which the font gets smaller; the same as in `src/page/slide.rs`. */
+/**
+ * The numbers of words above which the font gets smaller; the same as in
+ * `crates/generator/src/page/slide.rs`.
+ */
 const LENGTHS = [25, 40, 70];
 
 /** The place for text below the picture: first the caption, then what happens. */

@@ -19,7 +19,7 @@
 //! items. Everything else is internal, and can change at any time.
 
 #[doc(hidden)]
-pub use synod_slides::*;
+pub use {generator::*, tla, trace, workspace, workspace::import, workspace::studio};
 
 /// The command line.
 #[cfg(not(target_family = "wasm"))]
@@ -31,49 +31,49 @@ pub mod cli {
 
 /// Errors and warnings, with their positions in the input.
 pub mod diagnostic {
-    pub use synod_slides::diagnostic::{
+    pub use generator::diagnostic::{
         CellWarning, Diagnostic, Diagnostics, Severity, SheetCell, Source, Span, has_errors, report,
     };
     #[doc(hidden)]
-    pub use synod_slides::diagnostic::{
+    pub use generator::diagnostic::{
         CellWarning as Note, Span as Place, has_errors as any_mistake, *,
     };
 
     /// The remedy for an error.
     pub mod help {
         #[doc(hidden)]
-        pub use synod_slides::diagnostic::help::Suggestion as Instead;
-        pub use synod_slides::diagnostic::help::{Help, Suggestion};
+        pub use generator::diagnostic::help::Suggestion as Instead;
+        pub use generator::diagnostic::help::{Help, Suggestion};
     }
 }
 
 /// A build, its inputs and its results.
 pub mod site {
-    pub use synod_slides::page::chunks::Contents;
-    pub use synod_slides::page::context::Card;
-    pub use synod_slides::page::series::Series;
-    pub use synod_slides::site::{
+    pub use generator::page::chunks::Contents;
+    pub use generator::page::context::Card;
+    pub use generator::page::series::Series;
+    pub use generator::site::{
         BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site, build,
     };
     #[doc(hidden)]
-    pub use synod_slides::site::{BuildOptions as Extras, ProgressCallback as OnBuild, *};
-    pub use synod_slides::verify::SearchMode;
-    pub use synod_slides::verify::cache::ResultCache;
-    pub use synod_slides::verify::session::{SearchEvent, Verdict};
+    pub use generator::site::{BuildOptions as Extras, ProgressCallback as OnBuild, *};
+    pub use generator::verify::SearchMode;
+    pub use generator::verify::cache::ResultCache;
+    pub use generator::verify::session::{SearchEvent, Verdict};
 }
 
 // The earlier paths of types that are now in `site`.
 
 #[doc(hidden)]
 pub mod page {
-    pub use synod_slides::page::{chunks as contents, *};
+    pub use generator::page::{chunks as contents, *};
 }
 
 #[doc(hidden)]
 pub mod verify {
-    pub use synod_slides::verify::{SearchMode as Searches, *};
+    pub use generator::verify::{SearchMode as Searches, *};
 
     pub mod session {
-        pub use synod_slides::verify::session::{SearchEvent as News, *};
+        pub use generator::verify::session::{SearchEvent as News, *};
     }
 }

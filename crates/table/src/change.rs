@@ -1,4 +1,4 @@
-//! Describes a change to a table. `synod-table-file` writes it to the file.
+//! Describes a change to a table. [`crate::patch`] writes it to the file.
 
 /// A change to a table. Rows are indices into [`crate::tsv::Table::rows`], and columns are named
 /// as in the header, without their type.

@@ -1,5 +1,5 @@
-//! Parses tables (TSV, CSV, Markdown, the cells of a sheet) and TOML files into values with source
-//! spans, and edits TOML in place.
+//! Parses tables (TSV, CSV, Markdown, spreadsheets) and TOML files into values with source spans,
+//! and edits them in place.
 //!
 //! This crate knows the file formats, but not what the values mean.
 
@@ -8,6 +8,8 @@ pub mod apostrophe;
 pub mod cells;
 pub mod change;
 pub mod header;
+pub mod patch;
+pub mod sheet;
 pub mod toml_patch;
 pub mod toml_reader;
 pub mod toml_syntax;

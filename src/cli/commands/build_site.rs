@@ -1,33 +1,33 @@
 //! Turns several decks into one folder each and a front page that links to them. Writes everything
 //! or nothing.
 
-use crate::archive::{self, Files};
 use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
+use crate::cli::build::{
+    BUILD_FAILED, build_among_and_print_diagnostics, commit_staged_output, format_changed_files,
+    read_build_inputs, stage_site_files,
+};
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
-use crate::cli::{
-    BUILD_FAILED, Failure, build_among_and_print_diagnostics, commit_staged_output, eprint_escaped,
-    format_changed_files, print_diagnostics, print_unless_quiet, read_build_inputs,
-    stage_site_files,
-};
-use crate::deck::image;
-use crate::deck::raster_image;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
-use crate::page::context::Card;
-use crate::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, url_to_copy_deck_in_studio};
-use crate::site::screen::Selection;
-use crate::site::{self, BuildOptions, Folder, Inputs, Site};
-use crate::words;
-use crate::workspace::deck_files::to_project_files;
+use crate::cli::terminal::print::{eprint_escaped, print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
+use generator::archive::{self, Files};
+use generator::deck::image;
+use generator::deck::raster_image;
+use generator::page::context::Card;
+use generator::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, url_to_copy_deck_in_studio};
+use generator::site::screen::Selection;
+use generator::site::{self, BuildOptions, Folder, Inputs, Site};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::env;
 use std::path::Path;
 use std::time::Instant;
-use table_file::sheet;
+use table::sheet;
+use workspace::deck_files::to_project_files;
 
 /// The files of the studio, as `src/studio/build` makes them.
 const STUDIO_FILES: [&str; 9] = [
@@ -348,7 +348,7 @@ fn warn_about_scripts_beside_studio(templates: &Folder) -> Diagnostics {
 
 #[cfg(test)]
 mod tests {
-    use crate::site::Folder;
+    use generator::site::Folder;
 
     #[test]
     fn only_the_files_that_a_deck_uses_are_public() {

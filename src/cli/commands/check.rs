@@ -1,14 +1,14 @@
 //! Checks a deck without writing anything, and prints its diagnostics for people or as JSON.
 
 use crate::cli::arguments::Options;
-use crate::cli::{
-    Failure, build_and_print_diagnostics, print_bytes, print_unless_quiet, read_build_inputs,
-};
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Span, report};
-use crate::site::{self, BuildOptions, Inputs};
-use crate::workspace::ide::diagnostics::quick_fixes;
+use crate::cli::build::{build_and_print_diagnostics, read_build_inputs};
+use crate::cli::failure::Failure;
+use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
+use diagnostic::{Diagnostic, Diagnostics, Severity, Span, report};
+use generator::site::{self, BuildOptions, Inputs};
 use serde::Serialize;
 use std::ops::ControlFlow;
+use workspace::ide::diagnostics::quick_fixes;
 
 /// The maximum number of diagnostics in a report. The counts include the others.
 const REPORTED_MAX: usize = 1000;

@@ -1,14 +1,13 @@
 //! Turns a protocol of the deck into files for another model checker.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::files;
 use crate::cli::fs::output::{OutputKind, StagedOutput};
-use crate::cli::{Failure, print_diagnostics, print_unless_quiet};
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
-use crate::protocol;
-use crate::protocol::program::Program;
-use crate::site::Inputs;
-use crate::tla;
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
+use generator::site::Inputs;
+use protocol::program::Program;
 use std::path::Path;
 
 /// Writes a protocol as a TLA+ module with its configurations.

@@ -2,22 +2,23 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::commands::new_deck::{command_to_watch, write_deck_folder};
+use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::pdf_reader::{self, convert_pdf};
+use crate::cli::terminal::print::{print_unless_quiet, print_warning};
 use crate::cli::watch::save::save_files;
-use crate::cli::{Failure, print_unless_quiet, print_warning};
-use crate::deck::image;
-use crate::diagnostic::format_count_with_noun;
-use crate::import::markdown::import_markdown;
-use crate::import::pdf::{self, PdfDocument};
-use crate::site::Inputs;
-use crate::site::content::TABLE_EXTENSIONS;
-use crate::workspace::Workspace;
-use crate::workspace::deck_files::SETTINGS_FILE;
-use crate::workspace::error::EditError;
+use diagnostic::format_count_with_noun;
+use generator::deck::image;
+use generator::site::Inputs;
+use generator::site::content::TABLE_EXTENSIONS;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use workspace::Workspace;
+use workspace::deck_files::SETTINGS_FILE;
+use workspace::error::EditError;
+use workspace::import::markdown::import_markdown;
+use workspace::import::pdf::{self, PdfDocument};
 
 /// The extensions of the files of other programs, which can all export a PDF.
 const EXPORTING_FORMATS: [&str; 8] = ["key", "odp", "pps", "ppsx", "ppt", "pptx", "tex", "typ"];

@@ -1,10 +1,10 @@
 //! Writes a deck to start from: a small one, or a lesson.
 
-use crate::cli::Failure;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
-use crate::workspace::starter::{Lesson, new_deck_files};
 use std::fs;
 use std::path::Path;
+use workspace::starter::{Lesson, new_deck_files};
 
 /// Lists the lessons, one per line.
 pub fn format_lesson_list(lessons: &[Lesson]) -> String {

@@ -1,13 +1,14 @@
 //! Prints a run that an author has played as a story.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::files;
-use crate::cli::{Failure, print_diagnostics, print_unless_quiet};
-use crate::diagnostic::{Diagnostic, Diagnostics, has_errors};
-use crate::scene::authoring::record::{RecordingStop, story_from_recorded_run};
-use crate::scene::run::link::RunLink;
-use crate::site::{self, content::find_playable_scene};
-use crate::verify::SearchMode;
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostic, Diagnostics, has_errors};
+use generator::scene::authoring::record::{RecordingStop, story_from_recorded_run};
+use generator::scene::run::link::RunLink;
+use generator::site::{self, content::find_playable_scene};
+use generator::verify::SearchMode;
 use std::ops::ControlFlow;
 
 /// Prints the lines that make this run the story of a scene.

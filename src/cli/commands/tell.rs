@@ -1,14 +1,15 @@
 //! Prints the story of a scene for its author to proofread.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::files;
-use crate::cli::{Failure, print_diagnostics, print_unless_quiet};
-use crate::diagnostic::{Diagnostics, has_errors};
-use crate::scene::Scene;
-use crate::scene::authoring::transcript;
-use crate::scene::play::Play;
-use crate::site::{self, Progress, content::find_playable_scene};
-use crate::verify::SearchMode;
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostics, has_errors};
+use generator::scene::Scene;
+use generator::scene::authoring::transcript;
+use generator::scene::play::Play;
+use generator::site::{self, Progress, content::find_playable_scene};
+use generator::verify::SearchMode;
 use std::ops::ControlFlow;
 
 /// Prints each sentence of `scene`, or of all scenes that play, with what happens during it.

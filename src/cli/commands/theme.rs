@@ -1,10 +1,11 @@
 //! Writes the built-in theme, for authors who want to make their own from it.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
-use crate::cli::{Failure, print_bytes, print_unless_quiet};
-use crate::deck::settings;
-use crate::page::built_in;
+use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
+use generator::deck::settings;
+use generator::page::built_in;
 
 /// Writes a copy of the built-in theme to the deck's own templates, as the theme `name`, or prints
 /// it.

@@ -1,13 +1,13 @@
 //! Turns the trace of another tool into pages, once or whenever it changes.
 
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
+use crate::cli::build::build_and_write_deck;
 use crate::cli::commands::trace_deck::TraceDeck;
+use crate::cli::failure::Failure;
+use crate::cli::terminal::print::{open_in_browser, print_diagnostics, print_unless_quiet};
 use crate::cli::watch;
-use crate::cli::{
-    Failure, build_and_write_deck, open_in_browser, print_diagnostics, print_unless_quiet,
-};
-use crate::diagnostic::{Diagnostics, format_count_with_noun};
-use crate::site::BuildOptions;
+use diagnostic::{Diagnostics, format_count_with_noun};
+use generator::site::BuildOptions;
 use std::path::{Path, PathBuf};
 
 /// Writes a deck that narrates the trace in `file`, and builds its pages. Keeps rebuilding it if

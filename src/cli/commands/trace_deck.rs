@@ -1,17 +1,18 @@
 //! Turns the trace of another tool into the content of a deck, again whenever the trace changes.
 
-use crate::archive;
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::output::{OutputKind, StagedOutput};
-use crate::cli::{Failure, print_diagnostics};
-use crate::diagnostic::escape::escape_for_terminal;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source, has_errors, report};
-use crate::trace::settings::{self, TraceSettings};
-use crate::trace::{self, GeneratedDeck, draft, read};
+use crate::cli::terminal::print::print_diagnostics;
+use diagnostic::escape::escape_for_terminal;
+use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, report};
+use generator::archive;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
+use trace::settings::{self, TraceSettings};
+use trace::{self, GeneratedDeck, draft, read};
 
 /// The maximum size of a trace, and of its settings, in bytes.
 const TRACE_BYTES_MAX: u64 = 1 << 30;

@@ -2,13 +2,14 @@
 //! translates them.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
-use crate::cli::{Failure, print_bytes, print_diagnostics, print_unless_quiet};
-use crate::diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
-use crate::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
-use crate::site::{self, Inputs};
-use crate::verify::SearchMode;
+use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
+use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use generator::site::{self, Inputs};
+use generator::verify::SearchMode;
 
 /// The byte order mark. Without it, Excel takes a table for text in a legacy encoding.
 const BYTE_ORDER_MARK: char = '\u{FEFF}';

@@ -3,21 +3,18 @@
 
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::commands::new_deck;
+use crate::cli::failure::Failure;
 use crate::cli::fs::files;
+use crate::cli::terminal::print::{eprint_escaped, open_in_browser, print_unless_quiet};
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
 use crate::cli::watch::watch_and_serve_with_callback;
-use crate::cli::{Failure, eprint_escaped, open_in_browser, print_unless_quiet};
-use crate::site;
-use crate::workspace::live::EDITOR_PAGE;
-use crate::workspace::starter::{
-    EMPTY_LESSON, Lesson, LessonChoice, LessonList, LessonSummary, find_lesson,
-};
 use axum::Router;
 use axum::extract::{self, Request, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use generator::site;
 use std::collections::BTreeMap;
 use std::env;
 use std::fs;
@@ -26,6 +23,10 @@ use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
 use std::thread::{self, Scope};
 use tokio::sync::oneshot;
+use workspace::live::EDITOR_PAGE;
+use workspace::starter::{
+    EMPTY_LESSON, Lesson, LessonChoice, LessonList, LessonSummary, find_lesson,
+};
 
 /// The welcome page is the studio's start page with another script.
 const PAGE: &str = include_str!("../../studio/index.html");

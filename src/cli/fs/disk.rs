@@ -2,8 +2,8 @@
 //!
 //! Only regular files are read: reading a pipe could block forever, and a device may be endless.
 
-use crate::cli::Failure;
-use crate::diagnostic::format_thousands;
+use crate::cli::failure::Failure;
+use diagnostic::format_thousands;
 use std::fs::{self, Metadata, OpenOptions, Permissions};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};

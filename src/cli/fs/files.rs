@@ -1,24 +1,24 @@
-//! Reads the inputs of a deck from the disk. [`crate::workspace::deck_files`] decides which files
+//! Reads the inputs of a deck from the disk. [`workspace::deck_files`] decides which files
 //! belong to it.
 
-use crate::cli::Failure;
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
-use crate::deck::image;
-use crate::deck::raster_image;
-use crate::diagnostic::{Source, format_thousands};
-use crate::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
-use crate::site::{BuildOptions, Folder, Inputs};
-use crate::verify::SearchMode;
-use crate::workspace::deck_files::{
-    FileKind, MAIN_FILES, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
-    is_dotfile_or_node_modules, is_template_path, looks_like_table,
-};
+use diagnostic::{Source, format_thousands};
+use generator::deck::image;
+use generator::deck::raster_image;
+use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use generator::site::{BuildOptions, Folder, Inputs};
+use generator::verify::SearchMode;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path};
 use walkdir::{DirEntry, WalkDir};
+use workspace::deck_files::{
+    FileKind, MAIN_FILES, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
+    is_dotfile_or_node_modules, is_template_path, looks_like_table,
+};
 
 /// The maximum size of a table, `scenes.toml`, the search cache or an image, in bytes.
 const LARGE_BYTES_MAX: u64 = 1 << 24;

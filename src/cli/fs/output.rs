@@ -10,9 +10,10 @@
 //! avoids the intermediate states, but a server or container that has the folder open would keep
 //! seeing the old one. So we only do that with a folder that the command itself has just made.
 
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::manifest::Manifest;
-use crate::cli::{Failure, eprint_escaped};
+use crate::cli::terminal::print::eprint_escaped;
 use same_file::Handle;
 use std::borrow::Cow;
 use std::collections::BTreeSet;

@@ -6,18 +6,17 @@ use crate::cli::fs::files;
 use crate::cli::lsp::open_files::OpenFiles;
 use crate::cli::lsp::to_lsp::{diagnostics_by_uri, diagnostics_notification};
 use crate::cli::search_thread::SearchThread;
-use crate::diagnostic::Diagnostics;
-use crate::protocol;
-use crate::site::Inputs;
-use crate::workspace::Workspace;
-use crate::workspace::deck_files::SETTINGS_FILE;
-use crate::workspace::rebuild::SearchOutcome;
-use crate::workspace::slice::decode_text_file;
+use diagnostic::Diagnostics;
+use generator::site::Inputs;
 use lsp_server::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
+use workspace::Workspace;
+use workspace::deck_files::SETTINGS_FILE;
+use workspace::rebuild::SearchOutcome;
+use workspace::slice::decode_text_file;
 
 /// The pause in typing after which a deck is checked.
 const DEBOUNCE: Duration = Duration::from_millis(80);
@@ -177,7 +176,7 @@ impl CheckedDeck {
             if !diagnostics.is_empty() {
                 self.uris_with_diagnostics.insert(uri.clone());
             }
-            send_to_editor(diagnostics_notification(uri, diagnostics).into());
+            send_to_editor(diagnostics_notification(&uri, &diagnostics).into());
         }
     }
 }

@@ -9,21 +9,20 @@ mod handlers;
 mod lines;
 mod open_files;
 mod to_lsp;
+mod types;
 
-use crate::cli::Failure;
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::lsp::capabilities::{can_watch_files, server_capabilities, watch_files_request};
 use crate::cli::lsp::check::DiagnosticsThread;
 use crate::cli::lsp::handlers::ServerSnapshot;
 use crate::cli::lsp::open_files::OpenFiles;
-use gen_lsp_types::LspRequestMethod;
 use lsp_server::{Connection, Message, Request};
 
 /// Serves an editor on standard input and output until it shuts the server down.
 pub fn serve(options: &Options) -> Result<(), Failure> {
     let (client, _) = Connection::stdio();
-    let capabilities = serde_json::to_value(server_capabilities()).expect("all keys are strings");
-    let Ok(params) = client.initialize(capabilities) else {
+    let Ok(params) = client.initialize(server_capabilities()) else {
         return Ok(());
     };
 
@@ -61,7 +60,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
 
 fn send_response(client: &Connection, snapshot: ServerSnapshot, request: Request) {
     // A rename reads the whole deck several times, while its user goes on typing.
-    let is_slow = request.method == LspRequestMethod::TextDocumentRename.as_str();
+    let is_slow = request.method == "textDocument/rename";
     let sender = client.sender.clone();
     let reply = move || drop(sender.send(snapshot.respond(request).into()));
 

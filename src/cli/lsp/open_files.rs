@@ -1,20 +1,20 @@
 //! The files that are open in an editor, with their unsaved texts, and the decks that they belong
 //! to.
 
-use crate::cli::Failure;
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::files;
 use crate::cli::lsp::lines::byte_range;
-use crate::site::Inputs;
-use crate::workspace::deck_files::{FileKind, classify_file};
-use crate::workspace::ide::is_protocol;
-use gen_lsp_types::{self as lsp, LspNotificationMethod as Method};
+use crate::cli::lsp::types::TextChange;
+use generator::site::Inputs;
 use lsp_server::Notification;
 use serde_json::{Value, from_value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use url::Url;
+use workspace::deck_files::{FileKind, classify_file};
+use workspace::ide::is_protocol;
 
 /// A file of a deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,18 +69,13 @@ struct OpenFile {
 }
 
 impl OpenFile {
-    fn apply_change(&mut self, change: lsp::TextDocumentContentChangeEvent) {
-        use lsp::TextDocumentContentChangeEvent as Change;
-        match change {
-            Change::TextDocumentContentChangePartial(change) => {
-                let range = byte_range(&self.text, change.range);
-                let text = normalize_line_ends(&change.text);
-                self.text.replace_range(range, &text);
-            }
-            Change::TextDocumentContentChangeWholeDocument(change) => {
-                self.text = normalize_line_ends(&change.text);
-            }
-        }
+    fn apply_change(&mut self, change: &TextChange) {
+        let range = match change.range {
+            Some(range) => byte_range(&self.text, range),
+            None => 0..self.text.len(),
+        };
+        self.text
+            .replace_range(range, &normalize_line_ends(&change.text));
     }
 }
 
@@ -92,8 +87,8 @@ impl OpenFiles {
     /// Applies a notification from the editor. Returns the folders of the decks that may have
     /// changed.
     pub fn apply_notification(&mut self, notification: Notification) -> BTreeSet<PathBuf> {
-        let method = Method::from(notification.method.as_str());
-        if method == Method::WorkspaceDidChangeWatchedFiles {
+        let method = notification.method.as_str();
+        if method == "workspace/didChangeWatchedFiles" {
             // Templates lie outside the folder of a deck, so any open deck may be affected.
             let files = self
                 .0
@@ -106,43 +101,27 @@ impl OpenFiles {
     }
 
     /// Returns the folder of the document's deck, or `None` if the notification is ignored.
-    fn apply_document_notification(
-        &mut self,
-        method: Method<'_>,
-        params: Value,
-    ) -> Option<PathBuf> {
+    fn apply_document_notification(&mut self, method: &str, mut params: Value) -> Option<PathBuf> {
         let open = Arc::make_mut(&mut self.0);
+        let uri = params["textDocument"]["uri"].as_str()?.to_string();
+        let file = DeckFile::from_uri(&uri)?;
         match method {
-            Method::TextDocumentDidOpen => {
-                let params: lsp::DidOpenTextDocumentParams = from_value(params).ok()?;
-                let lsp::TextDocumentItem { uri, text, .. } = params.text_document;
-                let file = DeckFile::from_uri(uri.as_ref())?;
-                let (uri, text) = (uri.to_string(), normalize_line_ends(&text));
+            "textDocument/didOpen" => {
+                let text = normalize_line_ends(params["textDocument"]["text"].as_str()?);
                 open.insert(file.path(), OpenFile { uri, text });
-                Some(file.deck)
             }
-            Method::TextDocumentDidChange => {
-                let params: lsp::DidChangeTextDocumentParams = from_value(params).ok()?;
-                let uri = params.text_document.text_document_identifier.uri;
-                let file = DeckFile::from_uri(uri.as_ref())?;
+            "textDocument/didChange" => {
+                let changes: Vec<TextChange> = from_value(params["contentChanges"].take()).ok()?;
                 let open_file = open.get_mut(&file.path())?;
-                for change in params.content_changes {
+                for change in &changes {
                     open_file.apply_change(change);
                 }
-                Some(file.deck)
             }
-            Method::TextDocumentDidClose => {
-                let params: lsp::DidCloseTextDocumentParams = from_value(params).ok()?;
-                let file = DeckFile::from_uri(params.text_document.uri.as_ref())?;
-                open.remove(&file.path());
-                Some(file.deck)
-            }
-            Method::TextDocumentDidSave => {
-                let params: lsp::DidSaveTextDocumentParams = from_value(params).ok()?;
-                Some(DeckFile::from_uri(params.text_document.uri.as_ref())?.deck)
-            }
-            _ => None,
+            "textDocument/didClose" => drop(open.remove(&file.path())),
+            "textDocument/didSave" => {}
+            _ => return None,
         }
+        Some(file.deck)
     }
 
     /// Reads the texts of a deck from the disk, and replaces those that are open.
@@ -195,7 +174,7 @@ impl OpenFiles {
     }
 }
 
-/// Normalizes line ends to line feeds, as [`crate::diagnostic::Source`] does.
+/// Normalizes line ends to line feeds, as [`diagnostic::Source`] does.
 fn normalize_line_ends(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
 }

@@ -1,36 +1,28 @@
-//! Turns the results of [`crate::workspace::ide`] into the types of the Language Server Protocol.
+//! Turns the results of [`workspace::ide`] into the JSON of the Language Server Protocol.
 
 use crate::cli::lsp::lines::lsp_range;
 use crate::cli::lsp::open_files::OpenFiles;
-use crate::diagnostic::{Diagnostic, Severity, Source, Span};
-use crate::protocol::highlight::Highlight;
-use crate::workspace::ide::TextEdit;
-use crate::workspace::ide::complete::Completion;
-use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
-use crate::workspace::ide::hover::Hover;
-use gen_lsp_types::{self as lsp, Notification as _};
+use crate::cli::lsp::types as lsp;
+use diagnostic::{Diagnostic, Severity, Source, Span};
 use line_index::LineIndex;
 use lsp_server::Notification;
-use serde::{Deserialize, Serialize};
+use protocol::highlight::Highlight;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
+use workspace::ide::TextEdit;
+use workspace::ide::complete::Completion;
+use workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
 
 /// The type of semantic token for each colour. A token names its type by the index in this list.
-pub const TOKEN_TYPES: [(Highlight, lsp::SemanticTokenTypes); 5] = [
-    (Highlight::Keyword, lsp::SemanticTokenTypes::Keyword),
-    (Highlight::Text, lsp::SemanticTokenTypes::String),
-    (Highlight::Label, lsp::SemanticTokenTypes::Decorator),
-    (Highlight::Role, lsp::SemanticTokenTypes::Type),
-    (Highlight::Comment, lsp::SemanticTokenTypes::Comment),
+pub const TOKEN_TYPES: [(Highlight, &str); 5] = [
+    (Highlight::Keyword, "keyword"),
+    (Highlight::Text, "string"),
+    (Highlight::Label, "decorator"),
+    (Highlight::Role, "type"),
+    (Highlight::Comment, "comment"),
 ];
-
-/// The `data` of a diagnostic. Editors send it back when they request code actions, so the server
-/// does not have to remember or rebuild anything.
-#[derive(Default, Deserialize, Serialize)]
-struct DiagnosticData {
-    fixes: Vec<lsp::TextEdit>,
-}
 
 /// Converts results that contain spans, and indexes the lines of each source only once.
 pub struct LspConverter<'a> {
@@ -64,7 +56,7 @@ impl LspConverter<'_> {
     }
 
     /// Converts spans together with the URIs of their files.
-    pub fn spans_to_locations(&mut self, spans: &[Span]) -> Vec<lsp::Location> {
+    pub fn spans_to_locations(&mut self, spans: &[Span]) -> Value {
         spans
             .iter()
             .map(|span| self.span_to_location(span))
@@ -72,92 +64,71 @@ impl LspConverter<'_> {
     }
 
     /// Converts a completion.
-    pub fn convert_completion(&mut self, completion: Completion) -> lsp::CompletionItem {
-        use lsp::CompletionItemKind as Kind;
-        // The kind only chooses an icon.
+    pub fn convert_completion(&mut self, completion: &Completion) -> Value {
+        // The protocol's `CompletionItemKind` only chooses an icon.
         let kind = match completion.kind {
-            "keyword" => Kind::Keyword,
-            "function" | "action" => Kind::Function,
-            "register" | "field" => Kind::Field,
-            "role" | "record" => Kind::Class,
-            "message" => Kind::Event,
-            "limit" | "word" => Kind::Constant,
-            "name" => Kind::Variable,
-            _ => Kind::Value,
+            "keyword" => 14,
+            "function" | "action" => 3,
+            "register" | "field" => 5,
+            "role" | "record" => 7, // class
+            "message" => 23,        // event
+            "limit" | "word" => 21, // constant
+            "name" => 6,            // variable
+            _ => 12,                // value
         };
-        lsp::CompletionItem {
-            label: completion.label,
-            kind: Some(kind),
-            detail: Some(completion.kind.to_string()),
-            text_edit: Some(self.convert_text_edit(completion.edit).into()),
-            ..Default::default()
-        }
-    }
-
-    /// Converts the description of a word.
-    pub fn convert_hover(&mut self, hover: Hover) -> lsp::Hover {
-        let contents = lsp::MarkupContent {
-            kind: lsp::MarkupKind::Markdown,
-            value: hover.markdown,
-        };
-        lsp::Hover {
-            contents: contents.into(),
-            range: Some(self.span_to_range(&hover.span)),
-        }
+        json!({
+            "label": completion.label,
+            "kind": kind,
+            "detail": completion.kind,
+            "textEdit": self.convert_text_edit(&completion.edit),
+        })
     }
 
     /// Converts edits in any number of files.
-    pub fn convert_workspace_edit(&mut self, edits: Vec<TextEdit>) -> lsp::WorkspaceEdit {
-        let mut workspace_edit = lsp::WorkspaceEdit::default();
-        let changes = workspace_edit.changes.insert(Default::default());
+    pub fn convert_workspace_edit(&mut self, edits: &[TextEdit]) -> Value {
+        let mut changes: BTreeMap<String, Vec<Value>> = BTreeMap::new();
         for edit in edits {
-            let uri = self.files.uri_for_path(&edit.0.source.path).into();
+            let uri = self.files.uri_for_path(&edit.0.source.path);
             changes
                 .entry(uri)
                 .or_default()
                 .push(self.convert_text_edit(edit));
         }
-        workspace_edit
+        json!({ "changes": changes })
     }
 
-    fn span_to_location(&mut self, span: &Span) -> lsp::Location {
-        lsp::Location {
-            uri: self.files.uri_for_path(&span.source.path).into(),
-            range: self.span_to_range(span),
-        }
+    fn span_to_location(&mut self, span: &Span) -> Value {
+        let uri = self.files.uri_for_path(&span.source.path);
+        json!({ "uri": uri, "range": self.span_to_range(span) })
     }
 
-    fn convert_text_edit(&mut self, (span, new_text): TextEdit) -> lsp::TextEdit {
-        lsp::TextEdit {
-            range: self.span_to_range(&span),
-            new_text,
-        }
+    fn convert_text_edit(&mut self, (span, text): &TextEdit) -> Value {
+        json!({ "range": self.span_to_range(span), "newText": text })
     }
 
-    fn convert_diagnostic(&mut self, diagnostic: EditorDiagnostic) -> lsp::Diagnostic {
+    fn convert_diagnostic(&mut self, diagnostic: &EditorDiagnostic) -> Value {
         let severity = match diagnostic.severity {
-            Severity::Error => lsp::DiagnosticSeverity::Error,
-            Severity::Warning => lsp::DiagnosticSeverity::Warning,
+            Severity::Error => 1,
+            Severity::Warning => 2,
         };
-
-        let related = diagnostic.related.into_iter().map(|(span, message)| {
-            let location = self.span_to_location(&span);
-            lsp::DiagnosticRelatedInformation { location, message }
+        let related = diagnostic.related.iter().map(|(span, message)| {
+            let location = self.span_to_location(span);
+            json!({ "location": location, "message": message })
         });
-        let related = related.collect();
+        let related: Value = related.collect();
+        let fixes = diagnostic.fixes.iter();
+        let fixes: Value = fixes.map(|fix| self.convert_text_edit(fix)).collect();
 
-        let fixes = diagnostic.fixes.into_iter();
-        let fixes = fixes.map(|fix| self.convert_text_edit(fix)).collect();
-
-        lsp::Diagnostic {
-            range: self.span_to_range(&diagnostic.span),
-            severity: Some(severity),
-            source: Some("synod".to_string()),
-            message: diagnostic.message.into(),
-            related_information: Some(related),
-            data: serde_json::to_value(DiagnosticData { fixes }).ok(),
-            ..Default::default()
-        }
+        json!({
+            "range": self.span_to_range(&diagnostic.span),
+            "severity": severity,
+            "source": "synod",
+            "message": diagnostic.message,
+            "relatedInformation": related,
+            // Editors send this back when they request code actions, so the server does not have to
+            // remember or rebuild anything.
+            "data": { "fixes": fixes },
+        })
     }
 }
 
@@ -165,13 +136,13 @@ impl LspConverter<'_> {
 pub fn diagnostics_by_uri(
     diagnostics: &[Diagnostic],
     files: &OpenFiles,
-) -> BTreeMap<String, Vec<lsp::Diagnostic>> {
+) -> BTreeMap<String, Vec<Value>> {
     let mut converter = LspConverter::new(files);
     let by_path = group_by_file(diagnostics, |diagnostic| {
-        converter.convert_diagnostic(diagnostic)
+        converter.convert_diagnostic(&diagnostic)
     });
 
-    let mut by_uri: BTreeMap<String, Vec<lsp::Diagnostic>> = BTreeMap::new();
+    let mut by_uri: BTreeMap<String, Vec<Value>> = BTreeMap::new();
     for (path, in_file) in by_path {
         by_uri
             .entry(files.uri_for_path(&path))
@@ -182,48 +153,35 @@ pub fn diagnostics_by_uri(
 }
 
 /// Returns the notification that replaces all diagnostics of a file.
-pub fn diagnostics_notification(uri: String, diagnostics: Vec<lsp::Diagnostic>) -> Notification {
-    let params = lsp::PublishDiagnosticsParams {
-        uri: uri.into(),
-        version: None,
-        diagnostics,
-    };
-    Notification::new(lsp::PublishDiagnosticsNotification::METHOD.into(), params)
+pub fn diagnostics_notification(uri: &str, diagnostics: &[Value]) -> Notification {
+    let params = json!({ "uri": uri, "diagnostics": diagnostics });
+    Notification::new("textDocument/publishDiagnostics".into(), params)
 }
 
 /// Returns the quick fixes for a diagnostic that the editor has sent back.
-pub fn quick_fixes_for_diagnostic(
-    diagnostic: &lsp::Diagnostic,
-    uri: &lsp::Uri,
-) -> Vec<lsp::CodeAction> {
+pub fn quick_fixes_for_diagnostic(diagnostic: &Value, uri: &str) -> Vec<Value> {
     // Editors also send the diagnostics of other servers, which have other data or none.
-    let data = diagnostic.data.as_ref();
-    let data = data.and_then(|data| DiagnosticData::deserialize(data).ok());
-    let fixes = data.unwrap_or_default().fixes;
-    let is_only_fix = fixes.len() == 1;
-
-    let actions = fixes.into_iter().map(|fix| lsp::CodeAction {
-        title: match fix.new_text.trim() {
+    let Some(fixes) = diagnostic["data"]["fixes"].as_array() else {
+        return Vec::new();
+    };
+    let actions = fixes.iter().filter_map(|fix| {
+        let title = match fix["newText"].as_str()?.trim() {
             "" => "Remove it".to_string(),
             text => format!("Replace with `{text}`"),
-        },
-        kind: Some(lsp::CodeActionKind::QuickFix),
-        diagnostics: Some(vec![diagnostic.clone()]),
-        is_preferred: Some(is_only_fix),
-        edit: Some(lsp::WorkspaceEdit {
-            changes: Some([(uri.clone(), vec![fix])].into()),
-            ..Default::default()
-        }),
-        ..Default::default()
+        };
+        Some(json!({
+            "title": title,
+            "kind": "quickfix",
+            "diagnostics": [diagnostic],
+            "isPreferred": fixes.len() == 1,
+            "edit": { "changes": { uri: [fix] } },
+        }))
     });
     actions.collect()
 }
 
 /// Converts the coloured ranges of a text, which are in order and each within one line.
-pub fn encode_semantic_tokens(
-    text: &str,
-    highlights: &[(Range<usize>, Highlight)],
-) -> Vec<lsp::SemanticToken> {
+pub fn encode_semantic_tokens(text: &str, highlights: &[(Range<usize>, Highlight)]) -> Vec<u32> {
     let index = LineIndex::new(text);
     let mut previous = lsp::Position::default();
     let mut tokens = Vec::new();
@@ -236,13 +194,13 @@ pub fn encode_semantic_tokens(
         if start.line != previous.line {
             previous.character = 0;
         }
-        tokens.push(lsp::SemanticToken {
-            delta_line: start.line - previous.line,
-            delta_start: start.character - previous.character,
-            length: end.character - start.character,
-            token_type: token_type.expect("every colour is listed") as u32,
-            token_modifiers_bitset: 0,
-        });
+        tokens.extend([
+            start.line - previous.line,
+            start.character - previous.character,
+            end.character - start.character,
+            token_type.expect("every colour is listed") as u32,
+            0, // no modifiers
+        ]);
         previous = start;
     }
     tokens

@@ -1,7 +1,7 @@
 //! Lets a browser that is installed on this machine draw or print a page, without opening a window.
 //! Synod has just made that page, and it loads nothing from elsewhere.
 
-use crate::cli::Failure;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::render::pixels::Pixels;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};

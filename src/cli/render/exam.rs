@@ -1,16 +1,15 @@
 //! Prints exam sheets and their answer key to two PDF files.
 
-use crate::archive;
 use crate::cli::arguments::Options;
+use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::pdf::{missing_translation_error, print_page};
 use crate::cli::render::picture::has_valid_checksum_trailer;
-use crate::cli::{
-    Failure, build_and_print_diagnostics, check_safe_to_overwrite, print_diagnostics,
-    print_unless_quiet,
-};
-use crate::diagnostic::Diagnostics;
-use crate::site::exam::{Exam, render_exam};
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use diagnostic::Diagnostics;
+use generator::archive;
+use generator::site::exam::{Exam, render_exam};
 use std::path::PathBuf;
 
 /// Writes the sheets to `file`, and the answer key beside it.

@@ -1,17 +1,16 @@
 //! Prints the deck to a PDF file, with a browser that is installed on this machine.
 
-use crate::archive;
 use crate::cli::arguments::Options;
+use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::render::browser::Browser;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
-use crate::cli::{
-    Failure, build_and_print_diagnostics, check_safe_to_overwrite, print_unless_quiet,
-    read_build_inputs,
-};
-use crate::page::links;
-use crate::site::{BuildOptions, Site};
+use crate::cli::terminal::print::print_unless_quiet;
+use generator::archive;
+use generator::page::links;
+use generator::site::{BuildOptions, Site};
 use std::path::{Path, PathBuf};
 
 /// The document that contains the deck for paper.

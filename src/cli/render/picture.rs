@@ -1,18 +1,18 @@
 //! Writes a scene of the deck as an animated picture, or the end of its story as a still one.
 
 use crate::cli::arguments::Options;
+use crate::cli::build::check_safe_to_overwrite;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::manifest::sha256_hex;
 use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
 use crate::cli::render::pixels::{Animation, Pixels};
-use crate::cli::{
-    Failure, check_safe_to_overwrite, print_bytes, print_diagnostics, print_unless_quiet,
-};
-use crate::diagnostic::Diagnostics;
-use crate::draw::animation::AnimatedSvg;
-use crate::site;
-use crate::verify::SearchMode;
+use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
+use diagnostic::Diagnostics;
+use generator::draw::animation::AnimatedSvg;
+use generator::site;
+use generator::verify::SearchMode;
 use std::path::Path;
 
 /// The text before and after the hash in the last line of a file.

@@ -1,12 +1,13 @@
 //! Adds a picture of each slide to a site, which chats and social networks show beside a link.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::render::browser::{Browser, Size};
-use crate::cli::{Failure, print_warning};
-use crate::page::chunks::Contents;
-use crate::page::link_preview::{self, HEIGHT, WIDTH};
-use crate::site::Site;
+use crate::cli::terminal::print::print_warning;
+use generator::page::chunks::Contents;
+use generator::page::link_preview::{self, HEIGHT, WIDTH};
+use generator::site::Site;
 
 /// How many slides are drawn at once.
 const BATCH_SLIDES_MAX: usize = 24;

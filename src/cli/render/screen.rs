@@ -1,19 +1,18 @@
 //! Turns a deck into files in the shape of a screen, with a slide for each sentence of its stories:
 //! a PowerPoint file or a PDF file. A browser on this machine lays out the slides for both.
 
-use crate::archive;
 use crate::cli::arguments::Options;
+use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::browser::Browser;
 use crate::cli::render::pdf::{missing_translation_error, prepare_headings_for_bookmarks};
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
-use crate::cli::{
-    Failure, build_and_print_diagnostics, check_safe_to_overwrite, print_diagnostics,
-    print_unless_quiet,
-};
-use crate::diagnostic::{Diagnostics, Severity};
-use crate::site::screen::{Selection, render_screen_page};
-use crate::site::{Inputs, Site};
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostics, Severity};
+use generator::archive;
+use generator::site::screen::{Selection, render_screen_page};
+use generator::site::{Inputs, Site};
 use memchr::memmem;
 use pptx::model::Presentation;
 use std::collections::BTreeSet;

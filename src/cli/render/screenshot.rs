@@ -1,15 +1,15 @@
 //! Turns one slide into a PNG file, as readers see it in a browser.
 
 use crate::cli::arguments::{Options, ScreenshotOptions};
+use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite};
+use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
 use crate::cli::render::pdf::missing_translation_error;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::render::pixels::Pixels;
-use crate::cli::{
-    Failure, build_and_print_diagnostics, check_safe_to_overwrite, print_unless_quiet,
-};
-use crate::site::{Site, SlidePage};
+use crate::cli::terminal::print::print_unless_quiet;
+use generator::site::{Site, SlidePage};
 
 /// Builds the deck in memory, and writes a picture of one of its slides.
 pub fn write_screenshot(options: &Options, request: &ScreenshotOptions) -> Result<(), Failure> {

@@ -2,12 +2,13 @@
 //! seconds elsewhere, and the verdict of each search as soon as it is known.
 
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
+use crate::cli::terminal::print::{eprint_escaped, eprint_styled, print_unless_quiet};
 use crate::cli::terminal::verdict_report;
-use crate::cli::{Failure, eprint_escaped, eprint_styled, print_unless_quiet};
-use crate::diagnostic::escape::escape_single_line;
-use crate::diagnostic::{format_count_with_noun, format_thousands};
-use crate::site::Progress;
-use crate::verify::session::{SearchEvent, Verdict};
+use diagnostic::escape::escape_single_line;
+use diagnostic::{format_count_with_noun, format_thousands};
+use generator::site::Progress;
+use generator::verify::session::{SearchEvent, Verdict};
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
 use std::ops::ControlFlow;

@@ -1,9 +1,9 @@
 //! Turns search results into text.
 
-use crate::checker::finding::Unit;
-use crate::checker::result::SearchResult;
-use crate::diagnostic::format_count_with_noun;
-use crate::verify::session::Verdict;
+use checker::finding::Unit;
+use checker::result::SearchResult;
+use diagnostic::format_count_with_noun;
+use generator::verify::session::Verdict;
 use std::time::Duration;
 
 /// Formats the result of a search: its size and duration, then what it reached and how runs end.

@@ -1,18 +1,18 @@
 //! Makes the files that the editor's *Export* downloads.
 
-use crate::archive;
-use crate::cli::Failure;
+use crate::cli::failure::Failure;
 use crate::cli::render::pdf::print_page;
 use crate::cli::render::screen::ScreenFormat;
-use crate::diagnostic::Diagnostics;
-use crate::site::Inputs;
-use crate::site::exam::{Exam, SHEETS_MAX, render_exam};
-use crate::site::screen::{Selection, render_screen_page};
-use crate::workspace::deck_files::to_project_files;
-use crate::workspace::export::{
+use diagnostic::Diagnostics;
+use generator::archive;
+use generator::site::Inputs;
+use generator::site::exam::{Exam, SHEETS_MAX, render_exam};
+use generator::site::screen::{Selection, render_screen_page};
+use std::env;
+use workspace::deck_files::to_project_files;
+use workspace::export::{
     ExportFormat, Exported, build_for_export, export_editable_copy, export_slides,
 };
-use std::env;
 
 /// Exports a deck in the format with this name. Adds what the author should know to `warnings`.
 pub fn export_deck(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exported {

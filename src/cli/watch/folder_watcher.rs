@@ -6,12 +6,12 @@
 //! mounted folders, for example) polling is enough.
 
 use crate::cli::watch::save::EditorRequest;
-use crate::workspace::rebuild::SearchOutcome;
 use notify::event::{AccessKind, AccessMode};
 use notify::{Event, EventKind, RecommendedWatcher, RecursiveMode, Watcher};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
+use workspace::rebuild::SearchOutcome;
 
 /// How long there must be no changes before we assume that writing is complete.
 const DEBOUNCE: Duration = Duration::from_millis(10);

@@ -3,15 +3,15 @@
 //! Only files inside the deck are written, and each atomically: a reader gets either the old or the
 //! new contents.
 
-use crate::cli::Failure;
 use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
-use crate::workspace::api::Response;
-use crate::workspace::error::EditError;
-use crate::workspace::transaction::FileChange;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use tokio::sync::oneshot::Sender;
+use workspace::api::Response;
+use workspace::error::EditError;
+use workspace::transaction::FileChange;
 
 /// A request from the editor, on its way from the server to the main loop.
 pub struct EditorRequest {

@@ -1,11 +1,10 @@
 //! Serves a watched deck from memory, to this machine only, and notifies its pages of changes.
 
+use crate::cli::failure::Failure;
+use crate::cli::pdf_reader;
 use crate::cli::watch::export::export_deck;
 use crate::cli::watch::folder_watcher::WatchEvent;
 use crate::cli::watch::save::EditorRequest;
-use crate::cli::{Failure, pdf_reader};
-use crate::import::pdf::PdfDocument;
-use crate::workspace::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};
@@ -26,6 +25,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{oneshot, watch};
 use tokio_stream::StreamExt;
 use tokio_stream::wrappers::WatchStream;
+use workspace::import::pdf::PdfDocument;
+use workspace::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
 
 /// The number of ports to try after the first one.
 const PORT_RETRIES: u16 = 50;

@@ -1,6 +1,6 @@
 /**
  * Turns the markers of columns into nested nodes, and back. The rules are those of
- * `src/deck/blocks.rs`.
+ * `crates/generator/src/deck/blocks.rs`.
  *
  * @import { Node } from "prosemirror-model"
  * @import { ParsedBlock } from "./parse.js"

@@ -1,6 +1,7 @@
 /**
  * Turns Synod's dialect of Markdown into tokens. The rules that are added to markdown-it follow
- * `src/deck/markdown.rs`, `src/deck/markers.rs` and `src/deck/pasted.rs`.
+ * `crates/generator/src/deck/markdown.rs`, `crates/generator/src/deck/markers.rs` and
+ * `crates/generator/src/deck/pasted.rs`.
  *
  * @import { StateBlock, StateCore, StateInline } from "markdown-it"
  */

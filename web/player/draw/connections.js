@@ -36,7 +36,7 @@ import { findAll } from "../../make.js";
 import { shape } from "./shape.js";
 
 /**
- * The distance that messages keep from cards: one less than in src/draw/connection.rs, which rounds
+ * The distance that messages keep from cards: one less than in crates/generator/src/draw/connection.rs, which rounds
  * all positions.
  */
 const CLEARANCE = 6;
@@ -61,7 +61,7 @@ export const isUnobstructed = ({ cards, names, frame }, box) =>
   !names.some((name) => overlaps(name, box, 2));
 
 /**
- * The corners of a line drawn by src/draw/connection.rs. It has rounded corners: quadratic curves
+ * The corners of a line drawn by crates/generator/src/draw/connection.rs. It has rounded corners: quadratic curves
  * whose control points are the corners.
  * @param {Element} path
  */

@@ -1,5 +1,5 @@
 /**
- * Looks up the colours of values, like src/scene/picture/palette.rs.
+ * Looks up the colours of values, like crates/generator/src/scene/picture/palette.rs.
  *
  * @import { Actor, Envelope, Scene, WirePalette, World } from "../types.js"
  */

@@ -1,5 +1,5 @@
 /**
- * Draws a run as the picture of a slide, like src/draw/sequence_diagram.rs: a line for each actor,
+ * Draws a run as the picture of a slide, like crates/generator/src/draw/sequence_diagram.rs: a line for each actor,
  * along which time runs, with the values that change at each event, and an arrow for each message.
  *
  * @import { Actor, Envelope, Happening, Moment, Scene, Timeline } from "../types.js"

@@ -11,7 +11,7 @@ import { shape } from "./shape.js";
 const POINT = /-?[\d.]+ -?[\d.]+/g;
 
 /**
- * Turns a path of src/draw/connection.rs around. Its commands read the same from both ends, so only
+ * Turns a path of crates/generator/src/draw/connection.rs around. Its commands read the same from both ends, so only
  * its points change places.
  * @param {string} path
  */

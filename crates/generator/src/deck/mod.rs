@@ -1,0 +1,141 @@
+//! Turns the table of slides and `deck.toml` into the texts of a deck: its slides in order, and the
+//! footer and logo that they share.
+//!
+//! This module knows nothing of scenes but their names. Invalid rows become diagnostics, never
+//! panics.
+
+mod blocks;
+pub mod caption;
+mod code;
+pub mod columns;
+mod filler;
+mod foreign_markup;
+mod formula;
+pub mod highlight;
+pub mod image;
+mod image_options;
+pub(crate) mod links;
+pub mod macros;
+pub mod markdown;
+mod markers;
+mod page_names;
+mod pasted;
+pub mod pdf_page;
+mod pseudocode;
+mod punctuation;
+mod quotes;
+pub mod raster_image;
+pub mod sanitizer;
+pub mod settings;
+pub mod slide_scenes;
+pub mod slides;
+mod steps;
+mod svg_image;
+
+pub use columns::Group;
+pub use sanitizer::ROLES;
+
+use crate::deck::caption::{Caption, CaptionContext};
+use crate::deck::image::Image;
+use crate::deck::settings::Settings;
+use crate::deck::slide_scenes::SceneNames;
+use crate::deck::slides::{Slide, Slides};
+use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::table::toml_reader::Spanned;
+use crate::table::tsv::Cell;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The texts of a deck.
+#[derive(Debug)]
+pub struct Deck {
+    /// The settings from `deck.toml`.
+    pub settings: Settings,
+    /// The slides in order; there is at least one.
+    pub slides: Vec<Slide>,
+    /// The scenes that only hidden slides show.
+    pub hidden_scenes: BTreeSet<String>,
+    /// The line at the bottom of every slide; may be empty.
+    pub footer: Caption,
+    /// The CSS rule for the logo on every slide; may be empty.
+    pub logo: String,
+}
+
+impl Deck {
+    /// Turns links to other decks into plain text, except for those to these folders.
+    pub fn keep_links_only_to(&mut self, folders: &[&str]) {
+        for slide in &mut self.slides {
+            for text in [&mut slide.caption, &mut slide.more, &mut slide.notes] {
+                links::disable_links_to_other_decks(&mut text.html, folders);
+            }
+        }
+    }
+}
+
+/// Parses the slides of a deck with these settings. They can show any of `scenes`. With
+/// `has_numbered_pages`, no page is named after its scene. Returns `None` if there are no slides or
+/// no settings.
+pub fn parse_deck(
+    settings: Option<Settings>,
+    slides: &Arc<Source>,
+    scenes: &SceneNames<'_>,
+    captions: &CaptionContext<'_>,
+    has_numbered_pages: bool,
+    diagnostics: &mut Diagnostics,
+) -> Option<Deck> {
+    let slides = slides::parse_slides(slides, scenes, captions, has_numbered_pages, diagnostics);
+    let Slides {
+        visible: slides,
+        hidden_scenes,
+    } = slides;
+    let settings = settings?;
+
+    let footer = settings
+        .footer
+        .as_ref()
+        .map(|it| render_footer(it, captions, diagnostics));
+    let logo = settings
+        .logo
+        .as_ref()
+        .and_then(|it| logo_css(it, captions, diagnostics));
+    Some(Deck {
+        settings,
+        slides,
+        hidden_scenes,
+        footer: footer.unwrap_or_default(),
+        logo: logo.unwrap_or_default(),
+    })
+    .filter(|it| !it.slides.is_empty())
+}
+
+fn render_footer(
+    footer: &Spanned<String>,
+    captions: &CaptionContext<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Caption {
+    let cell = Cell {
+        text: &footer.value,
+        span: footer.span.clone(),
+    };
+    caption::render_inline_markdown(&cell, captions, diagnostics)
+}
+
+/// Returns the CSS rule that shows the logo. Reports an image that cannot be used.
+fn logo_css(
+    name: &Spanned<String>,
+    captions: &CaptionContext<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<String> {
+    match Image::load(&name.value, captions.files) {
+        Ok(image) => {
+            diagnostics.extend(image.warnings.iter().map(|(message, help)| {
+                Diagnostic::warning(name.span.clone(), message.as_str()).help(*help)
+            }));
+            Some(format!(".logo{{{}}}", image.to_css_background()))
+        }
+        Err((message, help)) => {
+            diagnostics.push(Diagnostic::error(name.span.clone(), message).help(help));
+            None
+        }
+    }
+}

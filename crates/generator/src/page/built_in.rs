@@ -1,0 +1,121 @@
+//! The built-in templates: everything in `templates/`, and the scripts of pages from
+//! `web/bundles/`. A deck can replace each file with its own.
+
+use crate::diagnostic::{Diagnostics, Source};
+use crate::words::{self, Words};
+use include_dir::{Dir, include_dir};
+use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
+
+/// Templates by their path in `templates/`, with `/` between folders.
+pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
+
+/// The prefix of the paths of built-in templates in messages.
+pub const PATH_PREFIX: &str = "(built-in) ";
+
+static TEMPLATES: Dir<'static> = include_dir!("$SYNOD_FILES/templates");
+
+macro_rules! embed_bundles {
+    ($($name:literal),+) => {
+        &[$((
+            concat!("bundles/", $name, ".js"),
+            include_str!(concat!(env!("SYNOD_FILES"), "/web/bundles/", $name, ".js")),
+        )),+]
+    };
+}
+
+/// The scripts of pages, under the paths at which a deck's `templates/` overrides them. The other
+/// bundles belong to the editor and the studio, and no deck may replace those.
+static SCRIPTS: &[(&str, &str)] = embed_bundles![
+    "bars", "basic", "chart", "exercise", "first", "game", "grid", "lists", "paper", "player",
+    "present", "reader", "text", "ring", "screen"
+];
+
+/// Returns all built-in templates.
+pub fn template_files() -> TemplateFiles {
+    static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(collect_embedded_templates);
+    SOURCES.clone()
+}
+
+fn collect_embedded_templates() -> TemplateFiles {
+    let scripts = (SCRIPTS.iter())
+        .map(|(path, text)| (path.to_string(), built_in_source_with_lf(path, text)));
+    let mut sources: TemplateFiles = scripts.collect();
+    let mut folders = vec![&TEMPLATES];
+
+    while let Some(folder) = folders.pop() {
+        folders.extend(folder.dirs());
+        for file in folder.files() {
+            let path = file.path().to_string_lossy().replace('\\', "/");
+            let text = file.contents_utf8().expect("templates are text");
+            let source = built_in_source_with_lf(&path, text);
+            sources.insert(path, source);
+        }
+    }
+
+    sources
+}
+
+/// Creates the source of a built-in file. Its text has CRLF if the program was compiled from such a
+/// checkout, and pages must not depend on that.
+fn built_in_source_with_lf(path: &str, text: &str) -> Arc<Source> {
+    Source::new(format!("{PATH_PREFIX}{path}"), text.replace("\r\n", "\n"))
+}
+
+/// Returns whether a template belongs to the program and not to the deck.
+pub fn is_built_in_template(file: &Source) -> bool {
+    file.path.starts_with(PATH_PREFIX)
+}
+
+/// Returns the name of a language in that language, such as `Deutsch`, or its tag if we have no
+/// words in it.
+pub fn native_language_name(language: &str, files: &TemplateFiles) -> String {
+    let name = |language| {
+        let words = load_words_for_language(language, files, &mut Diagnostics::new());
+        words.text("this_language").to_string()
+    };
+    // For an unknown language, the lookup falls back to English, and would call it "English".
+    let is_spoken = words::best_language_match(language, &[words::DEFAULT_LANGUAGE]).is_some();
+    let name =
+        Some(name(language)).filter(|own| is_spoken || *own != name(words::DEFAULT_LANGUAGE));
+    name.unwrap_or_else(|| language.to_string())
+}
+
+/// Loads the words of `language`, or the English ones if there is no file for it. Adds problems
+/// with them to `diagnostics`.
+pub fn load_words_for_language(
+    language: &str,
+    files: &TemplateFiles,
+    diagnostics: &mut Diagnostics,
+) -> Words {
+    let languages = words::available_languages(files.keys());
+    let spoken =
+        words::best_language_match(language, &languages).unwrap_or(words::DEFAULT_LANGUAGE);
+
+    // A deck may bring its own English words. Which words must exist is still decided by the
+    // built-in file.
+    let english = &template_files()[&words::language_file_path(words::DEFAULT_LANGUAGE)];
+    let source = files
+        .get(&words::language_file_path(spoken))
+        .unwrap_or(english);
+
+    let words = Words::parse(spoken, source, english, diagnostics);
+    // English words in a right-to-left page need bidirectional isolation.
+    let is_foreign = words::is_right_to_left(language) && !words::is_right_to_left(spoken);
+    if is_foreign {
+        words.with_bidi_isolates()
+    } else {
+        words
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_checkout_with_crlf_has_the_same_templates() {
+        assert_eq!(
+            super::built_in_source_with_lf("a.css", "a {\r\n}\r\n").text,
+            "a {\n}\n"
+        );
+    }
+}

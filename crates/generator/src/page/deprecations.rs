@@ -1,0 +1,83 @@
+//! Detects custom templates and scripts that were written for an earlier version of Synod, and
+//! suggests replacements.
+
+use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::page::built_in::{self, TemplateFiles};
+use crate::words::Words;
+use std::sync::Arc;
+
+/// Returns the files that the deck adds or overrides.
+fn custom_template_files(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {
+    files
+        .iter()
+        .filter(|(_, file)| !built_in::is_built_in_template(file))
+}
+
+/// Scripts that replace the player only on some slides. Earlier versions had built-in ones.
+pub const PARTIAL_PLAYERS: [&str; 3] = ["bundles/basic.js", "bundles/lists.js", "bundles/game.js"];
+
+/// Returns whether a deck replaces the player or the style of pictures with files that were
+/// written for cards, and know nothing of shapes.
+pub fn needs_cards(files: &TemplateFiles) -> bool {
+    let paths = ["style/stage.css", "bundles/player.js"].into_iter();
+    let mut replaced = paths
+        .chain(PARTIAL_PLAYERS)
+        .filter_map(|path| files.get(path));
+    // A copy of today's player still draws shapes.
+    replaced.any(|file| !built_in::is_built_in_template(file) && !file.text.contains("hasShapes"))
+}
+
+/// Whether custom templates or scripts assume that pages are named by number, as they all were in
+/// earlier versions.
+pub fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
+    custom_template_files(files).any(|(path, file)| match path.as_str() {
+        "page.html" | "overview.html" => !file.text.contains("deck.pages"),
+        "bundles/reader.js" | "bundles/player.js" => !file.text.contains("dataset.pages"),
+        _ => false,
+    })
+}
+
+/// The style sheets that were split off `style/slide.css`.
+pub const SPLIT_OFF_STYLES: [&str; 6] =
+    ["cover", "explore", "footer", "parts", "pictured", "playing"];
+
+/// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
+/// sheets itself. The current file names them in a comment, which its copies are recognized by.
+pub fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
+    custom_template_files(files)
+        .any(|(path, file)| path == "style/slide.css" && !file.text.contains("cover.css"))
+}
+
+/// Warns about each `words.NAME` in a custom template that is not defined.
+pub fn warn_about_unknown_word_keys(
+    files: &TemplateFiles,
+    words: &Words,
+    diagnostics: &mut Diagnostics,
+) {
+    let known = words.to_json();
+    let templates = custom_template_files(files).filter(|(path, _)| path.ends_with(".html"));
+    let references = templates.flat_map(|(_, file)| {
+        let found = file.text.match_indices("words.");
+        found.map(move |(offset, name_start)| (file, offset, offset + name_start.len()))
+    });
+
+    for (source, offset, name_start) in references {
+        let rest = &source.text[name_start..];
+        let is_name_char = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
+        let name = &rest[..rest
+            .find(|letter| !is_name_char(letter))
+            .unwrap_or(rest.len())];
+        // `slide.words.x` and `keywords.x` do not refer to the global variable `words`.
+        let is_global =
+            !source.text[..offset].ends_with(|letter| is_name_char(letter) || letter == '.');
+
+        if is_global && !name.is_empty() && !known.contains_key(name) {
+            let message = format!("the built-in text `{name}` no longer exists");
+            let help = format!(
+                "write the text here, or add `{name} = \"…\"` to your own file in `templates/words`"
+            );
+            let span = source.span(offset..name_start + name.len());
+            diagnostics.push(Diagnostic::warning(span, message).help(help));
+        }
+    }
+}

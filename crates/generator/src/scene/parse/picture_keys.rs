@@ -1,0 +1,362 @@
+//! Turns the keys of a scene that need no protocol into its picture: registers, bubbles, channels,
+//! messages in flight, and the box.
+
+use crate::diagnostic::help::Help;
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::{Span, suggest};
+use crate::protocol::format;
+use crate::scene::cast::{Actor, Cast};
+use crate::scene::picture::channels;
+use crate::scene::picture::flight::{Flight, FlightStatus};
+use crate::scene::picture::still::{self, StillPicture};
+use crate::scene::schema::{RawCluster, RawScene};
+use crate::scene::{ClusterBox, DisplayRegister, Scene, ValueForm, View};
+use crate::table::toml_reader::{NamedStrings, Spanned};
+use crate::words::Words;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// The maximum number of characters in a name, a register, a value, a bubble or the title of a box,
+/// so that it fits the picture.
+const LABEL_CHARS_MAX: usize = 32;
+/// The maximum number of registers that an actor shows.
+const REGISTERS_MAX: usize = 6;
+
+/// Builds a scene from the keys that need no protocol.
+pub(crate) fn build_scene_without_play(
+    name: &Spanned<String>,
+    raw: &RawScene,
+    cast: Cast,
+    words: &Arc<Words>,
+    reader: &Reader,
+) -> Scene {
+    let names = ActorResolver {
+        reader,
+        cast: &cast,
+    };
+    let registers = raw.registers.as_deref().unwrap_or_default();
+    Scene {
+        name: name.value.clone(),
+        span: name.span.clone(),
+        slides: raw.slides.clone(),
+        cluster: raw
+            .cluster
+            .as_ref()
+            .map(|cluster| names.resolve_cluster_box(cluster)),
+        dead: names.resolve_actor_list(raw.dead.as_deref().unwrap_or_default()),
+        isolated: BTreeSet::new(),
+        blocked_connections: BTreeSet::new(),
+        highlighted: names.resolve_actor_list(&raw.lit),
+        registers: names
+            .expand_to_actors(registers, |registers| parse_registers(reader, registers)),
+        bubbles: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
+        connections: names.resolve_channels(&raw.channels),
+        has_explicit_connections: !raw.channels.is_empty(),
+        description: raw.description.as_ref().map(|text| text.value.clone()),
+        widest_messages: BTreeMap::new(),
+        self_sending_roles: BTreeSet::new(),
+        permanent_connections: BTreeSet::new(),
+        view: View::Shapes,
+        palette: Arc::default(),
+        chosen_fills: BTreeMap::new(),
+        seen_values: BTreeMap::new(),
+        seen_messages: BTreeSet::new(),
+        diagram: None,
+        sequence_diagram: None,
+        still: names.resolve_still_picture(raw),
+        play: None,
+        exercise: None,
+        words: words.clone(),
+        cast,
+    }
+}
+
+/// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
+pub(crate) fn inherit_from_earlier_scene(
+    reader: &Reader,
+    scene: &mut Scene,
+    earlier: &Scene,
+    earlier_index: usize,
+    has_own_dead_list: bool,
+) {
+    still::inherit_picture(scene, earlier, earlier_index, has_own_dead_list);
+
+    let mut cards = scene.registers.values();
+    if cards.any(|shown| shown.len() > REGISTERS_MAX) {
+        report_too_many_registers(reader, &scene.span);
+    }
+}
+
+/// Resolves the names of actors and roles in a cast, and reports unknown ones.
+#[derive(Clone, Copy)]
+struct ActorResolver<'a> {
+    reader: &'a Reader,
+    cast: &'a Cast,
+}
+
+impl ActorResolver<'_> {
+    fn resolve_channels(self, channels: &[Spanned<String>]) -> BTreeSet<(Actor, Actor)> {
+        channels
+            .iter()
+            .flat_map(|channel| self.parse_channel(channel))
+            .collect()
+    }
+
+    fn resolve_actor_list(self, names: &[Spanned<String>]) -> BTreeSet<Actor> {
+        names
+            .iter()
+            .flat_map(|name| self.resolve_actors(name))
+            .collect()
+    }
+
+    fn resolve_actors(self, name: &Spanned<String>) -> Vec<Actor> {
+        let actors = self.cast.find_actors(&name.value);
+        if actors.is_empty() {
+            let message = format!("this scene has no actor or role `{}`", name.value);
+            let remedy = self.help_for_unknown_name(&name.value);
+            self.reader.error(&name.span, message, remedy);
+        }
+        actors
+    }
+
+    /// Suggests an actor for an unknown name that looks like one, and otherwise a role.
+    fn help_for_unknown_name(self, unknown: &str) -> Help {
+        let cast = self.cast;
+        let actors: Vec<(String, String)> = cast
+            .actors()
+            .map(|actor| (cast.actor_name(actor), cast.display_name(actor)))
+            .collect();
+
+        let mut shown = actors.iter().map(|(_, shown)| shown.to_lowercase());
+        let is_shown = shown.any(|shown| shown == unknown.to_lowercase());
+
+        if unknown.contains(' ') || is_shown {
+            return suggest::unknown_actor_help(unknown, &actors);
+        }
+
+        let roles = cast.roles.iter().map(|(name, _)| {
+            let shown = cast
+                .display_names
+                .get(name)
+                .map_or(name, |called| &called.one);
+            (name.clone(), shown.clone())
+        });
+        suggest::unknown_actor_help(unknown, &roles.collect::<Vec<_>>())
+    }
+
+    /// Expands a table by role or actor into one by actor. An entry for an actor overrides that for
+    /// its role.
+    fn expand_to_actors<V, T: Clone>(
+        self,
+        entries: &[(Spanned<String>, V)],
+        convert: impl Fn(&V) -> T,
+    ) -> BTreeMap<Actor, T> {
+        let (roles, single): (Vec<_>, Vec<_>) = entries
+            .iter()
+            .partition(|(name, _)| self.cast.role_index(&name.value).is_some());
+
+        let mut all = BTreeMap::new();
+
+        for (name, value) in roles.into_iter().chain(single) {
+            let value = convert(value);
+            for actor in self.resolve_actors(name) {
+                all.insert(actor, value.clone());
+            }
+        }
+        all
+    }
+
+    fn resolve_role(self, name: &str, span: &Span) -> Option<usize> {
+        let role = self.cast.role_index(name);
+
+        if role.is_none() {
+            let all = self.cast.roles.iter().map(|(role, _)| role.as_str());
+            let message = format!("this scene has no role `{name}`");
+            let remedy = suggest::unknown_name_help(name, all);
+            self.reader.error(span, message, remedy);
+        }
+
+        role
+    }
+
+    fn resolve_cluster_box(self, raw: &RawCluster) -> ClusterBox {
+        let title = raw
+            .title
+            .as_ref()
+            .map(|title| validate_label(self.reader, title));
+
+        // A box without roles is around everyone.
+        let roles = if raw.roles.is_empty() {
+            (0..self.cast.roles.len()).collect()
+        } else {
+            raw.roles
+                .iter()
+                .filter_map(|role| self.resolve_role(&role.value, &role.span))
+                .collect()
+        };
+
+        ClusterBox {
+            title: title.unwrap_or_default(),
+            roles,
+        }
+    }
+
+    fn resolve_still_picture(self, raw: &RawScene) -> StillPicture {
+        let flights = raw
+            .messages
+            .iter()
+            .flat_map(|message| self.parse_messages_in_flight(message));
+        StillPicture {
+            flights: flights.collect(),
+            names: self.expand_to_actors(&raw.names, |name| validate_label(self.reader, name)),
+            ..StillPicture::default()
+        }
+    }
+
+    /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
+    fn parse_messages_in_flight(self, message: &Spanned<String>) -> Vec<Flight> {
+        let Some([from, to, label]) = split_sender_receiver_label(&message.value) else {
+            let error = format!(
+                "`{}` does not name a sender, a receiver and a message",
+                message.value
+            );
+            let help = "write \"client 1 > server 2: pay 10\"";
+            self.reader.error(&message.span, error, help);
+            return Vec::new();
+        };
+
+        let [from, to, label] = [from, to, label].map(|part| Spanned {
+            value: part.to_string(),
+            span: message.span.clone(),
+        });
+        let label = validate_label(self.reader, &label);
+        let from = self.resolve_actors(&from);
+        let to = self.resolve_actors(&to);
+
+        // A role sends to others; only an actor that is named twice sends to itself.
+        let is_to_itself = from.len() == 1 && to.len() == 1;
+        let pairs = from
+            .iter()
+            .flat_map(|from| to.iter().map(move |to| (*from, *to)))
+            .filter(|(from, to)| from != to || is_to_itself);
+        pairs
+            .map(|(from, to)| Flight {
+                from,
+                to,
+                label: label.clone(),
+                status: FlightStatus::InFlight,
+                fill: None,
+            })
+            .collect()
+    }
+
+    /// Returns the help for an invalid channel, with examples from this cast.
+    fn channel_syntax_help(self) -> String {
+        let roles = &self.cast.roles;
+        let (Some((first, _)), Some((last, count))) = (roles.first(), roles.last()) else {
+            return "write both ends".to_string();
+        };
+
+        // If there is only one role, two of its actors are connected.
+        let number = if first == last { 2.min(*count) } else { 1 };
+        format!("write both ends: \"{first} {last}\" or \"{first} 1 {last} {number}\"")
+    }
+
+    /// Parses `"client server"` or `"client 1 server 2"` into connections.
+    fn parse_channel(self, channel: &Spanned<String>) -> Vec<(Actor, Actor)> {
+        let words: Vec<&str> = channel.value.split(' ').collect();
+
+        // A name has one word or two, so try every place at which the second could begin.
+        for split in 1..words.len() {
+            let from = self.cast.find_actors(&words[..split].join(" "));
+            let to = self.cast.find_actors(&words[split..].join(" "));
+            if !from.is_empty() && !to.is_empty() {
+                return channels::connections_between(&from, &to).collect();
+            }
+        }
+
+        if let [from, to] = words[..] {
+            self.resolve_role(from, &channel.span);
+            self.resolve_role(to, &channel.span);
+        } else {
+            let message = format!("`{}` does not name two roles or two actors", channel.value);
+            let place = &channel.span;
+            self.reader
+                .error(place, message, self.channel_syntax_help());
+        }
+        Vec::new()
+    }
+}
+
+/// Splits `client > server 2: pay 10` into the sender, the receiver and the label.
+pub fn split_sender_receiver_label(text: &str) -> Option<[&str; 3]> {
+    let (ends, label) = text.split_once(": ")?;
+    let (from, to) = ends.split_once(" > ")?;
+    Some([from, to, label])
+}
+
+/// Splits `highest -1` into the name of a register and its value.
+pub fn split_register_name_and_value(text: &str) -> Option<(&str, &str)> {
+    text.split_once(' ')
+}
+
+/// Parses the registers of an actor: each is a text with a name and a value, or a named value.
+fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<DisplayRegister> {
+    if let Some((_, extra)) = entries.get(REGISTERS_MAX) {
+        report_too_many_registers(reader, &extra.span);
+    }
+
+    let mut registers = Vec::new();
+
+    for (name, register) in entries {
+        let text = validate_label(reader, register);
+        let name = name.as_ref().map(|name| validate_label(reader, name));
+
+        let parts = match &name {
+            Some(name) => Some((name.as_str(), text.as_str())),
+            None => split_register_name_and_value(&text),
+        };
+
+        let Some((name, value)) = parts.filter(|(_, value)| !value.trim().is_empty()) else {
+            let help = "write a name, a space and a value, like \"highest -1\"";
+            reader.error(&register.span, format!("`{text}` has no value"), help);
+            continue;
+        };
+
+        let raw = value.trim().to_string();
+        let value = match raw.parse::<i64>() {
+            Ok(_) => format::with_minus_sign(&raw),
+            Err(_) => raw.clone(),
+        };
+        registers.push(DisplayRegister {
+            name: name.to_string(),
+            register: name.to_string(),
+            form: ValueForm::Text(value.clone()),
+            value,
+            raw,
+            is_hidden: false,
+        });
+    }
+    registers
+}
+
+fn report_too_many_registers(reader: &Reader, span: &Span) {
+    let message = format!("more than {REGISTERS_MAX} registers");
+    reader.error(
+        span,
+        message,
+        "show only the registers that matter on this slide",
+    );
+}
+
+/// Returns a text for the picture, and reports an error if it is too long or has several lines.
+fn validate_label(reader: &Reader, label: &Spanned<String>) -> String {
+    let length = label.value.chars().count();
+    if length > LABEL_CHARS_MAX || label.value.chars().any(char::is_control) {
+        let message = format!(
+            "this text has {length} characters, but the picture has room for {LABEL_CHARS_MAX}"
+        );
+        reader.error(&label.span, message, "shorten it to one line");
+    }
+    label.value.clone()
+}

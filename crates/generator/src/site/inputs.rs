@@ -1,0 +1,88 @@
+//! The files and options that a build gets, and the progress that it reports.
+
+use crate::page::series::Series;
+use crate::verify::SearchMode;
+use crate::verify::cache::ResultCache;
+use crate::verify::session::SearchEvent;
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+
+/// The contents of a folder: files by their relative path, with `/` between folders.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Folder {
+    /// The name of the folder in messages.
+    pub name: String,
+    /// The contents of its files.
+    pub files: BTreeMap<String, Vec<u8>>,
+}
+
+/// Everything a deck is made from.
+#[derive(Clone, Debug, Default)]
+pub struct Inputs {
+    /// `deck.toml`, `slides.tsv` or `slides.csv`, `scenes.toml`, `protocols/*.protocol`, images.
+    pub content: Folder,
+    /// The deck's own files that replace built-in templates.
+    pub templates: Folder,
+    /// The contents of `.checks`: the search cache, as serialized by
+    /// [`crate::verify::cache::ResultCache::write`].
+    pub checks: String,
+    /// The build options.
+    pub extras: BuildOptions,
+    /// Whether to run searches that have no cached result.
+    pub searches: SearchMode,
+    /// Its position among several decks, if it is built with others.
+    pub series: Option<Series>,
+}
+
+impl Inputs {
+    /// Returns the names and contents of the files that searches depend on.
+    pub fn search_input_files(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
+        self.content
+            .files
+            .iter()
+            .filter(|(name, _)| name.starts_with("protocols/") || *name == "scenes.toml")
+    }
+}
+
+/// An earlier name, which other programs may use.
+#[doc(hidden)]
+impl Inputs {
+    pub fn searched(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
+        self.search_input_files()
+    }
+}
+
+/// The optional parts of a build.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct BuildOptions {
+    /// Whether to include speaker notes in the presenter window and the printout.
+    pub notes: bool,
+    /// Whether to build `deck.html`, which has all slides in one document.
+    pub single: bool,
+    /// Whether to warn about things that are valid but probably unintended.
+    pub advice: bool,
+}
+
+/// The progress of a build.
+#[derive(Clone, Copy, Debug)]
+pub enum Progress<'a> {
+    /// Some of the pages are finished.
+    Pages {
+        /// The number of finished pages.
+        pages: usize,
+        /// The total number of pages.
+        of: usize,
+    },
+    /// A search has made progress or has finished.
+    Searches(SearchEvent<'a>),
+    /// All searches for one language of the deck have finished.
+    Searched {
+        /// The cacheable results, even if other searches have found errors.
+        found: &'a ResultCache,
+        /// The number of postponed searches.
+        left: usize,
+    },
+}
+
+/// A callback for the progress of a build. It can cancel the searches by returning `Break`.
+pub type ProgressCallback<'a> = dyn FnMut(Progress<'_>) -> ControlFlow<()> + 'a;

@@ -1,0 +1,150 @@
+//! Turns an Excel or OpenDocument spreadsheet into a [`Source`] that remembers each cell's address.
+//!
+//! A cell's text is what the spreadsheet displays: `99.9%`, not the 0.999 that the file stores.
+
+mod displayed_cell;
+pub(crate) mod excel;
+mod open_document;
+pub(crate) mod package;
+
+use crate::sheet::displayed_cell::Sheet;
+use crate::sheet::package::ReadError;
+use diagnostic::{Diagnostic, Diagnostics, SheetCell, Source};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+/// The file extensions of spreadsheets.
+pub const EXTENSIONS: [&str; 3] = [".xlsx", ".xlsm", ".ods"];
+/// The name of the sheet to read. If there is none, the first one is read.
+const SLIDES_SHEET_NAME: &str = "slides";
+/// The signature of an OLE compound file, the container of both `.xls` files and encrypted `.xlsx`
+/// files.
+const OLE_SIGNATURE: &[u8] = b"\xD0\xCF\x11\xE0";
+
+/// Reads the sheet with the slides, with numbers formatted for `language`. Reports an error and
+/// returns `None` if any part of the file is unreadable.
+pub fn read_spreadsheet(
+    path: &str,
+    bytes: &[u8],
+    language: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<Arc<Source>> {
+    // The content decides the format, so a file with the wrong extension is still read.
+    let sheets = match open_document::read_sheets(bytes) {
+        Err(ReadError::OtherFormat) => excel::read_sheets(bytes, language),
+        sheets => sheets,
+    };
+    let sheets = sheets
+        .map_err(|error| diagnostics.push(unreadable_file_error(path, bytes, &error)))
+        .ok()?;
+
+    let sheet = find_slides_sheet(&sheets);
+    let source = Arc::new(sheet_to_source(path, sheet));
+
+    let (hidden, visible): (Vec<&Sheet>, Vec<&Sheet>) = sheets
+        .iter()
+        .filter(|sheet| !sheet.cells.is_empty())
+        .partition(|sheet| sheet.is_hidden);
+
+    let named = sheet.filter(|sheet| is_named_slides(sheet));
+    let others = visible.len().saturating_sub(1);
+    let first = sheet.map_or("", |sheet| &sheet.name);
+    let warning = if let Some(hidden) = hidden.iter().find(|sheet| is_named_slides(sheet)) {
+        let message = format!("the sheet `{}` is hidden, so it is ignored", hidden.name);
+        Some((message, "unhide it in the spreadsheet, or delete it"))
+    } else if others > 0 && named.is_none() {
+        let message = format!("only the first sheet, `{first}`, is read");
+        Some((
+            message,
+            "rename the sheet that holds your slides to `slides`, or delete the other sheets",
+        ))
+    } else {
+        None
+    };
+
+    if let Some((message, help)) = warning {
+        diagnostics.push(Diagnostic::warning(source.span(0..0), message).help(help));
+    }
+
+    source.check_characters(diagnostics);
+    Some(source)
+}
+
+/// Picks the sheet to read among the visible, non-empty ones: `slides`, or else the first.
+pub fn find_slides_sheet(sheets: &[Sheet]) -> Option<&Sheet> {
+    let mut visible = sheets
+        .iter()
+        .filter(|sheet| !sheet.is_hidden && !sheet.cells.is_empty());
+    let first = visible.clone().next();
+    visible.find(|sheet| is_named_slides(sheet)).or(first)
+}
+
+fn is_named_slides(sheet: &Sheet) -> bool {
+    sheet.name.trim().eq_ignore_ascii_case(SLIDES_SHEET_NAME)
+}
+
+/// Builds the error for a file that cannot be read as a spreadsheet.
+fn unreadable_file_error(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
+    let (message, help) = match error {
+        ReadError::Damaged(reason) => (
+            format!("cannot be read completely: {reason}"),
+            "restore an earlier copy, or save it again in Excel or LibreOffice and check that no \
+             rows are missing",
+        ),
+        ReadError::OtherFormat if bytes.starts_with(OLE_SIGNATURE) => (
+            "is password-protected or in an old format".to_string(),
+            "save it without a password, as an Excel workbook (.xlsx)",
+        ),
+        ReadError::OtherFormat => (
+            "is not a spreadsheet".to_string(),
+            "save it again in Excel or LibreOffice; if it is text separated by commas or \
+             semicolons, rename it to `slides.csv`",
+        ),
+    };
+    let span = Source::new(path, "").span(0..0);
+    Diagnostic::error(span, format!("`{path}` {message}")).help(help)
+}
+
+/// Flattens a sheet into text in which a line feed follows each cell. Skips empty rows, and empty
+/// columns on the left.
+fn sheet_to_source(path: &str, sheet: Option<&Sheet>) -> Source {
+    let mut source = Source {
+        path: path.to_string(),
+        text: String::new(),
+        cells: Vec::new(),
+    };
+    let Some(sheet) = sheet else { return source };
+
+    let left = sheet.cells.keys().map(|(_, column)| *column).min();
+
+    // Each row ends at its last non-empty cell. The keys are sorted, so the last insert wins.
+    let mut rows: BTreeMap<u32, u32> = BTreeMap::new();
+    for (row, column) in sheet.cells.keys() {
+        rows.insert(*row, *column);
+    }
+
+    for (row, last) in rows {
+        let is_row_hidden = ranges_contain(&sheet.hidden_rows, row);
+        for column in left.unwrap_or_default()..=last {
+            let cell = sheet.cells.get(&(row, column)).cloned().unwrap_or_default();
+            source.cells.push(SheetCell {
+                start: source.text.len(),
+                row,
+                column,
+                number: cell.number,
+                note: cell.warning,
+                is_row_hidden,
+                is_column_hidden: ranges_contain(&sheet.hidden_columns, column),
+            });
+
+            source.text.push_str(&cell.text);
+            source.text.push('\n');
+        }
+    }
+    source
+}
+
+fn ranges_contain(ranges: &[Range<u32>], index: u32) -> bool {
+    ranges.iter().any(|range| range.contains(&index))
+}

@@ -1,0 +1,144 @@
+//! Turns a trace from another tool into a deck that narrates it.
+//!
+//! TLC, Apalache and Quint write a counterexample as a list of states. [`read`] locates the states,
+//! [`guess`] and [`settings`] decide what matters in them, [`snapshot`] extracts that, [`narrate`]
+//! puts the differences into words, and [`generate_deck`] writes slides and scenes.
+
+mod apalache;
+mod cleanup;
+pub mod deck;
+pub mod draft;
+pub mod guess;
+mod itf;
+mod json;
+pub mod message;
+pub mod names;
+pub mod narrate;
+mod parse;
+pub mod plan;
+mod quint;
+pub mod raw;
+pub mod read;
+mod records;
+pub mod settings;
+pub mod snapshot;
+mod svg_text;
+mod tlc;
+pub mod value;
+
+use crate::deck::DeckGenerator;
+use crate::plan::DisplayPlan;
+use crate::raw::{RawTrace, State};
+use crate::settings::TraceSettings;
+use diagnostic::{Diagnostics, has_errors};
+use std::collections::BTreeMap;
+
+/// The maximum number of slides for steps. Of a longer trace, the deck shows the first state and
+/// the last ones, because that is where it goes wrong.
+const SLIDES_MAX: usize = 30;
+/// The maximum number of states that are parsed. It exceeds [`SLIDES_MAX`] because states that look
+/// alike share a slide.
+const STATES_MAX: usize = 120;
+
+/// A generated deck, and the guesses that it is based on.
+pub struct GeneratedDeck {
+    /// The files of the folder `content`.
+    pub files: BTreeMap<String, Vec<u8>>,
+    /// The number of states in the trace, and the number that the deck shows.
+    pub state_counts: (usize, usize),
+    /// The parts of the trace that the deck shows, and their names.
+    pub plan: DisplayPlan,
+}
+
+/// Generates a deck from a trace. `name` names the trace where nothing better is known. Adds errors
+/// to `diagnostics`; returns `None` if there is one.
+pub fn generate_deck(
+    trace: &RawTrace,
+    settings: &TraceSettings,
+    name: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<GeneratedDeck> {
+    diagnostics.extend(trace.warnings.iter().cloned());
+    let states = parse_states_to_show(trace, settings.from, diagnostics)?;
+    let plan = plan::build_display_plan(settings, &states, diagnostics);
+    if has_errors(diagnostics) {
+        return None;
+    }
+
+    let mut snapshots = snapshot::build_snapshots(&plan, &states);
+    if snapshots.len() > SLIDES_MAX && settings.from.is_none() {
+        snapshots.drain(1..=snapshots.len() - SLIDES_MAX);
+    }
+    snapshots.truncate(SLIDES_MAX);
+    let last_number = trace.states[trace.states.len() - 1].number;
+
+    // If the deck stops before the last state, it shows nothing wrong, and must not claim
+    // otherwise.
+    let shows_end = snapshots
+        .last()
+        .is_some_and(|final_snapshot| final_snapshot.state_numbers.1 == last_number);
+    let (end, verdict) = if shows_end {
+        (trace.end, &trace.verdict)
+    } else {
+        (raw::TraceEnd::Open, &raw::TraceVerdict::NoViolation)
+    };
+
+    let generator = DeckGenerator {
+        settings,
+        plan: &plan,
+        snapshots: &snapshots,
+        last_state_number: last_number,
+        end,
+        verdict,
+        name,
+    };
+    let n_shown = snapshots
+        .iter()
+        .map(|moment| moment.state_numbers.1 - moment.state_numbers.0 + 1)
+        .sum();
+    Some(GeneratedDeck {
+        files: generator.generate_files(),
+        state_counts: (trace.states.len(), n_shown),
+        plan,
+    })
+}
+
+/// Parses the states that the deck may show: those from the number `from` on, or else the first one
+/// and the last ones.
+fn parse_states_to_show(
+    trace: &RawTrace,
+    from: Option<usize>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Vec<State>> {
+    let n_states = trace.states.len();
+    let first = if let Some(from) = from {
+        trace
+            .states
+            .iter()
+            .position(|state| state.number >= from)
+            .unwrap_or(0)
+    } else {
+        // One of the slots is taken by the initial state.
+        (n_states + 1).saturating_sub(STATES_MAX)
+    };
+    let initial = (from.is_none() && first > 0).then_some(0);
+
+    let mut states: Vec<State> = Vec::new();
+
+    for index in initial
+        .into_iter()
+        .chain((first..n_states).take(STATES_MAX))
+    {
+        // Values can be shared only with the direct predecessor, so not across the gap.
+        let previous = states.last().filter(|_| index > 0 && index != first);
+        match trace.parse_state(index, previous) {
+            Ok(state) => states.push(state),
+            Err(error) => {
+                diagnostics.push(*error);
+                return None;
+            }
+        }
+    }
+
+    Some(states)
+}

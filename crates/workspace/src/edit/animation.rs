@@ -1,0 +1,205 @@
+//! Gives a slide a scene, or takes it away: a new protocol, one of the deck, or a lesson's scene.
+
+use crate::deck_files::protocol_path;
+use crate::edit::scenes::{
+    append_scene_copy, find_scene_name, find_unused_name, import_scene, keep_role_looks,
+    release_scene,
+};
+use crate::edit::{Edit, EditOutcome};
+use crate::error::EditError;
+use crate::parsed::ParsedDeck;
+use crate::slice::SCENES_FILE;
+use crate::starter::Lesson;
+use crate::transaction::Transaction;
+use diagnostic::Source;
+use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::scene::schema::SceneKey;
+use generator::site::Inputs;
+use serde::Deserialize;
+use table::change::Change;
+use table::toml_patch::KeyValue;
+
+/// The small protocols from which authors begin their own: name, cast and text.
+const STARTERS: [(&str, &str, &str); 4] = [
+    (
+        "ask",
+        "client = 2, server = 1",
+        include_str!("../starter/animations/ask.protocol"),
+    ),
+    (
+        "copies",
+        "leader = 1, follower = 3",
+        include_str!("../starter/animations/copies.protocol"),
+    ),
+    (
+        "peers",
+        "peer = 4",
+        include_str!("../starter/animations/peers.protocol"),
+    ),
+    (
+        "ring",
+        "node = 5",
+        include_str!("../starter/animations/ring.protocol"),
+    ),
+];
+/// With these settings, one click sets off everything that follows from it.
+const PLAYING_KEYS: &str = "drive = \"auto\"\n";
+
+/// Where the scene of a slide comes from.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "from", rename_all = "snake_case")]
+#[allow(missing_docs, reason = "the names of the fields say it")]
+pub enum Animation {
+    /// A copy of a small protocol, under a name that the author has chosen.
+    Starter { starter: String, name: String },
+    /// A protocol of the deck.
+    Protocol { name: String },
+    /// The scene on a slide of a lesson, with its story.
+    Lesson { lesson: String, row: usize },
+    /// A picture without a protocol.
+    Still,
+    /// Removes the scene, and the question about it.
+    Nowhere,
+}
+
+/// An [`Animation`] with the position of its slide in the outline, and the lessons to copy from.
+pub struct AnimationEdit(pub usize, pub Animation, pub Vec<Lesson>);
+
+impl Edit for AnimationEdit {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let AnimationEdit(index, animation, lessons) = self;
+        let (table, row) = deck.row_at(*index)?;
+        let has_scene = find_scene_name(deck, row).is_some();
+        let mut cells = Vec::new();
+        let scene = match animation {
+            Animation::Nowhere => {
+                release_scene(transaction, deck, row)?;
+                cells.push((SlideColumn::Question, String::new()));
+                String::new()
+            }
+            _ if has_scene => {
+                return Err(EditError::from_message("this slide already has a picture"));
+            }
+            Animation::Starter { starter, name } => add_starter(transaction, starter, name)?,
+            Animation::Protocol { name } => add_scene_for_protocol(transaction, deck, name)?,
+            Animation::Still => append_scene(
+                transaction,
+                "picture",
+                "cast = { client = 1, server = 2 }\n",
+            )?,
+            Animation::Lesson { lesson, row } => {
+                let lesson = lessons.iter().find(|it| it.name == lesson);
+                let (scene, question) = import_from_lesson(transaction, lesson, *row)?;
+                cells.extend(question.map(|text| (SlideColumn::Question, text)));
+                scene
+            }
+        };
+        cells.push((SlideColumn::Scene, scene));
+
+        for (column, text) in cells {
+            if row.non_empty_cell(column).unwrap_or_default() != text {
+                let (row, column) = (row.row, column.name().to_string());
+                transaction.change_table(
+                    &table.file,
+                    COLUMNS,
+                    &Change::SetCell { row, column, text },
+                )?;
+            }
+        }
+        keep_role_looks(transaction, deck)?;
+        Ok(EditOutcome::new(SCENES_FILE))
+    }
+}
+
+fn append_scene(
+    transaction: &mut Transaction<'_>,
+    name: &str,
+    keys: &str,
+) -> Result<String, EditError> {
+    let source = Source::new(SCENES_FILE, format!("[scene.\"{name}\"]\n{keys}"));
+    append_scene_copy(transaction, &source, name, &[])
+}
+
+fn add_starter(
+    transaction: &mut Transaction<'_>,
+    starter: &str,
+    name: &str,
+) -> Result<String, EditError> {
+    let found = STARTERS.iter().find(|(it, ..)| *it == starter);
+    let (starter, cast, text) = found.ok_or_else(|| EditError::from_message("no such protocol"))?;
+
+    // The name becomes that of a file and of a page.
+    let words = name.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let words: Vec<&str> = words.filter(|it| !it.is_empty()).take(3).collect();
+    let name = words.join("-").to_lowercase();
+    let is_usable = name.starts_with(|letter: char| letter.is_ascii_alphabetic())
+        && !["index", "overview", "present", "print", "deck"].contains(&name.as_str());
+    let files = &transaction.inputs().content.files;
+    let name = find_unused_name(if is_usable { &name } else { starter }, |it| {
+        files.contains_key(&protocol_path(it))
+    });
+
+    transaction.add_file_if_missing(&protocol_path(&name), text.as_bytes().to_vec());
+    let keys = format!("protocol = \"{name}\"\ncast = {{ {cast} }}\n{PLAYING_KEYS}");
+    append_scene(transaction, &name, &keys)
+}
+
+/// The new scene has the cast of the last one that plays the protocol.
+fn add_scene_for_protocol(
+    transaction: &mut Transaction<'_>,
+    deck: &ParsedDeck,
+    name: &str,
+) -> Result<String, EditError> {
+    let mut scenes = deck.content.scenes.iter().rev();
+    let model = scenes.find(|it| it.play.as_ref().is_some_and(|it| it.protocol == name));
+    let cast = match model {
+        Some(scene) => scene.cast.roles.clone(),
+        None => {
+            let program = protocol::compile(&transaction.read_text(&protocol_path(name))?);
+            let program = program
+                .map_err(|_| EditError::from_message("fix the errors in this protocol first"))?;
+            let count = default_count(program.roles.len());
+            (program.roles.iter())
+                .map(|it| (it.name.clone(), count))
+                .collect()
+        }
+    };
+
+    let keys = format!("protocol = \"\"\ncast = {{}}\n{PLAYING_KEYS}");
+    let scene = append_scene(transaction, name, &keys)?;
+    transaction.set_scene_key(
+        &scene,
+        SceneKey::Protocol,
+        &KeyValue::Text(name.to_string()),
+    )?;
+    let entries = (cast.into_iter()).map(|(role, count)| (role, KeyValue::Number(count.into())));
+    let entries = entries.collect();
+    transaction.set_scene_key(&scene, SceneKey::Cast, &KeyValue::Table { entries })?;
+    Ok(scene)
+}
+
+/// Returns the number of actors of a new role. A role that is alone needs peers to talk to.
+pub(super) fn default_count(n_roles: usize) -> u8 {
+    if n_roles == 1 { 3 } else { 1 }
+}
+
+/// Returns the name of the copied scene, and the question that its answers belong to.
+fn import_from_lesson(
+    transaction: &mut Transaction<'_>,
+    lesson: Option<&Lesson>,
+    row: usize,
+) -> Result<(String, Option<String>), EditError> {
+    let missing = || EditError::from_message("this slide of the lesson has no picture");
+    let mut inputs: Inputs = lesson.ok_or_else(missing)?.to_inputs();
+    let deck = ParsedDeck::parse(&mut inputs, None);
+    let mut rows = deck.table.iter().flat_map(|table| &table.rows);
+    let row = rows.find(|it| it.row == row).ok_or_else(missing)?;
+    let scene = find_scene_name(&deck, row).ok_or_else(missing)?;
+    let question = row.non_empty_cell(SlideColumn::Question).map(String::from);
+    Ok((import_scene(transaction, &inputs, scene)?, question))
+}

@@ -1,0 +1,127 @@
+//! Saves a text file, and keeps the scenes in step when a protocol gets other roles.
+
+use crate::deck_files::{SETTINGS_FILE, protocol_name};
+use crate::edit::animation::default_count;
+use crate::edit::scenes::keep_role_looks;
+use crate::edit::{Edit, EditOutcome, check_unchanged};
+use crate::error::EditError;
+use crate::ide::rename::rename_symbol_at;
+use crate::parsed::ParsedDeck;
+use crate::slice::{SCENES_FILE, decode_text_file};
+use crate::transaction::Transaction;
+use generator::scene::schema::SceneKey;
+use serde::Deserialize;
+use table::toml_patch::{KeyValue, find_toml_strings, minimal_edit, read_value};
+
+/// A request to change a text file, such as a protocol.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SaveFileRequest {
+    /// Its path within the deck.
+    pub file: String,
+    /// Its text when typing began, by which conflicts are detected.
+    pub before: String,
+    /// The new text.
+    pub text: String,
+}
+
+/// A request to rename a role in its protocol, and wherever the deck names it.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RenameRoleRequest {
+    /// The path of the protocol within the deck.
+    pub file: String,
+    /// The name of the role.
+    pub role: String,
+    /// Its new name.
+    pub name: String,
+}
+
+impl Edit for SaveFileRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let current = transaction.read_text(&self.file)?.text.clone();
+        check_unchanged(current.clone(), &self.before, &self.text)?;
+        let old_roles = list_roles(transaction, &self.file);
+        // The editor sends line feeds only. Replacing just the difference keeps the other endings.
+        transaction.edit_text(&self.file, &[minimal_edit(&current, &self.text)])?;
+
+        if let Some(name) = protocol_name(&self.file)
+            && let Some((old, new)) = old_roles.zip(list_roles(transaction, &self.file))
+            && old != new
+        {
+            fit_casts(transaction, name, &old, &new)?;
+            keep_role_looks(transaction, deck)?;
+        }
+        Ok(EditOutcome::new(&self.file))
+    }
+}
+
+/// Returns the roles of a file, if it is a protocol without errors.
+fn list_roles(transaction: &Transaction<'_>, file: &str) -> Option<Vec<String>> {
+    protocol_name(file)?;
+    let program = protocol::compile(&transaction.read_text(file).ok()?).ok()?;
+    Some(program.roles.iter().map(|it| it.name.clone()).collect())
+}
+
+/// Adds the new roles to the casts of the scenes that play a protocol, and removes those that are
+/// gone. A role that takes the place of another gets its number of actors.
+fn fit_casts(
+    transaction: &mut Transaction<'_>,
+    protocol: &str,
+    old: &[String],
+    new: &[String],
+) -> Result<(), EditError> {
+    let Some(source) = decode_text_file(transaction.inputs(), SCENES_FILE) else {
+        return Ok(());
+    };
+    let playing = find_toml_strings(&source).into_iter().filter(|it| {
+        it.keys.len() == 3 && it.keys[2] == SceneKey::Protocol.name() && it.text.value == protocol
+    });
+    for scene in playing.map(|it| it.keys[1].clone()) {
+        let path = ["scene", &scene, SceneKey::Cast.name()];
+        let KeyValue::Table { mut entries } = read_value(&source, &path) else {
+            continue;
+        };
+        for (index, role) in new.iter().enumerate().filter(|(_, it)| !old.contains(it)) {
+            let replaced = old.get(index).filter(|it| !new.contains(it));
+            match entries.iter_mut().find(|(name, _)| Some(name) == replaced) {
+                Some((name, _)) => name.clone_from(role),
+                None => {
+                    let count = KeyValue::Number(default_count(new.len()).into());
+                    entries.push((role.clone(), count));
+                }
+            }
+        }
+        entries.retain(|(name, _)| new.contains(name));
+        transaction.set_key(SCENES_FILE, &path, &KeyValue::Table { entries })?;
+    }
+    Ok(())
+}
+
+impl Edit for RenameRoleRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        _: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let source = transaction.read_text(&self.file)?;
+        let mut names = protocol::resolve_names(&source).into_iter();
+        let role = names.find(|it| it.kind == "role" && source.text[it.range.clone()] == self.role);
+        let role = role.ok_or_else(|| EditError::from_message("the protocol has no such role"))?;
+
+        let typed = self.name.trim().to_lowercase();
+        let name: String = typed.chars().filter(char::is_ascii_alphanumeric).collect();
+        let edits = rename_symbol_at(transaction.inputs(), &self.file, role.range.start, &name);
+        transaction.edit_spans(edits.map_err(EditError::from_message)?)?;
+        // The language has no spaces or accents in the name of a role, but readers can see them.
+        if name != typed {
+            let shown = KeyValue::Text(self.name.trim().to_string());
+            transaction.set_key(SETTINGS_FILE, &["role", &name, "name"], &shown)?;
+        }
+        Ok(EditOutcome::new(&self.file))
+    }
+}

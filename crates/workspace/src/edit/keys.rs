@@ -1,0 +1,67 @@
+//! Sets and removes keys of `scenes.toml` and `deck.toml`.
+
+use crate::deck_files::SETTINGS_FILE;
+use crate::edit::{Edit, EditOutcome, check_unchanged};
+use crate::error::EditError;
+use crate::parsed::ParsedDeck;
+use crate::slice::SCENES_FILE;
+use crate::transaction::Transaction;
+use serde::Deserialize;
+use serde_json::json;
+use table::toml_patch::{KeyValue, read_value};
+
+/// A request to set or remove several keys together.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SetKeysRequest {
+    /// Each path with its new value; `null` removes the key. A path that begins with `scene` is in
+    /// `scenes.toml`, and any other in `deck.toml`.
+    #[cfg_attr(test, ts(type = "Array<[Array<string>, unknown]>"))]
+    pub keys: Vec<(Vec<String>, KeyValue)>,
+    /// The value of the first key when typing began, as JSON, by which conflicts are detected.
+    #[cfg_attr(test, ts(optional))]
+    pub before: Option<String>,
+}
+
+impl Edit for SetKeysRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        _: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        if let Some((before, (path, value))) = self.before.as_ref().zip(self.keys.first()) {
+            let (file, path) = locate(path)?;
+            let current = read_value(&*transaction.read_text(file)?, &path);
+            let [current, text] = [&current, value].map(|it| json!(it).to_string());
+            check_unchanged(current, before, &text)?;
+        }
+        for (path, value) in &self.keys {
+            set_key(transaction, path, value)?;
+        }
+        let paths: Vec<String> = self.keys.iter().map(|(path, _)| path.join(".")).collect();
+        Ok(EditOutcome::new(paths.join(", ")))
+    }
+}
+
+/// Sets a key in the file that its path leads to.
+///
+/// # Errors
+///
+/// If the path is empty, or leads through something that is not a table.
+pub fn set_key(
+    transaction: &mut Transaction<'_>,
+    path: &[String],
+    value: &KeyValue,
+) -> Result<(), EditError> {
+    let (file, path) = locate(path)?;
+    transaction.set_key(file, &path, value)
+}
+
+fn locate(path: &[String]) -> Result<(&'static str, Vec<&str>), EditError> {
+    let path: Vec<&str> = path.iter().map(String::as_str).collect();
+    match path.first() {
+        None => Err(EditError::from_message("a key needs a name")),
+        Some(&"scene") => Ok((SCENES_FILE, path)),
+        Some(_) => Ok((SETTINGS_FILE, path)),
+    }
+}

@@ -1,0 +1,54 @@
+//! Adds the pages of a PDF to a deck, or updates those of its earlier version.
+
+use crate::edit::{Edit, EditOutcome};
+use crate::error::EditError;
+use crate::import::pdf::{PdfDocument, plan_import};
+use crate::parsed::ParsedDeck;
+use crate::transaction::Transaction;
+use generator::deck::columns::COLUMNS;
+use generator::deck::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
+
+/// A PDF, and the index of the slide after which new pages go. Without one, they come last.
+pub struct PdfEdit(pub PdfDocument, pub Option<usize>);
+
+impl Edit for PdfEdit {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let PdfEdit(document, after) = self;
+        let table = (deck.table.as_ref())
+            .ok_or_else(|| EditError::from_message("fix the errors in the slide table first"))?;
+        let after = after.and_then(|index| table.rows.get(index));
+        let position = after.map_or(table.rows.len(), |row| row.row + 1);
+
+        let plan = plan_import(
+            document,
+            &transaction.inputs().content.files,
+            &table.rows,
+            position,
+        );
+        for (file, bytes) in plan.files {
+            transaction.replace_generated_file(&file, bytes);
+        }
+        for change in &plan.changes {
+            transaction.change_table(&table.file, COLUMNS, change)?;
+        }
+
+        let files = transaction.inputs().content.files.iter();
+        let sizes = files
+            .filter(|(name, _)| has_image_extension(name))
+            .map(|(_, it)| it.len());
+        if sizes.clone().sum::<usize>() > TOTAL_BYTES_MAX || sizes.max() > Some(FILE_BYTES_MAX) {
+            return Err(EditError::from_message(format!(
+                "a deck's images and PDF pages are limited to {} MB each and {} MB in total; \
+                 export `{}` with smaller images, or import it into a separate deck",
+                FILE_BYTES_MAX >> 20,
+                TOTAL_BYTES_MAX >> 20,
+                document.name
+            )));
+        }
+        Ok(EditOutcome::new(plan.summary))
+    }
+}

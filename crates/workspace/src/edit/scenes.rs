@@ -1,0 +1,224 @@
+//! Copies and removes whole scenes, with the protocols and the looks of their roles.
+
+use crate::deck_files::{SETTINGS_FILE, protocol_path};
+use crate::error::EditError;
+use crate::parsed::ParsedDeck;
+use crate::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
+use crate::transaction::Transaction;
+use diagnostic::Source;
+use generator::deck::columns::SlideColumn;
+use generator::deck::slides::RawSlide;
+use generator::draw::look::SHAPES;
+use generator::scene::schema::SceneKey;
+use generator::site::Inputs;
+use std::collections::BTreeSet;
+use std::ops::Range;
+use table::toml_patch::{
+    KeyValue, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
+};
+
+/// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
+/// Returns the name of the copy.
+pub(super) fn append_scene_copy(
+    transaction: &mut Transaction<'_>,
+    source: &Source,
+    name: &str,
+    omitted: &[&str],
+) -> Result<String, EditError> {
+    transaction.add_file_if_missing(SCENES_FILE, Vec::new());
+    let scenes = transaction.read_text(SCENES_FILE)?;
+    let existing = scene_names_and_ranges(&scenes.text);
+    let new_name = find_unused_name(name, |name| existing.iter().any(|(it, _)| *it == name));
+
+    let table = TableCopy {
+        source,
+        parent: "scene",
+        name,
+        new_name: &new_name,
+        // The slides that the original lists would have two scenes.
+        omitted_keys: &[omitted, &[SceneKey::Slides.name()]].concat(),
+    };
+    let edit = edit_to_append_table_copy(&scenes, &table)
+        .ok_or_else(|| EditError::from_message(format!("the scene `{name}` cannot be copied")))?;
+    transaction.edit_text(SCENES_FILE, &[edit])?;
+    Ok(new_name)
+}
+
+/// Copies a lesson's scene and its protocol. Returns the name of the copy.
+pub(super) fn import_scene(
+    transaction: &mut Transaction<'_>,
+    lesson: &Inputs,
+    scene: &str,
+) -> Result<String, EditError> {
+    let scenes = decode_text_file(lesson, SCENES_FILE);
+    let scenes = scenes.ok_or_else(|| EditError::from_message("this lesson has no pictures"))?;
+    let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
+
+    let path = ["scene", scene, SceneKey::Protocol.name()];
+    let mut strings = find_toml_strings(&scenes).into_iter();
+    let Some(protocol) = strings.find(|it| it.keys == path).map(|it| it.text.value) else {
+        return Ok(copy);
+    };
+    if let Some(bytes) = lesson.content.files.get(&protocol_path(&protocol)) {
+        // A name counts as taken only if its file differs, so an identical protocol is reused.
+        let files = &transaction.inputs().content.files;
+        let differs = |name: &str| {
+            files
+                .get(&protocol_path(name))
+                .is_some_and(|it| it != bytes)
+        };
+        let name = find_unused_name(&protocol, differs);
+        transaction.add_file_if_missing(&protocol_path(&name), bytes.clone());
+        transaction.set_scene_key(&copy, SceneKey::Protocol, &KeyValue::Text(name))?;
+    }
+    Ok(copy)
+}
+
+/// Takes a slide's scene away from it, and removes the scene unless something else needs it. Its
+/// protocol stays.
+pub(super) fn release_scene(
+    transaction: &mut Transaction<'_>,
+    deck: &ParsedDeck,
+    row: &RawSlide,
+) -> Result<(), EditError> {
+    remove_slide_from_scenes(transaction, deck, row)?;
+    let Some((name, scenes)) =
+        (find_scene_name(deck, row)).zip(decode_text_file(transaction.inputs(), SCENES_FILE))
+    else {
+        return Ok(());
+    };
+    let mut rows = deck.table.iter().flat_map(|table| &table.rows);
+    let is_shared = rows.any(|it| it.row != row.row && find_scene_name(deck, it) == Some(name));
+    // The other numbers in `slides` may belong to hidden rows.
+    let is_listed = (deck.content.scenes.iter()).any(|it| it.name == name && it.slides.len() > 1);
+    let is_continued = find_toml_strings(&scenes).iter().any(|it| {
+        it.keys.len() == 3 && it.keys[2] == SceneKey::After.name() && it.text.value == name
+    });
+    if is_shared || is_listed || is_continued {
+        return Ok(());
+    }
+
+    let sections = scene_names_and_ranges(&scenes.text).into_iter();
+    let edits: Vec<_> = (sections.filter(|(it, _)| it == name))
+        .map(|(_, range)| (with_own_comments(&scenes.text, range), String::new()))
+        .collect();
+    let mut disjoint = edits;
+    disjoint.dedup_by(|next, last| next.0.start < last.0.end);
+    transaction.edit_text(SCENES_FILE, &disjoint)?;
+    // This also reaches a section that overlapped another.
+    transaction.set_key(SCENES_FILE, &["scene", name], &KeyValue::Nothing)
+}
+
+/// A section reaches from its header to the next one. Its own comments are those right above its
+/// header, and not those below its last key.
+fn with_own_comments(text: &str, section: Range<usize>) -> Range<usize> {
+    let is_comment = |line: &&str| line.trim_start().starts_with('#');
+    let is_blank = |line: &&str| line.trim().is_empty();
+    let lines_above = |end: usize| text[..end].split_inclusive('\n').rev();
+
+    let comments = lines_above(section.start).take_while(is_comment);
+    let start = section.start - comments.map(str::len).sum::<usize>();
+    let trailing = lines_above(section.end).take_while(|it| is_comment(it) || is_blank(it));
+    let end = section.end - trailing.map(str::len).sum::<usize>();
+    let gap = text[end..].split_inclusive('\n').take_while(is_blank);
+    let end = end + gap.map(str::len).sum::<usize>();
+
+    // The last section takes the empty line above it along.
+    let is_last = end == text.len() && text[..start].ends_with("\n\n");
+    start - usize::from(is_last)..end
+}
+
+/// Takes the number of a slide out of the key `slides` of its scene. Otherwise the number would be
+/// an error, or give the scene to the next slide that gets it.
+fn remove_slide_from_scenes(
+    transaction: &mut Transaction<'_>,
+    deck: &ParsedDeck,
+    row: &RawSlide,
+) -> Result<(), EditError> {
+    // A hidden row has no slide, but keeps its number.
+    let mut cells = [SlideColumn::State, SlideColumn::Page].into_iter();
+    let written = cells.find_map(|column| row.non_empty_cell(column)?.parse().ok());
+    let number = deck.find_slide_in_row(row).map(|it| it.state).or(written);
+    for scene in &deck.content.scenes {
+        let Some(index) = scene.slides.iter().position(|it| Some(it.value) == number) else {
+            continue;
+        };
+        // The number goes together with the comma between it and a neighbour.
+        let range = |index: usize| Some(&scene.slides.get(index)?.span.range);
+        let own = &scene.slides[index].span.range;
+        let removed = match (range(index + 1), index.checked_sub(1).and_then(range)) {
+            (Some(next), _) => own.start..next.start,
+            (None, Some(previous)) => previous.end..own.end,
+            (None, None) => {
+                return transaction.set_scene_key(
+                    &scene.name,
+                    SceneKey::Slides,
+                    &KeyValue::Nothing,
+                );
+            }
+        };
+        return transaction.edit_text(SCENES_FILE, &[(removed, String::new())]);
+    }
+    Ok(())
+}
+
+/// Finds the scene that a row names, or else the one whose key `slides` lists it.
+pub(super) fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d RawSlide) -> Option<&'d str> {
+    let named = row.non_empty_cell(SlideColumn::Scene);
+    named.or_else(|| deck.find_slide_in_row(row)?.scene.as_deref())
+}
+
+/// Writes down the look of each role that new roles have displaced, so that other slides stay as
+/// they were. Forgets the looks of roles that have left the deck, which would be errors.
+pub(super) fn keep_role_looks(
+    transaction: &mut Transaction<'_>,
+    before: &ParsedDeck,
+) -> Result<(), EditError> {
+    let after = transaction.with_patched_deck(|inputs| ParsedDeck::parse(inputs, None));
+    let roles = |deck: &ParsedDeck| -> BTreeSet<String> {
+        let casts = deck.content.scenes.iter().flat_map(|it| &it.cast.roles);
+        casts.map(|(role, _)| role.clone()).collect()
+    };
+    for role in roles(before).difference(&roles(&after)) {
+        let settings = transaction.read_text(SETTINGS_FILE)?;
+        // Names are an author's texts, and go only if the author agrees.
+        if let KeyValue::Table { entries } = read_value(&settings, &["role", role])
+            && entries
+                .iter()
+                .all(|(key, _)| key == "colour" || key == "shape")
+        {
+            transaction.set_key(SETTINGS_FILE, &["role", role], &KeyValue::Nothing)?;
+        }
+    }
+    let kept: Vec<String> = roles(before)
+        .intersection(&roles(&after))
+        .cloned()
+        .collect();
+    let look = |deck: &ParsedDeck, role: &str| deck.content.looks.look_of_role(role);
+    if kept.iter().all(|it| look(before, it) == look(&after, it)) {
+        return Ok(());
+    }
+    // Fixing only some would displace the others.
+    for role in kept
+        .iter()
+        .filter(|it| look(before, it).class != it.as_str())
+    {
+        let old = look(before, role);
+        let shape = SHAPES.iter().find(|(_, shape)| *shape == old.shape);
+        let shape = shape.map_or(KeyValue::Nothing, |(name, _)| {
+            KeyValue::Text(name.to_string())
+        });
+        let colour = KeyValue::Text(old.class.to_string());
+        transaction.set_key(SETTINGS_FILE, &["role", role, "colour"], &colour)?;
+        transaction.set_key(SETTINGS_FILE, &["role", role, "shape"], &shape)?;
+    }
+    Ok(())
+}
+
+/// Returns the first of `name`, `name-2`, `name-3`, … that is not taken.
+pub(super) fn find_unused_name(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let numbered = (2..).map(|number| format!("{name}-{number}"));
+    let mut names = [name.to_string()].into_iter().chain(numbered);
+    let unused = names.find(|name| !is_taken(name));
+    unused.expect("there are enough numbers")
+}

@@ -1,0 +1,184 @@
+//! Finds a shortest run after which a condition holds, and a way to forbid each move in it.
+//!
+//! The search is that of a scene with `find`. It runs on a patched deck, which is rolled back.
+
+use crate::edit::claims::{ConditionPurpose, append_claim};
+use crate::edit::model_check::model_check_scene;
+use crate::edit::suggest::{Condition, generate_conditions};
+use crate::error::EditError;
+use crate::parsed::{ParsedDeck, path_in_deck};
+use crate::transaction::Transaction;
+use generator::scene::play::Play;
+use generator::scene::schema::SceneKey;
+use generator::site::Inputs;
+use protocol::ast::Runs;
+use protocol::format;
+use protocol::lexer::{Token, tokenize};
+use protocol::program::{Program, RegisterId, Search};
+use serde::{Deserialize, Serialize};
+use simulation::timeline::Event;
+use simulation::world::{Step, World};
+use story::record::phrase_for_event;
+use story::sentences::describe_event;
+use table::toml_patch::{Edit, KeyValue};
+
+/// A request for a shortest run in the scene on a page.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct FindPathRequest {
+    /// The path of the page.
+    pub page: String,
+    /// The condition that holds at the end of the run.
+    pub condition: Condition,
+}
+
+/// A step of a run.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PathStep {
+    /// Describes what happens.
+    pub say: String,
+    /// Whether readers cause it.
+    pub is_move: bool,
+    /// A stronger condition that rules this move out, if there is one.
+    pub without: Option<Condition>,
+}
+
+/// Returns the steps of a shortest run, or none if the search finds no run. `inputs` is unchanged
+/// afterwards, and `deck` is its parsed form.
+///
+/// # Errors
+///
+/// If the page has no scene with a protocol.
+pub fn find_shortest_path(
+    inputs: &mut Inputs,
+    deck: &ParsedDeck,
+    request: &FindPathRequest,
+) -> Result<Vec<PathStep>, EditError> {
+    let (scene, play) = deck.find_playing_scene(&request.page)?;
+    let (program, condition) = (&play.full_program, &request.condition);
+    let file = path_in_deck(&inputs.content, &program.source.path);
+    let mut transaction = Transaction::new(inputs);
+
+    // The protocol's searches have to stay, because they bound the search of the scene. Their own
+    // results are of no interest here.
+    let searches = program.searches.iter();
+    let edits: Vec<Edit> = searches.filter_map(edit_to_cut_search_short).collect();
+    transaction.edit_text(file, &edits)?;
+    let goal = append_claim(&mut transaction, program, condition, ConditionPurpose::Goal)?;
+
+    // Only the setup of the scene stays, so that `find` alone decides its run.
+    for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
+        transaction.set_scene_key(&scene.name, *key, &KeyValue::Nothing)?;
+    }
+    transaction.set_scene_key(&scene.name, SceneKey::Find, &KeyValue::Text(goal.clone()))?;
+
+    let (found, _) = transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.name));
+    let Some(play) = found.and_then(|scene| scene.play) else {
+        return Ok(Vec::new());
+    };
+    let verdict = play.story.verdict.as_ref().filter(|it| it.is_goal);
+    Ok(verdict.map_or(Vec::new(), |verdict| {
+        let events = &play.story.events()[..=verdict.event_index];
+        let registers = list_registers_in_claim(&play.full_program, &goal);
+        describe_steps(&play, events, condition, &registers)
+    }))
+}
+
+/// Returns the edit after which a search ends almost at once, unless it has a limit of its own.
+fn edit_to_cut_search_short(search: &Search) -> Option<Edit> {
+    let range = search.span.range.clone();
+    match search.runs {
+        Runs::Every if search.states.is_some() => None,
+        Runs::Every => Some((range.end..range.end, ", states 1000".to_string())),
+        Runs::Orders(_) | Runs::Timed(_) => {
+            let mut lexemes = tokenize(&search.span.source, range).into_iter();
+            let count = lexemes.find(|lexeme| matches!(lexeme.token, Token::Number(_)))?;
+            Some((count.range, "1".to_string()))
+        }
+    }
+}
+
+/// Lists the names of the registers that the condition of a claim reads.
+fn list_registers_in_claim<'p>(program: &'p Program, name: &str) -> Vec<&'p str> {
+    let Some(claim) = program.claims.iter().find(|claim| claim.name == name) else {
+        return Vec::new();
+    };
+    protocol::resolve_names(&program.source)
+        .into_iter()
+        .filter(|it| it.kind == "register" && claim.condition.range.contains(&it.range.start))
+        .map(|register| &program.source.text[register.range])
+        .collect()
+}
+
+/// Describes the events that lead to `goal`, which reads the registers in `goal_registers`.
+fn describe_steps(
+    play: &Play,
+    events: &[Event],
+    goal: &Condition,
+    goal_registers: &[&str],
+) -> Vec<PathStep> {
+    // The world before each event, followed by the one at the end.
+    let mut worlds = vec![play.opening.clone()];
+    for event in events {
+        let mut world = worlds[worlds.len() - 1].clone();
+        // This cannot fail: the story has applied the same step to the same world.
+        let _ = world.apply(play.rules(), event.step);
+        worlds.push(world);
+    }
+    let last = &worlds[events.len()];
+
+    let steps = events.iter().zip(&worlds).filter_map(|(event, before)| {
+        let is_asked = phrase_for_event(play.rules(), event).is_some_and(|phrase| phrase.is_manual);
+        let is_delivered =
+            play.drive.has_manual_delivery() && matches!(event.step, Step::Deliver(_));
+        let is_move = is_asked || is_delivered;
+        let unchanged =
+            is_move.then(|| condition_excluding_event(play, event, before, last, goal_registers));
+        Some(PathStep {
+            say: describe_event(&play.words, play.rules(), event)?,
+            is_move,
+            without: unchanged.flatten().map(|it| goal.conjoin(&it)),
+        })
+    });
+    steps.collect()
+}
+
+/// Returns a condition about the actor of an event that holds `before` it, but not in the `last`
+/// world of the run.
+fn condition_excluding_event(
+    play: &Play,
+    event: &Event,
+    before: &World,
+    last: &World,
+    goal_registers: &[&str],
+) -> Option<Condition> {
+    let rules = play.rules();
+    let actor = event.outcome.actor;
+    let role = rules.role(actor);
+    let (old, new) = (&before.actors[actor], &last.actors[actor]);
+
+    if old.alive && !new.alive {
+        let name = format::actor_source_name(rules.program, rules.cluster, actor);
+        let is_alive = format!(
+            "alive({}({}))",
+            role.name,
+            rules.cluster.number_in_role(actor)
+        );
+        return Some(Condition {
+            description: format!("{name} is up"),
+            say: format!("{name} is up"),
+            negation: format!("not {is_alive}"),
+            expression: is_alive,
+        });
+    }
+
+    // The registers that the goal reads must be allowed to change, or it could not be reached.
+    let mut registers = (0..).map(RegisterId).zip(&role.registers);
+    let (register, _) = registers.find(|(id, register)| {
+        old.registers[*id] != new.registers[*id] && !goal_registers.contains(&&*register.name)
+    })?;
+    let initial = World::initial(rules).ok()?;
+    let suggestions = generate_conditions(rules, &initial, before, &[(actor, register)]);
+    suggestions.specific.into_iter().next()
+}

@@ -1,0 +1,153 @@
+//! The deck that is being edited: its files, and the requests that read or change them.
+//!
+//! `synod watch`, the language server and the studio are hosts around a [`Workspace`]. It does no
+//! input or output itself.
+
+/// The text of a file in the repository's `docs/` or `web/bundles/`.
+macro_rules! embed {
+    ($path:literal) => {
+        include_str!(concat!(env!("SYNOD_FILES"), "/", $path))
+    };
+}
+
+pub mod api;
+pub mod deck_files;
+pub mod edit;
+pub mod error;
+pub mod exercise_choices;
+pub mod export;
+pub mod history;
+pub mod ide;
+pub mod import;
+pub mod live;
+pub mod outline;
+pub mod parsed;
+mod problems;
+pub mod rebuild;
+mod requests;
+pub mod scene_form;
+#[cfg(test)]
+mod script_types;
+pub mod slice;
+pub mod slide_tracker;
+pub mod starter;
+pub mod studio;
+pub mod transaction;
+mod validate;
+
+use crate::history::History;
+use crate::parsed::ParseCache;
+use crate::rebuild::{Build, Rebuilder, SearchJob, SearchOutcome};
+use crate::slide_tracker::SlideTracker;
+use crate::starter::Lesson;
+use generator::site::Inputs;
+use generator::site::preview::{Preview, PreviewCache};
+use std::sync::Arc;
+
+/// The owner of a deck that is being edited.
+pub struct Workspace {
+    /// The current files of the deck, and the options with which it is built.
+    inputs: Inputs,
+    rebuilder: Rebuilder,
+    previews: PreviewCache,
+    /// The parsed forms of `inputs`. Whatever changes the files must update it.
+    parsed: ParseCache,
+    history: History,
+    slides: SlideTracker,
+    /// The lessons from which authors can copy slides.
+    lessons: Vec<Lesson>,
+}
+
+impl Default for Workspace {
+    fn default() -> Workspace {
+        Workspace::new(&[])
+    }
+}
+
+impl Workspace {
+    /// Creates a workspace without files. Authors can copy slides from `lessons`.
+    pub fn new(lessons: &[Lesson]) -> Workspace {
+        Workspace {
+            inputs: Inputs::default(),
+            rebuilder: Rebuilder::default(),
+            previews: PreviewCache::default(),
+            parsed: ParseCache::default(),
+            history: History::default(),
+            slides: SlideTracker::default(),
+            lessons: lessons.to_vec(),
+        }
+    }
+
+    /// Replaces the lessons from which authors can copy slides.
+    pub fn set_lessons(&mut self, lessons: &[Lesson]) {
+        self.lessons = lessons.to_vec();
+    }
+
+    /// Returns the current files of the deck.
+    pub fn inputs(&self) -> &Inputs {
+        &self.inputs
+    }
+
+    /// Replaces the files with those that the host has read.
+    pub fn set_inputs(&mut self, inputs: Inputs) {
+        // `synod watch` reads the folder before each request, and mostly finds it unchanged.
+        let old = &self.inputs;
+        if (&old.content, &old.templates, &old.checks)
+            != (&inputs.content, &inputs.templates, &inputs.checks)
+        {
+            self.parsed.clear();
+        }
+        self.inputs = inputs;
+    }
+
+    /// Returns the undo history, of which a host can cheaply keep a copy.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// Goes back to an earlier undo history, after the host has put back the files of that time.
+    pub fn restore_history(&mut self, history: History) {
+        self.history = history;
+    }
+
+    /// Changes the files in place.
+    pub fn update_inputs(&mut self, update: impl FnOnce(&mut Inputs)) {
+        update(&mut self.inputs);
+        self.parsed.clear();
+    }
+}
+
+/// Builds. The module [`rebuild`] describes how a host drives them.
+impl Workspace {
+    /// Returns whether the files have changed since the last rebuild.
+    pub fn needs_rebuild(&self) -> bool {
+        self.rebuilder.needs_rebuild(&self.inputs)
+    }
+
+    /// Builds the deck without waiting for searches, and updates [`Workspace::search_job`].
+    pub fn rebuild(&mut self) -> Build {
+        self.rebuilder.rebuild(&self.inputs)
+    }
+
+    /// Returns the job that the host should be running in the background.
+    pub fn search_job(&self) -> Option<&SearchJob> {
+        self.rebuilder.search_job()
+    }
+
+    /// Stores the outcome of a search job. The next rebuild reports it.
+    pub fn finish_search(&mut self, outcome: SearchOutcome) {
+        self.rebuilder.store_search_outcome(outcome);
+    }
+
+    /// Renders only the slides at `paths`, which is much faster than a rebuild.
+    pub fn preview_slides(&mut self, paths: &[String]) -> Preview {
+        let inputs = self.inputs_with_cached_results();
+        let pages = self.previews.render_slides(&inputs, paths);
+        Preview { inputs, pages }
+    }
+
+    /// Returns a copy of the files with all search results, including those not saved yet.
+    pub fn inputs_with_cached_results(&self) -> Arc<Inputs> {
+        self.rebuilder.with_cached_results(&self.inputs)
+    }
+}

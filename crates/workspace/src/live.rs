@@ -1,0 +1,319 @@
+//! Turns the pages of a deck into pages with live reload: they show errors, reload after a change,
+//! and lead to the editor. `web/live.js` is the other side.
+//!
+//! **Invariant:** a script that the deck brings never gets the token with which files are changed.
+//! The editor shows pages that are built without such scripts.
+
+use crate::deck_files::is_style_or_words;
+use crate::error::Problem;
+use crate::parsed::split_page_path;
+use crate::problems;
+use crate::rebuild::{Build, ErrorReport, SearchStatus};
+use anstream::adapter::strip_str;
+use diagnostic::report;
+use generator::deck::highlight::escape_html;
+use generator::page::chunks::Contents;
+use generator::page::csp;
+use generator::site::preview::{self, Preview};
+use generator::site::{Inputs, Progress, Site};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::ops::ControlFlow;
+use std::sync::{Arc, OnceLock};
+
+/// The script that is added to every page.
+const LIVE_SCRIPT: &str = embed!("web/bundles/live.js");
+/// The scripts of the editor, by path. The one for protocols is loaded on demand.
+pub const EDITOR_SCRIPTS: [(&str, &str); 2] = [
+    (".edit.js", embed!("web/bundles/edit.js")),
+    (".code.js", embed!("web/bundles/code.js")),
+];
+/// The path of the editor's page.
+pub const EDITOR_PAGE: &str = ".editor";
+/// The folder with the pages that the editor shows. They do not reload, and a talk has its notes.
+const PREVIEW_FOLDER: &str = ".preview/";
+/// The query in the address of a slide whose story is being recorded.
+const RECORDING_QUERY: &str = "record";
+/// The pages that offer no editing, because an audience may see them.
+const READ_ONLY_PAGES: [&str; 3] = ["present.html", "print.html", "deck.html"];
+/// The page that is served until the first build succeeds.
+const BLANK_PAGE: &str =
+    "<!doctype html><html lang=\"en\"><title>Synod</title><body></body></html>";
+
+/// The event that open pages get after each build.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LiveStatus {
+    /// The hash of each page, by name. A page reloads if its own differs.
+    pub pages: BTreeMap<String, String>,
+    /// The errors in the current files, as text. Empty if there are none.
+    #[serde(rename = "mistakes")]
+    pub errors: String,
+    /// A scene that replays the first counterexample, as TOML for `scenes.toml`.
+    pub scene: Option<String>,
+    /// The warnings about the pages, as text.
+    pub warnings: String,
+    /// The errors and warnings for the editor.
+    pub problems: Vec<Problem>,
+    /// How far the searches are.
+    pub search: SearchStatus,
+    /// The deck's own scripts and templates, which the editor does not use.
+    pub own_templates: Vec<String>,
+}
+
+/// The pages that are being served, with the errors of any later build. Cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub struct LiveDeck {
+    pages: BTreeMap<String, Arc<LivePage>>,
+    /// The files from which the pages were built.
+    inputs: Arc<Inputs>,
+    errors: Option<ErrorReport>,
+    warnings: String,
+    /// The warnings, and the errors of a search that is being repeated.
+    problems: Vec<Problem>,
+    search: SearchStatus,
+    /// The site with built-in templates and with notes. It is built when the editor first needs it.
+    trusted_site: Arc<OnceLock<Option<Site>>>,
+}
+
+#[derive(Debug)]
+struct LivePage {
+    hash: String,
+    contents: Contents,
+}
+
+impl LiveDeck {
+    /// Returns the deck that serves `site`, which `build` has made.
+    pub fn with_site(&self, site: &Site, build: &Build) -> LiveDeck {
+        let problems = match &build.previous_errors {
+            Some(errors) => errors.problems.clone(),
+            None => problems::describe_all(&build.inputs.content, &build.diagnostics),
+        };
+        // The other files are images for link previews in chats.
+        let pages = site
+            .all_files()
+            .into_iter()
+            .filter(|(name, _)| name.ends_with(".html"));
+        LiveDeck {
+            pages: pages
+                .map(|(name, page)| self.page_entry_with_hash(name, page))
+                .collect(),
+            inputs: build.inputs.clone(),
+            errors: None,
+            warnings: strip_str(&report::render(&build.diagnostics)).to_string(),
+            problems,
+            search: build.search.clone(),
+            trusted_site: Arc::default(),
+        }
+    }
+
+    /// Returns this deck with the pages of a preview. Returns `None` if none of them has changed,
+    /// or if this deck has errors: only a whole build can tell that they are gone.
+    pub fn with_preview(&self, preview: &Preview) -> Option<LiveDeck> {
+        let is_changed = |(name, page): (&String, _)| self.find_equal_page(name, page).is_none();
+        if self.errors.is_some() || !preview.pages.iter().any(is_changed) {
+            return None;
+        }
+
+        let mut deck = self.clone();
+        let pages = preview.pages.iter();
+        deck.pages
+            .extend(pages.map(|(name, page)| self.page_entry_with_hash(name.clone(), page)));
+        deck.inputs = preview.inputs.clone();
+        deck.trusted_site = Arc::default();
+        Some(deck)
+    }
+
+    /// Returns this deck with the errors that explain why there are no newer pages.
+    pub fn with_errors(&self, errors: ErrorReport) -> LiveDeck {
+        LiveDeck {
+            errors: Some(errors),
+            warnings: String::new(),
+            search: SearchStatus::Done,
+            ..self.clone()
+        }
+    }
+
+    /// Returns this deck with the progress of its search, unless that has ended.
+    pub fn with_progress(&self, subject: String, states: u64) -> Option<LiveDeck> {
+        matches!(self.search, SearchStatus::Running { .. }).then(|| LiveDeck {
+            search: SearchStatus::Running { subject, states },
+            ..self.clone()
+        })
+    }
+
+    /// Returns the files from which the pages were built, with all known search results.
+    pub fn inputs(&self) -> &Inputs {
+        &self.inputs
+    }
+
+    fn own_templates(&self) -> impl Iterator<Item = &String> {
+        (self.inputs.templates.files.keys()).filter(|name| !is_style_or_words(name))
+    }
+
+    /// Returns whether its pages may run scripts that are not ours.
+    pub fn has_own_templates(&self) -> bool {
+        self.own_templates().next().is_some()
+    }
+
+    /// Returns the event for open pages.
+    pub fn status(&self) -> LiveStatus {
+        let pages = self.pages.iter();
+        let pages = pages.map(|(name, page)| (name.clone(), page.hash.clone()));
+        let errors = self.errors.clone().unwrap_or_else(|| ErrorReport {
+            problems: self.problems.clone(),
+            ..ErrorReport::default()
+        });
+        LiveStatus {
+            pages: pages.collect(),
+            errors: errors.text,
+            scene: errors.scene,
+            warnings: self.warnings.clone(),
+            problems: errors.problems,
+            search: self.search.clone(),
+            own_templates: self.own_templates().cloned().collect(),
+        }
+    }
+
+    /// Returns the HTML to serve for an address. The page leads to the editor unless `token` is
+    /// empty.
+    pub fn render_page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
+        if let Some(name) = path.strip_prefix(PREVIEW_FOLDER) {
+            return self.render_for_editor(name, query == Some(RECORDING_QUERY));
+        }
+        let name = page_name_or_index(path);
+        let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
+            let awaits_build = self.pages.is_empty() && name == "index.html";
+            return awaits_build.then(|| inject_live_reload_script(name, "", "", BLANK_PAGE));
+        };
+
+        let attributes = match token {
+            _ if token.is_empty() || is_read_only_page(name) => String::new(),
+            _ if self.has_own_templates() => " data-editable".to_string(),
+            _ => format!(" data-editable data-token=\"{token}\""),
+        };
+        Some(inject_live_reload_script(
+            name,
+            hash,
+            &attributes,
+            &contents.text(),
+        ))
+    }
+
+    fn render_for_editor(&self, name: &str, is_recording: bool) -> Option<String> {
+        let served = self.pages.get(name)?;
+        let trusted_inputs = || {
+            let mut inputs = Inputs::clone(&self.inputs);
+            (inputs.templates.files).retain(|name, _| is_style_or_words(name));
+            inputs.extras.notes = true;
+            inputs
+        };
+        if is_recording {
+            let page = preview::render_slide_for_story_recording(&trusted_inputs(), name)?;
+            return Some(page.text().to_string());
+        }
+        if !self.has_own_templates() && !is_read_only_page(name) {
+            return Some(served.contents.text().to_string());
+        }
+        let site = self.trusted_site.get_or_init(|| {
+            let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
+            Build::run(Arc::new(trusted_inputs()), on_progress).0.site
+        });
+        Some(site.as_ref()?.all_files().get(name)?.text().to_string())
+    }
+
+    fn find_equal_page(&self, name: &str, contents: &Contents) -> Option<&Arc<LivePage>> {
+        let page = self.pages.get(name);
+        page.filter(|page| page.contents == *contents)
+    }
+
+    /// Returns an entry for `pages`. Most pages survive an edit, and those are not hashed again.
+    fn page_entry_with_hash(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
+        let unchanged = self.find_equal_page(&name, contents).cloned();
+        let page = unchanged.unwrap_or_else(|| {
+            let mut hasher = DefaultHasher::new();
+            contents.bytes().hash(&mut hasher);
+            Arc::new(LivePage {
+                hash: format!("{:016x}", hasher.finish()),
+                contents: contents.clone(),
+            })
+        });
+        (name, page)
+    }
+}
+
+/// Returns the editor's page. Drafts in the browser are stored under `deck`, which names the deck.
+pub fn render_editor_page(token: &str, deck: &str, has_own_scripts: bool) -> String {
+    let page = include_str!("editor.html");
+    page.replace("{token}", token)
+        .replace("{deck}", deck)
+        .replace("{own}", &has_own_scripts.to_string())
+}
+
+fn is_read_only_page(path: &str) -> bool {
+    READ_ONLY_PAGES.contains(&split_page_path(path).1)
+}
+
+fn page_name_or_index(path: &str) -> &str {
+    if path.is_empty() { "index.html" } else { path }
+}
+
+/// Returns the name of the page at `path`, unless that page is about the whole deck.
+pub fn slide_page_name(path: &str) -> Option<&str> {
+    let path = path.strip_prefix(PREVIEW_FOLDER).unwrap_or(path);
+    let is_about_deck = is_read_only_page(path) || split_page_path(path).1 == "overview.html";
+    (!is_about_deck).then(|| page_name_or_index(path))
+}
+
+/// Adds the script for live reload to a page, and allows it in the content security policy.
+fn inject_live_reload_script(name: &str, hash: &str, attributes: &str, page: &str) -> String {
+    let live_source = csp::csp_hash(LIVE_SCRIPT);
+    let directives = format!("connect-src 'self'; script-src {live_source} ");
+    // The page of a translation is named after its file, which may have any name.
+    let name = escape_html(name).replace('"', "&quot;");
+    let script = format!(
+        "<script data-page=\"{name}\" data-build=\"{hash}\"{attributes}>{LIVE_SCRIPT}</script>"
+    );
+    // A page without scripts has `'none'`, which cannot be combined with other sources.
+    let page = page
+        .replacen("script-src 'none'", "script-src ", 1)
+        .replacen("script-src ", &directives, 1);
+    match page.rfind("</body>") {
+        Some(end) => format!("{}{script}{}", &page[..end], &page[end..]),
+        None => page,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{inject_live_reload_script, is_read_only_page};
+
+    #[test]
+    fn a_slide_whose_name_ends_like_a_read_only_page_can_be_edited() {
+        assert!(is_read_only_page("print.html") && is_read_only_page("de/print.html"));
+        assert!(!is_read_only_page("footprint.html"));
+    }
+
+    #[test]
+    fn a_served_page_runs_one_script_more_and_nothing_else() {
+        for (page, expected) in [
+            (
+                "script-src 'none'; x<body></body>",
+                "connect-src 'self'; script-src 'sha256-",
+            ),
+            (
+                "script-src 'a'; x<body></body>",
+                "connect-src 'self'; script-src 'sha256-",
+            ),
+        ] {
+            let served = inject_live_reload_script("1.html", "ab", "", page);
+            assert!(served.starts_with(expected), "{served}");
+            assert!(
+                served.contains("<script data-page=\"1.html\" data-build=\"ab\">"),
+                "{served}"
+            );
+            assert!(!served.contains("'none'"), "{served}");
+        }
+    }
+}

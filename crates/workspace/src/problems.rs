@@ -1,0 +1,67 @@
+//! Turns diagnostics into problems, which the editor can place on a slide and offer to fix.
+
+use crate::deck_files::{MAIN_FILES, SETTINGS_FILE};
+use crate::error::{Problem, Replacement};
+use crate::ide::diagnostics::suggested_replacements;
+use crate::parsed::path_in_deck;
+use crate::slice::SCENES_FILE;
+use anstream::adapter::strip_str;
+use diagnostic::report::{self, RENDERED_MAX};
+use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
+use generator::deck::columns::COLUMNS;
+use generator::site::Folder;
+use table::toml_patch::find_keys_at;
+use table::tsv;
+
+/// Describes as many diagnostics as a terminal would show, errors first.
+pub fn describe_all(files: &Folder, diagnostics: &[Diagnostic]) -> Vec<Problem> {
+    let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
+    sorted.sort_by_key(|it| it.severity != Severity::Error);
+    let shown = sorted.into_iter().take(RENDERED_MAX);
+    shown.map(|it| describe(files, it)).collect()
+}
+
+/// Describes a diagnostic about the deck in `files`.
+pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
+    let span = &diagnostic.place;
+    let file = path_in_deck(files, &span.source.path);
+    let line = match span.cell() {
+        // A spreadsheet has no lines, so its row stands in, counted from 1.
+        Some(cell) => cell.row as usize + 1,
+        None => span.line_and_column().0,
+    };
+    let setting = match file {
+        SCENES_FILE => find_keys_at(&span.source, span.range.start, 3),
+        SETTINGS_FILE => find_keys_at(&span.source, span.range.start, 2),
+        _ => Vec::new(),
+    };
+    let is_table = file.starts_with("slides.") && MAIN_FILES.contains(&file);
+
+    let help = diagnostic.help.as_ref();
+    let suggestion = help.and_then(|help| help.instead.as_ref());
+    let replacement = suggestion.map(|suggestion| Replacement {
+        word: suggestion.of.clone(),
+        candidates: suggested_replacements(suggestion.meant.as_ref(), &suggestion.known).to_vec(),
+    });
+    Problem {
+        message: diagnostic.message.clone(),
+        remedy: (help.map(|help| help.text.clone())).filter(|text| !text.is_empty()),
+        is_warning: diagnostic.severity != Severity::Error,
+        file: Some(file.to_string()),
+        line: Some(line),
+        row: is_table.then(|| find_row(span)).flatten(),
+        setting,
+        slide: None,
+        replacement: replacement.filter(|it| !it.candidates.is_empty()),
+        counterexample: diagnostic.scene.clone(),
+        details: strip_str(&report::render(std::slice::from_ref(diagnostic))).to_string(),
+    }
+}
+
+fn find_row(span: &Span) -> Option<usize> {
+    let table = tsv::parse(&span.source, COLUMNS, &mut Diagnostics::new());
+    table.rows.iter().position(|row| {
+        let mut cells = (0..COLUMNS.len()).filter_map(|column| table.cell(row, column));
+        cells.any(|cell| (cell.span.range.start..=cell.span.range.end).contains(&span.range.start))
+    })
+}

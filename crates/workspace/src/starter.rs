@@ -1,0 +1,259 @@
+//! The decks from which authors can start: an empty one, a small starter deck, and the built-in
+//! lessons.
+
+use crate::deck_files::SEARCH_CACHE_FILE;
+use crate::parsed::ParsedDeck;
+use crate::slice::{self, SCENES_FILE};
+use diagnostic::{Diagnostics, Source};
+use generator::archive::Files;
+use generator::deck::settings::{self, Settings};
+use generator::draw::stage;
+use generator::page::styles::{self, Styles};
+use generator::page::templates;
+use generator::site::content::merge_with_built_in_templates;
+use generator::site::{Folder, Inputs};
+use generator::verify::SearchMode;
+use include_dir::Dir;
+use serde::{Deserialize, Serialize};
+use std::path::Path;
+
+/// The files of the starter deck.
+const STARTER_FILES: [(&str, &str); 5] = [
+    ("deck.toml", include_str!("starter/deck.toml")),
+    ("slides.tsv", include_str!("starter/slides.tsv")),
+    ("scenes.toml", include_str!("starter/scenes.toml")),
+    ("lost.svg", include_str!("starter/lost.svg")),
+    (
+        "protocols/lock.protocol",
+        include_str!("starter/lock.protocol"),
+    ),
+];
+/// The files of a deck that has only a cover. Without its number, the cover would be an empty row,
+/// and those are no slides.
+const EMPTY_FILES: [(&str, &str); 2] = [
+    (
+        "deck.toml",
+        "title = \"Untitled lesson\"\ndescription = \"\"\nauthor = \"\"\nlanguage = \"en\"\n",
+    ),
+    (
+        "slides.tsv",
+        "page:int\tscene:string\ttitle:string\tquestion:string\tsubtitle:string\tnotes:string\n\
+         1\t\t\t\t\t\n",
+    ),
+];
+/// The name by which the first screen asks for the empty deck.
+pub const EMPTY_LESSON: &str = "empty";
+/// The name of the deck about Paxos among the lessons.
+const PAXOS_LESSON: &str = "paxos";
+
+/// A deck that comes with Synod.
+#[derive(Clone)]
+pub struct Lesson {
+    /// The name for `--lesson`.
+    pub name: &'static str,
+    /// Its files, with their paths in the lesson.
+    files: Vec<(String, &'static [u8])>,
+}
+
+/// A lesson in a list from which authors choose.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LessonSummary {
+    /// The name of its folder.
+    pub name: String,
+    /// The title of its deck.
+    pub title: String,
+}
+
+/// The lessons on the welcome page, which opens after a double click on the program.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LessonList {
+    /// The folder with the author's lessons.
+    pub folder: String,
+    /// The lessons in that folder.
+    pub own: Vec<LessonSummary>,
+    /// The built-in lessons.
+    pub lessons: Vec<LessonSummary>,
+}
+
+/// A request from the welcome page.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum LessonChoice {
+    /// Opens the author's lesson with this name.
+    Open(String),
+    /// Creates a copy of the empty or built-in lesson with this name, or else of the starter deck.
+    New(Option<String>),
+}
+
+/// Returns the lessons that are embedded in the program: the deck about Paxos in `content`, and one
+/// for each folder in `lessons`.
+pub fn embedded_lessons(
+    content: &'static Dir<'static>,
+    lessons: &'static Dir<'static>,
+) -> Vec<Lesson> {
+    let flagship = Lesson {
+        name: PAXOS_LESSON,
+        files: list_embedded_files(content),
+    };
+    let others = lessons.dirs().map(|folder| Lesson {
+        name: folder.path().to_str().expect("names are text"),
+        files: list_embedded_files(folder),
+    });
+    [flagship].into_iter().chain(others).collect()
+}
+
+/// Returns the lessons among `files`, whose paths begin with `content/` or `lessons/`. The studio
+/// downloads these instead of embedding them.
+pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
+    let mut lessons: Vec<Lesson> = Vec::new();
+    for (path, bytes) in files {
+        let (name, path) = match path.strip_prefix("lessons/") {
+            Some(path) => path.split_once('/').unwrap_or_default(),
+            None => (PAXOS_LESSON, path.trim_start_matches("content/")),
+        };
+        // The paths are sorted, so the files of a lesson are adjacent.
+        if lessons.last().is_none_or(|last| last.name != name) {
+            let files = Vec::new();
+            lessons.push(Lesson { name, files });
+        }
+        let lesson = lessons.last_mut().expect("it was added");
+        lesson.files.push((path.to_string(), bytes));
+    }
+    lessons
+}
+
+/// Returns all files in a folder and its subfolders, with their relative paths.
+fn list_embedded_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
+    let name_of = |path: &Path| {
+        let path = path
+            .strip_prefix(folder.path())
+            .expect("it lies in there")
+            .to_string_lossy();
+        path.replace('\\', "/")
+    };
+
+    let mut files = Vec::new();
+    let mut folders = vec![folder];
+    while let Some(folder) = folders.pop() {
+        folders.extend(folder.dirs());
+        let inside = folder.files();
+        files.extend(inside.map(|file| (name_of(file.path()), file.contents())));
+    }
+    files
+}
+
+/// Finds one of `lessons`, or the empty lesson, by its name.
+pub fn find_lesson(lessons: &[Lesson], name: &str) -> Option<Lesson> {
+    if name == EMPTY_LESSON {
+        let files = EMPTY_FILES.map(|(name, text)| (name.to_string(), text.as_bytes()));
+        return Some(Lesson {
+            name: EMPTY_LESSON,
+            files: files.to_vec(),
+        });
+    }
+    lessons.iter().find(|lesson| lesson.name == name).cloned()
+}
+
+/// Returns the files of a new deck: a copy of `lesson` if given, otherwise of the starter deck.
+pub fn new_deck_files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
+    let mut files = match lesson {
+        Some(lesson) => lesson.copy_files(),
+        None => STARTER_FILES
+            .map(|(name, text)| (name.to_string(), text.into()))
+            .to_vec(),
+    };
+
+    // Without a byte order mark, Excel assumes a legacy encoding.
+    for (_, bytes) in files.iter_mut().filter(|(name, _)| name == "slides.tsv") {
+        bytes.splice(0..0, "\u{FEFF}".bytes());
+    }
+    files
+}
+
+impl Lesson {
+    /// Returns the inputs for building the lesson without searches.
+    pub fn to_inputs(&self) -> Inputs {
+        Inputs {
+            content: Folder {
+                name: self.name.to_string(),
+                files: self.copy_files().into_iter().collect(),
+            },
+            searches: SearchMode::CachedOnly,
+            ..Inputs::default()
+        }
+    }
+
+    /// Parses the title from the lesson's `deck.toml`.
+    pub fn title(&self) -> String {
+        self.parse_settings().title
+    }
+
+    /// Returns the results of its searches, in the format of `.checks`.
+    pub fn search_cache(&self) -> String {
+        let cache = slice::decode_text_file(&self.to_inputs(), SEARCH_CACHE_FILE);
+        cache.map(|it| it.text.clone()).unwrap_or_default()
+    }
+
+    /// Draws the scene that `deck.toml` names as the lesson's picture, as an SVG file. Only that
+    /// scene is played, because a whole lesson takes seconds in a browser.
+    pub fn draw_picture(&self) -> Option<String> {
+        let settings = self.parse_settings();
+        let name = settings.picture?.value;
+        let mut inputs = self.to_inputs();
+        // The story of the scene may be a run that a search has found.
+        inputs.checks = self.search_cache();
+
+        let scenes = slice::decode_text_file(&inputs, SCENES_FILE)?;
+        let sections = slice::scene_sections(&scenes.text);
+        let section = sections.iter().find(|section| section.name == name)?;
+        // The very start of a section is also the end of the one before.
+        let offset = section.range.start + 1;
+        let mut inputs = slice::reduce_deck_to_offset_context(&inputs, SCENES_FILE, offset);
+        let content = ParsedDeck::parse(&mut inputs, None).content;
+        let scene = content.scenes.iter().find(|scene| scene.name == name)?;
+
+        let files = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
+        let mut sheets = vec!["stage", "history", "values", "shapes"];
+        sheets.extend(styles::diagram_styles([scene]));
+        let theme = templates::theme_file_path(&settings.theme);
+        let style = Styles::new(&files, &theme).concat_with_common(&sheets);
+        let thumbnail = stage::draw_thumbnail(scene, &content.looks);
+        Some(format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 320 180\">\
+             <style><![CDATA[{style}svg.stage{{height:100%}}]]></style>{thumbnail}</svg>"
+        ))
+    }
+
+    /// Returns the name and title of the lesson.
+    pub fn summary(&self) -> LessonSummary {
+        LessonSummary {
+            name: self.name.to_string(),
+            title: self.title(),
+        }
+    }
+
+    fn parse_settings(&self) -> Settings {
+        let file = self.files.iter().find(|(name, _)| name == "deck.toml");
+        let (_, bytes) = file.expect("a lesson has a deck.toml");
+
+        let mut diagnostics = Diagnostics::new();
+        let source = Source::from_bytes("deck.toml", bytes, &mut diagnostics);
+        let settings = settings::parse_deck_settings(
+            &source,
+            &[settings::DEFAULT_THEME],
+            &[words::DEFAULT_LANGUAGE],
+            &mut diagnostics,
+        );
+        settings.expect("a lesson has a title")
+    }
+
+    fn copy_files(&self) -> Vec<(String, Vec<u8>)> {
+        self.files
+            .iter()
+            .map(|(name, bytes)| (name.clone(), bytes.to_vec()))
+            .collect()
+    }
+}

@@ -1,0 +1,178 @@
+//! Builds a deck and writes its pages, which many commands do.
+
+use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
+use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
+use crate::cli::terminal::print::{
+    eprint_escaped, print_diagnostics, print_unless_quiet, print_warning,
+};
+use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
+use crate::cli::{fs, render};
+use diagnostic::{Diagnostics, format_count_with_noun};
+use generator::site::{self, BuildOptions, Inputs, Site};
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+/// The last line of a build with errors.
+pub const BUILD_FAILED: &str = "build failed; no files were written\n";
+
+pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
+    let started = Instant::now();
+    fs::output::check_output_disjoint_from_inputs(
+        &options.out,
+        &[&options.content, options.templates_folder()],
+    )?;
+    // Once `deck.html` exists, it must not become stale.
+    extras.single |= fs::output::has_single_file_deck(&options.out);
+
+    let (mut site, previous_cache) =
+        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?.ok_or_else(
+            || {
+                eprint_escaped(BUILD_FAILED);
+                Failure::Content
+            },
+        )?;
+
+    fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    render::previews::add_link_preview_images(options, &mut site, true)?;
+
+    let changes = write_site(options, &site)?;
+    print_build_summary(options, &site, &changes, started.elapsed())
+}
+
+/// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
+pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
+    commit_staged_output(options, stage_site_files(options, site)?)
+}
+
+/// Writes drafts of the pages of a deck, and of its translations, which have a folder each.
+pub fn stage_site_files(options: &Options, site: &Site) -> Result<StagedOutput, Failure> {
+    StagedOutput::prepare(
+        &options.out,
+        OutputKind::Deck,
+        site.all_bytes(),
+        options.quiet,
+    )
+}
+
+/// Moves drafts to their final paths, and warns about pages that somebody has edited.
+pub fn commit_staged_output(
+    options: &Options,
+    output: StagedOutput,
+) -> Result<OutputChanges, Failure> {
+    let changes = output.move_into_place()?;
+    warn_about_edited_pages(options, &changes);
+    Ok(changes)
+}
+
+/// Fails if there is anything at `file` that Synod did not write, because it may be the user's only
+/// copy.
+pub fn check_safe_to_overwrite(
+    file: &Path,
+    kind: &str,
+    is_ours: fn(&[u8]) -> bool,
+) -> Result<(), Failure> {
+    match fs::disk::read_non_symlink_file(file)? {
+        Some(existing) if !is_ours(&existing) => Err(Failure::System(format!(
+            "`{}` is not {kind} that Synod wrote; move it, or choose another file name",
+            file.display()
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// Reads the inputs of a deck that is to be built with these build options.
+pub fn read_build_inputs(options: &Options, extras: BuildOptions) -> Result<Inputs, Failure> {
+    Ok(Inputs {
+        extras,
+        ..fs::files::read_deck(options)?
+    })
+}
+
+/// Builds the site in memory, and returns it with the search cache from before the build. Returns
+/// `None` if there are errors, which have then been reported.
+pub fn build_and_print_diagnostics(
+    options: &Options,
+    inputs: Inputs,
+) -> Result<Option<(Site, String)>, Failure> {
+    build_among_and_print_diagnostics(options, inputs, None)
+}
+
+/// Like [`build_and_print_diagnostics`], with the `folders` of [`site::build_among`].
+pub fn build_among_and_print_diagnostics(
+    options: &Options,
+    inputs: Inputs,
+    folders: Option<&[&str]>,
+) -> Result<Option<(Site, String)>, Failure> {
+    let mut diagnostics = Diagnostics::new();
+    let mut progress = ProgressLine::new(options, VerdictFilter::Uncached);
+    let site = site::build_among(
+        &inputs,
+        folders,
+        &mut |event| progress.update(event),
+        &mut diagnostics,
+    );
+
+    progress.finish()?;
+    print_diagnostics(options, &diagnostics);
+    Ok(site.map(|site| (site, inputs.checks)))
+}
+
+fn print_build_summary(
+    options: &Options,
+    site: &Site,
+    changes: &OutputChanges,
+    elapsed: Duration,
+) -> Result<(), Failure> {
+    let mut text = format_changed_files(options, changes);
+    text.push_str(&format!(
+        "{} in {}: {} written, {} removed, {:.1} ms\n",
+        format_count_with_noun(site.card.n_slides, "slide"),
+        options.out.display(),
+        format_count_with_noun(changes.written.len(), "file"),
+        changes.removed.len(),
+        elapsed.as_secs_f64() * 1000.0
+    ));
+    print_unless_quiet(options, &text)
+}
+
+/// Lists the files that a build wrote and removed, if `--verbose` is set.
+pub fn format_changed_files(options: &Options, changes: &OutputChanges) -> String {
+    let mut text = String::new();
+    if options.verbose {
+        for (verb, names) in [("wrote", &changes.written), ("removed", &changes.removed)] {
+            for name in names {
+                text.push_str(&format!("{verb} {}\n", options.out.join(name).display()));
+            }
+        }
+    }
+    text
+}
+
+/// Warns about pages that somebody has edited: some have been replaced, and some have been kept
+/// although they are no longer part of the deck.
+fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
+    let OutputChanges { edited, kept, .. } = changes;
+    let path = |name: &String| options.out.join(name).display().to_string();
+
+    let mut warnings = Vec::new();
+    if let Some(first) = edited.first() {
+        let (path, more) = (path(first), fs::output::and_n_more_suffix(edited.len()));
+        warnings.push(format!(
+            "`{path}` was edited after Synod wrote it, and has been overwritten{more}; to \
+             keep a change, make it in the deck or its templates"
+        ));
+    }
+
+    warnings.extend(kept.iter().map(|name| {
+        let path = path(name);
+        format!(
+            "`{path}` is no longer part of the deck, but was kept because it has been edited; \
+             delete it if you do not need it"
+        )
+    }));
+
+    warnings
+        .iter()
+        .for_each(|warning| print_warning(options, warning));
+}
