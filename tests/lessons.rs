@@ -1,7 +1,7 @@
 //! Tests every deck in `lessons/`.
 
 use crate::command::{create_temp_deck, run_synod, stdout_and_stderr};
-use crate::page::{assert_pages_are_small, read_deck, read_files_recursively};
+use crate::page::{read_deck, read_files_recursively};
 use crate::protocols::parse_protocol;
 use std::collections::BTreeMap;
 use std::fs;
@@ -86,7 +86,6 @@ fn every_lesson_builds_from_its_cache_without_warnings() {
             site.card.picture.is_some() && !site.card.description.is_empty(),
             "{name}"
         );
-        assert_pages_are_small(&name, &site);
     }
 }
 

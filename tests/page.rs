@@ -11,9 +11,11 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 use synod::diagnostic::Source;
+use synod::page::built_in;
+use synod::page::styles::Styles;
 use synod::protocol::program::Program;
 use synod::protocol::{self, ablation};
-use synod::site::{BuildOptions, Folder, Inputs, Site};
+use synod::site::{BuildOptions, Folder, Inputs};
 use synod::tla;
 use synod::verify::SearchMode;
 
@@ -254,25 +256,84 @@ search every order of 2 processes
     assert!(page.contains("The picture shows 2 processes"), "{page}");
 }
 
+/// An alarm for the code that pages share. What a lesson says and shows has no limit.
 #[test]
-fn no_page_of_our_deck_is_heavy() {
-    assert_pages_are_small("Paxos", &build_or_panic(&shipped_deck()));
-}
-
-/// Asserts that every page of a single slide is below 90 KiB after gzip, so that it loads quickly
-/// even on a phone.
-pub fn assert_pages_are_small(deck_name: &str, site: &Site) {
-    let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
-    for (name, bytes) in site.all_bytes().filter(|(name, _)| !has_all_slides(name)) {
+fn shared_scripts_and_styles_stay_small() {
+    let files = built_in::template_files();
+    let text = |path: &str| files[path].text.clone();
+    let styles = Styles::new(&files, "theme/calm.css");
+    let sheets = [
+        "slide", "explore", "pictured", "playing", "stage", "player", "values", "shapes", "paper",
+    ];
+    for (name, code, kilobytes_max) in [
+        ("text.js", text("bundles/text.js"), 9),
+        (
+            "player/core.js",
+            built_in::player_bundles()[0].1.text.clone(),
+            44,
+        ),
+        ("player.js", text("bundles/player.js"), 53),
+        ("exercise.js", text("bundles/exercise.js"), 39),
+        (
+            "the styles of a slide that plays",
+            styles.concat_with_common(&sheets),
+            12,
+        ),
+    ] {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-        let compressed = encoder.write_all(&bytes).and_then(|()| encoder.finish());
+        let compressed = encoder
+            .write_all(code.as_bytes())
+            .and_then(|()| encoder.finish());
         let size = compressed.expect("writing to memory cannot fail").len();
-        assert!(size < 90 << 10, "{deck_name}, {name}: {size} bytes");
+        assert!(
+            size < 1000 * kilobytes_max,
+            "{name}: {size} bytes after gzip"
+        );
     }
 }
 
-/// The built-in player comes in four sizes, and this slide needs the smallest. An override
-/// replaces all of them.
+#[test]
+fn a_page_has_only_the_parts_of_the_player_that_it_uses() {
+    for (keys, expected) in [
+        ("", "core"),
+        ("faults = [\"kill\"]", "core"),
+        ("faults = [\"split\", \"heal\"]", "core wall"),
+        ("start = [\"split process 1\"]", "core wall"),
+        ("values = [\"n\"]", "core values"),
+        ("picture = \"lines\"", "core history"),
+    ] {
+        let page = page_html(&build_or_panic(&deck_with_one_scene(keys)), "index.html");
+        let bundles = built_in::player_bundles().iter();
+        let used = bundles.filter(|(_, script)| page.contains(&script.text));
+        let used: Vec<&str> = used.map(|(name, _)| &name["player/".len()..]).collect();
+        assert_eq!(used.join(" "), expected, "{keys}");
+    }
+}
+
+/// Earlier versions had four players, and a deck could replace each.
+#[test]
+fn a_custom_basic_player_is_only_on_the_slides_that_had_it() {
+    for (keys, is_used) in [("", true), ("values = [\"n\"]", false)] {
+        let mut deck = deck_with_one_scene(keys);
+        let files = &mut deck.templates.files;
+        files.insert("bundles/basic.js".into(), "own()".into());
+        let page = page_html(&build_or_panic(&deck), "index.html");
+        assert_eq!(page.contains("own()</script>"), is_used, "{keys}");
+    }
+}
+
+fn deck_with_one_scene(keys: &str) -> Inputs {
+    let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
+    let scenes =
+        format!("[scene.one]\nslides = [0]\nprotocol = \"it\"\ncast = {{ process = 2 }}\n{keys}");
+    let protocol =
+        "role process\n    n = 0 \"n\"\n    action go\n        when n = 0\n        n = 1\n";
+    let mut deck = make_inputs(table.as_bytes(), &scenes);
+    let files = &mut deck.content.files;
+    files.insert("protocols/it.protocol".into(), protocol.into());
+    deck
+}
+
 #[test]
 fn a_custom_player_bundle_replaces_the_built_in_one() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");

@@ -5,17 +5,23 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { build } from "esbuild";
 import { minify } from "terser";
+import { splitPlayer } from "./split_player.js";
 
 const [, , folder] = process.argv;
 
+const options = {
+  bundle: true,
+  minify: true,
+  target: ["chrome96", "edge96", "firefox95", "safari15.2"],
+  outdir: folder,
+};
+
 const { outputFiles } = await build({
+  ...options,
   entryPoints: {
     first: "first/main.js",
     paper: "paper/main.js",
     player: "player/main.js",
-    game: "player/game.js",
-    basic: "player/basic.js",
-    lists: "player/lists.js",
     exercise: "exercise/main.js",
     bars: "player/diagram/bars.js",
     chart: "player/diagram/chart.js",
@@ -26,15 +32,14 @@ const { outputFiles } = await build({
     text: "reader/text.js",
     screen: "screen/main.js",
   },
-  bundle: true,
-  minify: true,
-  target: ["chrome96", "edge96", "firefox95", "safari15.2"],
-  outdir: folder,
   write: false,
 });
 
-await mkdir(folder, { recursive: true });
-for (const { path, text } of outputFiles) {
+const player = await splitPlayer(options);
+const playerFiles = player.map(([name, text]) => ({ path: `${folder}/player/${name}`, text }));
+
+await mkdir(`${folder}/player`, { recursive: true });
+for (const { path, text } of [...outputFiles, ...playerFiles]) {
   const { code } = await minify(text, { ecma: 2020, compress: { passes: 2 } });
   await writeFile(path, `${code}\n`);
 }

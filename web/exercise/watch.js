@@ -9,6 +9,8 @@ import { showWhole, writeCells } from "../player/draw/cells.js";
 import { still } from "../player/draw/messages.js";
 import { History } from "../player/draw/sequence_diagram.js";
 import { Stage } from "../player/draw/stage.js";
+import { timersOf } from "../player/draw/timers.js";
+import { wallOf } from "../player/draw/wall.js";
 import { beatAt, endOf, telling } from "../player/simulation/story_timing.js";
 import { playRun } from "../player/simulation/timeline.js";
 
@@ -33,7 +35,7 @@ export class Playback {
     picture.classList.add("telling", "watched");
     scene.stories = [story];
     const played = playRun(scene, 0, telling(scene), endOf(story, Infinity));
-    const stage = new Stage(scene, picture, { History, showWhole, writeCells });
+    const stage = new Stage(scene, picture, { History, showWhole, timersOf, wallOf, writeCells });
     this.#story = story;
     this.#now = endOf(story, 1) + 1;
 

@@ -1,6 +1,13 @@
-/** The script of a page with a player that has every part. */
-import "../older.js";
-import { PARTS } from "./parts.js";
-import { startPage } from "./player.js";
-
-startPage(PARTS);
+/** The player with every part, for authors who want to change a copy of it. */
+import "./core.js";
+import "./parts/buttons.js";
+import "./parts/dare.js";
+import "./parts/endings.js";
+import "./parts/guess.js";
+import "./parts/history.js";
+import "./parts/lists.js";
+import "./parts/numbers.js";
+import "./parts/switches.js";
+import "./parts/timers.js";
+import "./parts/values.js";
+import "./parts/wall.js";

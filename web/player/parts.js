@@ -1,24 +1,23 @@
 /**
- * The parts of the player that only some slides need. crates/generator/src/page/player_features.rs knows which
- * slides do.
+ * The parts of the player that only some slides need. Each module in `parts/` adds one, and
+ * `crates/generator/src/page/player_parts.rs` decides which of them a page gets.
+ *
+ * @typedef {object} Parts
+ * @property {typeof import("./buttons.js").startButtons} [startButtons]
+ * @property {typeof import("./dare.js").dareOf} [dareOf]
+ * @property {typeof import("./dead_end.js").startExplaining} [startExplaining]
+ * @property {typeof import("./endings.js").markEnding} [markEnding]
+ * @property {typeof import("./guess.js").guessOf} [guessOf]
+ * @property {typeof import("./draw/sequence_diagram.js").History} [History]
+ * @property {typeof import("./draw/cells.js").showWhole} [showWhole]
+ * @property {typeof import("./draw/cells.js").writeCells} [writeCells]
+ * @property {typeof import("./numbers.js").numbersOf} [numbersOf]
+ * @property {typeof import("./numbers.js").picturesOf} [picturesOf]
+ * @property {typeof import("./switches.js").switchesOf} [switchesOf]
+ * @property {typeof import("./draw/timers.js").timersOf} [timersOf]
+ * @property {typeof import("./values.js").valuesOf} [valuesOf]
+ * @property {typeof import("./draw/wall.js").wallOf} [wallOf]
  */
-import "./simulation/lists.js";
-import { startButtons } from "./buttons.js";
-import { dareOf } from "./dare.js";
-import { showWhole, writeCells } from "./draw/cells.js";
-import { History } from "./draw/sequence_diagram.js";
-import { markEnding } from "./endings.js";
-import { numbersOf, picturesOf } from "./numbers.js";
-import { valuesOf } from "./values.js";
 
-export const PARTS = {
-  dareOf,
-  History,
-  markEnding,
-  numbersOf,
-  picturesOf,
-  showWhole,
-  startButtons,
-  valuesOf,
-  writeCells,
-};
+/** The parts that this page has. @type {Parts} */
+export const PARTS = {};

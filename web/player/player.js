@@ -17,7 +17,6 @@ import { drawJudges } from "./judges.js";
 import { show } from "./simulation/evaluate.js";
 import { followerOf } from "./follow.js";
 import { startCommands } from "./commands.js";
-import { guessOf } from "./guess.js";
 import { hintOf } from "./hint.js";
 import { fromFragment, isAsLinked } from "./simulation/link.js";
 import { listingOf } from "./listing.js";
@@ -30,7 +29,6 @@ import { prepare } from "./simulation/scene.js";
 import { scrubberOf } from "./scrubber.js";
 import { Stage } from "./draw/stage.js";
 import { Panels } from "./steps.js";
-import { switchesOf } from "./switches.js";
 import { endOf as endOfBeat, eventsOf, isTold } from "./simulation/story_timing.js";
 import { knowerOf } from "./view.js";
 
@@ -287,7 +285,7 @@ function startPlayer(parts) {
     tellPresenter(scene, run, isUnsolved);
     drawControls(run, hasLeft, begun || !!told || run.following() !== undefined);
     drawHint(begun);
-    drawGuess(isInVain);
+    drawGuess?.(isInVain);
     markWays(scene, run, begun, isUnsolved);
     const look = markPicture(scene, told, beat, knower);
     drawReminder(hasLeft && !isInVain);
@@ -295,7 +293,7 @@ function startPlayer(parts) {
     drawCause(run, stage.hasBlame());
 
     control("why").disabled = !drawRule(eventOf(scene, run, knower));
-    drawSwitches();
+    drawSwitches?.();
     drawNumbers?.();
     drawJudges(scene, moment);
     if (begun && run.isOver()) parts.markEnding?.(scene, world, verdict?.words[0] || "");
@@ -306,13 +304,14 @@ function startPlayer(parts) {
   const knows = knowerOf(scene, draw);
   const run = new Run(scene, draw);
   const drawRule = listingOf(scene, run);
-  const drawGuess = guessOf(scene, run);
+  const drawGuess = parts.guessOf?.(scene, run);
   const drawHint = hintOf();
-  const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw) || [];
+  const explain = scene.dare ? parts.startExplaining?.(scene, run) : undefined;
+  const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw, explain) || [];
   const drawScrubber = scrubberOf(scene, run);
   const drawValues = parts.valuesOf?.(scene);
   const panels = new Panels(scene, run, draw);
-  const drawSwitches = switchesOf(scene, run);
+  const drawSwitches = parts.switchesOf?.(scene, run);
   const drawNumbers = parts.numbersOf?.(scene, run);
   const drawReminder = reminderOf();
   const sayAbout = sayerOf(scene, run);

@@ -17,7 +17,8 @@ import { beatAt, endOf, isTold, storyOf, telling } from "./simulation/story_timi
 export const SPEEDS = [1, 2, 4, 0.5];
 const BRANCHES_MAX = 8;
 /**
- * The time between two moves where readers deliver messages; the same as in crates/generator/src/scene/run/dare.rs.
+ * The time between two moves where readers deliver messages; the same as in
+ * crates/generator/src/scene/run/dare.rs.
  */
 const MOVE_MS = 1000;
 

@@ -1,9 +1,9 @@
 /**
  * The types that the player's modules share.
  *
- * `WireScene` is what a page contains: crates/generator/src/page/wire.rs writes it. The types up to `Program` are
- * those of crates/protocol/src/program.rs, with the same names, as far as the player uses them. All
- * values of other types are created by the player and are never stored.
+ * `WireScene` is what a page contains: crates/generator/src/page/wire.rs writes it. The types up to
+ * `Program` are those of crates/protocol/src/program.rs, with the same names, as far as the player
+ * uses them. All values of other types are created by the player and are never stored.
  *
  * @typedef {any} Expr `"Me"`, or an object with the kind of the expression as its only key
  * @typedef {any} Constant `"None"`, or an object with the type of the value as its only key
@@ -48,8 +48,7 @@
  * @property {number} [order_label] the label of the line that says so
  * @property {string[]} [labels]
  *
- * @typedef {Partial<typeof import("./parts.js").PARTS>} Parts those parts of the player that a page
- *   has and others do not
+ * @typedef {import("./parts.js").Parts} Parts
  *
  * @typedef {string} Act `act`, `do` (a certain rule), `deliver` (a message), `leave` (the story),
  *   or the name of a fault

@@ -1,6 +1,6 @@
 /**
- * Updates a grid of lists from a moment of a run. crates/generator/src/draw/diagram/grid.rs draws it, and
- * crates/generator/src/scene/diagram/grid.rs reads the same rows.
+ * Updates a grid of lists from a moment of a run. crates/generator/src/draw/diagram/grid.rs draws
+ * it, and crates/generator/src/scene/diagram/grid.rs reads the same rows.
  *
  * @import { Actor, Held, World } from "../types.js"
  * @import { StartDiagram, Tools } from "./types.js"

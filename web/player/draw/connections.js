@@ -36,8 +36,8 @@ import { findAll } from "../../make.js";
 import { shape } from "./shape.js";
 
 /**
- * The distance that messages keep from cards: one less than in crates/generator/src/draw/connection.rs, which rounds
- * all positions.
+ * The distance that messages keep from cards: one less than in
+ * crates/generator/src/draw/connection.rs, which rounds all positions.
  */
 const CLEARANCE = 6;
 
@@ -61,8 +61,8 @@ export const isUnobstructed = ({ cards, names, frame }, box) =>
   !names.some((name) => overlaps(name, box, 2));
 
 /**
- * The corners of a line drawn by crates/generator/src/draw/connection.rs. It has rounded corners: quadratic curves
- * whose control points are the corners.
+ * The corners of a line drawn by crates/generator/src/draw/connection.rs. It has rounded corners:
+ * quadratic curves whose control points are the corners.
  * @param {Element} path
  */
 function cornersOf(path) {

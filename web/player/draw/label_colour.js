@@ -1,5 +1,6 @@
 /**
- * Finds the colour of a label in a diagram, like `fill_of_label` in crates/generator/src/draw/sequence_diagram.rs.
+ * Finds the colour of a label in a diagram, like `fill_of_label` in
+ * crates/generator/src/draw/sequence_diagram.rs.
  *
  * @import { Palette } from "./palette.js"
  */

@@ -3,7 +3,8 @@
  * where it would rest alone, covering nothing, and in the order of sending.
  *
  * All places are chosen together, from the messages of a moment and the picture alone, so they do
- * not depend on how a reader got there. crates/generator/src/draw/message_placement.rs follows the same rule.
+ * not depend on how a reader got there. crates/generator/src/draw/message_placement.rs follows the
+ * same rule.
  *
  * @import { Box, Line, Picture, Point, Size } from "./connections.js"
  *

@@ -16,8 +16,6 @@ import { Messages } from "./messages.js";
 import { doable } from "../simulation/offers.js";
 import { Palette } from "./palette.js";
 import { move, shape } from "./shape.js";
-import { timersOf } from "./timers.js";
-import { wallOf } from "./wall.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
@@ -68,7 +66,7 @@ export class Stage {
     const lines = findAll(".history", svg);
     if (parts.History && lines.length) this.#history = new parts.History(scene, lines);
 
-    this.#drawTimers = timersOf(scene, this.#elements());
+    this.#drawTimers = parts.timersOf?.(scene, this.#elements());
     this.#drawWhole = parts.showWhole?.(svg, (label) =>
       this.#figures.map(({ whole }) => whole.get(label)).find(Boolean));
 
@@ -79,7 +77,7 @@ export class Stage {
         .map((name) => shape("g", { class: name, "aria-hidden": "true" }));
       this.#messages.group.before(wall);
       find(".world", svg).append(blame);
-      this.#drawWall = wallOf(wall, scene.actors);
+      this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawJoint = jointOf(blame, this.#figures);
     }
     const { startDiagram } = /** @type {{ startDiagram?: StartDiagram }} */ (globalThis);
@@ -147,7 +145,7 @@ export class Stage {
     fit(isNew ? this.#figures.flatMap(({ labels }) => [...labels.values()]) : written);
     if (written.length) this.#drawWhole?.();
 
-    this.#drawTimers(run, moment, now, knower);
+    this.#drawTimers?.(run, moment, now, knower);
     const withSign = this.#drawJoint?.(this.#blame, picture) ?? picture;
     const side = this.#drawWall?.(knower ? undefined : moment.world, picture);
     if (picture.diagram) this.#drawDiagram?.({ group: picture.diagram, run, moment, now, knower });

@@ -11,8 +11,8 @@ import { shape } from "./shape.js";
 const POINT = /-?[\d.]+ -?[\d.]+/g;
 
 /**
- * Turns a path of crates/generator/src/draw/connection.rs around. Its commands read the same from both ends, so only
- * its points change places.
+ * Turns a path of crates/generator/src/draw/connection.rs around. Its commands read the same from
+ * both ends, so only its points change places.
  * @param {string} path
  */
 export function reversePath(path) {

@@ -1,8 +1,8 @@
 /**
  * Converts between runs and link fragments such as `#run=0/0a3.400k5/1200_2.x4f`, in the same
- * format as crates/generator/src/scene/run/link.rs. The labels of struck-out lines come after the time, if they
- * differ from those that the scene leaves out: `/adopt.fence`, or `/.` if none is struck out. So do
- * other numbers: `/N5-4-2`.
+ * format as crates/generator/src/scene/run/link.rs. The labels of struck-out lines come after the
+ * time, if they differ from those that the scene leaves out: `/adopt.fence`, or `/.` if none is
+ * struck out. So do other numbers: `/N5-4-2`.
  *
  * After the `_` come the number of the format and a check: a few letters that depend on what every
  * actor holds at that time. So if the protocol has changed since a link was made, the page can say

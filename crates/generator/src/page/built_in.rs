@@ -18,18 +18,53 @@ static TEMPLATES: Dir<'static> = include_dir!("$SYNOD_FILES/templates");
 macro_rules! embed_bundles {
     ($($name:literal),+) => {
         &[$((
-            concat!("bundles/", $name, ".js"),
+            $name,
             include_str!(concat!(env!("SYNOD_FILES"), "/web/bundles/", $name, ".js")),
         )),+]
     };
 }
 
-/// The scripts of pages, under the paths at which a deck's `templates/` overrides them. The other
-/// bundles belong to the editor and the studio, and no deck may replace those.
+/// The scripts that a deck can override, as `templates/bundles/NAME.js`. No deck may replace those
+/// of the editor and the studio.
 static SCRIPTS: &[(&str, &str)] = embed_bundles![
-    "bars", "basic", "chart", "exercise", "first", "game", "grid", "lists", "paper", "player",
-    "present", "reader", "text", "ring", "screen"
+    "bars", "chart", "exercise", "first", "grid", "paper", "player", "present", "reader", "text",
+    "ring", "screen"
 ];
+
+/// The core of the player and its parts. They only fit each other, so a deck can only replace all
+/// of them at once.
+static PLAYER: &[(&str, &str)] = embed_bundles![
+    "player/core",
+    "player/buttons",
+    "player/dare",
+    "player/endings",
+    "player/guess",
+    "player/history",
+    "player/lists",
+    "player/numbers",
+    "player/switches",
+    "player/timers",
+    "player/values",
+    "player/wall"
+];
+
+/// Returns the core of the player and its parts, with their names.
+pub fn player_bundles() -> &'static [(&'static str, Arc<Source>)] {
+    static SOURCES: LazyLock<Vec<(&str, Arc<Source>)>> = LazyLock::new(|| {
+        let sources = PLAYER.iter();
+        sources
+            .map(|(name, text)| (*name, script_source(name, text).1))
+            .collect()
+    });
+    &SOURCES
+}
+
+/// Returns the path of a script among the templates, and its source.
+fn script_source(name: &str, text: &str) -> (String, Arc<Source>) {
+    let path = format!("bundles/{name}.js");
+    let source = built_in_source_with_lf(&path, text);
+    (path, source)
+}
 
 /// Returns all built-in templates.
 pub fn template_files() -> TemplateFiles {
@@ -38,8 +73,7 @@ pub fn template_files() -> TemplateFiles {
 }
 
 fn collect_embedded_templates() -> TemplateFiles {
-    let scripts = (SCRIPTS.iter())
-        .map(|(path, text)| (path.to_string(), built_in_source_with_lf(path, text)));
+    let scripts = SCRIPTS.iter().map(|(name, text)| script_source(name, text));
     let mut sources: TemplateFiles = scripts.collect();
     let mut folders = vec![&TEMPLATES];
 

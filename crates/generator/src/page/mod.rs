@@ -18,7 +18,7 @@ pub mod listing;
 mod order;
 pub mod overview;
 pub mod picture;
-pub mod player_features;
+pub mod player_parts;
 pub mod print;
 mod screen;
 pub mod scripts;

@@ -18,9 +18,17 @@ use tera::Value;
 /// equivalent.
 const UNSAFE_SEQUENCES: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
 
-/// The scripts that use translations.
-const LOCALIZED_SCRIPTS: [&str; 8] = [
-    "reader", "text", "basic", "lists", "player", "game", "exercise", "present",
+/// The scripts that use translations, apart from the parts of the player.
+const LOCALIZED_SCRIPTS: [&str; 9] = [
+    "reader",
+    "text",
+    "basic",
+    "lists",
+    "player",
+    "player/core",
+    "game",
+    "exercise",
+    "present",
 ];
 
 /// The scripts by name: `reader` is `bundles/reader.js`. Each is prepared when the first page uses
@@ -29,8 +37,8 @@ const LOCALIZED_SCRIPTS: [&str; 8] = [
 pub struct Scripts {
     words: Arc<Words>,
     files: BTreeMap<String, (Arc<Source>, OnceLock<Value>)>,
-    /// The players that have been joined with a diagram, by the names of both.
-    with_diagram: Mutex<BTreeMap<[&'static str; 2], Value>>,
+    /// The scripts of pages, by the names of their bundles.
+    joined: Mutex<BTreeMap<Vec<&'static str>, Value>>,
 }
 
 impl Scripts {
@@ -53,29 +61,14 @@ impl Scripts {
             scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
         }
 
-        // A custom player or reader also replaces its other versions, so that it is on every page
-        // of its kind.
-        let custom = |path: &str| {
-            files
-                .get(path)
-                .filter(|file| !built_in::is_built_in_template(file))
-        };
-        for (part, whole) in [
-            ("basic", "player"),
-            ("lists", "player"),
-            ("game", "player"),
-            ("text", "reader"),
-        ] {
-            let is_custom = custom(&format!("bundles/{part}.js")).is_some();
-            if let Some(whole) = custom(&format!("bundles/{whole}.js")).filter(|_| !is_custom) {
-                scripts.insert(part.to_string(), (whole.clone(), OnceLock::new()));
-            }
+        for (name, file) in built_in::player_bundles() {
+            scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
         }
 
         Scripts {
             words: words.clone(),
             files: scripts,
-            with_diagram: Mutex::default(),
+            joined: Mutex::default(),
         }
     }
 
@@ -83,34 +76,43 @@ impl Scripts {
     pub fn get(&self, name: &str) -> Value {
         let (file, script) = &self.files[name];
         let script = script.get_or_init(|| {
+            let (text, words) = (&file.text, || used_translations(&file.text, &self.words));
             if LOCALIZED_SCRIPTS.contains(&name) {
-                Value::safe_string(&prepend_used_translations(&file.text, &self.words))
+                Value::safe_string(&format!("globalThis.words={};{text}", words()))
+            } else if name.starts_with("player/") {
+                Value::safe_string(&format!("Object.assign(words,{});{text}", words()))
             } else {
-                Value::safe_string(&file.text)
+                Value::safe_string(text)
             }
         });
         script.clone()
     }
 
-    /// Returns a player, preceded by the script of a diagram if the page has one.
-    pub fn get_with_diagram(&self, player: &'static str, diagram: Option<&'static str>) -> Value {
-        let Some(diagram) = diagram else {
-            return self.get(player);
-        };
-        let mut cache = self
-            .with_diagram
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        let script = cache.entry([player, diagram]).or_insert_with(|| {
-            let parts = [diagram, player].map(|name| self.get(name));
-            Value::safe_string(&parts.each_ref().map(as_str_or_empty).concat())
+    /// Whether the deck has a script of its own with this name.
+    pub fn is_custom(&self, name: &str) -> bool {
+        let file = self.files.get(name);
+        file.is_some_and(|(file, _)| !built_in::is_built_in_template(file))
+    }
+
+    /// Concatenates scripts once, so that all pages with these share one string.
+    pub fn join(&self, names: Vec<&'static str>) -> Value {
+        let mut cache = self.joined.lock().unwrap_or_else(PoisonError::into_inner);
+        let script = cache.entry(names).or_insert_with_key(|names| {
+            let parts: Vec<Value> = names.iter().map(|name| self.get(name)).collect();
+            Value::safe_string(&parts.iter().map(as_str_or_empty).collect::<String>())
         });
         script.clone()
     }
+
+    /// Returns all scripts that pages have used so far.
+    pub fn used_scripts(&self) -> impl Iterator<Item = &str> {
+        let scripts = self.files.values();
+        scripts.filter_map(|(_, script)| script.get()?.as_str())
+    }
 }
 
-/// Prefixes a script with the translations whose keys occur in it.
-fn prepend_used_translations(script: &str, words: &Words) -> String {
+/// Returns the translations whose keys occur in a script, as JSON.
+fn used_translations(script: &str, words: &Words) -> String {
     let mut words = words.to_json();
 
     // Most identifiers in a minified script are shorter than any key, and need not be hashed.
@@ -120,10 +122,7 @@ fn prepend_used_translations(script: &str, words: &Words) -> String {
     let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
 
     words.retain(|name, _| mentioned.contains(name.as_bytes()));
-    format!(
-        "globalThis.words={};{script}",
-        embed::to_script_safe_json(&words.into())
-    )
+    embed::to_script_safe_json(&words.into())
 }
 
 /// Reports [`UNSAFE_SEQUENCES`] in a script.
@@ -166,7 +165,8 @@ mod tests {
     #[test]
     fn built_in_scripts_have_no_unsafe_sequences() {
         let mut diagnostics = Vec::new();
-        for (_, source) in built_in::template_files() {
+        let player = built_in::player_bundles().iter().map(|it| it.1.clone());
+        for source in built_in::template_files().into_values().chain(player) {
             if source.path.ends_with(".js") {
                 report_script_closing_sequences(&source, &mut diagnostics);
             }

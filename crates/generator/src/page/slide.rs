@@ -19,7 +19,7 @@ use crate::page::csp::{
 };
 use crate::page::exercise::{self, ExerciseContext};
 use crate::page::fit::{self, UNIT_PX};
-use crate::page::player_features;
+use crate::page::player_parts;
 use crate::page::series::{Series, encode_path_segment};
 use crate::page::templates::Templates;
 use crate::page::text::{self, caption_and_standalone_images};
@@ -256,13 +256,25 @@ impl<'a> PageRenderer<'a> {
         wire: Option<&serde_json::Value>,
         is_exercise: bool,
     ) -> Value {
-        let bundle = match player_features::select_script_bundle(scene, wire) {
-            _ if is_exercise => "exercise",
-            "reader" if text::has_only_text(slide) => self.script_for_text(),
-            bundle => bundle,
-        };
+        let scripts = &self.templates.scripts;
         let diagram = scene.and_then(|scene| Some(scene.diagram.as_ref()?.name()));
-        self.templates.scripts.get_with_diagram(bundle, diagram)
+        let mut names = Vec::from_iter(diagram);
+        if let Some((scene, wire)) = scene.zip(wire)
+            && let Some(play) = &scene.play
+        {
+            let custom = [player_parts::custom_player_name(scene, wire), "player"];
+            match custom.into_iter().find(|name| scripts.is_custom(name)) {
+                Some(name) => names.push(name),
+                None => names.extend(player_parts::select_bundles(slide, scene, play, wire)),
+            }
+        } else if is_exercise {
+            names.push("exercise");
+        } else if text::has_only_text(slide) {
+            names.push(self.script_for_text());
+        } else {
+            names.push("reader");
+        }
+        scripts.join(names)
     }
 
     /// Draws the variants of an exercise. Returns `None` if the scene has none, or none yet.
@@ -351,10 +363,7 @@ impl<'a> PageRenderer<'a> {
             ("explore", plays || !slide.more.html.is_empty()),
             ("footer", !self.deck.footer.html.is_empty()),
             ("pictured", is_drawn || is_cover),
-            (
-                "parts",
-                scene.is_some_and(player_features::needs_full_player),
-            ),
+            ("parts", scene.is_some_and(player_parts::has_extra_controls)),
             ("playing", plays),
             ("plain", !is_drawn),
             (rich_text, true),

@@ -7,7 +7,7 @@ use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::dedup::SharedStrings;
 use crate::page::embed;
 use crate::page::slide::{self, PageRenderer};
-use crate::page::{styles, text};
+use crate::page::text;
 use crate::scene::Scene;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -57,14 +57,7 @@ impl PageRenderer<'_> {
     ) -> Option<FinishedPage> {
         let templates = self.templates;
         // The script of a diagram has the same name as its style sheet.
-        let diagrams = styles::diagram_styles(scenes.iter().flatten().copied());
-        let names = [
-            "first", "reader", "text", "basic", "lists", "player", "game",
-        ];
-        let scripts: Vec<_> = (names.into_iter().chain(diagrams))
-            .map(|name| templates.scripts.get(name))
-            .collect();
-        let scripts = scripts.iter().filter_map(|script| script.as_str());
+        let scripts = templates.scripts.used_scripts();
         let code = scripts.chain(templates.styles.used_stylesheets());
         let images = self.deck.slides.iter().flat_map(text::list_images);
 

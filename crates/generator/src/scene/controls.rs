@@ -97,9 +97,9 @@ impl Controls {
         buttons.chain(never)
     }
 
-    /// Whether the page needs the larger script with `web/player/parts.js`, and `parts.css`.
-    pub fn needs_full_player_script(&self) -> bool {
-        // `never` only appears with a dare, which needs them anyway.
+    /// Whether the page needs `parts.css` for these controls.
+    pub fn has_buttons_or_values(&self) -> bool {
+        // `never` only appears with a dare, which needs it anyway.
         let Controls {
             reveal: _,
             buttons,

@@ -1,0 +1,7 @@
+/** Adds dares and their dead ends to the player. */
+import { dareOf } from "../dare.js";
+import { startExplaining } from "../dead_end.js";
+import { PARTS } from "../parts.js";
+
+PARTS.dareOf = dareOf;
+PARTS.startExplaining = startExplaining;
