@@ -52,13 +52,15 @@ export function storeDrafts(deck, drafts) {
  */
 export async function takeStoredDrafts(deck) {
   const prefix = prefixOf(deck);
-  // Firefox rejects the request when the page closes.
+  // Firefox rejects requests and queries when the page closes.
   navigator.locks?.request(prefix + PAGE, () => new Promise(() => {})).catch(() => {});
   if (stored(prefix + PREVIOUS, undefined, "localStorage")) {
     const signal = AbortSignal.timeout(HANDOVER_MS);
     await navigator.locks?.request(prefix + PREVIOUS, { signal }, () => {}).catch(() => {});
   }
-  const { held = [] } = (await navigator.locks?.query()) ?? {};
+  const locks = await navigator.locks?.query().catch(() => null);
+  if (locks === null) return [];
+  const held = locks?.held ?? [];
   const own = held.find(({ name }) => name === prefix + PAGE)?.clientId;
   const isFree = (/** @type {string} */ name) =>
     !held.some((lock) => lock.name === name && lock.clientId !== own);

@@ -115,7 +115,20 @@ export class SlideFrame extends EventTarget {
     const src = `${previewOf(path)}${this.isRecording ? "?record" : ""}${run}`;
     const frame = (this.#loading = make("iframe", { title: "Slide", class: "loading", src }));
     frame.addEventListener("load", () => this.#show(frame, key), { once: true });
-    this.element.append(frame);
+    if (this.isRecording) this.#appendAfterBuild(frame);
+    else this.element.append(frame);
+  }
+
+  /**
+   * A recording keeps its page, so that page must have every edit so far. The server confirms an
+   * edit before it builds, but answers the next request only afterwards.
+   * @param {HTMLIFrameElement} frame
+   */
+  async #appendAfterBuild(frame) {
+    const { deck } = this;
+    deck.flush();
+    await deck.enqueue(() => deck.ask({ do: "outline" }));
+    if (this.#loading === frame) this.element.append(frame);
   }
 
   /** @type {(frame: HTMLIFrameElement, key: number) => void} */

@@ -50,6 +50,7 @@ export function makeProtocolTab(editor) {
     const opened = (shown = /** @type {NonNullable<typeof shown>} */ ({ file, text: "" }));
     const { openCode } = await loadCodeEditor();
     if (shown !== opened) return;
+    if (!openCode) return toast("The protocol editor could not be loaded. Reload this page.");
     opened.code = openCode(box, (opened.text = drafts.read(target)), {
       ask: async (query, text) =>
         (await deck.ask({ do: "code", file, text: `${text}`, query })).result ?? {},
@@ -82,8 +83,12 @@ export function makeProtocolTab(editor) {
   };
 }
 
-/** @type {() => Promise<typeof import("./code.js")>} */
-const loadCodeEditor = () => import(`${new URL(".code.js", SERVER)}`);
+/**
+ * This fails if the server has stopped. Firefox also rejects it, without a reason, if the page is
+ * left meanwhile.
+ * @type {() => Promise<Partial<typeof import("./code.js")>>}
+ */
+const loadCodeEditor = () => import(`${new URL(".code.js", SERVER)}`).catch(() => ({}));
 
 /** @param {Editor} editor */
 const drawOffer = (editor) =>
