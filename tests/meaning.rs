@@ -29,7 +29,8 @@ fn sample_worlds(play: &Play) -> Vec<World> {
     let mut seen = vec![play.opening.clone()];
     for event in play.story.events() {
         let mut world = seen[seen.len() - 1].clone();
-        let _ = world.apply(play.rules(), event.step);
+        let outcome = world.apply(play.rules(), event.step);
+        outcome.expect("the build has played this story");
         seen.push(world);
     }
     seen.reverse();

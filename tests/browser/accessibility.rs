@@ -55,7 +55,7 @@ pub async fn shipped_deck_passes_axe(browser: &mut Browser) {
             let play = "(document.querySelector('[data-do=play]').click(), true)";
             browser.eval(play).await;
             browser
-                .wait_for("document.querySelector('.stage').dataset.time > 900")
+                .play_until("document.querySelector('.stage').dataset.time > 900")
                 .await;
             browser.eval(play).await;
             assert_eq!(run_axe(browser).await, json!([]), "{name}, during a run");

@@ -84,7 +84,7 @@ pub async fn click_crashes_and_restarts_an_actor(browser: &mut Browser) {
     );
     click_actor(browser, "client 1").await;
     let lost = "document.querySelector('[data-to=\"acceptor 2\"][data-state=lost]')";
-    browser.wait_for(&format!("!!{lost}")).await;
+    browser.play_until(&format!("!!{lost}")).await;
     click_actor(browser, "acceptor 2").await;
     browser
         .wait_for(&format!(

@@ -119,7 +119,7 @@ pub async fn solution_has_the_fewest_moves(browser: &mut Browser) {
         browser.eval(&deliver_script("customer 2", 2)).await;
         browser.click("[data-do=show]").await;
         browser
-            .wait_for(&format!(
+            .play_until(&format!(
                 "{MOVES} === '✓ {moves} moves possible in {moves}'"
             ))
             .await;
@@ -156,7 +156,7 @@ pub async fn paxos_breaks_only_without_a_rule(browser: &mut Browser) {
         .await;
     browser.click("[data-do=show]").await;
     browser
-        .wait_for(&format!("{MOVES}.startsWith('✓ 10 moves')"))
+        .play_until(&format!("{MOVES}.startsWith('✓ 10 moves')"))
         .await;
     let balances = "[...document.querySelectorAll('[data-register=balance]')]\
         .map((one) => one.dataset.value).sort().join()";
@@ -171,7 +171,7 @@ pub async fn next_shows_the_answer_first(browser: &mut Browser) {
     open_turns(browser, "turns-next").await;
     browser.press_keys(&right).await;
     browser
-        .wait_for(&format!("{MOVES} === '✓ 3 moves possible in 3'"))
+        .play_until(&format!("{MOVES} === '✓ 3 moves possible in 3'"))
         .await;
     browser.press_keys(&right).await;
     browser.wait_for_slide(1).await;

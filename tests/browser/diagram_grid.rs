@@ -14,16 +14,9 @@ const ROWS: &str = "[...document.querySelectorAll('.grid-row')]
 /// Plays with frames of 50 ms until another server leads, so that the load of the machine does not
 /// matter. Returns how long that takes a reader, and the time in the run.
 const PLAY_UNTIL_ELECTED: &str = "(() => {
-    let frames = [];
-    let time = 0;
-    performance.now = () => time;
-    window.requestAnimationFrame = (callback) => frames.push(callback);
     document.querySelector('[data-do=play]').click();
     const leader = '[data-mark=crown]:not([data-actor=\"server 1\"])';
-    while (time < 60000 && !document.querySelector(leader)) {
-        time += 50;
-        for (const frame of frames.splice(0)) frame(time);
-    }
+    const time = window.fakeClock.advance(60000, () => document.querySelector(leader), 50);
     return [time, Number(document.querySelector('.stage').dataset.time)];
 })()";
 
@@ -66,6 +59,7 @@ pub async fn grid_follows_the_run(browser: &mut Browser) {
     // The leader crashes, or is cut off. In both runs, the votes split before one wins.
     for (click, time_ms) in [("5380k0", 5380), ("6500i0", 6500)] {
         open_simulator(browser, click, time_ms).await;
+        browser.stop_clock().await;
         let times = browser.eval(PLAY_UNTIL_ELECTED).await;
         let [real_ms, run_ms] = [0, 1].map(|it| times[it].as_u64().expect("it is a time"));
         assert!(

@@ -184,3 +184,15 @@ pub async fn stopped_server_loses_nothing(browser: &mut Browser) {
     errors.retain(|error| !error.contains("Failed to load resource"));
     assert!(errors.is_empty(), "{errors:#?}");
 }
+
+pub async fn missing_code_editor_is_reported(browser: &mut Browser) {
+    let mut watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.wait_until_idle().await;
+    watched.stop();
+    editor.click_control("Protocol").await;
+    editor.wait_for_text(".toasts", "could not be loaded").await;
+    close_editor(editor, &watched).await;
+    // Browsers log the requests that have failed.
+    browser.take_errors().await;
+}

@@ -4,7 +4,7 @@ use crate::editor_deck::{
     PROTOCOL, PROTOCOL_FILE, SCENES, assert_saved, close_editor, open_editor, read_saved,
     watch_playing_deck, watch_text_deck,
 };
-use crate::editor_page::{CODE, Editor, SLIDE, query, query_slide};
+use crate::editor_page::{CODE, Editor, SLIDE, control, query, query_slide};
 use crate::engine::Browser;
 use serde_json::json;
 
@@ -150,6 +150,32 @@ pub async fn broken_story_is_named_and_recorded_again(browser: &mut Browser) {
         .await;
     let sentence = "{ say = \"No answer comes.\", do = \"client 1";
     assert_saved(editor, &watched, "scenes.toml", sentence).await;
+    close_editor(editor, &watched).await;
+}
+
+/// The recording begins while the change of the protocol is still on its way to the server.
+pub async fn recording_waits_for_the_latest_protocol(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Protocol").await;
+    go_to_line(editor, PROTOCOL, "{self} gets").await;
+    let hold_requests = "((send, held) => void (window.fetch = (...all) => held.then(() => send(...all))))\
+        (window.fetch, new Promise((resolve) => window.release = resolve))";
+    editor.wait_until_idle().await;
+    editor.eval(hold_requests).await;
+    editor.press("Left Left").await;
+    editor.type_text(" at last").await;
+    editor.click_at_once(&control("Story")).await;
+    editor.click_at_once(&control("● Record")).await;
+    editor
+        .wait_for("!document.querySelector('.frames .loading')")
+        .await;
+    editor.eval("window.release()").await;
+
+    editor
+        .wait_for(&format!("!!{SLIDE}?.URL.includes('?record')"))
+        .await;
+    play_to_end(editor, "client 1", "at last").await;
     close_editor(editor, &watched).await;
 }
 

@@ -404,9 +404,6 @@ impl Browser {
                     "JSWindowActorChild",
                     // Our scripts log nothing, and an exception in them is a "JavaScript error".
                     "console.error: [Exception...",
-                    // A rejection with neither a source nor a reason, which is rare and cannot be
-                    // traced. The editor's tests listen for rejections in the page itself.
-                    "JavaScript error: , line 0: uncaught exception: undefined",
                 ];
                 let is_of_the_engine = own.iter().any(|word| line.contains(word));
                 let mistake = [

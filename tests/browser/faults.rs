@@ -299,7 +299,7 @@ async fn assert_renamed_actor_can_be_chosen(browser: &mut Browser, slides: &str)
         .await;
     click_with_pointer(browser, &actor_element_script("node 3"), false).await;
     browser
-        .wait_for("document.querySelector('.story').textContent.includes('Member 3')")
+        .play_until("document.querySelector('.story').textContent.includes('Member 3')")
         .await;
 }
 
@@ -392,7 +392,7 @@ pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
             "Paused. Press Play to continue."
         };
         browser
-            .wait_for(&format!("{status}.endsWith('{then}')"))
+            .play_until(&format!("{status}.endsWith('{then}')"))
             .await;
         let says = browser.eval(status).await;
         assert!(
@@ -418,7 +418,7 @@ pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
             );
             browser.click("[data-do=play]").await;
             let over = "document.querySelector('.story').textContent.includes('Client 3 holds')";
-            browser.wait_for(over).await;
+            browser.play_until(over).await;
             // Going back there shows the same state again.
             let there = format!(
                 "((time) => {{ time.value = {at}; time.dispatchEvent(new Event('input')); }})\

@@ -5,22 +5,6 @@ use crate::engine::Browser;
 use crate::player::{click_actor, open_slide};
 use serde_json::json;
 
-/// Replaces the page's clock with one that only `elapse(ms)` advances. Unlike the scrubber, that
-/// stops wherever the player would.
-const FAKE_CLOCK: &str = "(() => {
-    const frames = new Map();
-    let [time, id] = [0, 0];
-    performance.now = () => time;
-    window.requestAnimationFrame = (callback) => (frames.set(++id, callback), id);
-    window.cancelAnimationFrame = (id) => frames.delete(id);
-    window.elapse = (ms) => {
-        for (const end = time + ms; time < end;) {
-            time += 250;
-            for (const [id, frame] of [...frames]) if (frames.delete(id)) frame(time);
-        }
-    };
-})()";
-
 /// The actors to click in one election, in order.
 const ELECTION: [&str; 7] = [
     "client", "proposer", "acceptor", "proposer", "acceptor", "proposer", "learner",
@@ -120,7 +104,7 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
         open(browser, 23).await;
         click_each(browser, &["client 2"], 1_000).await;
         click_each(browser, crashes, 1_000).await;
-        browser.eval("window.elapse(16000)").await;
+        browser.advance_clock(16_000).await;
         assert_eq!(values(browser, "balance").await, balances);
         assert_eq!(verdict(browser).await, expected);
     }
@@ -169,13 +153,13 @@ pub async fn long_caption_never_covers_the_picture(browser: &mut Browser) {
 
 async fn open(browser: &Browser, state: u32) {
     open_slide(browser, state, "").await;
-    browser.eval(FAKE_CLOCK).await;
+    browser.stop_clock().await;
 }
 
 async fn click_each(browser: &Browser, actors: &[&str], pause_ms: u32) {
     for actor in actors {
         click_actor(browser, actor).await;
-        browser.eval(&format!("window.elapse({pause_ms})")).await;
+        browser.advance_clock(pause_ms).await;
     }
 }
 

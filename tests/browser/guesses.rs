@@ -28,7 +28,7 @@ pub async fn guess_is_marked_when_the_story_ends(browser: &mut Browser) {
     }
     let ended = "Same requests, different order, different balances|right|wrong|";
     browser
-        .wait_for(&format!("{HEADLINE_AND_MARKS} === '{ended}'"))
+        .play_until(&format!("{HEADLINE_AND_MARKS} === '{ended}'"))
         .await;
     browser.press_keys("\u{E012}").await;
     browser

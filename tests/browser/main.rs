@@ -10,6 +10,7 @@ mod animated_svg;
 #[path = "../binary.rs"]
 mod binary;
 mod changes;
+mod clock;
 mod code_editor;
 mod controls;
 mod dares;
@@ -182,8 +183,10 @@ in_every_engine! {
     editor_drafts::drafts_outlive_their_page,
     editor_drafts::changes_from_elsewhere_lose_no_text,
     editor_drafts::stopped_server_loses_nothing,
+    editor_drafts::missing_code_editor_is_reported,
     editor_scenes::empty_deck_gets_a_protocol_of_its_own,
     editor_scenes::broken_story_is_named_and_recorded_again,
+    editor_scenes::recording_waits_for_the_latest_protocol,
     editor_scenes::question_is_asked_changed_and_removed,
     editor_scenes::exercise_is_made_without_code_and_printed,
     editor_scenes::refused_exercise_changes_nothing,

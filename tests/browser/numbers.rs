@@ -60,7 +60,7 @@ pub async fn changing_a_number_updates_picture_and_result(browser: &mut Browser)
         .wait_for("document.querySelector('[data-do=scrubber]').max > 1")
         .await;
     let forward = "(document.querySelector('[data-do=forward]').click(), /^✕ /.test(document.querySelector('[role=status]').textContent))";
-    browser.wait_for(forward).await;
+    browser.play_until(forward).await;
     browser.wait_for("/N4-2-2_/.test(location.hash)").await;
     let address = browser.eval("location.href").await;
 

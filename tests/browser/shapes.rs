@@ -332,7 +332,7 @@ pub async fn deck_with_the_player_for_cards_still_plays(browser: &mut Browser) {
         .wait_for("!!document.querySelector('[data-message]')")
         .await;
     browser
-        .wait_for("document.querySelectorAll('[data-value=milk]').length === 3")
+        .play_until("document.querySelectorAll('[data-value=milk]').length === 3")
         .await;
     open_at_beat(browser, &folder, SPREAD, 3).await;
     assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]));

@@ -112,11 +112,11 @@ pub async fn diagram_grows_with_the_run(browser: &mut Browser) {
         "nothing has happened yet"
     );
     browser.press_keys("\u{E014}").await;
-    browser.wait_for(&holds("1 2")).await;
+    browser.play_until(&holds("1 2")).await;
     let place = "document.querySelector('.history.wide circle').getAttribute('cx')";
     let first = browser.eval(place).await;
     browser.press_keys("\u{E014}").await;
-    browser.wait_for(&holds("1 2 3")).await;
+    browser.play_until(&holds("1 2 3")).await;
     assert_eq!(browser.eval(place).await, first);
     // Going back takes events away again.
     browser.press_keys("\u{E012}").await;
@@ -124,6 +124,6 @@ pub async fn diagram_grows_with_the_run(browser: &mut Browser) {
     browser.click("[data-do=reset]").await;
     browser.wait_for(&holds("")).await;
     click_actor(browser, "process 2").await;
-    browser.wait_for(&holds("1 2")).await;
+    browser.play_until(&holds("1 2")).await;
     assert_two_values_per_event_fit(browser).await;
 }

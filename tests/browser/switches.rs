@@ -59,7 +59,7 @@ pub async fn line_can_be_struck_out_and_restored(browser: &mut Browser) {
         .await;
     browser.click("[data-do=play]").await;
     let forward = "(document.querySelector('[data-do=forward]').click(), /^✕ /.test(document.querySelector('[role=status]').textContent))";
-    browser.wait_for(forward).await;
+    browser.play_until(forward).await;
     browser
         .wait_for("/[.0-9]+\\/\\d+\\/adopt_/.test(location.hash)")
         .await;

@@ -4,13 +4,15 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 import "./words.mjs";
 
+const SKIPPED = ["node_modules", "bundles", "words"];
+
 /** The text of all files in a folder and its subfolders. */
 function textOf(folder) {
   const root = new URL(`../../${folder}/`, import.meta.url);
-  const files = readdirSync(root, { recursive: true, withFileTypes: true });
-  return files
-    .filter((file) => file.isFile() && !/node_modules|bundles|words/.test(file.parentPath))
-    .map((file) => readFileSync(`${file.parentPath}/${file.name}`, "utf8"))
+  return readdirSync(root, { withFileTypes: true })
+    .filter((file) => file.isFile() || (file.isDirectory() && !SKIPPED.includes(file.name)))
+    .map((file) => file.isFile()
+      ? readFileSync(new URL(file.name, root), "utf8") : textOf(`${folder}/${file.name}`))
     .join("\n");
 }
 
@@ -24,6 +26,6 @@ test("every text that a script uses is in words/en.toml", () => {
 
 test("every text in words/en.toml is used somewhere", () => {
   const everywhere = ["web", "templates", "src", "crates"].map(textOf).join("\n");
-  const isSaid = (name) => new RegExp(`"${name}"|words\\.${name}\\b`).test(everywhere);
-  assert.deepEqual(Object.keys(globalThis.words).filter((name) => !isSaid(name)), []);
+  const said = new Set(everywhere.match(/(?<=")\w+(?=")|(?<=words\.)\w+/g));
+  assert.deepEqual(Object.keys(globalThis.words).filter((name) => !said.has(name)), []);
 });
