@@ -5,7 +5,6 @@
  * @typedef {object} Parts
  * @property {typeof import("./buttons.js").startButtons} [startButtons]
  * @property {typeof import("./dare.js").dareOf} [dareOf]
- * @property {typeof import("./dead_end.js").startExplaining} [startExplaining]
  * @property {typeof import("./endings.js").markEnding} [markEnding]
  * @property {typeof import("./guess.js").guessOf} [guessOf]
  * @property {typeof import("./draw/sequence_diagram.js").History} [History]

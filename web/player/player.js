@@ -306,8 +306,7 @@ function startPlayer(parts) {
   const drawRule = listingOf(scene, run);
   const drawGuess = parts.guessOf?.(scene, run);
   const drawHint = hintOf();
-  const explain = scene.dare ? parts.startExplaining?.(scene, run) : undefined;
-  const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw, explain) || [];
+  const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw) || [];
   const drawScrubber = scrubberOf(scene, run);
   const drawValues = parts.valuesOf?.(scene);
   const panels = new Panels(scene, run, draw);

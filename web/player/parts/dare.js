@@ -3,5 +3,5 @@ import { dareOf } from "../dare.js";
 import { startExplaining } from "../dead_end.js";
 import { PARTS } from "../parts.js";
 
-PARTS.dareOf = dareOf;
-PARTS.startExplaining = startExplaining;
+PARTS.dareOf = (scene, run, draw) =>
+  dareOf(scene, run, draw, scene.dare ? startExplaining(scene, run) : undefined);
