@@ -22,9 +22,8 @@ export function makeProtocolTab(editor) {
   const redrawOffer = redrawer(offer);
 
   /** The open editor, with the text that it was last given. */
-  let shown = /** @type {{ file: string, text: string, code?: CodeEditor } | undefined} */ (
-    undefined
-  );
+  let shown =
+    /** @type {{ file: string, text: string, code?: CodeEditor } | undefined} */ (undefined);
   let line = 0;
 
   const leaveOut = button(
