@@ -767,3 +767,66 @@ fn garbled_decks_never_panic_and_always_build() {
         }
     }
 }
+
+#[test]
+fn every_spelling_hides_a_slide_or_a_cell() {
+    for hidden in ["<!-- exclude: true -->", "foo: bar\nexclude: true"] {
+        check_private("a.md", &format!("# Public\n---\n{hidden}\nSECRET"));
+    }
+    check_private("a.md", "# Public\n<!-- break -->\nexclude: true\nSECRET");
+    for start in [
+        "--- # why\nhide: true\n---",
+        "---\nhide: yes\n---",
+        "---\n{ class: a, hide: true }\n---",
+        "---\n\n```yml\nhide: true\n```",
+    ] {
+        check_private(
+            "a.md",
+            &format!("---\ntheme: seriph\n---\n# Public\n\n{start}\n\nSECRET"),
+        );
+    }
+    for cell in [
+        "{r}\n#| echo: !expr params$a",
+        "{r, include=params$a}",
+        "{r}\n#| echo = FALSE",
+        "{r, echo=-1}",
+        "{python}\n# | include: False",
+        "{sql}\n--| echo: false",
+        "{mermaid}\n%%| include: false",
+        "{r}\nknitr::opts_chunk$set(\n  fig.dim = c(1, 2),\n  echo = FALSE)\n```\n\n```{r}",
+    ] {
+        let text = format!("---\nexecute:\n  echo: true\n---\n## Public\n\n```{cell}\nSECRET\n```");
+        check_private("a.qmd", &text);
+    }
+}
+
+#[test]
+fn a_custom_separator_splits_slides_or_is_reported() {
+    let text = "# A\n\n---\n\n# B\n\nNotes:\n\n---v\n\n# C";
+    let settings = |path: &str| {
+        (path == "../reveal-md.json")
+            .then(|| br#"{ "verticalSeparator": "\r?\n---v\r?\n" }"#.to_vec())
+    };
+    let deck = import_markdown("a.md", text.as_bytes(), &settings).expect("it has slides");
+    assert!(
+        deck.report.starts_with("imported 3 slides"),
+        "{}",
+        deck.report
+    );
+    assert!(report("a.md", text).contains("slide 2: `---v` may be a separator"));
+}
+
+#[test]
+fn an_image_is_found_under_another_extension() {
+    for name in ["ring", "ring.pdf"] {
+        assert!(table("a.qmd", &format!("## A\n\n![B]({name})")).contains("images/ring.svg"));
+    }
+}
+
+#[test]
+fn too_many_slides_and_too_much_text_are_refused() {
+    for (n_slides, reason) in [(2_001, "2000 slides"), (500_000, "4 MB")] {
+        let error = try_import("a.md", &"# A\n\n---\n\n".repeat(n_slides)).err();
+        assert!(error.is_some_and(|it| it.contains(reason)), "{reason}");
+    }
+}

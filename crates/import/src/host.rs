@@ -1,6 +1,9 @@
 //! Declares what a conversion needs from its caller: files, and Synod's checks of images and
 //! formulas.
 
+/// The maximum size of the text in a file. A page may also contain the scripts of its program.
+pub const TEXT_BYTES_MAX: usize = 4 << 20;
+
 /// An image that is now in the new deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CopiedImage {
@@ -41,9 +44,16 @@ pub(crate) fn read_text(host: &dyn Host, path: &str, extensions: &[&str]) -> Opt
     if !is_relative(path) || path.split('/').any(is_hidden) || !extensions.contains(&&*extension) {
         return None;
     }
-    Some(crate::text::normalize(&String::from_utf8_lossy(
-        &host.read_file(path)?,
-    )))
+    let bytes = host.read_file(path).filter(|it| !is_too_long(it))?;
+    Some(crate::text::normalize(&String::from_utf8_lossy(&bytes)))
+}
+
+/// Whether a file has more than [`TEXT_BYTES_MAX`], apart from the images that are embedded in it.
+pub fn is_too_long(file: &[u8]) -> bool {
+    const EMBEDDED_BYTES_MIN: usize = 1_000;
+    let runs = file.split(|it| !it.is_ascii_alphanumeric() && !b"+/%".contains(it));
+    let embedded = runs.map(<[u8]>::len).filter(|it| *it >= EMBEDDED_BYTES_MIN);
+    file.len() - embedded.sum::<usize>() > TEXT_BYTES_MAX
 }
 
 /// Whether a path is relative on every system, and no URL.

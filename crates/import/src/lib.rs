@@ -9,6 +9,7 @@
 
 mod bibliography;
 mod blocks;
+mod cells;
 mod convert;
 mod css;
 mod dialect;
@@ -31,6 +32,9 @@ pub use crate::writer::escape_line;
 /// The text of a slide with nothing on it.
 const BLANK: &str = "&nbsp;";
 
+/// The maximum number of slides.
+const SLIDES_MAX: usize = 2_000;
+
 /// A deck in the Markdown of Synod.
 #[derive(Debug)]
 pub struct Deck {
@@ -45,8 +49,15 @@ pub struct Deck {
 }
 
 /// Converts the text of the file `name`.
-pub fn convert_deck(name: &str, text: &str, host: &mut dyn Host) -> Deck {
+///
+/// # Errors
+///
+/// If it has too many slides. The message follows its name.
+pub fn convert_deck(name: &str, text: &str, host: &mut dyn Host) -> Result<Deck, String> {
     let mut source = dialect::read_deck(name, &text::normalize(text), host);
+    if source.slides.len() > SLIDES_MAX {
+        return Err(format!("has more than {SLIDES_MAX} slides; split it"));
+    }
     let deck = convert_source(name, &source, host);
 
     // Definitions of macros and code that sets things up are no slides. Without them, links to
@@ -68,9 +79,9 @@ pub fn convert_deck(name: &str, text: &str, host: &mut dyn Host) -> Deck {
         false
     });
     if source.slides.len() == n_slides {
-        deck
+        Ok(deck)
     } else {
-        convert_source(name, &source, host)
+        Ok(convert_source(name, &source, host))
     }
 }
 

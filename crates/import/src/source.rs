@@ -1,6 +1,7 @@
 //! Describes a deck that has been split into slides, whose texts are Markdown with HTML.
 
 use crate::text::encode_attribute;
+use crate::yaml::Yaml;
 
 /// A program for slides.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -58,8 +59,8 @@ pub struct SourceDeck {
     pub keeps_line_breaks: bool,
     /// Whether the items of all lists appear one by one.
     pub is_incremental: bool,
-    /// Whether slides show the code that is run.
-    pub echoes_code: bool,
+    /// The default options of the cells of code that the program runs, such as `echo`.
+    pub cell_options: Yaml,
     pub slides: Vec<SourceSlide>,
     pub losses: Vec<String>,
 }

@@ -15,7 +15,7 @@ impl Yaml {
     /// Parses a block of YAML.
     pub fn parse(text: &str) -> Yaml {
         let mut yaml = Yaml::default();
-        yaml.read_block("", &dedent(text), 0);
+        yaml.read_block("", &unfold_braces(text).unwrap_or_else(|| dedent(text)), 0);
         yaml
     }
 
@@ -42,9 +42,9 @@ impl Yaml {
         found.map_or("", |(_, value)| value)
     }
 
-    /// Whether the value at a path is `true`, which YAML also spells `True` and `TRUE`.
-    pub fn is_true(&self, path: &str) -> bool {
-        self.get(path).eq_ignore_ascii_case("true")
+    /// Whether there is a value at a path that JavaScript takes for true, such as `yes` or `1`.
+    pub fn is_truthy(&self, path: &str) -> bool {
+        !["", "false", "0", "null", "~"].contains(&&*self.get(path).to_lowercase())
     }
 
     /// Returns the value at a path, or those of the list there, or the names in that list.
@@ -119,11 +119,22 @@ impl Yaml {
 
 /// Whether the first line that is not a comment has a key.
 pub fn is_mapping(text: &str) -> bool {
-    let mut lines = text.lines().map(str::trim);
+    let unfolded = unfold_braces(text);
+    let mut lines = unfolded.as_deref().unwrap_or(text).lines().map(str::trim);
     lines
         .find(|it| !it.is_empty() && !it.starts_with('#'))
         .and_then(split_key)
         .is_some()
+}
+
+/// Writes `{ a: 1, b: 2 }` with one key on each line.
+fn unfold_braces(text: &str) -> Option<String> {
+    let entries = text.trim().strip_prefix('{')?.strip_suffix('}')?.split(',');
+    Some(
+        entries
+            .map(|it| it.trim().replacen("\":", "\": ", 1) + "\n")
+            .collect(),
+    )
 }
 
 /// Splits a line such as `key: value`.

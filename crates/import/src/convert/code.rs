@@ -1,6 +1,7 @@
 //! Converts code blocks with their highlighted lines, and the cells that other programs run.
 
 use crate::blocks::{Block, Inline, Quote};
+use crate::cells::{parse_flag, split_cell_options};
 use crate::convert::{Context, Converter, NESTING_MAX};
 use crate::dom::{Element, is_one_of};
 use crate::markup::find_formula;
@@ -35,7 +36,8 @@ impl Converter<'_> {
         } else {
             (Yaml::default(), code.to_string())
         };
-        if is_one_of(&language, DIAGRAM_LANGUAGES) {
+        let is_included = !is_cell || self.cell_flag(&options, "include", true) == Some(true);
+        if is_one_of(&language, DIAGRAM_LANGUAGES) && is_included {
             return self.convert_diagram(&language, code, context);
         }
 
@@ -81,12 +83,19 @@ impl Converter<'_> {
         options: &Yaml,
         context: Context,
     ) -> Vec<Block> {
-        let is_off = |key: &str| is_one_of(options.get(key), "false FALSE F");
-        let is_echoed =
-            !is_off("echo") && (self.deck.echoes_code || !options.get("echo").is_empty());
+        let [echo, include, eval, output] = [
+            ("echo", false),
+            ("include", true),
+            ("eval", true),
+            ("output", true),
+        ]
+        .map(|(key, default)| self.cell_flag(options, key, default));
+        let has_result = include == Some(true) && eval != Some(false) && output != Some(false);
         let included = code.trim().trim_start_matches("knitr::");
         if let Some((path, _)) =
             delimited(included, "include_graphics(", ")").filter(|_| !included.contains('\n'))
+            && has_result
+            && eval.is_some()
         {
             let tree = self
                 .renderer
@@ -94,15 +103,19 @@ impl Converter<'_> {
             return self.convert_nodes(&tree.children, context);
         }
 
-        let is_shown = is_echoed && !is_off("include");
-        let has_result = !is_off("eval") && !is_off("output") && !is_off("include");
+        let is_shown = echo == Some(true) && include == Some(true);
+        let first = excerpt(code.lines().next().unwrap_or_default());
+        if echo.is_none() || include.is_none() {
+            self.record_loss(format!(
+                "`{first}` is in the notes, because only R can tell whether to show it"
+            ));
+        }
         if has_result {
             let place = if is_shown {
                 ""
             } else {
                 "; the code is in the notes"
             };
-            let first = excerpt(code.lines().next().unwrap_or_default());
             self.record_loss(format!("the result of running `{first}` is missing{place}"));
         }
         if is_shown || context.is_in_notes {
@@ -110,6 +123,14 @@ impl Converter<'_> {
         }
         self.notes.push(block);
         Vec::from_iter(has_result.then(|| placeholder("Result of code", options.get("fig-cap"))))
+    }
+
+    /// Returns an option of a cell, or else of the deck. `None` if it is an expression.
+    fn cell_flag(&self, options: &Yaml, key: &str, default: bool) -> Option<bool> {
+        let setter = [options, &self.deck.cell_options]
+            .into_iter()
+            .find(|it| it.has(key));
+        setter.map_or(Some(default), |it| parse_flag(it.get(key)))
     }
 
     fn convert_diagram(&mut self, language: &str, code: String, context: Context) -> Vec<Block> {
@@ -173,31 +194,6 @@ fn placeholder(title: &str, detail: &str) -> Block {
         title,
         blocks: Vec::new(),
     })
-}
-
-/// Splits a cell into its options, in knitr's form or in Quarto's, and its code.
-fn split_cell_options(info: &str, code: &str) -> (Yaml, String) {
-    let option = |line: &str| {
-        ["#|", "//|", "%%|"]
-            .iter()
-            .find_map(|it| line.strip_prefix(it))
-            .map(String::from)
-    };
-    let lines: Vec<String> = code.lines().map_while(option).collect();
-    let mut options = Yaml::parse(&lines.join("\n"));
-    let info = info.replace(" =", "=").replace("= ", "=");
-    let pairs = info
-        .split([',', ' ', '}'])
-        .filter_map(|it| it.split_once('='));
-    options
-        .0
-        .extend(pairs.map(|(key, value)| (key.to_string(), value.to_string())));
-    let code: Vec<&str> = code
-        .lines()
-        .skip(lines.len())
-        .skip_while(|it| it.is_empty())
-        .collect();
-    (options, code.join("\n"))
 }
 
 /// Finds lines such as `1|2-3` in the forms of Slidev, Marp, reveal.js and Quarto.

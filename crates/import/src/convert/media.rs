@@ -179,12 +179,36 @@ impl Converter<'_> {
         let path = percent_decode_str(path)
             .decode_utf8_lossy()
             .replace('\\', "/");
-        let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
-        if !is_one_of(&extension, IMAGE_EXTENSIONS) {
-            return Err(
-                "is in a format that browsers cannot display; save it as PNG or SVG".into(),
-            );
+        let extension = path.rsplit_once('.').filter(|(_, it)| !it.contains('/'));
+        let (stem, extension) = extension.unwrap_or((&path, ""));
+        if is_one_of(&extension.to_lowercase(), IMAGE_EXTENSIONS) {
+            let (bytes, path) = self
+                .find_file(&path)
+                .ok_or("is missing, or too large to read")?;
+            return self.host.add_image(&path, bytes);
         }
+        // Quarto adds an extension, and a figure for LaTeX often has a twin for the web.
+        let stem = if is_one_of(extension, "eps pdf") {
+            stem
+        } else {
+            &path
+        };
+        let twins = IMAGE_EXTENSIONS.split(' ').map(|it| format!("{stem}.{it}"));
+        match [format!("{path}.png")]
+            .into_iter()
+            .chain(twins)
+            .find_map(|it| self.find_file(&it))
+        {
+            Some((bytes, path)) => self.host.add_image(&path, bytes),
+            None if extension.is_empty() => Err("is missing".into()),
+            None => {
+                Err("is in a format that browsers cannot display; save it as PNG or SVG".into())
+            }
+        }
+    }
+
+    /// Returns the bytes of a file, and where it is.
+    fn find_file(&self, path: &str) -> Option<(Vec<u8>, String)> {
         // A leading slash stands for the root of the project, or for Slidev's folder `public`.
         let inner = path.trim_start_matches('/');
         let roots = if inner.len() < path.len() {
@@ -198,9 +222,7 @@ impl Converter<'_> {
         let mut paths = folders
             .map(|folder| format!("{folder}{inner}"))
             .filter(|it| is_relative(it));
-        let found = paths.find_map(|path| Some((self.host.read_file(&path)?, path)));
-        let (bytes, path) = found.ok_or("is missing, or too large to read")?;
-        self.host.add_image(&path, bytes)
+        paths.find_map(|path| Some((self.host.read_file(&path)?, path)))
     }
 
     /// Returns the link that stands for a video or an embedded page.

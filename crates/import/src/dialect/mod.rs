@@ -12,6 +12,7 @@ mod reveal;
 mod slidev;
 mod splitter;
 
+use crate::cells;
 use crate::dom::{Element, is_one_of};
 use crate::host::{Host, read_text};
 use crate::source::{Dialect, SourceDeck};
@@ -27,7 +28,7 @@ pub fn read_deck(name: &str, text: &str, host: &dyn Host) -> SourceDeck {
         dialect: if is_page {
             detect_in_page(text)
         } else {
-            detect(&extension, text)
+            detect(&extension, text, host)
         },
         title: matter.get("title").to_string(),
         description: matter.get("description").to_string(),
@@ -44,8 +45,11 @@ pub fn read_deck(name: &str, text: &str, host: &dyn Host) -> SourceDeck {
         Dialect::Remark if is_page => remark::read_page(text, host, &mut deck),
         Dialect::Remark => remark::read(text, &mut deck),
         Dialect::Reveal if is_page => reveal::read_page(text, host, &mut deck),
-        Dialect::Reveal => reveal::read(text, &mut deck),
+        Dialect::Reveal => reveal::read(text, host, &mut deck),
     }
+    deck.cell_options
+        .0
+        .extend(cells::find_default_options(&deck.link_source));
     footnotes::move_to_their_slides(&mut deck.slides);
     deck.slides.retain(|slide| !slide.is_blank());
     deck
@@ -61,7 +65,7 @@ fn detect_in_page(html: &str) -> Dialect {
 }
 
 /// Returns the program whose syntax a text has most of.
-fn detect(extension: &str, text: &str) -> Dialect {
+fn detect(extension: &str, text: &str, host: &dyn Host) -> Dialect {
     let (matter, body) = Yaml::split_front_matter(text);
     let has = |keys: &str| keys.split(' ').any(|key| matter.has(key));
     if matter
@@ -93,7 +97,8 @@ fn detect(extension: &str, text: &str) -> Dialect {
         ),
         (
             Dialect::Reveal,
-            has("revealOptions separator verticalSeparator slideOptions"),
+            has("revealOptions separator verticalSeparator slideOptions")
+                || reveal::read_settings(host).is_object(),
         ),
     ]
     .map(|(dialect, has_keys)| (dialect, 10 * usize::from(has_keys)));
@@ -127,7 +132,7 @@ fn weigh_line(dialect: Dialect, line: &str) -> usize {
         ),
         Dialect::Slidev => (
             has(&["v-click", "::right::"])
-                || starts(&["hide", "disabled"]) && slidev::is_hidden(&Yaml::parse(line)),
+                || starts(&["hide", "disabled", "{"]) && slidev::is_hidden(&Yaml::parse(line)),
             starts(&["layout: ", "src: ", "transition: "]) && !has(&["true", "false"]),
         ),
         Dialect::Quarto => (
@@ -135,7 +140,9 @@ fn weigh_line(dialect: Dialect, line: &str) -> usize {
             has(&["{{<"]) || starts(&["#"]) && line.ends_with('}'),
         ),
         Dialect::Remark => (
-            line == "???" || starts(&["layout: true", "exclude: true", "count: false"]),
+            line == "???"
+                || starts(&["layout: true", "exclude: true", "count: false"])
+                || has(&["<!-- exclude: true"]),
             starts(&["class:", "name: ", "template: "]) || remark::split_classes(line).is_some(),
         ),
         Dialect::Reveal => (

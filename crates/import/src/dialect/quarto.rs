@@ -47,7 +47,14 @@ pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
         ["title", "footer", "logo", "lang"].map(|key| project.text(key));
     deck.author = project.names("author");
     deck.is_incremental = project.option("incremental") == "true";
-    deck.echoes_code = [project.option("execute.echo"), project.option("echo")].contains(&"true");
+    for prefix in ["", "execute.", "knitr.opts_chunk."] {
+        for key in ["echo", "eval", "include", "output"] {
+            let value = project.option(&format!("{prefix}{key}"));
+            deck.cell_options
+                .0
+                .extend((!value.is_empty()).then(|| (key.into(), value.into())));
+        }
+    }
     deck.slides.extend(project.title_slide());
 
     let (body, comments) = remove_comments(&project.expand(body, 0));

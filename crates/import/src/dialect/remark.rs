@@ -13,6 +13,7 @@ const PROPERTIES: &str = "background-color background-image background-position 
 /// The classes that make a block even of a single line.
 const BLOCK_CLASSES: &str = "alert box caption center definition example exercise footnote \
     question success theorem warning";
+const COLUMN_WORDS: &str = "col cols column columns leftcol rightcol";
 /// The maximum size of a slide that can be a template. Slides that continue each other grow.
 const TEMPLATE_BYTES_MAX: usize = 20_000;
 
@@ -52,10 +53,10 @@ pub fn read(text: &str, deck: &mut SourceDeck) {
     } else {
         text
     };
-    deck.echoes_code = true;
+    deck.cell_options.0.push(("echo".into(), "true".into()));
     deck.slides
         .extend(matter.has("title").then(|| title_slide(&matter)));
-    let (body, comments) = remove_comments(body);
+    let (body, comments) = remove_comments(&uncomment_directives(body));
     if !comments.is_empty() {
         deck.losses.push(format!(
             "comments are left out, such as `{}`",
@@ -114,6 +115,20 @@ pub fn read(text: &str, deck: &mut SourceDeck) {
     }
 }
 
+/// remark also reads separators and properties in comments, where other programs do not show them.
+fn uncomment_directives(text: &str) -> String {
+    text::rewrite(text, |before, rest| {
+        let (inner, length) =
+            text::comment(rest).filter(|_| before.is_empty() || before.ends_with('\n'))?;
+        let directive = match inner.trim() {
+            "break" => "---",
+            line if !line.contains('\n') && is_one_of(line.split_once(':')?.0, PROPERTIES) => line,
+            _ => return None,
+        };
+        Some((length, directive.to_string()))
+    })
+}
+
 fn is_excluded(properties: &BTreeMap<String, String>) -> bool {
     properties
         .get("exclude")
@@ -167,18 +182,24 @@ fn join_with_pause(above: &str, below: &str) -> String {
 
 /// Splits off the lines such as `class: middle` with which a part of `slide` begins.
 fn split_properties<'t>(text: &'t str, slide: &str) -> (BTreeMap<String, String>, &'t str) {
-    let (mut properties, mut rest) = (BTreeMap::new(), text);
+    let (mut properties, mut rest, mut content) = (BTreeMap::new(), text, text);
+    let is_name = |key: &str| {
+        key.chars()
+            .all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
+    };
     loop {
         let (line, below) = rest
             .trim_start()
             .split_once('\n')
             .unwrap_or((rest.trim_start(), ""));
-        let is_property =
-            |key: &str| is_one_of(key, PROPERTIES) || slide.contains(&format!("{{{{{key}}}}}"));
-        let Some((key, value)) = line.split_once(':').filter(|(key, _)| is_property(key)) else {
-            return (properties, rest);
+        let Some((key, value)) = line.split_once(':').filter(|(key, _)| is_name(key)) else {
+            return (properties, content);
         };
-        properties.insert(key.to_string(), value.trim().to_string());
+        // An unknown name is a property if a known one follows, and may otherwise begin a sentence.
+        if is_one_of(key, PROPERTIES) || slide.contains(&format!("{{{{{key}}}}}")) {
+            properties.insert(key.to_string(), value.trim().to_string());
+            content = below;
+        }
         rest = below;
     }
 }
@@ -214,7 +235,9 @@ fn rewrite_classes(text: &str) -> String {
         let line = before.rsplit('\n').next().unwrap_or_default().trim();
         let is_named_block = classes.split(' ').any(|it| {
             is_one_of(it, BLOCK_CLASSES)
-                || it.contains("col")
+                || it
+                    .split(|it: char| !it.is_alphabetic())
+                    .any(|it| is_one_of(it, COLUMN_WORDS))
                 || it.starts_with("kol-")
                 || it.starts_with("pull-")
         });

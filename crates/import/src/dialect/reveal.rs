@@ -3,7 +3,7 @@
 use crate::dialect::html_notes::ElementRanges;
 use crate::dialect::pattern;
 use crate::dom::Element;
-use crate::host::{Host, read_text};
+use crate::host::{ANCESTORS, Host, read_text};
 use crate::source::{SourceDeck, SourceSlide};
 use crate::text::{self, Fences, comment, dedent, delimited, excerpt, html_tag};
 use crate::yaml::Yaml;
@@ -27,10 +27,25 @@ impl Separators {
 }
 
 /// Adds the slides of a Markdown file to `deck`.
-pub fn read(text: &str, deck: &mut SourceDeck) {
+pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, body) = Yaml::split_front_matter(text);
-    let patterns = ["separator", "verticalSeparator", "notesSeparator"].map(|key| matter.get(key));
+    let settings = read_settings(host);
+    let patterns = ["separator", "verticalSeparator", "notesSeparator"].map(|key| {
+        let own = Some(matter.get(key)).filter(|it| !it.is_empty());
+        own.or(settings[key].as_str())
+            .unwrap_or_default()
+            .replace('\n', "\\n")
+            .replace('\r', "\\r")
+    });
+    let patterns = patterns.each_ref().map(String::as_str);
     read_markdown(body, &Separators::new(patterns), &Element::default(), deck);
+}
+
+/// Returns the settings of reveal-md in the nearest folder that has some, or null.
+pub fn read_settings(host: &dyn Host) -> serde_json::Value {
+    let read = |folder| read_text(host, &format!("{folder}reveal-md.json"), &["json"]);
+    let text = ANCESTORS.into_iter().find_map(read).unwrap_or_default();
+    serde_json::from_str(&text).unwrap_or_default()
 }
 
 /// Adds the slides in the `<section>` elements of a page to `deck`.
@@ -148,6 +163,9 @@ fn read_markdown(text: &str, separators: &Separators, section: &Element, deck: &
         let mut slide = SourceSlide::default();
         let (public, notes) = split_notes(part, &separators.notes);
         let mut attributes = section.clone();
+        slide.losses.extend(find_unknown_separator(part).map(|it| {
+            format!("`{it}` may be a separator; to split here, set it as `verticalSeparator`")
+        }));
         slide.text = text::rewrite(public, |_, rest| {
             let (inner, length) = comment(rest)?;
             let written =
@@ -169,6 +187,21 @@ fn read_markdown(text: &str, separators: &Separators, section: &Element, deck: &
         apply_attributes(&attributes, &mut slide);
         deck.slides.push(slide);
     }
+}
+
+/// Finds a line such as `+++` or `---v`. The command that shows a deck can make it a separator.
+fn find_unknown_separator(slide: &str) -> Option<&str> {
+    let mut fences = Fences::default();
+    let mut lines = slide
+        .lines()
+        .filter(|it| !fences.is_code(it))
+        .map(str::trim_end);
+    lines.find(|line| {
+        let is_short_rule =
+            line.starts_with("--") && line.trim_matches('-').len() == 1 && !line.ends_with('>');
+        is_short_rule && !line.contains('|')
+            || ["+++", "^^^", "<!--s-->", "<!--v-->"].contains(line)
+    })
 }
 
 /// Splits a text at the separators outside code and notes.

@@ -69,7 +69,7 @@ pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
 
 /// Whether front matter hides its slide.
 pub fn is_hidden(matter: &Yaml) -> bool {
-    matter.is_true("hide") || matter.is_true("disabled")
+    matter.is_truthy("hide") || matter.is_truthy("disabled")
 }
 
 /// Whether a list such as `2,5-7` has this number. An empty one has all.
@@ -85,10 +85,8 @@ fn split(text: &str) -> Vec<(Yaml, String)> {
     let (blanked, _) = blank_comments(text);
     let (mut fences, mut parts, mut start, mut offset) = (Fences::default(), Vec::new(), 0, 0);
     for line in blanked.split_inclusive('\n') {
-        if !fences.is_code(line)
-            && line.starts_with("---")
-            && line.trim_end().chars().all(|it| it == '-')
-        {
+        // Slidev ignores the rest of such a line. That of a table is kept here.
+        if !fences.is_code(line) && line.starts_with("---") && !line.contains('|') {
             parts.push(&text[start..offset]);
             start = offset + line.trim_end().len();
         }
@@ -103,10 +101,16 @@ fn split(text: &str) -> Vec<(Yaml, String)> {
             line.starts_with(|it: char| it.is_alphabetic() || "<!|".contains(it))
                 && !is_mapping(line)
         };
-        let is_matter = index > 0 && is_attached && is_mapping(part) && !part.lines().any(has_text);
+        let is_matter = index > 0
+            && is_attached
+            && is_mapping(part)
+            && (!part.lines().any(has_text) || is_hidden(&Yaml::parse(part)));
         if let Some((_, body)) = parts.next_if(|_| is_matter) {
             slides.push((Yaml::parse(part), body.to_string()));
-        } else if let Some((yaml, length)) = delimited(part.trim_start(), "```yaml\n", "```") {
+        } else if let Some((yaml, length)) = ["```yaml\n", "```yml\n"]
+            .iter()
+            .find_map(|it| delimited(part.trim_start(), it, "```"))
+        {
             slides.push((Yaml::parse(yaml), part.trim_start()[length..].to_string()));
         } else if !part.trim().is_empty() {
             slides.push((Yaml::default(), part.to_string()));

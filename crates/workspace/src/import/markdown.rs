@@ -9,7 +9,7 @@ use generator::deck::image::{self, Image};
 use generator::deck::macros::Macros;
 use generator::deck::sanitizer::Sanitizer;
 use generator::site::{self, Inputs};
-use importer::host::{CopiedImage, Host};
+use importer::host::{CopiedImage, Host, TEXT_BYTES_MAX, is_too_long};
 use importer::{Deck, Slide, escape_line};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -42,6 +42,12 @@ pub fn import_markdown(
     bytes: &[u8],
     read_file: &dyn Fn(&str) -> Option<Vec<u8>>,
 ) -> Result<ImportedDeck, String> {
+    if is_too_long(bytes) {
+        let limit = TEXT_BYTES_MAX >> 20;
+        return Err(format!(
+            "has more than {limit} MB of text; split it, or export it as PDF"
+        ));
+    }
     let source = Source::from_bytes(name, bytes, &mut Vec::new());
     if bytes.starts_with(b"PK\x03\x04")
         || source.text.matches('\u{fffd}').count() > 20 + bytes.len() / 10
@@ -51,7 +57,7 @@ pub fn import_markdown(
         );
     }
     let mut assets = Assets::new(read_file);
-    let mut deck = importer::convert_deck(name, &source.text, &mut assets);
+    let mut deck = importer::convert_deck(name, &source.text, &mut assets)?;
     if deck.slides.iter().all(|slide| slide.is_hidden) {
         return Err("has no visible slides; import the Markdown file that contains them".into());
     }
