@@ -1,12 +1,13 @@
 //! `synod import` turns the pages of a PDF into slides, and updates them later.
 
 use crate::binary::synod_binary;
-use crate::pdf_files::{make_pdf, make_pdf_with};
+use crate::pdf_files::{WORD, draw_pdf, make_pdf, make_pdf_with, pages_with_an_answer};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tempfile::TempDir;
+use unicode_normalization::UnicodeNormalization;
 
 const QUORUMS: &str = "Quorums\nAny two majorities share a server";
 const PREPARE: &str = "Prepare\nThe proposer picks a number and asks";
@@ -36,7 +37,11 @@ impl Desk {
 
     /// Imports a PDF with these pages into the folder `deck`.
     fn import(&self, name: &str, pages: &[&str]) -> String {
-        fs::write(self.path(name), make_pdf(pages)).expect("it can be written");
+        self.import_file(name, &make_pdf(pages))
+    }
+
+    fn import_file(&self, name: &str, pdf: &[u8]) -> String {
+        fs::write(self.path(name), pdf).expect("it can be written");
         let (is_ok, text) = self.run("", &["import", name, "deck"]);
         assert!(is_ok, "{text}");
         assert_eq!(self.run("deck", &["check"]), (true, "no errors\n".into()));
@@ -272,4 +277,111 @@ fn a_bad_file_gets_a_clear_error_and_nothing_is_written() {
         !is_ok && output.contains("the maximum is") && !desk.path("huge").exists(),
         "{output}"
     );
+}
+
+#[test]
+fn text_that_cannot_be_seen_is_removed_and_reported() {
+    for (content, is_visible) in pages_with_an_answer() {
+        let desk = Desk::new();
+        let report = desk.import_file("a.pdf", &draw_pdf(&[&content], ""));
+        let page = desk.read("content/a/page-1.svg");
+        let n_letters = if is_visible { "QuizAnswer" } else { "Quiz" }.len();
+        let counts = ["<use ", "<path id=\"g"].map(|it| page.matches(it).count());
+        assert_eq!(counts, [n_letters; 2], "{content}");
+        assert_eq!(page.contains("Answer"), is_visible, "{content}");
+        let is_reported = report.contains("page 1: hidden text is left out: `Answer`");
+        assert_eq!(is_reported, !is_visible, "{content}: {report}");
+    }
+}
+
+#[test]
+fn a_scan_keeps_its_recognised_text() {
+    let desk = Desk::new();
+    let scan = format!("3 Tr {WORD} 640 0 0 360 0 0 cm /Photo Do");
+    desk.import_file("a.pdf", &draw_pdf(&[&scan], ""));
+    assert_eq!(desk.summarize_rows(), ["Answer"]);
+}
+
+#[test]
+fn note_pages_and_comments_become_notes() {
+    let notes = "q 0.8 g 0 270 640 90 re f 1 g 480 270 160 90 re f Q BT /F 9 Tf 30 200 Td (Whisper) Tj ET \
+                 q 9 0 0 9 30 30 cm /Photo Do Q";
+    let (wide, tall) = ("/MediaBox [0 0 1280 360]", "/MediaBox [0 0 640 720]");
+    let comment = "/Annots [<< /Subtype /Text /Rect [0 0 9 9] /Contents (Whisper) >>]";
+    for (pages, entries) in [
+        (vec![WORD, notes], ""),
+        (vec![&format!("{WORD} 1 0 0 1 640 0 cm {notes}")], wide),
+        (vec![&format!("{notes} 1 0 0 1 640 0 cm {WORD}")], wide),
+        (vec![&format!("{notes} 1 0 0 1 0 360 cm {WORD}")], tall),
+        (vec![WORD], comment),
+    ] {
+        let desk = Desk::new();
+        desk.import_file("a.pdf", &draw_pdf(&pages, entries));
+        assert_eq!(desk.summarize_rows(), ["Answer/Whisper"], "{pages:?}");
+        let page = desk.read("content/a/page-1.svg");
+        assert!(
+            !page.contains("Whisper") && !page.contains("<image"),
+            "{pages:?}"
+        );
+        assert!(page.contains("640 360\" width") && page.contains("<text x=\"100.0\" y=\"260.0\""));
+        assert_eq!(page.matches("<use ").count(), "Answer".len());
+
+        desk.edit_table(|it| it.replace("Whisper", "Mine"));
+        let report = desk.import_file("a.pdf", &draw_pdf(&pages, entries));
+        assert!(report.contains("1 page with other notes"), "{report}");
+        assert_eq!(desk.summarize_rows(), ["Answer/Mine"]);
+    }
+}
+
+#[test]
+fn words_and_properties_agree_with_poppler() {
+    for (text, title) in [
+        (
+            "[(f) -110 (\\310) 443 (ur R) -110 (\\302) 443 (eplicas)] TJ",
+            "für Réplicas",
+        ),
+        ("[(Franc) 416 (\\313) -83 (ois)] TJ", "François"),
+        ("/Hebrew 30 Tf [(cba) -400 (ed)] TJ", "דה אבג"),
+        ("/Span << /ActualText (Paxos) >> BDC (abc) Tj EMC", "Paxos"),
+    ] {
+        let desk = Desk::new();
+        let page = format!("BT /F 30 Tf 100 300 Td {text} ET");
+        desk.import_file("a.pdf", &draw_pdf(&[&page], ""));
+        assert_eq!(desk.summarize_rows(), [title]);
+
+        let poppler = |program: &str, more: &[&str]| {
+            let output = Command::new(program)
+                .arg(desk.path("a.pdf"))
+                .args(more)
+                .output();
+            let output = output.expect("Poppler is installed, as by `tests/run`");
+            String::from_utf8_lossy(&output.stdout)
+                .nfc()
+                .collect::<String>()
+        };
+        assert!(poppler("pdftotext", &["-"]).contains(title), "{title}");
+        let author = "Łukasz Št’ – é";
+        assert!(poppler("pdfinfo", &[]).contains(author));
+        assert!(desk.read("content/deck.toml").contains(author));
+    }
+}
+
+#[test]
+fn letters_without_a_font_are_reported() {
+    let pdf = draw_pdf(&["BT /Missing 30 Tf 100 300 Td (a) Tj ET"], "");
+    let report = Desk::new().import_file("a.pdf", &pdf);
+    assert!(report.contains("page 1: `合` cannot be drawn"), "{report}");
+}
+
+#[test]
+fn huge_images_in_patterns_and_masks_are_refused() {
+    for page in ["/Pattern cs /Huge scn 0 0 99 99 re f", "/HugeMask Do"] {
+        let desk = Desk::new();
+        fs::write(desk.path("a.pdf"), draw_pdf(&[page], "")).expect("it can be written");
+        let (is_ok, output) = desk.run("", &["import", "a.pdf"]);
+        assert!(
+            !is_ok && output.contains("megapixels on page 1"),
+            "{output}"
+        );
+    }
 }

@@ -56,6 +56,121 @@ pub fn make_pdf_with(pages: &[&str], trailer: &str) -> Vec<u8> {
         ));
     }
 
+    join_objects(&objects, trailer)
+}
+
+/// Returns a PDF with these content streams on pages of 640 by 360, unless `entries` of the pages
+/// say otherwise. They can use the resources below, by name.
+pub fn draw_pdf(pages: &[&str], entries: &str) -> Vec<u8> {
+    let stream = |entries: &str, content: &str| {
+        format!(
+            "<< {entries} /Length {} >>\nstream\n{content}\nendstream",
+            content.len()
+        )
+    };
+    let image = |side: u32, more: &str, pixels: &str| {
+        let size = format!("/Subtype /Image /Width {side} /Height {side} /BitsPerComponent 8");
+        stream(
+            &format!("{size} /ColorSpace /DeviceGray /Filter /ASCIIHexDecode {more}"),
+            pixels,
+        )
+    };
+    let tile = |content: &str| {
+        stream(
+            "/PatternType 1 /PaintType 1 /TilingType 1 /BBox [0 0 40 40] /XStep 40 /YStep 40 /Resources << /XObject << /Huge 7 0 R >> >>",
+            content,
+        )
+    };
+    let kids: String = (0..pages.len())
+        .map(|it| format!("{} 0 R ", 15 + 2 * it))
+        .collect();
+    let font = "/Type /Font /Subtype /Type1 /BaseFont /Helvetica";
+    let mut objects = vec![
+        "<< /Type /Catalog /Pages 2 0 R >>".to_string(),
+        format!(
+            "<< /Type /Pages /MediaBox [0 0 640 360] /Count {} /Kids [{kids}] >>",
+            pages.len()
+        ),
+        format!(
+            "<< /Font << /F << {font} >> /Blocks 13 0 R /Hebrew << {font} /ToUnicode 11 0 R >> \
+             /Missing << {font} /Encoding << /Differences [97 /uni5408] >> >> >> \
+             /XObject << /Photo 4 0 R /Screenshot 6 0 R /HugeMask 8 0 R >> \
+             /Pattern << /Stripes 9 0 R /Huge 10 0 R >> \
+             /Shading << /Fade << /ShadingType 2 /ColorSpace /DeviceGray /Coords [0 0 640 0] \
+             /Function << /FunctionType 2 /Domain [0 1] /N 1 /C0 [0] /C1 [0.8] >> >> >> \
+             /ExtGState << /Clear << /ca 0 >> /Half << /ca 0.5 >> /Marker << /BM /Multiply >> >> >>"
+        ),
+        image(1, "", "80>"),
+        image(1, "", "FF>"),
+        image(1, "/SMask 5 0 R", "80>"),
+        image(20_000, "", "80>"),
+        image(1, "/SMask 7 0 R", "80>"),
+        tile("1 0 0 rg 0 0 20 40 re f"),
+        tile("/Huge Do"),
+        stream(
+            "",
+            "1 begincodespacerange <00> <FF> endcodespacerange 1 beginbfrange <61> <7A> <05D0> endbfrange",
+        ),
+        "<< /Author (\\225ukasz \\227t\\220 \\205 \\351) >>".to_string(),
+        format!(
+            "<< /Type /Font /Subtype /Type3 /FontBBox [0 0 500 700] /FirstChar 65 /LastChar 122 \
+             /FontMatrix [0.001 0 0 0.001 0 0] /CharProcs << /a 14 0 R >> /Widths [{}] \
+             /Encoding << /Differences [65 {}] >> >>",
+            "550 ".repeat(58),
+            "/a".repeat(58)
+        ),
+        stream("", "550 0 0 0 500 700 d1 100 0 300 700 re f"),
+    ];
+    for content in pages {
+        let id = objects.len() + 2;
+        objects.push(format!(
+            "<< /Type /Page /Parent 2 0 R /Resources 3 0 R /Contents {id} 0 R {entries} >>"
+        ));
+        objects.push(stream("", content));
+    }
+    join_objects(&objects, "/Info 12 0 R")
+}
+
+/// The operators that draw `Answer`, and the rectangle around it.
+pub const WORD: &str = "BT /F 90 Tf 100 100 Td (Answer) Tj ET";
+const BOX: &str = "90 80 340 110 re";
+
+/// Pages with the title `Quiz` and the word `Answer`, each with whether that word can be seen.
+pub fn pages_with_an_answer() -> Vec<(String, bool)> {
+    let image = "340 0 0 110 90 80 cm";
+    let pages = [
+        (format!("{WORD} 1 g {BOX} f"), false),
+        (
+            format!("{WORD} 90 80 150 110 re f 240 80 190 110 re f"),
+            false,
+        ),
+        (format!("{WORD} 0 60 m 640 60 l 250 290 l 0 250 l f"), false),
+        (format!("{WORD} {image} /Photo Do"), false),
+        (format!("{WORD} {image} /Screenshot Do"), false),
+        (format!("{WORD} {BOX} W n /Fade sh"), false),
+        (format!("{BOX} S 1 g {WORD}"), false),
+        (format!("0 0 1 rg {BOX} f {WORD}"), false),
+        (format!("/Clear gs {WORD}"), false),
+        (format!("3 Tr {WORD}"), false),
+        (format!("0 0 50 50 re W n {WORD}"), false),
+        (format!("{BOX} f 1 g {WORD}"), true),
+        (format!("q {BOX} W n /Fade sh Q 1 g {WORD}"), true),
+        (format!("q {image} /Photo Do Q 1 g {WORD}"), true),
+        (format!("110 w 90 135 m 430 135 l S 1 g {WORD}"), true),
+        (format!("{WORD} /Half gs 1 g {BOX} f"), true),
+        (format!("{WORD} /Marker gs 1 1 0 rg {BOX} f"), true),
+        (format!("{WORD} 70 60 380 150 re {BOX} f*"), true),
+        (format!("{WORD} 0 0 50 50 re W n {BOX} f"), true),
+        (format!("{WORD} /Pattern cs /Stripes scn {BOX} f"), true),
+        (format!("{WORD} 1 g 90 80 340 35 re f"), true),
+    ];
+    let title = "BT /F 70 Tf 400 290 Td (Quiz) Tj ET";
+    pages
+        .map(|(page, is_visible)| (format!("{title} {page}"), is_visible))
+        .into()
+}
+
+fn join_objects(objects: &[String], trailer: &str) -> Vec<u8> {
     let (mut file, mut table) = (
         "%PDF-1.4\n".to_string(),
         "0000000000 65535 f \n".to_string(),

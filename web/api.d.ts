@@ -522,7 +522,11 @@ language: string,
 /**
  * The SVG of each page.
  */
-pages: Array<string>, };
+pages: Array<string>,
+/**
+ * The speaker's notes on each page, as plain text.
+ */
+notes: Array<string>, };
 
 /**
  * An error or a warning about the deck, or another reason for rejecting a request. Only the former

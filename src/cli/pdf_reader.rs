@@ -13,6 +13,7 @@ pub fn convert_pdf(name: &str, bytes: Vec<u8>) -> Result<(PdfDocument, Vec<Strin
         author: converted.author,
         language: converted.language,
         pages: converted.pages,
+        notes: converted.notes,
     };
     Ok((document, converted.warnings))
 }

@@ -1,16 +1,18 @@
 //! Pages from a PDF, and the blocks that real lectures use: on the slide, in the editor and in the
 //! studio.
 
+use crate::binary::synod_binary;
 use crate::deck::{build_test_deck, file_url, repository_root};
 use crate::editor_deck::{
     assert_saved, close_editor, make_table, open_editor, read_saved, watch_text_deck,
 };
 use crate::editor_page::{TEXT, query_slide};
 use crate::engine::Browser;
-use crate::pdf_files::make_pdf;
+use crate::pdf_files::{draw_pdf, make_pdf, pages_with_an_answer};
 use crate::watch_process::WatchProcess;
 use serde_json::json;
 use std::fs;
+use std::process::Command;
 
 const QUORUMS: &str = "Quorums\nAny two majorities share a server\nThe end\n-> 2";
 const PREPARE: &str = "Prepare\nThe proposer picks a number and asks";
@@ -202,4 +204,59 @@ pub async fn clicks_do_what_they_do_in_other_programs(browser: &mut Browser) {
         .await;
     browser.click("#slide").await;
     browser.wait_for(&format!("{beat} === '#beat=1'")).await;
+}
+
+/// A function that returns the largest difference in colour between two images, when both are blurred.
+const COMPARE_IMAGES: &str = "async (...files) => {
+    const [one, other] = await Promise.all(files.map(async ([type, bytes]) => {
+        const image = new Image();
+        image.src = URL.createObjectURL(new Blob([new Uint8Array(bytes)], { type }));
+        await image.decode();
+        const canvas = new OffscreenCanvas(640, 360).getContext('2d');
+        canvas.filter = 'blur(8px)';
+        canvas.drawImage(image, 0, 0);
+        return canvas.getImageData(0, 0, 640, 360).data;
+    }));
+    return one.reduce((most, value, at) => Math.max(most, Math.abs(value - other[at])), 0);
+}";
+
+/// Removing hidden text must not change a page.
+pub async fn pdf_pages_look_as_in_poppler(browser: &mut Browser) {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    // Each program has its own substitute for a font that is not embedded.
+    let pages = pages_with_an_answer().into_iter();
+    let pages: Vec<String> = pages.map(|it| it.0.replace("/F ", "/Blocks ")).collect();
+    let pages: Vec<&str> = pages.iter().map(String::as_str).collect();
+    fs::write(folder.path().join("a.pdf"), draw_pdf(&pages, "")).expect("it can be written");
+    for (program, arguments) in [
+        (synod_binary(), "import -q a.pdf"),
+        ("pdftoppm", "-png -r 72 a.pdf p"),
+    ] {
+        let status = Command::new(program)
+            .args(arguments.split(' '))
+            .current_dir(&folder)
+            .status();
+        assert!(status.is_ok_and(|it| it.success()), "{program}");
+    }
+
+    let read = |path: String| fs::read(folder.path().join(path)).expect("it was written");
+    let difference = async |ours: usize, theirs: usize| {
+        let ours = json!([
+            "image/svg+xml",
+            read(format!("a/content/a/page-{ours}.svg"))
+        ]);
+        let theirs = json!(["image/png", read(format!("p-{theirs:02}.png"))]);
+        let value = browser
+            .eval(&format!("({COMPARE_IMAGES})({ours}, {theirs})"))
+            .await;
+        value.as_u64().expect("it is a number")
+    };
+    for (page, number) in pages.iter().zip(1..) {
+        let difference = difference(number, number).await;
+        assert!(difference < 40, "{difference}: {page}");
+    }
+    assert!(
+        difference(1, pages.len()).await > 80,
+        "a missing word is noticed"
+    );
 }

@@ -28,12 +28,14 @@ pub struct Link {
 pub struct Destinations<'a> {
     /// The object of each page.
     pages: Vec<Option<ObjectIdentifier>>,
+    /// The number of the slide to which each page belongs.
+    slides: Vec<usize>,
     named: BTreeMap<Vec<u8>, Object<'a>>,
 }
 
 impl<'a> Destinations<'a> {
     /// Collects the pages, and the named destinations in both of their forms.
-    pub fn new(pdf: &'a Pdf, catalog: &Dict<'a>) -> Destinations<'a> {
+    pub fn new(pdf: &'a Pdf, catalog: &Dict<'a>, slides: Vec<usize>) -> Destinations<'a> {
         let mut named = BTreeMap::new();
         if let Some(table) = catalog.get::<Dict<'a>>("Dests") {
             let entry = |name: Name<'a>| Some((name.to_vec(), table.get(&*name)?));
@@ -56,7 +58,11 @@ impl<'a> Destinations<'a> {
         }
 
         let pages = pdf.pages().iter().map(|page| page.raw().obj_id()).collect();
-        Destinations { pages, named }
+        Destinations {
+            pages,
+            slides,
+            named,
+        }
     }
 
     /// Returns the links of the page at `index`, and whether it has a video or a sound.
@@ -92,13 +98,14 @@ impl<'a> Destinations<'a> {
             Some("Named") => match action.get::<Name<'a>>("N")?.as_str() {
                 "FirstPage" => 0,
                 "PrevPage" => index.checked_sub(1)?,
-                "NextPage" => index + 1,
+                "NextPage" => self.slides.partition_point(|it| *it <= self.slides[index]),
                 "LastPage" => self.pages.len() - 1,
                 _ => return None,
             },
             Some(_) => return None,
         };
-        (target < self.pages.len() && target != index).then(|| format!("#page={}", target + 1))
+        let slide = *self.slides.get(target)?;
+        (slide != self.slides[index]).then(|| format!("#page={slide}"))
     }
 
     /// Returns the index of the page of a destination, which is an array or the name of one.

@@ -1,16 +1,9 @@
 //! Collects the glyphs of pages into lines of text, and picks the title of each page.
 
-use hayro_svg::hayro_interpret::font::{Glyph, GlyphRun};
-use hayro_svg::hayro_interpret::hayro_cmap::BfString;
-use hayro_svg::hayro_interpret::kurbo::{BezPath, Point, Rect, Vec2};
-use hayro_svg::hayro_interpret::{
-    BlendMode, ClipPath, Context, Device, DrawMode, DrawProps, Image, ImageDrawProps,
-    InterpreterCache, InterpreterSettings, SoftMask, TransformExt, interpret_page,
-};
-use hayro_svg::hayro_syntax::page::Page;
+use crate::strings::add_accent;
+use hayro_svg::hayro_interpret::kurbo::{Point, Rect, Vec2};
+use unicode_bidi::{BidiClass, BidiInfo, Level, bidi_class};
 
-/// The size of a glyph in its own coordinates.
-const UNITS_PER_EM: f64 = 1000.0;
 /// The gap between two glyphs from which it is a space, as a part of the font size.
 const SPACE_MIN: f64 = 0.14;
 /// The gap from which two glyphs belong to different texts, such as the cells of a table.
@@ -24,27 +17,19 @@ const TITLE_LINES_MAX: usize = 3;
 /// The maximum number of characters in a title.
 const TITLE_CHARS_MAX: usize = 120;
 
-/// Everything about a page that is known before it is drawn.
-#[derive(Default)]
-pub struct PageScan {
-    /// The glyphs in the order in which they are drawn, which is mostly the order of reading.
-    pub glyphs: Vec<PlacedGlyph>,
-    /// The same as lines.
-    pub lines: Vec<Line>,
-    /// The number of pixels in the largest image.
-    pub pixels_max: u64,
-}
-
 /// A glyph in the coordinates of the page.
+#[derive(Clone)]
 pub struct PlacedGlyph {
-    text: String,
+    pub text: String,
     /// The start of its baseline.
-    origin: Point,
+    pub origin: Point,
     /// The way to the start of the next glyph.
-    advance: Vec2,
+    pub advance: Vec2,
     /// The direction of the text, with a length of 1.
-    direction: Vec2,
-    size: f64,
+    pub direction: Vec2,
+    pub size: f64,
+    /// Whether no font has its outline.
+    pub is_missing: bool,
 }
 
 /// A line of text, from the start of its baseline.
@@ -54,26 +39,6 @@ pub struct Line {
     pub y: f64,
     pub size: f64,
     pub width: f64,
-}
-
-/// Scans all pages. No image is decoded, so this is quick.
-pub fn scan_pages<'a>(pages: &'a [Page<'a>]) -> Vec<PageScan> {
-    let cache = InterpreterCache::new();
-    let scan = |page: &'a Page<'a>| {
-        let (width, height) = page.render_dimensions();
-        let area = Rect::new(0.0, 0.0, width.into(), height.into());
-        let transform = page.initial_transform(true).to_kurbo();
-        let settings = InterpreterSettings::default();
-        let mut context = Context::new(transform, area, &cache, page.xref(), settings);
-
-        let mut scan = PageScan::default();
-        interpret_page(page, &mut context, &mut scan);
-        scan.glyphs
-            .retain(|glyph| area.contains(glyph.centre()) && glyph.size > 0.0);
-        scan.lines = join_into_lines(scan.glyphs.iter());
-        scan
-    };
-    pages.iter().map(scan).collect()
 }
 
 /// Returns the title of a page, which is the largest text near its top, and all lines in the order
@@ -136,52 +101,104 @@ pub fn find_text_in_area(glyphs: &[PlacedGlyph], area: Rect) -> String {
     texts.join(" ")
 }
 
-fn join_into_lines<'g>(glyphs: impl Iterator<Item = &'g PlacedGlyph>) -> Vec<Line> {
-    let mut lines: Vec<Line> = Vec::new();
-    let mut previous: Option<&PlacedGlyph> = None;
-    for glyph in glyphs {
-        let gap = previous.and_then(|previous| previous.gap_in_same_line(glyph));
-        // Shadows and imitated bold type draw each glyph twice.
-        let is_repeated = previous.is_some_and(|previous| {
-            previous.text == glyph.text
-                && previous.origin.distance(glyph.origin) < 0.08 * glyph.size
-        });
-        if is_repeated {
-            continue;
-        }
-        previous = Some(glyph);
+/// Joins glyphs in the order in which they are drawn, which is mostly the order of reading.
+pub fn join_into_lines<'g>(glyphs: impl Iterator<Item = &'g PlacedGlyph>) -> Vec<Line> {
+    let mut letters: Vec<PlacedGlyph> = glyphs.cloned().collect();
+    letters.dedup_by(|next, previous| previous.absorb(next));
+    let is_same_line = |one: &PlacedGlyph, next: &PlacedGlyph| {
+        let may_go_back = one.is_right_to_left() || next.is_right_to_left();
+        one.gap_in_same_line(next).is_some() || may_go_back && next.gap_in_same_line(one).is_some()
+    };
+    letters
+        .chunk_by_mut(is_same_line)
+        .filter_map(to_line)
+        .collect()
+}
 
-        if gap.is_none() {
-            let Point { x, y } = glyph.origin;
-            let (text, size, width) = (String::new(), 0.0, 0.0);
-            lines.push(Line {
-                text,
-                x,
-                y,
-                size,
-                width,
-            });
-        }
-        let line = lines.last_mut().expect("the first glyph begins a line");
-        if gap.is_some_and(|gap| gap > SPACE_MIN) {
-            line.text.push(' ');
-        }
-        line.text.push_str(&glyph.text);
-        if !glyph.text.trim().is_empty() {
-            line.size = line.size.max(glyph.size);
-            line.width = (glyph.origin + glyph.advance).distance(Point::new(line.x, line.y));
-        }
+fn to_line(glyphs: &mut [PlacedGlyph]) -> Option<Line> {
+    let n_right_to_left = glyphs.iter().filter(|it| it.is_right_to_left()).count();
+    if n_right_to_left > 0 {
+        // Programs draw such a line from either end.
+        let direction = glyphs[0].direction;
+        let position = |it: &PlacedGlyph| it.origin.to_vec2().dot(direction);
+        glyphs.sort_by(|a, b| position(a).total_cmp(&position(b)));
+    }
+    let mut parts = vec![glyphs[0].text.as_str()];
+    for pair in glyphs.windows(2) {
+        let is_apart = pair[0]
+            .gap_in_same_line(&pair[1])
+            .is_none_or(|gap| gap > SPACE_MIN);
+        parts.extend(is_apart.then_some(" "));
+        parts.push(&pair[1].text);
+    }
+    parts.retain(|it| !it.is_empty());
+    if n_right_to_left > 0 {
+        let n_letters = parts
+            .iter()
+            .filter(|it| it.contains(char::is_alphabetic))
+            .count();
+        // Latin terms are common in Hebrew and Arabic sentences, and are often the longer words.
+        parts = to_reading_order(&parts, 3 * n_right_to_left >= n_letters);
     }
 
-    for line in &mut lines {
-        line.text = line.text.split_whitespace().collect::<Vec<_>>().join(" ");
-    }
-    lines.retain(|line| !line.text.is_empty());
-    lines
+    let inked = glyphs.iter().filter(|it| !it.text.trim().is_empty());
+    let (start, last) = (glyphs[0].origin, inked.clone().next_back()?);
+    Some(Line {
+        text: parts
+            .concat()
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" "),
+        x: start.x,
+        y: start.y,
+        size: inked.map(|it| it.size).fold(0.0, f64::max),
+        width: (last.origin + last.advance).distance(start),
+    })
+}
+
+/// Takes the texts of glyphs from left to right. Laying out a line twice restores its order.
+fn to_reading_order<'t>(parts: &[&'t str], is_right_to_left: bool) -> Vec<&'t str> {
+    // The letters of a ligature are already in order, so the first one stands for all.
+    let letters: String = parts.iter().filter_map(|it| it.chars().next()).collect();
+    let base = if is_right_to_left {
+        Level::rtl()
+    } else {
+        Level::ltr()
+    };
+    let by_byte = BidiInfo::new(&letters, Some(base)).levels;
+    let levels: Vec<Level> = letters.char_indices().map(|(it, _)| by_byte[it]).collect();
+    BidiInfo::reorder_visual(&levels)
+        .into_iter()
+        .map(|it| parts[it])
+        .collect()
 }
 
 impl PlacedGlyph {
-    fn centre(&self) -> Point {
+    /// Merges the next glyph into this one if both make one letter. Returns whether they do.
+    fn absorb(&mut self, next: &PlacedGlyph) -> bool {
+        // Shadows and imitated bold type draw each glyph twice.
+        if self.text == next.text {
+            return self.origin.distance(next.origin) < 0.08 * next.size;
+        }
+        let offset = (next.centre() - self.centre()) / self.size;
+        if offset.dot(self.direction).abs() > 0.25 || offset.cross(self.direction).abs() > 0.6 {
+            return false;
+        }
+        if let Some(text) = add_accent(&next.text, &self.text) {
+            *self = PlacedGlyph { text, ..*next };
+            return true;
+        }
+        add_accent(&self.text, &next.text)
+            .map(|text| self.text = text)
+            .is_some()
+    }
+
+    fn is_right_to_left(&self) -> bool {
+        self.text
+            .contains(|it| matches!(bidi_class(it), BidiClass::R | BidiClass::AL))
+    }
+
+    pub fn centre(&self) -> Point {
         let up = Vec2::new(self.direction.y, -self.direction.x);
         self.origin + self.advance / 2.0 + up * self.size * 0.3
     }
@@ -193,53 +210,4 @@ impl PlacedGlyph {
         // Subscripts leave the baseline, and accents are drawn over the letter before them.
         (across.abs() < 0.6 && (-1.0..GAP_MAX).contains(&along)).then_some(along)
     }
-}
-
-impl<'a> Device<'a> for PageScan {
-    fn draw_glyph_run(&mut self, run: &GlyphRun<'_, 'a>, props: DrawProps<'a>, _: &DrawMode) {
-        for glyph in run.glyphs() {
-            let transform = props.transform * glyph.transform();
-            let origin = transform * Point::ORIGIN;
-            let forward = transform * Point::new(UNITS_PER_EM, 0.0) - origin;
-            let width = match &**glyph {
-                Glyph::Outline(outline) => outline.advance_width().map(f64::from),
-                Glyph::Type3(_) => None,
-            };
-            self.glyphs.push(PlacedGlyph {
-                text: glyph.as_unicode().map_or(String::new(), to_searchable_text),
-                origin,
-                advance: forward * width.map_or(0.6, |width| width / UNITS_PER_EM),
-                direction: forward.normalize(),
-                size: (transform * Point::new(0.0, UNITS_PER_EM)).distance(origin),
-            });
-        }
-    }
-
-    fn draw_image(&mut self, image: Image<'a, '_>, _: ImageDrawProps<'a>) {
-        let pixels = u64::from(image.width()) * u64::from(image.height());
-        self.pixels_max = self.pixels_max.max(pixels);
-    }
-
-    fn draw_path(&mut self, _: &BezPath, _: DrawProps<'a>, _: &DrawMode) {}
-    fn push_clip_path(&mut self, _: &ClipPath) {}
-    fn push_transparency_group(&mut self, _: f32, _: Option<SoftMask<'a>>, _: BlendMode) {}
-    fn pop_clip(&mut self) {}
-    fn pop_transparency_group(&mut self) {}
-}
-
-/// Splits ligatures, and drops the characters that only mean something in one font.
-fn to_searchable_text(text: BfString) -> String {
-    let text = match text {
-        BfString::Char(letter) => letter.to_string(),
-        BfString::String(text) => text,
-    };
-    let replace = |letter: char| match letter {
-        'ﬀ'..='ﬄ' => {
-            ["ff", "fi", "fl", "ffi", "ffl"][letter as usize - 'ﬀ' as usize].to_string()
-        }
-        '\u{e000}'..='\u{f8ff}' | char::REPLACEMENT_CHARACTER => String::new(),
-        _ if letter.is_control() => " ".to_string(),
-        _ => letter.to_string(),
-    };
-    text.chars().map(replace).collect()
 }

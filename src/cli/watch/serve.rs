@@ -281,12 +281,14 @@ async fn convert_dropped_pdf(State(state): State<ServerState>, request: Request)
                 author,
                 language,
                 pages,
+                notes,
                 ..
             },
             warnings,
         ))) => {
             let document = serde_json::json!({
-                "author": author, "language": language, "pages": pages, "warnings": warnings,
+                "author": author, "language": language, "pages": pages, "notes": notes,
+                "warnings": warnings,
             });
             document.to_string().into_response()
         }

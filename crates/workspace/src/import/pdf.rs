@@ -28,6 +28,20 @@ pub struct PdfDocument {
     pub language: String,
     /// The SVG of each page.
     pub pages: Vec<String>,
+    /// The speaker's notes on each page, as plain text.
+    #[serde(default)]
+    pub notes: Vec<String>,
+}
+
+impl PdfDocument {
+    /// Returns the notes on a page as Markdown.
+    fn notes_on_page(&self, page: usize) -> String {
+        let lines = self.notes.get(page).map_or("", String::as_str).lines();
+        lines
+            .map(importer::escape_line)
+            .collect::<Vec<_>>()
+            .join("<br>")
+    }
 }
 
 /// What an import does to a deck.
@@ -84,11 +98,11 @@ pub fn create_deck(document: &PdfDocument) -> Files {
     let mut write_row =
         |cells: [&str; 3]| table.write_record(cells).expect("memory can be written");
     write_row(["title", "subtitle", "notes"]);
-    for (title, path) in titles.iter().zip(&paths) {
+    for (page, (title, path)) in titles.iter().zip(&paths).enumerate() {
         write_row([
             &escape_formula(&escape_markdown(title)),
             &page_text(document, path),
-            "",
+            &escape_formula(&document.notes_on_page(page)),
         ]);
     }
 
@@ -148,6 +162,7 @@ pub fn plan_import(
         document.pages.iter().map(String::as_bytes),
         stem(&document.name),
     );
+    let n_other_notes = add_missing_notes(&mut plan, document, &rows, &paths);
     let (n_removed, hidden) =
         update_earlier_rows(&mut plan, &earlier, files, &mut rows, (&paths, &titles));
 
@@ -159,13 +174,7 @@ pub fn plan_import(
     {
         match row {
             Row::New(page) => {
-                let texts = [
-                    escape_markdown(&titles[*page]),
-                    page_text(document, &paths[*page]),
-                ];
-                let columns =
-                    [SlideColumn::Title, SlideColumn::Subtitle].map(|it| it.name().into());
-                let cells = columns.into_iter().zip(texts).collect();
+                let cells = cells_of_new_page(document, *page, &titles[*page], &paths[*page]);
                 plan.changes.push(Change::InsertRow { index, cells });
                 current.insert(index, None);
             }
@@ -200,6 +209,10 @@ pub fn plan_import(
         ),
         (n_removed, "removed"),
         (
+            n_other_notes,
+            "with other notes in the PDF; those in the deck were kept",
+        ),
+        (
             hidden,
             "no longer in the PDF, but hidden rather than removed to keep your additions",
         ),
@@ -210,6 +223,50 @@ pub fn plan_import(
     ];
     plan.summary = format_summary(&document.name, &counts);
     plan
+}
+
+fn cells_of_new_page(
+    document: &PdfDocument,
+    page: usize,
+    title: &str,
+    path: &str,
+) -> Vec<(String, String)> {
+    let cells = [
+        (SlideColumn::Title, escape_markdown(title)),
+        (SlideColumn::Subtitle, page_text(document, path)),
+        (SlideColumn::Notes, document.notes_on_page(page)),
+    ];
+    let cells = cells.into_iter().filter(|(_, text)| !text.is_empty());
+    cells
+        .map(|(column, text)| (column.name().into(), text))
+        .collect()
+}
+
+/// Gives slides without notes those of their pages. Returns how many slides have other notes, which
+/// the lecturer may have written.
+fn add_missing_notes(
+    plan: &mut ImportPlan,
+    document: &PdfDocument,
+    rows: &[&RawSlide],
+    paths: &[String],
+) -> usize {
+    let mut n_others = 0;
+    for row in rows {
+        let page = paths.iter().position(|path| shows(row, path));
+        let text = page
+            .map(|it| document.notes_on_page(it))
+            .unwrap_or_default();
+        match row.non_empty_cell(SlideColumn::Notes) {
+            _ if text.is_empty() => {}
+            Some(own) => n_others += usize::from(own != text),
+            None => plan.changes.push(Change::SetCell {
+                row: row.row,
+                column: SlideColumn::Notes.name().to_string(),
+                text,
+            }),
+        }
+    }
+    n_others
 }
 
 fn format_summary(name: &str, counts: &[(usize, &str)]) -> String {
