@@ -268,8 +268,16 @@ fn exam_sheets_differ_and_only_their_key_has_answers() {
     assert!(key.contains("gets only") && !sheets.contains("gets only"));
     // Without this box, a skipped question could be marked as right.
     assert!(sheets.contains("<i></i> None of them"));
-    assert_eq!(render_sheets(&inputs, 20, 7), Ok([sheets.clone(), key]));
-    assert_ne!(render_sheets(&inputs, 20, 8).expect("as before")[0], sheets);
+    let fewer = render_sheets(&inputs, 3, 7).expect("as before");
+    for (few, many) in fewer.iter().zip([&sheets, &key]) {
+        let (_, body) = few.split_once("<main>").expect("it has one");
+        assert!(many.contains(body.split("</main>").next().unwrap_or(body)));
+    }
+
+    let code = |page: &str| page.split_once("Sheet 1 · ").expect("it has one").1[..6].to_string();
+    let [others, _] = render_sheets(&inputs, 20, 8).expect("as before");
+    assert_eq!(code(&sheets), code(&key));
+    assert_ne!(code(&sheets), code(&others));
 }
 
 #[test]

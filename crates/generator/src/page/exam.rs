@@ -8,6 +8,7 @@ use crate::page::exercise::{VariantContext, build_variant_context};
 use crate::page::slide::PageRenderer;
 use crate::scene::Scene;
 use serde::Serialize;
+use sha2::{Digest, Sha256};
 use tera::Value;
 
 /// An exercise of an exam.
@@ -25,6 +26,8 @@ struct ExamPage<'a> {
     head: PageHead<'a>,
     /// Whether this is the answer key.
     is_key: bool,
+    /// A short code that the sheets share with their key, and with no other.
+    code: &'a str,
     tasks: &'a [TaskContext<'a>],
     /// For each sheet, the index of its variant of each task.
     sheets: &'a [Vec<usize>],
@@ -49,11 +52,21 @@ impl PageRenderer<'_> {
         let scenes: Vec<_> = tasks.iter().map(|task| Some(&task.scene)).collect();
         let style = self.print_css(&scenes) + self.templates.styles.get("exam");
         let contexts: Vec<_> = tasks.iter().map(|it| self.build_task_context(it)).collect();
+        // The seed is secret, and would stay the same when an exercise changes.
+        let mut hash = Sha256::new();
+        for variant in contexts.iter().flat_map(|it| &it.variants) {
+            hash.update(format!("{}{}", variant.described, variant.answer));
+        }
+        let code: String = hash.finalize()[..3]
+            .iter()
+            .map(|it| format!("{it:02X}"))
+            .collect();
         let [questions, answers] = [false, true].map(|is_key| {
             let title = self.deck_context.title.clone();
             let context = ExamPage {
                 head: self.build_page_head(title, Value::safe_string(&style), "".into()),
                 is_key,
+                code: &code,
                 tasks: &contexts,
                 sheets,
             };

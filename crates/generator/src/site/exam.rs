@@ -11,8 +11,11 @@ use crate::site::{Inputs, content, scenes_by_slide};
 use crate::verify::exercise::{Request, generate_variants};
 use std::collections::BTreeSet;
 
-/// The number of variants of one exercise beyond which sheets differ only in how they are combined.
+/// The number of variants to look for in each exercise. It must not depend on the number of sheets,
+/// or one more sheet would change the others.
 const VARIANTS_MAX: usize = 100;
+/// With fewer new variants than this, those on the slide are used, too.
+const NEW_VARIANTS_MIN: usize = 12;
 
 /// The maximum number of sheets in an exam.
 pub const SHEETS_MAX: u16 = 5000;
@@ -50,7 +53,7 @@ pub fn render_exam(
             // Two exercises with the same protocol must not get the same states.
             let seed = (tasks.len() as u64 + 1) << 32 | u64::from(exam.seed);
             let first = diagnostics.len();
-            let scene = with_new_variants(scene, seed, exam.n_sheets, diagnostics);
+            let scene = with_new_variants(scene, seed, diagnostics);
             let scene = scene.map_err(|error| diagnostics.push(*error));
             // The editor shows these without their positions.
             for Diagnostic { message, .. } in &mut diagnostics[first..] {
@@ -86,25 +89,24 @@ pub fn render_exam(
 fn with_new_variants(
     scene: &Scene,
     seed: u64,
-    n_sheets: usize,
     diagnostics: &mut Diagnostics,
 ) -> Result<Scene, Box<Diagnostic>> {
     let public = scene.exercise.iter().flat_map(|it| &it.variants);
     let public = public.filter_map(|it| scene.describe_given_state(&it.world, &it.setup));
-    let count = n_sheets.clamp(2, VARIANTS_MAX);
     let request = Request {
         seed,
-        count,
+        count: VARIANTS_MAX,
         avoid: &public.collect(),
         skips_ambiguous: true,
     };
-    let states = generate_variants(scene, request, count.min(12), diagnostics).or_else(|_| {
-        let message = "some exam sheets may repeat a variant that is on this exercise's slide";
-        let help = "allow more varied states, or show fewer variants on the slide";
-        diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
-        let avoid = &BTreeSet::new();
-        generate_variants(scene, Request { avoid, ..request }, 2, diagnostics)
-    })?;
+    let states =
+        generate_variants(scene, request, NEW_VARIANTS_MIN, diagnostics).or_else(|_| {
+            let message = "some exam sheets may repeat a variant that is on this exercise's slide";
+            let help = "allow more varied states, or show fewer variants on the slide";
+            diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
+            let avoid = &BTreeSet::new();
+            generate_variants(scene, Request { avoid, ..request }, 2, diagnostics)
+        })?;
 
     let mut scene = scene.clone();
     let variants = VariantBuilder::new(&scene).and_then(|it| it.build_all(&states));
