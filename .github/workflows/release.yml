@@ -111,16 +111,10 @@ jobs:
     environment: release
     permissions:
       id-token: write
-    env:
-      NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
     steps:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
-      # npm reads the variable when it needs it, so the token is not written to the disk.
-      - run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "\${NODE_AUTH_TOKEN}"
       - uses: actions/download-artifact@v8
         with:
           path: packages

@@ -11,7 +11,8 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: rust:1-trixie # Debian, for which `tests/run` installs what it needs
+    # With the newest Rust, a new lint could block a release.
+    container: rust:1.95-trixie # Debian, for which `tests/run` installs what it needs
     steps:
       - uses: actions/checkout@v6
       - uses: actions/cache@v5

@@ -75,7 +75,9 @@ try {
   else execFileSync("tar", ["czf", archive, name], { cwd: work });
 
   const libc = os === "linux" ? ["glibc"] : undefined;
-  packForNpm(folder, { name: npmName({ os, cpu }), ...common, os: [os], cpu: [cpu], libc });
+  // Windows on ARM runs the x64 program.
+  const cpus = os === "win32" ? [cpu, "arm64"] : [cpu];
+  packForNpm(folder, { name: npmName({ os, cpu }), ...common, os: [os], cpu: cpus, libc });
 
   const platforms = Object.values(TARGETS).map((it) => [npmName(it), common.version]);
   packForNpm(makeFolder("launcher", join(import.meta.dirname, "launcher.js"), "synod.js"), {

@@ -4,7 +4,6 @@
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::render::pixels::Pixels;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 #[cfg(unix)]
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
@@ -12,11 +11,12 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{fs, io};
 use tempfile::TempDir;
+use url::Url;
 
 /// The environment variable that names a browser. Other tools use it too.
 const BROWSER_VARIABLE: &str = "CHROME_PATH";
 /// The names of browsers to look for on the `PATH`.
-const EXECUTABLE_NAMES: [&str; 9] = [
+const EXECUTABLE_NAMES: [&str; 11] = [
     "chromium",
     "chromium-browser",
     "google-chrome",
@@ -25,10 +25,12 @@ const EXECUTABLE_NAMES: [&str; 9] = [
     "microsoft-edge",
     "microsoft-edge-stable",
     "msedge",
+    "brave-browser",
+    "brave",
     "chromium-headless-shell",
 ];
 /// Where browsers are installed on macOS and Windows. Relative paths start at the home folder.
-const INSTALL_PATHS: [&str; 12] = [
+const INSTALL_PATHS: [&str; 16] = [
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
@@ -41,8 +43,12 @@ const INSTALL_PATHS: [&str; 12] = [
     "Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
     "AppData/Local/Google/Chrome/Application/chrome.exe",
     "AppData/Local/Chromium/Application/chrome.exe",
+    "/Applications/Brave Browser.app/Contents/MacOS/Brave Browser",
+    "Applications/Brave Browser.app/Contents/MacOS/Brave Browser",
+    "C:/Program Files/BraveSoftware/Brave-Browser/Application/brave.exe",
+    "AppData/Local/BraveSoftware/Brave-Browser/Application/brave.exe",
 ];
-const COMMON_FLAGS: [&str; 11] = [
+const COMMON_FLAGS: [&str; 12] = [
     "--headless",
     "--disable-gpu",
     "--hide-scrollbars",
@@ -54,6 +60,8 @@ const COMMON_FLAGS: [&str; 11] = [
     "--force-color-profile=srgb",
     // Older browsers draw as many pixels as the screen of this machine has.
     "--force-device-scale-factor=1",
+    // A browser that starts itself again loses our standard output.
+    "--do-not-de-elevate",
     "--edge-skip-compat-layer-relaunch",
 ];
 /// How long a browser may take. Only one that hangs takes minutes.
@@ -67,13 +75,6 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The files by which a running browser keeps others away from its profile.
 const PROFILE_LOCK_FILES: [&str; 2] = ["SingletonLock", "lockfile"];
-/// The characters of a path that are percent-encoded in a URL.
-const URL_PATH_ESCAPES: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'/')
-    .remove(b':')
-    .remove(b'.')
-    .remove(b'-')
-    .remove(b'_');
 
 /// How many elements are side by side when several are drawn on one page.
 const SHEET_COLUMNS: usize = 4;
@@ -260,8 +261,12 @@ impl Browser {
             .map_err(|error| io_failure("find", self.folder.path(), &error))?;
 
         let (name, hash) = page.split_once('#').unwrap_or((page, ""));
-        let path = folder.join(name).to_string_lossy().replace('\\', "/");
-        let path = utf8_percent_encode(path.trim_start_matches('/'), URL_PATH_ESCAPES);
+        let url = Url::from_file_path(folder.join(name)).map_err(|()| {
+            let folder = folder.display();
+            Failure::System(format!(
+                "a browser cannot open `{folder}`; use a local folder"
+            ))
+        })?;
 
         // An earlier browser may still use its profile.
         let run_folder = tempfile::Builder::new()
@@ -286,7 +291,7 @@ impl Browser {
             let flag = format!("{flag}={}", output.display());
             command.arg(flag).stdout(Stdio::null());
         }
-        command.arg(format!("file:///{path}#{hash}"));
+        command.arg(format!("{url}#{hash}"));
         // The file may exist before it is fully written. Only its last bytes show that it is done.
         self.run_until_file_appears(&mut command, &profile, || {
             let file = fs::read(&output).ok()?;
