@@ -205,6 +205,44 @@ fn mistakes_in_blocks_have_a_remedy() {
 }
 
 #[test]
+fn the_title_of_a_block_is_none_of_its_classes() {
+    for (attributes, warning) in [
+        (
+            ".callout-note title=\"A column store\"",
+            "this line is ignored",
+        ),
+        (
+            ".callout-note title='The .notes file'",
+            "this line is ignored",
+        ),
+        (
+            ".notes title=\"when-then columns\"",
+            "this block is not shown",
+        ),
+    ] {
+        let text = format!("A\n::: {{{attributes}}}\nB\n:::");
+        let (site, messages) = try_build(&make_deck("T", &text, false));
+        assert!(messages.contains(warning), "{messages}");
+        assert!(!page_html(&site.expect("it builds"), "2.html").contains("class=\"columns"));
+    }
+}
+
+#[test]
+fn a_formula_can_have_a_box() {
+    assert!(render(r"$\boxed{x}$", false).contains("<menclose notation=\"box\">"));
+}
+
+#[test]
+fn a_long_line_of_code_has_no_colours() {
+    for (length, has_colours) in [(300, true), (500, false)] {
+        let text = format!("```js\n'{}'\n```", "a".repeat(length));
+        let (site, _) = try_build(&make_deck("T", &text, false));
+        let html = page_html(&site.expect("it builds"), "2.html");
+        assert_eq!(html.contains("class=\"code-string"), has_colours);
+    }
+}
+
+#[test]
 fn a_drawing_keeps_its_light_colours() {
     let adaptive = make_deck("T", "![a](a.svg)", false);
     let mut light = adaptive.clone();

@@ -10,6 +10,8 @@ use syntect::parsing::{ParseState, Scope, ScopeStack, SyntaxReference, SyntaxSet
 
 /// The maximum size of a block that gets colours, in bytes. No slide has room for more.
 const BYTES_MAX: usize = 8_000;
+/// The same for each of its lines. The time of a grammar can grow with the square of that length.
+const LINE_BYTES_MAX: usize = 400;
 /// The number of blocks whose colours are remembered.
 const CACHED_BLOCKS_MAX: usize = 1_000;
 /// The maximum number of stages of highlighted lines.
@@ -105,7 +107,8 @@ fn colour_or_escape(code: &str, language: &str) -> Vec<String> {
 
     let alias = ALIASES.iter().find(|(_, names)| names.contains(&language));
     let name = alias.map_or(language, |(name, _)| name);
-    let is_plain = ["", "text", "txt"].contains(&name) || code.len() > BYTES_MAX;
+    let is_long = code.len() > BYTES_MAX || code.lines().any(|it| it.len() > LINE_BYTES_MAX);
+    let is_plain = ["", "text", "txt"].contains(&name) || is_long;
     let syntax = (!is_plain)
         .then(|| SYNTAXES.find_syntax_by_token(name))
         .flatten();

@@ -4,6 +4,7 @@
 //! such as a line that begins with `Note:`, stays on the slide and gets a warning.
 
 use crate::deck::filler::{LETTER, SPACE};
+use crate::deck::markers::{block_attributes, has_block_class};
 use crate::deck::pasted::CodeFenceTracker;
 use pulldown_cmark::RefDefs;
 use std::borrow::Cow;
@@ -53,7 +54,7 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
         let hides = depth > 0 || opens && has_hidden_block_class(attributes);
 
         // Blocks inside a hidden one need no warning of their own, and columns are supported.
-        if opens && depth == 0 && (hides || !attributes.contains("column")) {
+        if opens && depth == 0 && (hides || !has_block_class(mark, &["column", "columns"])) {
             // `public` keeps every offset, so its length is where this line begins in `text`.
             let start = public.len() + line.len() - line.trim_start().len();
             warnings.push(fenced_block_warning(start..start + mark.len(), hides));
@@ -76,20 +77,9 @@ pub fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
 
 /// Returns whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
 fn has_hidden_block_class(attributes: &str) -> bool {
-    let attributes = attributes.to_lowercase();
     // Quarto hides such a block only in some formats.
-    if attributes.contains("when-") || attributes.contains("unless-") {
-        return false;
-    }
-
-    let mut words = attributes
-        .split([' ', '{', '}'])
-        .filter(|attribute| !attribute.is_empty());
-    let first = words.next().map(|word| word.trim_start_matches('.'));
-    let mut classes = first
-        .into_iter()
-        .chain(words.filter_map(|word| word.strip_prefix('.')));
-    classes.any(|class| HIDDEN_CLASSES.contains(&class))
+    let is_condition = |it: &str| it.starts_with("when-") || it.starts_with("unless-");
+    has_block_class(attributes, &HIDDEN_CLASSES) && !block_attributes(attributes).any(is_condition)
 }
 
 fn fenced_block_warning(range: Range<usize>, is_hidden: bool) -> MarkupWarning {

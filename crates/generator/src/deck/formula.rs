@@ -8,6 +8,9 @@ use std::ops::Range;
 /// The maximum length of a formula, in bytes. It bounds the depth of the recursive parser.
 const BYTES_MAX: usize = 1_000;
 
+/// What the macro `\boxed` begins with.
+const BOX_AS_STRIKE: &str = "<menclose notation=\"updiagonalstrike\"><mrow><mtext>\u{25ad}</mtext>";
+
 /// An error in a formula.
 pub struct FormulaError {
     /// The range of the error in the formula.
@@ -44,7 +47,9 @@ fn convert(latex: &str, display: MathDisplay) -> Result<String, FormulaError> {
     }
 
     match LatexToMathML::default().convert_with_local_state(latex, display) {
-        Ok(converted) => Ok(converted.mathml),
+        Ok(converted) => Ok(converted
+            .mathml
+            .replace(BOX_AS_STRIKE, "<menclose notation=\"box\"><mrow>")),
         Err(error) => {
             // Callers slice with this range, so use the library's only if it is valid.
             let range = latex

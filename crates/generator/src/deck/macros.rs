@@ -15,8 +15,11 @@ const DEFINERS: [&str; 5] = [
     "DeclareMathOperator",
 ];
 /// Common commands that the library lacks: the name, the number of arguments, and the replacement.
-const BUILT_IN: [(&str, usize, &str); 5] = [
+const BUILT_IN: [(&str, usize, &str); 7] = [
+    // The library has no box, so `formula.rs` makes one of the strike with this sign.
+    ("boxed", 1, "\\cancel{\\text{\u{25ad}}{#1}}"),
     ("ensuremath", 1, "{#1}"),
+    ("fbox", 1, "\\boxed{\\text{#1}}"),
     ("hbox", 1, "\\text{#1}"),
     ("mbox", 1, "\\text{#1}"),
     ("textcolor", 2, "{\\color{#1}#2}"),

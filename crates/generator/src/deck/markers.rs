@@ -47,9 +47,9 @@ impl MarkerLines {
             let ends_columns = self.open_blocks.pop() == Some(true);
             String::from_iter(ends_columns.then_some(COLUMNS_END))
         } else {
-            let holds_columns = mark.contains("columns");
+            let holds_columns = has_block_class(mark, &["columns"]);
             self.open_blocks.push(holds_columns);
-            if mark.contains("column") && !holds_columns {
+            if has_block_class(mark, &["column"]) && !holds_columns {
                 column_marker(mark)
             } else {
                 String::new()
@@ -57,6 +57,23 @@ impl MarkerLines {
         };
         Some(pad_to_line(&marker, line))
     }
+}
+
+/// Returns the words of a line such as `::: {.note title="A B"}`, without the quoted values.
+pub fn block_attributes(mark: &str) -> impl Iterator<Item = &str> {
+    let quote = mark.chars().find(|it| "\"'".contains(*it)).unwrap_or('"');
+    let unquoted = mark.split(quote).step_by(2);
+    let words = unquoted.flat_map(|it| it.split([':', ' ', '{', '}']));
+    words.filter(|it| !it.is_empty())
+}
+
+/// Whether such a line has one of these classes. The first needs no dot.
+pub fn has_block_class(mark: &str, classes: &[&str]) -> bool {
+    let mut words = block_attributes(mark).enumerate();
+    words.any(|(index, word)| {
+        let class = word.strip_prefix('.').or((index == 0).then_some(word));
+        class.is_some_and(|class| classes.iter().any(|it| it.eq_ignore_ascii_case(class)))
+    })
 }
 
 /// Whether a line is `::left::` or `::right::`, perhaps with a width: `::left 60%::`.
