@@ -196,3 +196,15 @@ pub async fn missing_code_editor_is_reported(browser: &mut Browser) {
     // Browsers log the requests that have failed.
     browser.take_errors().await;
 }
+
+pub async fn every_delete_counts_on_a_slow_server(browser: &mut Browser) {
+    let watched = watch_text_deck(&["A", "B", "C", "D", "E"].map(|it| (it, "Text")));
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.select_slide(2).await;
+    editor.hold_requests().await;
+    editor.press("Delete Delete Down Delete").await;
+    editor.release_requests().await;
+    let saved = read_saved(editor, &watched, "slides.tsv").await;
+    assert_eq!(saved, make_table(&[("C", "Text"), ("E", "Text")]));
+    close_editor(editor, &watched).await;
+}

@@ -119,6 +119,18 @@ impl Editor<'_> {
         Editor::attach(self.0).await;
     }
 
+    /// Makes the server seem slow: no request reaches it until [`Editor::release_requests`].
+    pub async fn hold_requests(&self) {
+        self.wait_until_idle().await;
+        let hold = "((send, held) => void (window.fetch = (...all) => held.then(() => send(...all))))\
+            (window.fetch, new Promise((resolve) => window.release = resolve))";
+        self.eval(hold).await;
+    }
+
+    pub async fn release_requests(&self) {
+        self.eval("window.release()").await;
+    }
+
     pub async fn assert_no_exceptions(&self) {
         assert_eq!(self.eval("observed.errors").await, json!([]));
     }

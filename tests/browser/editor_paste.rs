@@ -13,6 +13,12 @@ const WEB_PAGE: &str = "<p>A <b>bold</b> word and <a href='https://example.org/'
 const WORD_LIST: &str = "<p class=MsoListParagraph style='mso-list:l0 level1 lfo1'>\
     <![if !supportLists]><span style='mso-list:Ignore'>·<span>&nbsp;</span></span><![endif]>\
     Ask <b>two</b><o:p></o:p></p>";
+const WORD_SYMBOLS: &str = "a <span style='font-family:Wingdings'><span>à</span></span> \
+    <font face=Symbol>D&#xf0a3;</font>";
+const KATEX: &str = "<span class=katex><math><semantics><mi>2f</mi>\
+    <annotation encoding=application/x-tex>2f</annotation></semantics></math><span>2f</span></span>";
+const CODE_EDITOR: &str = "<div style='font-family: Menlo, monospace; white-space: pre;'>\
+    <div># a</div><div>  __b__</div></div>";
 const CELLS: &str = "<table><tr><td>Servers<td>May crash<tr><td>3<td>1</table>";
 
 /// Bullets, bold words, links, cells and line breaks arrive, and Office's picture of them does not.
@@ -41,6 +47,22 @@ pub async fn pasted_text_keeps_its_form(browser: &mut Browser) {
             &picture,
             "Copied words",
             "p",
+        ),
+        ("2f2f2f", KATEX, "[]", "$2f$", "math"),
+        (
+            "n2",
+            "<math><mfrac><mi>n</mi><mn>2</mn></mfrac></math>",
+            "[]",
+            "$\\frac{n}{2}$",
+            "mfrac",
+        ),
+        ("a à D£", WORD_SYMBOLS, "[]", "a → Δ≤", "p"),
+        (
+            "# a\n  __b__",
+            CODE_EDITOR,
+            "[]",
+            "```<br># a<br>  __b__<br>```",
+            "pre",
         ),
         // This is Shift+Enter in PowerPoint.
         ("First\u{b}Second", "", "[]", "First<br>Second", "br"),

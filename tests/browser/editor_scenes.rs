@@ -159,10 +159,7 @@ pub async fn recording_waits_for_the_latest_protocol(browser: &mut Browser) {
     let editor = open_editor(browser, &watched, 2).await;
     editor.click_control("Protocol").await;
     go_to_line(editor, PROTOCOL, "{self} gets").await;
-    let hold_requests = "((send, held) => void (window.fetch = (...all) => held.then(() => send(...all))))\
-        (window.fetch, new Promise((resolve) => window.release = resolve))";
-    editor.wait_until_idle().await;
-    editor.eval(hold_requests).await;
+    editor.hold_requests().await;
     editor.press("Left Left").await;
     editor.type_text(" at last").await;
     editor.click_at_once(&control("Story")).await;
@@ -170,7 +167,7 @@ pub async fn recording_waits_for_the_latest_protocol(browser: &mut Browser) {
     editor
         .wait_for("!document.querySelector('.frames .loading')")
         .await;
-    editor.eval("window.release()").await;
+    editor.release_requests().await;
 
     editor
         .wait_for(&format!("!!{SLIDE}?.URL.includes('?record')"))

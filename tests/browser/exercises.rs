@@ -66,6 +66,15 @@ pub async fn values_are_typed_on_time_lines(browser: &mut Browser) {
         .querySelectorAll('[data-solution]')].map((it) => it.dataset.solution)";
     let solutions = browser.eval(solutions).await;
     browser.click(".overlay input").await;
+    let is_taken = |key: &str| {
+        format!(
+            "!document.activeElement.dispatchEvent(new KeyboardEvent('keydown', \
+        {{ key: '{key}', bubbles: true, cancelable: true }}))"
+        )
+    };
+    // A clicker sends the first of these keys. There is no slide before this one.
+    assert_eq!(browser.eval(&is_taken("PageUp")).await, true);
+    assert_eq!(browser.eval(&is_taken("ArrowLeft")).await, false);
     for solution in solutions.as_array().expect("it is a list") {
         browser
             .press_keys(solution.as_str().expect("it is text"))

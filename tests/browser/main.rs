@@ -184,6 +184,7 @@ in_every_engine! {
     editor_drafts::changes_from_elsewhere_lose_no_text,
     editor_drafts::stopped_server_loses_nothing,
     editor_drafts::missing_code_editor_is_reported,
+    editor_drafts::every_delete_counts_on_a_slow_server,
     editor_scenes::empty_deck_gets_a_protocol_of_its_own,
     editor_scenes::broken_story_is_named_and_recorded_again,
     editor_scenes::recording_waits_for_the_latest_protocol,
@@ -339,7 +340,9 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     #[ignore = "slow: tests/run full"]
     exports::gif_lasts_as_long_as_the_svg,
     exports::link_preview_shows_the_whole_slide,
+    imported::pdf_pages_look_as_in_poppler,
     powerpoint::texts_stay_text,
+    powerpoint::formulas_and_addresses_keep_their_meaning,
     powerpoint::story_has_a_slide_per_sentence,
     powerpoint::files_of_others_are_not_replaced,
     powerpoint::site_offers_downloads_without_notes,

@@ -210,3 +210,28 @@ pub async fn site_offers_downloads_without_notes(_: &mut Browser) {
     run_synod(&project, "site one=content");
     assert!(!front().contains(".pptx") && !out.join(&powerpoint).exists());
 }
+
+pub async fn formulas_and_addresses_keep_their_meaning(_: &mut Browser) {
+    let formulas = [
+        (r"\frac{n}{3f}", "n/(3f)"),
+        (r"\frac{n}{2}+1", "n/2+1"),
+        (r"\frac{1}{2}n", "(1/2)n"),
+        (r"a/\frac{b}{c}", "a/(b/c)"),
+        (r"\frac{\frac{a}{b}}{c}", "(a/b)/c"),
+        (r"{\frac{a}{b}}^2", "(a/b)2"),
+        (r"\lfloor\frac{n}{2}\rfloor", "⌊n/2⌋"),
+        (r"\sqrt{2n}", "√(2n)"),
+        (r"\sqrt{2}n", "(√2)n"),
+        (r"\binom{N-W}{R}", "((N−W)chooseR)"),
+        (r"2^{n_i}", "2n_i"),
+        (r"\overline{AB}", "A\u{305}B\u{305}"),
+    ];
+    let text = formulas.map(|(latex, _)| format!("${latex}$")).join(" ; ");
+    let table = format!("title\tsubtitle\nA\t{text} ; [a](https://example.org/1%#b#c)\n");
+    let project = create_project(&[("deck.toml", "title = 'A'"), ("slides.tsv", &table)]);
+    run_synod(&project, "pptx deck.pptx");
+    let slide = slide(&read_parts(&project.path().join("deck.pptx")), 1);
+    let text = placeholder_text(&slide, "body").replace(char::is_whitespace, "");
+    assert_eq!(text, formulas.map(|it| it.1).join(";") + ";a|");
+    assert!(slide.contains("https://example.org/1%25#b%23c"));
+}

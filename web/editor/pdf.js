@@ -51,7 +51,7 @@ export async function importPdf({ deck }, file) {
       toast(`${summary}.`);
       if (!warnings.length) return;
       const items = warnings.map((/** @type {string} */ warning) => make("li", {}, warning));
-      openDialog("Some pages may look different", make("ul", {}, ...items));
+      openDialog("Differences from the PDF", make("ul", {}, ...items));
     },
   });
 }

@@ -24,20 +24,28 @@ export function nameOf({ deck }, slide) {
   return plainText(isCover ? (deck.outline?.settings.title ?? "") : slide.name) || "Untitled";
 }
 
+/** The keys of the slides whose removal is on its way to the server. @type {Set<number>} */
+const leaving = new Set();
+
 /**
  * Deletes a slide, and says what has gone with it.
  * @type {(editor: Editor, slide: Slide) => void}
  */
 export async function deleteSlide(editor, slide) {
   const { deck } = editor;
-  if (deck.slides.length === 1) return toast("A lesson needs at least one slide.");
+  const staying = deck.slides.filter(({ key }) => !leaving.has(key));
+  const index = staying.findIndex(({ key }) => key === slide.key);
+  if (index < 0) return;
+  const neighbour = staying[index + 1] ?? staying[index - 1];
+  if (!neighbour) return toast("A lesson needs at least one slide.");
   const what = `“${nameOf(editor, slide)}”${slide.scene ? " and its animation" : ""}`;
-  if (await deck.changeSlide("remove", { key: slide.key })) {
-    toast(
-      `Deleted ${what}.`,
-      button("Undo", () => deck.revert("undo")),
-    );
-  }
+  const removal = deck.changeSlide("remove", { key: slide.key });
+  // The next key is meant for the next slide, however long the server takes.
+  leaving.add(slide.key);
+  deck.select(neighbour.key);
+  const isRemoved = await removal;
+  leaving.delete(slide.key);
+  if (isRemoved) toast(`Deleted ${what}.`, button("Undo", () => deck.revert("undo")));
 }
 
 /** @param {Editor} editor */
@@ -105,7 +113,8 @@ function openInsertMenu(editor, anchor) {
 /** @type {(editor: Editor, event: KeyboardEvent) => void} */
 function onKey(editor, event) {
   const { deck, canvas } = editor;
-  const { slide, slides } = deck;
+  const { slide } = deck;
+  const slides = deck.slides.filter(({ key }) => !leaving.has(key));
   if (!slide || !(/** @type {Element} */ (event.target).matches(".thumbnail"))) return;
   const index = slides.indexOf(slide);
   const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
@@ -116,8 +125,10 @@ function onKey(editor, event) {
   if (to !== undefined && slides[to]) {
     if (hasModifier) deck.changeSlide({ move: to });
     else deck.select(slides[to].key);
-  } else if (event.key === "Delete" || event.key === "Backspace") deleteSlide(editor, slide);
-  else if (event.key === "Enter") canvas.title.field.focus("end");
+  } else if (event.key === "Delete" || event.key === "Backspace") {
+    // A key that is held down would run far ahead of what the author sees.
+    if (!event.repeat || !leaving.size) deleteSlide(editor, slide);
+  } else if (event.key === "Enter") canvas.title.field.focus("end");
   else if (hasModifier && event.code === "KeyD") deck.changeSlide("copy");
   else return;
   event.preventDefault();

@@ -41,14 +41,21 @@ export function readVariant({ content, dataset }, slidePicture) {
   };
 }
 
-/** The numbers and words of a text: "[2,1, 0]" and "2 1 0" are the same. @param {string} text */
-const tokensOf = (text) => `${text.toLowerCase().replaceAll("−", "-").match(/-?\d+|\p{L}+/gu)}`;
+/** Replaces full-width, Arabic, Persian and Devanagari digits, and dashes. @param {string} text */
+const toAscii = (text) => text.normalize("NFKC").toLowerCase().replace(/[−–]/g, "-")
+  .replace(/[٠-٩۰-۹]/g, (digit) => `${digit.charCodeAt(0) % 16}`)
+  .replace(/[०-९]/g, (digit) => `${digit.charCodeAt(0) % 16 - 6}`);
 
-/** Single digits need no separators: "210". @type {(part: Part, answer: string) => boolean} */
+/** The numbers and words of a text: "[2,1, 0]" and "2.0 01 0" are the same. @param {string} text */
+const tokensOf = (text) => `${text.match(/-?\d+(\.\d+)?|\p{L}+/gu)
+  ?.map((token) => (/\d/.test(token) ? Number(token) : token))}`;
+
+/** @type {(part: Part, answer: string) => boolean} */
 export function isRight({ solution }, answer) {
-  const wanted = tokensOf(solution);
-  const given = /^\d(,\d)+$/.test(wanted) ? `${answer.match(/-?\d/g)}` : tokensOf(answer);
-  return given === wanted;
+  const [wanted, given] = [tokensOf(toAscii(solution)), toAscii(answer)];
+  // Single digits need no separators: "210". A single number may have a decimal comma.
+  if (/^\d(,\d)+$/.test(wanted) && `${given.match(/-?\d/g)}` === wanted) return true;
+  return tokensOf(/^-?\d+$/.test(wanted) ? given.replace(/,(?=00?\s*$)/, ".") : given) === wanted;
 }
 
 /** Copies of the children of an element. @param {Element} element */

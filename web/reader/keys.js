@@ -15,6 +15,8 @@ import { isAbove, tellTalk } from "./talk.js";
  * @type {(target: Element, name: string) => boolean}
  */
 function isOwned(target, name) {
+  // A clicker sends these, and a field of one line has no use for them.
+  if (target.matches("input:not(dialog *)") && /^Page(Up|Down)$/.test(name)) return false;
   if (target.closest("input, select, textarea, dialog, [contenteditable]")) return true;
   if (target.closest("button, summary, [role=button]")) return name === "Enter" || name === "Space";
   return !!target.closest("a[href]") && name === "Enter";

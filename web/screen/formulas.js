@@ -53,10 +53,73 @@ function convertToken(token) {
   return [BOLD.test(text) ? make("b", {}, part) : part];
 }
 
-/** A part with brackets, if it needs them beside a slash or a root. @param {Element} element */
-function bracketed(element) {
-  const parts = convert(element);
-  return element.querySelector("mo, mfrac") ? ["(", ...parts, ")"] : parts;
+/** Whether it is one name or number, with any indices. @type {(part: Element) => boolean} */
+function isAtom({ localName, children, textContent }) {
+  if (!children.length) return !/\S\s+\S/.test(`${textContent}`);
+  if (/^m(sub|sup|subsup|over)$/.test(localName)) return isAtom(children[0]);
+  if (localName !== "mrow") return false;
+  return children.length === 1 ? isAtom(children[0]) : /^\([^()]*\)$/.test(`${textContent}`);
+}
+
+/** A part with brackets, unless it is an atom. @param {Element} element */
+const bracketed = (element) =>
+  (isAtom(element) ? convert(element) : ["(", ...convert(element), ")"]);
+
+/**
+ * Whether a neighbour of a fraction or a root could be read as a part of it: `2 ½`, `½ n`, `√2 x`.
+ * @type {(element: Element, side: "previous" | "next") => boolean}
+ */
+function hasFactor(element, side) {
+  const parent = /** @type {Element} */ (element.parentElement);
+  if (/^m(sub|sup|subsup)$/.test(parent.localName)) return !element.previousElementSibling;
+  if (!/^m(ath|row|td|sqrt|style|padded)$/.test(parent.localName)) return false;
+  const neighbour = element[`${side}ElementSibling`];
+  if (!neighbour) return hasFactor(parent, side);
+  const sign = neighbour.localName === "mo" ? `${neighbour.textContent}` : "";
+  const isEdge = (side === "next" ? /[\p{Pe},;]/u : /[\p{Ps},;]/u).test(sign);
+  return !isEdge && (!SPACED.test(sign) || /[×÷·⋅∗]/.test(sign));
+}
+
+/** Text has one level of indices. @type {(name: "sub" | "sup", index: Element) => Node} */
+function script(name, index) {
+  return index.parentElement?.closest(INDICES)
+    ? make("span", {}, name === "sub" ? "_" : "^", ...bracketed(index))
+    : make(name, {}, ...convert(index));
+}
+
+/** A part with an accent or a line. @type {(base: Element, sign: string) => Parts} */
+function accented(base, sign) {
+  const isLine = sign === "\u0305" || sign === "\u0332";
+  const isLetter = [...`${base.textContent}`].length === 1;
+  // Two lines in the same place would look like one.
+  if (!isLine || base.matches("mover, munder") || base.querySelector("mover, munder")) {
+    return isLetter ? [...convert(base), sign] : ["(", ...convert(base), ")", sign];
+  }
+  const span = make("span", {}, ...convert(base));
+  const texts = document.createTreeWalker(span, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    texts.currentNode.nodeValue = `${texts.currentNode.nodeValue}`.replace(/./gu, `$&${sign}`);
+  }
+  return [span];
+}
+
+/** @type {(element: Element) => Parts} */
+function convertFraction(element) {
+  const [top, bottom] = [...element.children].map(bracketed);
+  const hasLine = parseFloat(`${element.getAttribute("linethickness")}`) !== 0;
+  if (!hasLine) return [...top, " choose ", ...bottom];
+  const parts = [...top, "/", ...bottom];
+  const isFactor = hasFactor(element, "previous") || hasFactor(element, "next");
+  return isFactor ? ["(", ...parts, ")"] : parts;
+}
+
+/** @type {(element: Element, inside: Element[]) => Parts} */
+function convertRoot(element, inside) {
+  const isSimple = inside.length === 1 && isAtom(inside[0]);
+  const parts = isSimple ? ["√", ...join(inside, "")] : ["√(", ...join(inside, ""), ")"];
+  const degree = element.localName === "mroot" ? [script("sup", element.children[1])] : [];
+  const isFactor = hasFactor(element, "next") || degree[0] && hasFactor(element, "previous");
+  return isFactor ? ["(", ...degree, ...parts, ")"] : [...degree, ...parts];
 }
 
 /** @type {(elements: Element[], separator: string) => Parts} */
@@ -67,29 +130,28 @@ const join = (elements, separator) =>
 function convertLayout(element) {
   const children = [...element.children];
   const [base, first, second] = children;
-  /** @type {(name: "sub" | "sup", index: Element) => Node} */
-  const script = (name, index) => make(name, {}, ...convert(index));
   const accent = first?.localName === "mo"
     && [...ACCENTS].find(([signs]) => signs.includes(`${first.textContent}`));
 
   switch (element.localName) {
     case "mi": case "mn": case "mo": case "mtext": return convertToken(element);
-    case "msub": case "munder": return [...convert(base), script("sub", first)];
-    case "mover": return [...convert(base), accent ? accent[1] : script("sup", first)];
+    case "msub": return [...convert(base), script("sub", first)];
+    case "munder":
+      return accent ? accented(base, "\u0332") : [...bracketed(base), script("sub", first)];
+    case "mover":
+      return accent ? accented(base, accent[1]) : [...bracketed(base), script("sup", first)];
     case "msup":
       return [...convert(base), /^[′″]$/.test(`${first.textContent}`) ? `${first.textContent}`
         : script("sup", first)];
     case "msubsup": case "munderover":
       return [...convert(base), script("sub", first), script("sup", second)];
-    case "mfrac":
-      return parseFloat(`${element.getAttribute("linethickness")}`) === 0
-        ? join(children, " choose ") : [...bracketed(base), "/", ...bracketed(first)];
-    case "msqrt": return ["√", ...(children.length > 1 ? ["(", ...join(children, ""), ")"]
-      : children.flatMap(bracketed))];
-    case "mroot": return [script("sup", first), "√", ...bracketed(base)];
+    case "mfrac": return convertFraction(element);
+    case "msqrt": return convertRoot(element, children);
+    case "mroot": return convertRoot(element, [base]);
     case "mtable": return join(children, "; ");
-    case "mtr": return join(children, " ");
-    case "menclose": return [make("s", {}, ...join(children, ""))];
+    case "mtr": return join(children, "\u2003");
+    case "menclose":
+      return [make(element.getAttribute("notation") === "box" ? "b" : "s", {}, ...convert(base))];
     case "mspace": return [element.getBoundingClientRect().width > 0 ? "\u00a0" : ""];
     case "annotation": case "mphantom": return [];
     default: return join(children, "");

@@ -54,8 +54,9 @@ function filesOf(image, size) {
     const isFormula = image.matches(".displayed");
     const scale = isFormula ? FORMULA_SCALE : DRAWING_SCALE;
     const raster = addImage(rasterize(image, size.map((length) => scale * length)));
-    // Only browsers draw HTML and MathML inside an SVG.
-    const isPortable = !isFormula && !decode(src).includes("<foreignObject");
+    // Only browsers draw HTML and MathML inside an SVG, and PowerPoint may draw such colours black.
+    const isPortable = !isFormula
+      && !/<foreignObject|rgba\(|hsla\(|[:"' ]transparent\b|background-color/.test(decode(src));
     return { image: raster, svg: isPortable ? addImage(src) : undefined };
   }
 

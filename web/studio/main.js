@@ -164,7 +164,7 @@ async function importPdf(file) {
   const document = { name: file.name, ...converted };
   const { files } = await (await loaded).ask({ type: "newDeckFromPdf", document });
   await begin("Lesson", files);
-  say(warnings.length ? `Some pages may look different: ${abbreviate(warnings, 10)}.` : "");
+  say(warnings.length ? `Differences from the PDF: ${abbreviate(warnings, 10)}.` : "");
 }
 
 async function openFolder() {

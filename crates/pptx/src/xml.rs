@@ -128,7 +128,10 @@ impl Relationships {
         match link {
             None => String::new(),
             Some(Link::Url(url)) => {
-                let target = format!("Target=\"{}\" TargetMode=\"External\"", escape(url));
+                let target = format!(
+                    "Target=\"{}\" TargetMode=\"External\"",
+                    escape(&to_uri(url))
+                );
                 let id = self.add_attributes("hyperlink", &target);
                 format!("<a:hlinkClick r:id=\"{id}\"/>")
             }
@@ -155,6 +158,30 @@ impl Relationships {
              {entries}</Relationships>"
         )
     }
+}
+
+/// Encodes what browsers accept in an address, but the schema of relationships does not.
+fn to_uri(url: &str) -> String {
+    // The brackets of an IPv6 host stay.
+    let path_start = url
+        .match_indices(['/', '?', '#'])
+        .nth(2)
+        .map_or(url.len(), |it| it.0);
+    let encode = |(offset, sign): (usize, char)| {
+        let digits = url.as_bytes().get(offset + 1..offset + 3);
+        let is_allowed = match sign {
+            '%' => digits.is_some_and(|it| it.iter().all(u8::is_ascii_hexdigit)),
+            '#' => url.find('#') == Some(offset),
+            '[' | ']' => offset < path_start,
+            _ => !" \"<>\\^`{|}".contains(sign),
+        };
+        if is_allowed {
+            sign.to_string()
+        } else {
+            format!("%{:02X}", u32::from(sign))
+        }
+    };
+    url.char_indices().map(encode).collect()
 }
 
 #[cfg(test)]

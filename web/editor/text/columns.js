@@ -79,8 +79,10 @@ function classify({ node, source }) {
   if (COLUMN_MARKER.test(line)) return line === "::bottom::" ? "e" : "c";
   if (!line.startsWith(":::")) return "b";
   if (/^[: ]+$/.test(line)) return "x";
-  if (line.includes("columns")) return "W";
-  return line.includes("column") ? "C" : "o";
+  const words = line.toLowerCase().replace(/"[^"]*"|'[^']*'/g, "").match(/[^: {}]+/g) ?? [""];
+  const hasClass = (/** @type {string} */ name) => words[0] === name || words.includes(`.${name}`);
+  if (hasClass("columns")) return "W";
+  return hasClass("column") ? "C" : "o";
 }
 
 /**

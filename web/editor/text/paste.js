@@ -29,15 +29,41 @@ export function readTransfer(transfer) {
   }
   if (!cleaned) return { text, content: parsePlainText(text), files: [], notices: new Set() };
 
-  // Code editors add HTML that has nothing but colours, and then the text may be Markdown.
+  const code = text && readFromCodeEditor(transfer, cleaned.body, text);
+  if (code) return { text, content: code, files: [], notices: new Set() };
+
   const { content } = DOMParser.fromSchema(schema).parse(cleaned.body);
   const blocks = content.content.filter((block) =>
-    block.type !== nodes.paragraph || block.textContent.trim());
-  const isPlain = blocks.every((block) =>
-    block.type === nodes.paragraph && block.children.every((child) => child.marks.length === 0));
-  const hasList = /^\s*([-*•]|\d+\.)\s/m.test(text) || /white-space: ?pre;/.test(html);
+    block.type !== nodes.paragraph || block.textContent.trim()
+      || block.children.some(({ type }) => type === nodes.formula));
+  const isPlain = blocks.every((block) => block.type === nodes.paragraph
+    && block.children.every((child) => child.marks.length === 0 && child.type !== nodes.formula));
+  // The plain text has the wrong letters for symbols.
+  const hasSameLetters = cleaned.body.textContent?.replace(/\s/g, "") === text.replace(/\s/g, "");
+  const hasList = hasSameLetters && /^\s*([-*•]|\d+\.)\s/m.test(text);
   const pasted = isPlain && hasList && text ? parsePlainText(text) : Fragment.from(blocks);
   return { text, content: pasted, files: cleaned.files, notices: cleaned.notices };
+}
+
+/**
+ * Code editors copy one element in a fixed font, which keeps its spaces. VS Code also names the
+ * language.
+ *
+ * @param {DataTransfer} transfer @param {HTMLElement} body @param {string} text
+ */
+function readFromCodeEditor(transfer, body, text) {
+  const style = /** @type {HTMLElement?} */ (body.querySelector(":scope > div:only-child"))?.style;
+  if (style?.whiteSpace !== "pre") return undefined;
+  const mode = /"mode":"([\w+#-]+)"/.exec(transfer.getData("vscode-editor-data"))?.[1] ?? "";
+  const isCode = mode || /mono|consolas|courier|menlo/i.test(style.fontFamily);
+  if (!isCode || /^(markdown|mdx|plaintext|quarto|tsv)$/.test(mode)) return parsePlainText(text);
+
+  const code = text.trimEnd();
+  if (!code) return undefined;
+  const language = mode.replace("shellscript", "bash").replace(/react$/, "");
+  return Fragment.from(text.includes("\n")
+    ? nodes.code_block.create({ language }, schema.text(code))
+    : nodes.paragraph.create(null, schema.text(code, [marks.code.create()])));
 }
 
 /**

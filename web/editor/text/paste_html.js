@@ -1,5 +1,6 @@
 /** Turns the HTML that other programs put on the clipboard into HTML that the schema can read. */
 import { removeControlCharacters } from "./escape.js";
+import { convertFormulas, convertSymbols } from "./paste_math.js";
 import { EXTERNAL_URL } from "./schema.js";
 import { BULLETS } from "./tokenize.js";
 
@@ -11,6 +12,7 @@ export function cleanHtml(html) {
   // Such a document runs no scripts and loads no images.
   const text = removeControlCharacters(html.replace(/\v|&#(11|x0*b);/gi, "<br>"));
   const { body } = new DOMParser().parseFromString(text, "text/html");
+  convertFormulas(body);
   for (const element of selectAll(body, "script, style, svg, br.Apple-interchange-newline")) {
     element.remove();
   }
@@ -22,6 +24,12 @@ export function cleanHtml(html) {
 
   convertOfficeLists(body);
   const { files, notices } = extractImages(body);
+  convertSymbols(body, notices);
+  for (const block of selectAll(body, "pre")) {
+    const names = [block, block.firstElementChild, block.parentElement].map((it) => it?.className);
+    const name = /\b(?:language|lang|highlight-source)-([\w+#]+)/.exec(`${names}`)?.[1];
+    if (name) block.dataset.language = name;
+  }
   for (const link of selectAll(body, "a")) {
     const href = link.getAttribute("href")?.trim() ?? "";
     const isAllowed = EXTERNAL_URL.test(href) && URL.canParse?.(href) !== false;
@@ -72,6 +80,7 @@ function convertOfficeLists(body) {
       || (entry.level === level ? entry.list.localName === tag : depth === 0));
     if (open.length === 0 || open[open.length - 1].level < level) {
       const list = create(tag);
+      list.setAttribute("start", /^\(?(\d+)[.)]$/.exec(sign)?.[1] ?? "1");
       if (open.length === 0) paragraph.before(list);
       else open[open.length - 1].list.lastElementChild?.append(list);
       open.push({ list, level });
