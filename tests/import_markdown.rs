@@ -830,3 +830,11 @@ fn too_many_slides_and_too_much_text_are_refused() {
         assert!(error.is_some_and(|it| it.contains(reason)), "{reason}");
     }
 }
+
+#[test]
+fn xaringan_has_classes_within_words_and_code_within_formulas() {
+    let text = "# A\n\n10.super[2] H.sub[o]\n\n$$b = `r b %>% f`$$\n\n???\n";
+    let table = table("a.md", text);
+    assert!(table.contains("10<sup>2</sup> H<sub>o</sub>"), "{table}");
+    assert!(report("a.md", text).contains("contains R code"));
+}

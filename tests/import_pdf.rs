@@ -341,6 +341,7 @@ fn words_and_properties_agree_with_poppler() {
             "für Réplicas",
         ),
         ("[(Franc) 416 (\\313) -83 (ois)] TJ", "François"),
+        ("(Seek) Tj 0.5 0 Td (Seek) Tj", "Seek"),
         ("/Hebrew 30 Tf [(cba) -400 (ed)] TJ", "דה אבג"),
         ("/Span << /ActualText (Paxos) >> BDC (abc) Tj EMC", "Paxos"),
     ] {

@@ -94,7 +94,7 @@ impl Slide<'_> {
         let mut hidden = text::join_into_lines(self.select_glyphs(|_, it| it).iter());
         // Programs draw a text twice for its outline, its shadow or an animation.
         let visible = self.plain_text();
-        hidden.retain(|it| it.text.contains(char::is_alphanumeric) && !visible.contains(&it.text));
+        hidden.retain(|it| it.text.len() < 3 || !visible.contains(&it.text));
         let hidden = excerpt(&hidden).map(|it| format!("hidden text is left out: `{it}`"));
         missing.into_iter().chain(hidden)
     }

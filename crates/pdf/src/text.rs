@@ -8,6 +8,8 @@ use unicode_bidi::{BidiClass, BidiInfo, Level, bidi_class};
 const SPACE_MIN: f64 = 0.14;
 /// The gap from which two glyphs belong to different texts, such as the cells of a table.
 const GAP_MAX: f64 = 1.5;
+/// The length of the longest text that is recognised when it is drawn again in the same place.
+const REPEATED_GLYPHS_MAX: usize = 200;
 /// The part of a page in which its title is, unless a larger text is further down.
 const TITLE_ZONE: f64 = 0.3;
 /// The part of a page above its footer.
@@ -103,7 +105,16 @@ pub fn find_text_in_area(glyphs: &[PlacedGlyph], area: Rect) -> String {
 
 /// Joins glyphs in the order in which they are drawn, which is mostly the order of reading.
 pub fn join_into_lines<'g>(glyphs: impl Iterator<Item = &'g PlacedGlyph>) -> Vec<Line> {
-    let mut letters: Vec<PlacedGlyph> = glyphs.cloned().collect();
+    let mut letters: Vec<PlacedGlyph> = Vec::new();
+    for glyph in glyphs {
+        // Shadows and imitated bold type draw a glyph, a word or a line twice.
+        let is_same = |it: &PlacedGlyph| {
+            it.text == glyph.text && it.origin.distance(glyph.origin) < 0.08 * glyph.size
+        };
+        if !letters.iter().rev().take(REPEATED_GLYPHS_MAX).any(is_same) {
+            letters.push(glyph.clone());
+        }
+    }
     letters.dedup_by(|next, previous| previous.absorb(next));
     let is_same_line = |one: &PlacedGlyph, next: &PlacedGlyph| {
         let may_go_back = one.is_right_to_left() || next.is_right_to_left();
@@ -176,10 +187,6 @@ fn to_reading_order<'t>(parts: &[&'t str], is_right_to_left: bool) -> Vec<&'t st
 impl PlacedGlyph {
     /// Merges the next glyph into this one if both make one letter. Returns whether they do.
     fn absorb(&mut self, next: &PlacedGlyph) -> bool {
-        // Shadows and imitated bold type draw each glyph twice.
-        if self.text == next.text {
-            return self.origin.distance(next.origin) < 0.08 * next.size;
-        }
         let offset = (next.centre() - self.centre()) / self.size;
         if offset.dot(self.direction).abs() > 0.25 || offset.cross(self.direction).abs() > 0.6 {
             return false;

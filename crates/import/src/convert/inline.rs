@@ -207,6 +207,8 @@ pub fn tag_style(element: &Element) -> Option<&'static str> {
         "small" => "small",
         "sub" => "sub",
         "sup" => "sup",
+        "span" if element.has_class("sub subscript") => "sub",
+        "span" if element.has_class("sup super superscript") => "sup",
         "span" if element.has_class("small smaller tiny footnote aside") => "small",
         _ => return None,
     })

@@ -223,9 +223,7 @@ fn rewrite_classes(text: &str) -> String {
         if let Some((_, length, _)) = find_formula(before, rest) {
             return Some((length, rest[..length].to_string()));
         }
-        let Some((classes, length)) = split_classes(rest)
-            .filter(|_| !before.ends_with(|it: char| it.is_ascii_alphanumeric()))
-        else {
+        let Some((classes, length)) = split_classes(rest) else {
             open.extend(rest.starts_with('[').then_some("]"));
             return rest
                 .starts_with(']')

@@ -176,6 +176,9 @@ impl Host for Assets<'_> {
     }
 
     fn add_formula(&mut self, latex: &str, is_display: bool) -> Result<String, String> {
+        if latex.contains("`r ") {
+            return Err("it contains R code, which the import does not run".to_string());
+        }
         let (rest, definitions) = Macros::split_off_definitions(latex);
         for definition in definitions {
             if self.definitions.iter().any(|known| known == definition) {
