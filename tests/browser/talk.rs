@@ -299,7 +299,7 @@ const STRANGER: &str = "<!doctype html><html lang=en><title>Stranger</title><but
 /// Messages from a hostile page are ignored, whether it opened the window or not.
 pub async fn talk_ignores_messages_from_other_pages(browser: &mut Browser) {
     let folder = TempDir::new().expect("a folder can be made");
-    for (kind, expected) in [("index.html/123", "index.html"), ("presenter", "")] {
+    for (kind, expected) in [("index.html/123", "index.html"), ("presenter", "0 / 23")] {
         let page = STRANGER
             .replace(
                 "DECK",
@@ -323,6 +323,8 @@ pub async fn talk_ignores_messages_from_other_pages(browser: &mut Browser) {
         browser.sleep_in_page(700).await;
         let shown = "document.documentElement.dataset.window === 'audience' ? \
             location.hash.slice(1) : document.querySelector('#place').textContent";
+        // A presenter's window shows the first slide once it has given up on an audience.
+        browser.wait_for(&format!("({shown}) !== ''")).await;
         assert_eq!(browser.eval(shown).await, json!(expected), "{kind}");
         let curtain = "document.documentElement.dataset.curtain || ''";
         assert_eq!(browser.eval(curtain).await, json!(""), "{kind}");
