@@ -1003,12 +1003,19 @@ fn action_name(head: &RuleHead) -> Option<&Ident> {
 
 /// Splits the text of a register. The words before the first value are its label in the picture.
 fn split_into_label_and_value(mut parts: Vec<TextPart>) -> RegisterText {
-    let name = match parts.first() {
-        Some(TextPart::Words(words)) => words.trim().to_string(),
-        _ => String::new(),
+    let Some(TextPart::Words(words)) = parts.first() else {
+        let name = String::new();
+        return RegisterText { name, value: parts };
     };
 
-    if !name.is_empty() {
+    // A sign or a letter that touches the value belongs to it: `holds v{version}`, `pays ${sum}`.
+    let (label, last) = words.rsplit_once(' ').unwrap_or(("", words));
+    let is_sign = |it: char| it.is_ascii_alphabetic() || "#$€£¥+~".contains(it);
+    let is_prefix = parts.len() > 1 && last.chars().count() == 1 && last.chars().all(is_sign);
+    let name = if is_prefix { label } else { words }.trim().to_string();
+    if is_prefix {
+        parts[0] = TextPart::Words(last.to_string());
+    } else if !name.is_empty() {
         parts.remove(0);
     }
     RegisterText { name, value: parts }
