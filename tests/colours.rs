@@ -119,7 +119,7 @@ fn a_word_has_one_colour_in_actors_messages_and_sentences_of_the_whole_deck() {
     let printed = pictures(&site, "b.html").pop().expect("it has one");
     let messages = printed.split('<').filter(|it| it.contains("data-message"));
     let fills: Vec<_> = messages.map(|it| attribute(it, "data-fill")).collect();
-    assert_eq!(fills, [Some(pie); 2]);
+    assert_eq!(fills, [Some(pie)], "the copies share a label");
     let bold = format!("<strong data-fill=\"{pie}\">pie</strong>");
     assert!(page_html(&site, "print.html").contains(&bold));
     let exported = animate(&make_deck(KITCHEN, &scenes, ""));
@@ -368,7 +368,7 @@ fn the_values_that_break_a_claim_are_marked_and_joined_on_paper_and_in_animation
 #[test]
 fn an_animated_message_grows_out_of_its_sender_and_leaves_a_trail() {
     let svg = animate(&make_deck(KITCHEN, &kitchen("a", ["soup", "pie"], ""), ""));
-    assert_eq!(svg.matches("class=\"trail\"").count(), 2);
+    assert_eq!(svg.matches("class=\"behind\"").count(), 2);
     assert!(!svg.contains("class=\"connection\""));
 
     let (_, steps) = svg.split_once("@keyframes m0{").expect("a message moves");
@@ -383,7 +383,9 @@ fn an_animated_message_grows_out_of_its_sender_and_leaves_a_trail() {
         "{left:?}"
     );
     let is_small: Vec<bool> = steps.iter().map(|it| it.contains("scale(")).collect();
-    assert_eq!(is_small, [true, false, false, false, false, true]);
+    let mut phases = is_small;
+    phases.dedup();
+    assert_eq!(phases, [true, false, true]);
 }
 
 #[test]
@@ -412,7 +414,7 @@ story = [
     assert_eq!(svg.matches("class=\"wall\"").count(), 1);
     let trails = svg
         .split('<')
-        .filter(|tag| attribute(tag, "class") == Some("trail"));
+        .filter(|tag| attribute(tag, "class") == Some("behind"));
     let dashes = trails.filter_map(|tag| attribute(tag, "stroke-dasharray")?.split_once(' '));
     let lengths: Vec<i32> = dashes.filter_map(|(it, _)| it.parse().ok()).collect();
     let [stopped, lost, whole] = lengths[..] else {
@@ -426,7 +428,10 @@ fn a_theme_may_set_the_colours_of_values_which_also_work_without_css() {
     let calm = include_str!("../templates/theme/calm.css");
     let defaults = parse_theme_colours(DEFAULT_VALUE_COLOURS);
     let shown = parse_theme_colours(calm);
-    for (name, colour) in defaults.iter().filter(|(name, _)| **name != "value") {
+    for (name, colour) in defaults
+        .iter()
+        .filter(|(name, _)| name.contains("value-") || **name == "on-value")
+    {
         assert_eq!(shown[name].modes, colour.modes, "{name}");
     }
 
@@ -628,10 +633,11 @@ fn a_role_without_a_fill_is_empty_even_if_nothing_has_a_colour() {
 #[test]
 fn actors_with_the_same_initial_get_different_short_names() {
     for (names, expected) in [
-        (["Ada", "Ben"], ["A", "B"]),
+        (["Ada", "Ben"], ["Ada", "Ben"]),
+        (["Ada", "Bernd"], ["A", "B"]),
         (["N8", "N21"], ["N8", "N21"]),
         (["San Francisco", "Singapore"], ["SF", "S"]),
-        (["Ada", "Amy"], ["Ad", "Am"]),
+        (["Adam", "Amy"], ["Ad", "Am"]),
         (["FRA", "GRU"], ["FRA", "GRU"]),
         (["Mumbai", "Munich"], ["Mum", "Mun"]),
         (["Anna", "Anne"], ["A1", "A2"]),

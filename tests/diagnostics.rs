@@ -243,7 +243,7 @@ fn warnings_have_a_location_and_a_hint() {
         .insert("protocols/peers.protocol".to_string(), peers.into());
     let theme = include_str!("../templates/theme/calm.css");
     let theme = theme
-        .replace("#5b616a", "#9b9b9b")
+        .replace("#4d535e", "#9b9b9b")
         .replace("light-dark(#c0262d, #ff8a86)", "red");
     let settings = b"title = \"A deck\"\ntheme = \"pale\"\n".to_vec();
     inputs

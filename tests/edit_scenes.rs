@@ -15,9 +15,11 @@ const PROTOCOL: &str = r#"limit tries = 1
 
 role client
     asked = 0  "asked"
+    known = {}
     action ask by hand
         when asked < tries
         asked = asked + 1
+        known = servers
         send ask() to servers
         send ask() to servers  @twice off
 
@@ -457,6 +459,9 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Picture => json!("cards"),
         Show | Values => json!(["state"]),
         Fill => table(json!([["server", "state"]])),
+        Outline => json!(["client.known"]),
+        Hide => json!(["server"]),
+        Refusals => json!(["ask"]),
         Grid => table(json!([["list", "log"], ["cells", 3]])),
         Ring => table(json!([["size", 12], ["at", "place"]])),
         Bars => table(json!([["while", ["state = busy"]]])),

@@ -30,6 +30,7 @@ mod edit_cells;
 mod edit_scenes;
 mod edit_server;
 mod editor;
+mod emphasis;
 mod equivocation;
 mod exercise_answers;
 mod exercises;

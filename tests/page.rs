@@ -119,7 +119,7 @@ fn a_role_looks_the_same_in_every_picture_and_in_captions() {
     }
     assert_eq!(looks[1].0, "learner");
     assert!(
-        looks[1].1.contains("<polygon") && looks[0] != looks[1],
+        looks[1].1.contains("<path") && looks[0].1 != looks[1].1,
         "{looks:?}"
     );
 }
@@ -263,22 +263,24 @@ fn shared_scripts_and_styles_stay_small() {
     let text = |path: &str| files[path].text.clone();
     let styles = Styles::new(&files, "theme/calm.css");
     let sheets = [
-        "slide", "explore", "pictured", "playing", "stage", "player", "values", "shapes", "paper",
+        "slide", "explore", "pictured", "playing", "stage", "player", "values", "shapes",
+        "emphasis", "paper",
     ];
     for (name, code, kilobytes_max) in [
         ("text.js", text("bundles/text.js"), 9),
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            44,
+            45,
         ),
-        ("player.js", text("bundles/player.js"), 53),
-        ("exercise.js", text("bundles/exercise.js"), 39),
+        ("player.js", text("bundles/player.js"), 55),
+        ("exercise.js", text("bundles/exercise.js"), 41),
         (
             "the styles of a slide that plays",
-            styles.concat_with_common(&sheets),
-            12,
+            (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
+            14,
         ),
+        ("the typeface", styles.get("font").to_string(), 32),
     ] {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
         let compressed = encoder
@@ -399,7 +401,7 @@ fn paper_has_a_picture_for_each_sentence() {
         "{elected}"
     );
     assert!(
-        elected.contains(">vote for") && elected.contains("proposer arrow"),
+        elected.contains(">vote for") && elected.contains("proposer trail"),
         "{elected}"
     );
     assert!(
@@ -462,6 +464,7 @@ fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
             // References to elements of the page itself do not load anything.
             let page = page
                 .replace("http://www.w3.org/2000/svg", "")
+                .replace("url(\"data:", "")
                 .replace("url(#", "");
             assert!(!page.contains(bad), "{name} has {bad}");
         }

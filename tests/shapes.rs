@@ -140,9 +140,10 @@ fn a_diagram_stays_with_the_style_of_an_earlier_version() {
     assert!(html.contains("class=\"bars"));
 }
 
-/// The files in `old_templates/` are those of the last version before shapes. Never edit them.
+/// The files in `old_templates/` are those of the last version before shapes, and those in its
+/// subfolder are from the commit of that name. Never edit them.
 #[test]
-fn a_deck_with_the_player_or_the_style_of_an_earlier_version_gets_cards() {
+fn only_a_player_that_knows_no_shapes_gets_cards() {
     let player = (
         "bundles/player.js",
         include_str!("old_templates/bundles/player.js"),
@@ -162,9 +163,16 @@ fn a_deck_with_the_player_or_the_style_of_an_earlier_version_gets_cards() {
             false,
         ),
         (&[player], true),
-        (&[style], true),
+        (&[style], false),
         (&[player, style], true),
         (&[(player.0, changed.as_str())], false),
+        (
+            &[(
+                player.0,
+                include_str!("old_templates/618d26d7/bundles/player.js"),
+            )],
+            false,
+        ),
     ] {
         let mut inputs = make_deck(LAMP, LAMPS, "");
         let own = files

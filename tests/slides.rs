@@ -104,7 +104,7 @@ fn pages_follow_the_order_of_the_slides() {
         "rel=\"prev\" href=\"index.html\"",
         "rel=\"next\" href=\"2.html\"",
         "data-states=\"1,3,2\"",
-        ">2 / 3</p>",
+        ">2 / 3<",
         "<title>B · 2 / 3 · A deck</title>",
     ] {
         assert!(middle.contains(part), "{part}: {middle}");
@@ -208,7 +208,7 @@ fn a_hidden_slide_keeps_its_row_and_its_number() {
         "{messages}"
     );
     assert!(page_html(&site, "index.html").contains("<a>x</a> and <a href=\"3.html\">y</a>"));
-    assert!(page_html(&site, "3.html").contains(">2 / 2</p>"));
+    assert!(page_html(&site, "3.html").contains(">2 / 2<"));
     assert!(!site.files.contains_key("2.html"));
     let (site, messages) = try_build(&make_inputs(b"title\tsubtitle\thidden\nA\tB\tx\n", ""));
     assert!(

@@ -67,7 +67,7 @@ fn a_document_with_all_slides_has_each_image_once() {
     files.insert("deck.toml".into(), "title = 'A'\nlogo = 'logo.svg'".into());
     deck.extras.single = true;
     let site = build_or_panic(&deck);
-    let count = |name| page_html(&site, name).matches("base64,").count();
+    let count = |name| page_html(&site, name).matches("+xml;base64,").count();
     assert_eq!(
         ["deck.html", "print.html", "overview.html"].map(count),
         [3, 3, 2]

@@ -7,9 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The modules of the generator. Each may use the layers before its own, and other packages.
-const LAYERS: [&[&str]; 5] = [
+const LAYERS: [&[&str]; 6] = [
     &["deck"],
     &["scene"],
+    &["frame"],
     &["draw", "verify"],
     &["page"],
     &["archive", "site"],

@@ -132,7 +132,7 @@ fn actors_with_few_short_values_are_shapes_and_others_are_cards() {
             "{scenes}"
         );
         // Among shapes, only the message has a line.
-        assert!(!has_shapes || page.contains("trail ahead") && !scenes.contains("channels"));
+        assert!(!has_shapes || page.contains("class=\"ahead\"") && !scenes.contains("channels"));
     }
 }
 

@@ -79,7 +79,7 @@ fn a_deck_is_in_two_languages_once_its_texts_are_translated() {
         ("Look.", "Sieh hin."),
         ("The client **pays**.", "Der Kunde **zahlt**."),
         ("Once", "Einmal"),
-        ("Never", "Nie"),
+        ("Never", "Niemals"),
         ("client", "Kunde"),
         ("clients", "Kunden"),
         ("server", "Server"),

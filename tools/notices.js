@@ -25,7 +25,7 @@ const ROOT = resolve(import.meta.dirname, "..");
 /** The licences that ask for no more than a notice. MPL-2.0 also asks for a link to the source. */
 const ALLOWED = [
   "0BSD", "Apache-2.0", "BlueOak-1.0.0", "BSD-2-Clause", "BSD-3-Clause", "BSL-1.0", "CC0-1.0",
-  "ISC", "MIT", "MPL-2.0", "PSF-2.0", "Python-2.0", "Unicode-3.0", "Unlicense", "Zlib",
+  "ISC", "MIT", "MPL-2.0", "OFL-1.1", "PSF-2.0", "Python-2.0", "Unicode-3.0", "Unlicense", "Zlib",
 ];
 
 const INTRODUCTION = `Synod is licensed under MIT or Apache-2.0. It includes the libraries below.
@@ -46,6 +46,15 @@ const INDIRECT_NOTICES = `These are included, but have no package of their own:
   - YAML, Copyright (c) 2015 FichteFoll <fichtefoll2@googlemail.com>
 - In xz-decompress, XZ Embedded (public domain), https://tukaani.org/xz/embedded.html, and walloc
   (MIT), Copyright 2020 Igalia, S.L., https://github.com/wingo/walloc`;
+
+/** The typeface of slides. @type {Library} */
+const TYPEFACE = {
+  name: "Inter 4.0, of which only some letters are included",
+  license: "OFL-1.1",
+  source: "https://github.com/rsms/inter",
+  folder: join(ROOT, "tools/inter"),
+  authors: [],
+};
 
 /** @param {string[]} args */
 const cargo = (...args) =>
@@ -171,7 +180,7 @@ if (mode === "--extension") {
     fs.writeFileSync(join(ROOT, "editors/vscode", name), text);
   }
 } else {
-  const libraries = checkLicences([...listCrates(), ...listNpmPackages("web")]);
+  const libraries = checkLicences([...listCrates(), ...listNpmPackages("web"), TYPEFACE]);
   const text = `${INTRODUCTION}\n\n${INDIRECT_NOTICES}\n${formatNotices(libraries)}`;
   const path = join(ROOT, "THIRD-PARTY-NOTICES.txt");
   if (mode !== "--check") fs.writeFileSync(path, text);

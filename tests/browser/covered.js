@@ -42,7 +42,7 @@
     words.forEach((one, nth) => words.slice(nth + 1).forEach((other) => meet(one, other) && bad.push(`${one.says} covers ${other.says}`)));
     cards.forEach((one, nth) => cards.slice(nth + 1).forEach((other) => meet(one, other) && bad.push(`${one.says} covers ${other.says}`)));
     const flying = [...svg.querySelectorAll('[data-message]')].filter((pill) => seen(pill) && pill.getAttribute('opacity') !== '0')
-      .map((pill) => ({ text: seen(pill.querySelector('text')) && pill.querySelector('text'), ...box(pill.querySelector('rect')) }));
+      .map((pill) => ({ text: pill.textContent.trim() && seen(pill.querySelector('text')) && pill.querySelector('text'), ...box(pill.querySelector('rect')) }));
     pills += flying.length;
     for (const pill of flying) {
       if (pill.text && !within(box(pill.text, 0.1), pill)) bad.push(`${pill.text.textContent} leaves its pill`);

@@ -76,6 +76,12 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
             values(browser, "balance").await,
             vec!["60"; n_actors].join(" ")
         );
+        // With several proposers, an outline has the current count.
+        if n_actors > 1 {
+            let label = browser.text_content(".set-label").await;
+            assert_eq!(label, format!("P1’s votes {majority}/{majority}"));
+            continue;
+        }
         for count in ["prepared", "votes"] {
             assert_eq!(
                 values(browser, count)
@@ -132,7 +138,8 @@ pub async fn old_links_get_a_notice(browser: &mut Browser) {
 pub async fn long_caption_never_covers_the_picture(browser: &mut Browser) {
     let caption = "Every server keeps its promise, whatever happens next. ".repeat(21);
     let rows: String = (0..24)
-        .map(|state| format!("{state}\tPaxos\t{caption}\t1\t1\t1\t1\n"))
+        .map(|state| (state, if state == 0 { "" } else { "Paxos" }))
+        .map(|(state, title)| format!("{state}\t{title}\t{caption}\t1\t1\t1\t1\n"))
         .collect();
     let folder = build_with_table("long-captions", &format!("{HEADER}{rows}"));
     let is_whole = "(([picture, ...below]) => picture.height > 250 && picture.top >= 0

@@ -109,7 +109,7 @@ pub async fn room_is_shared_as_the_author_asks(browser: &mut Browser) {
         ),
         (
             "Text<br><br>![right 30%: a](a.svg)",
-            "Math.abs(box('img').width - 355) < 5",
+            "Math.abs(box('img').width - 346) < 5",
         ),
         (
             "![fill: a](a.svg)",
@@ -117,7 +117,7 @@ pub async fn room_is_shared_as_the_author_asks(browser: &mut Browser) {
         ),
         (
             "a<br>::right::<br>b<br>::bottom::<br>*c*",
-            "box('em').x < 60 && box('em').y > box('.columns').bottom",
+            "box('em').x < 70 && box('em').y > box('.columns').bottom",
         ),
         (
             "- a<br><br>*b*",
@@ -206,7 +206,8 @@ pub async fn clicks_do_what_they_do_in_other_programs(browser: &mut Browser) {
     browser.wait_for(&format!("{beat} === '#beat=1'")).await;
 }
 
-/// A function that returns the largest difference in colour between two images, when both are blurred.
+/// A function that returns the largest difference in colour between two images, when both are
+/// blurred.
 const COMPARE_IMAGES: &str = "async (...files) => {
     const [one, other] = await Promise.all(files.map(async ([type, bytes]) => {
         const image = new Image();

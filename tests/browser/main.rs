@@ -29,6 +29,7 @@ mod editor_random;
 mod editor_scenes;
 mod editor_text;
 mod editor_window;
+mod emphasis;
 mod engine;
 mod exercises;
 mod exports;
@@ -215,12 +216,16 @@ in_every_engine! {
     editor_random::random_typing_loses_nothing,
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_slide_plays_and_resets,
+    emphasis::sentence_leaves_its_cause_and_its_change,
+    emphasis::majorities_are_outlined_and_overlap,
+    emphasis::cover_shows_a_moment_and_plays,
     shapes::colours_and_marks_equal_those_on_paper,
     shapes::value_travels_to_its_receiver_and_fills_it,
     shapes::partition_is_a_wall,
     shapes::values_that_break_a_claim_are_joined,
     shapes::the_sentence_of_a_violation_stays_with_its_marks,
     shapes::actor_names_contain_the_visible_text,
+    shapes::deck_with_an_earlier_player_for_shapes_still_plays,
     shapes::deck_with_the_player_for_cards_still_plays,
     animated_svg::svg_plays_every_sentence,
     space_time_diagrams::diagram_grows_with_the_run,

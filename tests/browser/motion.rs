@@ -141,8 +141,8 @@ pub async fn reduced_motion_shows_arrows(browser: &mut Browser) {
     browser
         .wait_for("document.querySelector('.stage').dataset.moving === '0'")
         .await;
-    // The answer that has arrived.
-    browser.wait_for(&format!("{arrows} === 1")).await;
+    // The request and its answer.
+    browser.wait_for(&format!("{arrows} === 2")).await;
     open_slide(browser, 5, "").await;
     // This is one script, because on a busy machine the next step comes between two commands.
     let click_and_look = format!(

@@ -52,11 +52,12 @@ async fn open_in_an_older_browser(browser: &Browser, picture: &str) {
 
 /// The colours of cards and of shapes are readable, and the menu opens and closes.
 pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
-    let [surface, client, on_accent, ink] = [
+    let [surface, client, on_accent, ink, muted] = [
         ["rgb(255, 255, 255)", "rgb(29, 32, 38)"],
         ["rgb(31, 95, 191)", "rgb(130, 177, 255)"],
         ["rgb(255, 255, 255)", "rgb(20, 22, 26)"],
         ["rgb(28, 31, 36)", "rgb(236, 234, 228)"],
+        ["rgb(77, 83, 94)", "rgb(166, 171, 180)"],
     ];
     let cards = [
         (".panel", "fill", surface),
@@ -66,9 +67,9 @@ pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
     ];
     let shapes = [
         (".shape", "fill", surface),
-        (".shape", "stroke", client),
+        (".shape", "stroke", muted),
         (".initial", "fill", ink),
-        (".label", "fill", ["rgb(91, 97, 106)", "rgb(166, 171, 180)"]),
+        (".label", "fill", muted),
     ];
     for (picture, parts) in [("cards", cards), ("shapes", shapes)] {
         open_in_an_older_browser(browser, picture).await;

@@ -61,7 +61,8 @@ const COVER: LayoutRequirements = LayoutRequirements {
 /// With the Explore panel next to the picture.
 const EXPLORED: LayoutRequirements = LayoutRequirements {
     min_fill: [(0.49, 0.26), (0.5, 0.2)],
-    min_font_px: [8.5, 3.5],
+    // The picture is only scaled down, even with ten columns of values. The panel lists these too.
+    min_font_px: [7.0, 3.5],
     ..SLIDE
 };
 const EMBEDDED: LayoutRequirements = LayoutRequirements {

@@ -34,7 +34,8 @@
       const [x, y] = middle(one);
       const away = ({ points }) => Math.min(...points.map((point) => Math.hypot(point.x - x, point.y - y)));
       const isOwn = ({ between }) => between === `${from}, ${to}` || between === `${to}, ${from}`;
-      const own = drawn.find(isOwn);
+      // A request and its reply bow apart, and away from a line that is always drawn.
+      const own = drawn.findLast(({ between }) => between === `${from}, ${to}`) ?? drawn.find(isOwn);
       if (!own) return wrong("has no line");
       const near = drawn.filter((line) => !isOwn(line)).sort((a, b) => away(a) - away(b))[0];
       if (!own.points.some((point) => point.x > one.left - 3 && point.x < one.right + 3 && point.y > one.top - 3 && point.y < one.bottom + 3)) wrong("is beside its line");

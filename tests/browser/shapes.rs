@@ -36,7 +36,7 @@ fn deck() -> &'static Path {
     FOLDER.get_or_init(|| build_deck("shapes"))
 }
 
-async fn open_at_beat(browser: &Browser, folder: &Path, state: u32, beat: u64) {
+pub async fn open_at_beat(browser: &Browser, folder: &Path, state: u32, beat: u64) {
     browser.open("about:blank").await;
     browser.open(&slide_url(folder, state)).await;
     browser.wait_for_slide(state).await;
@@ -58,7 +58,7 @@ async fn emulate(browser: &Browser, feature: &str, value: &str) {
 }
 
 /// Returns the value of `expression` for each element, called `it`, that a selector matches.
-async fn map_elements(browser: &Browser, selector: &str, expression: &str) -> Value {
+pub async fn map_elements(browser: &Browser, selector: &str, expression: &str) -> Value {
     let script = format!("[...document.querySelectorAll('{selector}')].map((it) => {expression})");
     browser.eval(&script).await
 }
@@ -154,7 +154,7 @@ pub async fn value_travels_to_its_receiver_and_fills_it(browser: &mut Browser) {
     assert!(last[2].as_f64() > first[2].as_f64(), "{places:?}");
 
     browser
-        .wait_for("!document.querySelector('.trail, .drains, [data-message]')")
+        .wait_for("!document.querySelector('.drains, [data-course=moves], [data-state=moves]')")
         .await;
     let fills = map_elements(browser, "[data-actor]", "it.dataset.fill").await;
     assert_eq!(fills, json!([fill, fill, fill]));
@@ -183,7 +183,7 @@ pub async fn still_picture_shows_the_messages_that_matter(browser: &mut Browser)
     assert_eq!(arrows, ["node 2 true", "node 3 true"]);
 
     open_at_beat(browser, deck(), CARDS, 1).await;
-    let arrows = map_elements(browser, ".arrow", "it.getTotalLength() > 20").await;
+    let arrows = map_elements(browser, ".trail .behind", "it.getTotalLength() > 20").await;
     assert_eq!(arrows, json!([true, true]), "among cards");
 }
 
@@ -305,10 +305,39 @@ pub async fn shapes_are_visible_with_forced_colours(browser: &mut Browser) {
     assert_eq!(style(browser, "[data-fill] > .chip", "fill").await, colour);
 
     let ink = style(browser, "h1", "color").await;
-    for selector in [".wall path", ".shape", ".look > .ring"] {
+    for selector in [".wall path", ".shape", ".lift.on"] {
         let stroke = style(browser, selector, "stroke").await;
         assert_eq!(stroke, ink, "{selector}");
     }
+}
+
+/// A deck that brings an edited copy of the first player for shapes plays, with its edit.
+pub async fn deck_with_an_earlier_player_for_shapes_still_plays(browser: &mut Browser) {
+    let name = format!("shape-player-{}", browser.engine.name);
+    let tests = repository_root().join("target/browser-tests");
+    let bundles = tests.join(&name).join("templates/bundles");
+    let player = include_str!("../old_templates/618d26d7/bundles/player.js");
+    fs::create_dir_all(&bundles).expect("target can be written");
+    fs::write(
+        bundles.join("player.js"),
+        format!("{player};window.edited = true;"),
+    )
+    .expect("target can be written");
+
+    let folder = build_deck(&name);
+    open_at_beat(browser, &folder, SPREAD, 2).await;
+    assert_eq!(browser.eval("window.edited").await, json!(true));
+    let shapes = map_elements(browser, "[data-actor]", "it.matches('.figure')").await;
+    assert_eq!(shapes, json!([true, true, true]));
+    browser.click("[data-do=play]").await;
+    browser
+        .wait_for("!!document.querySelector('[data-message]')")
+        .await;
+    browser
+        .play_until("document.querySelectorAll('[data-value=milk]').length === 3")
+        .await;
+    open_at_beat(browser, &folder, SPREAD, 3).await;
+    assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]));
 }
 
 /// A deck that brings the player and the style sheet from before there were shapes gets cards, and

@@ -18,7 +18,7 @@ function picture(left, right) {
     }
   }
   const frame = { x: 0, y: 0, width: 1184, height: 430 };
-  return { picture: { cards, names: [], frame, lines, rows: 1, letter: 19 }, actors };
+  return { picture: { cards, names: [], frame, lines, courses: new Map(), rows: 1, letter: 19 }, actors };
 }
 
 test("messages rest apart from each other, near their own lines", () => {
@@ -28,7 +28,7 @@ test("messages rest apart from each other, near their own lines", () => {
     // One message in each direction of some lines.
     const sent = pairs.flatMap(([a, b], nth) => (nth % 2 ? [[a, b]] : [[a, b], [b, a]]));
     const messages = sent.map(([from, to], nth) =>
-      ({ ...lineBetween(whole, from, to, [70, 32]), size: [70 + 8 * (nth % 3), 32], wish: 0.5 }));
+      ({ line: lineBetween(whole, from, to, 70), size: [70 + 8 * (nth % 3), 32], wish: 0.5 }));
     const { spots, ways } = restOf(messages, whole);
     spots.forEach(({ box }, one) => {
       const at = `message ${one} of ${left} × ${right}`;
@@ -42,7 +42,7 @@ test("messages rest apart from each other, near their own lines", () => {
 test("messages on one line keep their order", () => {
   const { picture: whole, actors: [a, b] } = picture(1, 1);
   for (const [from, to, sign] of [[a, b, -1], [b, a, 1]]) {
-    const message = { ...lineBetween(whole, from, to, [80, 32]), size: [80, 32], wish: 0.5 };
+    const message = { line: lineBetween(whole, from, to, 80), size: [80, 32], wish: 0.5 };
     const { spots } = restOf([message, message, message, message], whole);
     const places = spots.map(({ box }) => sign * box.x);
     assert.deepEqual(places, places.toSorted((one, other) => one - other));
@@ -52,7 +52,7 @@ test("messages on one line keep their order", () => {
 
 test("a message to oneself has a loop beside the actor", () => {
   const { picture: whole, actors: [a] } = picture(1, 1);
-  const own = { ...lineBetween(whole, a, a, [50, 32]), size: [50, 32], wish: 0.5 };
+  const own = { line: lineBetween(whole, a, a, 50), size: [50, 32], wish: 0.5 };
   const { spots: [{ box }], ways: [{ isShort }] } = restOf([own], whole);
   assert(!isShort && !overlaps(box, whole.cards[0], 0) && overlaps(box, whole.cards[0], 60));
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { joinName } from "../../web/player/draw/actor_name.js";
 import { chooseJoint } from "../../web/player/draw/blame.js";
-import { reversePath } from "../../web/player/draw/trail.js";
+import { bow } from "../../web/player/draw/curves.js";
 import { wallBetween } from "../../web/player/draw/wall.js";
 
 const square = (x, y) => ({ x, y, width: 80, height: 80 });
@@ -11,8 +11,9 @@ const frame = { x: 0, y: 0, width: 1000, height: 400 };
 const pictureOf = (shapes) => ({ shapes, cards: shapes, values: [], names: [], frame, letter: 20 });
 const endOf = (shape) => ({ area: shape, shape, value: shape });
 
-test("a rounded route can be drawn from its other end", () => {
-  assert.equal(reversePath("M0 0L8 0Q10 0 10 -2L10 -9"), "M10 -9L10 -2Q10 0 8 0L0 0");
+test("a request and its reply bow apart", () => {
+  assert(bow([[0, 0], [300, 0]], 20).every(([, y]) => y < 0));
+  assert(bow([[300, 0], [0, 0]], 20).every(([, y]) => y > 0));
 });
 
 test("words that cannot be seen are in parentheses, unless they come last", () => {

@@ -127,7 +127,7 @@ async function askQuestion(editor, save) {
 async function makeGame(editor, save) {
   await editor.button("Make it a game").click();
   await editor.button("Back to the story").waitFor();
-  await editor.slide.getByText("4 / 4").waitFor();
+  await editor.slide.locator(".where").getByText("4 / 4").waitFor();
   await editor.waitUntilSaved();
   await editor.clickActor("L");
   await editor.onSlide(/^update .* to follower 1/).click();

@@ -130,6 +130,7 @@ function drawForm(editor, form, view, choose) {
           ]
         : []),
     ),
+    fold("What stands out", ...controls("outline"), ...controls("hide"), ...controls("refusals")),
     fold(
       "More about the picture",
       ...[...left]

@@ -34,9 +34,12 @@ export class Overlay {
 
   #place() {
     const origin = this.#layer.getBoundingClientRect();
-    for (const [{ style }, findTarget] of this.#pinned) {
-      const box = findTarget()?.getBoundingClientRect();
-      if (!box) continue;
+    for (const [{ style, classList }, findTarget] of this.#pinned) {
+      const target = findTarget();
+      if (!target) continue;
+      // A field is translucent, and takes the place of its text.
+      target.classList.toggle("covered", classList.contains("blank"));
+      const box = target.getBoundingClientRect();
       style.left = `${box.x + box.width / 2 - origin.x}px`;
       style.top = `${box.y + box.height / 2 - origin.y}px`;
       style.setProperty("--height", `${box.height}px`);

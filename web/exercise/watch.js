@@ -6,7 +6,8 @@
 import "../player/simulation/lists.js";
 import { findAll } from "../make.js";
 import { showWhole, writeCells } from "../player/draw/cells.js";
-import { still } from "../player/draw/messages.js";
+import { still } from "../player/draw/visible_messages.js";
+import { outlinesOf } from "../player/draw/outlines.js";
 import { History } from "../player/draw/sequence_diagram.js";
 import { Stage } from "../player/draw/stage.js";
 import { timersOf } from "../player/draw/timers.js";
@@ -35,7 +36,8 @@ export class Playback {
     picture.classList.add("telling", "watched");
     scene.stories = [story];
     const played = playRun(scene, 0, telling(scene), endOf(story, Infinity));
-    const stage = new Stage(scene, picture, { History, showWhole, timersOf, wallOf, writeCells });
+    const parts = { History, outlinesOf, showWhole, timersOf, wallOf, writeCells };
+    const stage = new Stage(scene, picture, parts);
     this.#story = story;
     this.#now = endOf(story, 1) + 1;
 
@@ -43,7 +45,7 @@ export class Playback {
       const beat = this.#beat();
       // With reduced motion, each beat is shown at its end.
       const now = still.matches ? endOf(story, beat) : this.#now;
-      const since = still.matches ? endOf(story, beat - 1) : undefined;
+      const since = endOf(story, beat - 1);
       stage.draw(played, now, undefined, undefined, since, !this.#isOver(), story[2][beat - 1]);
       tell(sentences[beat - 2], `${beat - 1}/${sentences.length}`);
     };

@@ -7,7 +7,7 @@ import { counted, fill, word } from "../words.js";
 import { find, make } from "../make.js";
 import { firstChangedBeat, isDoubtful } from "./simulation/divergence.js";
 import { doable } from "./simulation/offers.js";
-import { MESSAGES_MAX } from "./draw/messages.js";
+import { MESSAGES_MAX } from "./draw/visible_messages.js";
 import { sentenceOf, storyOf, unticked } from "./simulation/story.js";
 import { changedLines } from "./simulation/strike.js";
 import { comesTrue, endOf as endOfBeat, eventsOf, saidIn } from "./simulation/story_timing.js";

@@ -6,7 +6,7 @@
  * @import { Due, Scene } from "./types.js"
  * @import { Run } from "./run.js"
  */
-import { still } from "./draw/messages.js";
+import { still } from "./draw/visible_messages.js";
 import { beatAt, endOf } from "./simulation/story_timing.js";
 import { cutOffEndpoint } from "./simulation/world.js";
 

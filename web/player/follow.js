@@ -5,7 +5,7 @@
  * @import { Actor, Happening } from "./types.js"
  */
 import { find } from "../make.js";
-import { still } from "./draw/messages.js";
+import { still } from "./draw/visible_messages.js";
 
 /** The distance that actors keep from the edges of the space, in pixels. */
 const AIR = 12;
@@ -36,7 +36,8 @@ export function followerOf() {
     const end = (isBeside ? bar.getBoundingClientRect() : text).top;
 
     const parts = [
-      [...look, ...events.flatMap(actorsOf)], [...look, latest.me], actorsOf(latest), [latest.me],
+      [...look, ...events.flatMap(actorsOf)], [...look, latest.me], actorsOf(latest),
+      ...events.toReversed().map(({ me }) => [me]), [latest.me],
     ];
 
     const places = parts.filter((actors) => actors.length).map((actors) => {
@@ -45,7 +46,10 @@ export function followerOf() {
       return { top, bottom: Math.max(...boxes.map((box) => box.bottom)) + AIR };
     });
 
-    const hasRoom = [picture, ...places].find((place) => place.bottom - place.top <= end);
+    const findFitting = (/** @type {number} */ room) =>
+      [picture, ...places].find((place) => place.bottom - place.top <= room);
+    // The air around an actor is the first thing to go.
+    const hasRoom = findFitting(end) || findFitting(end + 2 * AIR);
     const { top, bottom } = hasRoom || places[places.length - 1];
 
     // The page only scrolls as far as it must.

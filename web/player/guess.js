@@ -45,6 +45,8 @@ export function guessOf(scene, run) {
   const heading = find("h1.asks");
   const answers = findAll(".guess button");
 
+  if (heading) find(".guess")?.setAttribute("data-question", heading.children[0].textContent);
+
   const slide = `${hereNumber()}`;
   let [chosen] = guesses()[slide] || [0];
 
@@ -64,6 +66,9 @@ export function guessOf(scene, run) {
   const draw = (isInVain = false) => {
     const ended = hasEnded(scene, run, isInVain);
     const isTold = ended && !!(run.told() || run.clickedBeat());
+
+    // While the story is told, the answers would only distract from it.
+    find(".guess")?.classList.toggle("waiting", !ended && !!run.told() && run.beat() > 0);
 
     // With other lines or numbers, the headline may be false.
     heading?.classList.toggle("answered", ended && run.isWhole());

@@ -4,6 +4,7 @@
  *
  * @typedef {object} Parts
  * @property {typeof import("./buttons.js").startButtons} [startButtons]
+ * @property {typeof import("./cover.js").posterOf} [posterOf]
  * @property {typeof import("./dare.js").dareOf} [dareOf]
  * @property {typeof import("./endings.js").markEnding} [markEnding]
  * @property {typeof import("./guess.js").guessOf} [guessOf]
@@ -12,6 +13,7 @@
  * @property {typeof import("./draw/cells.js").writeCells} [writeCells]
  * @property {typeof import("./numbers.js").numbersOf} [numbersOf]
  * @property {typeof import("./numbers.js").picturesOf} [picturesOf]
+ * @property {typeof import("./draw/outlines.js").outlinesOf} [outlinesOf]
  * @property {typeof import("./switches.js").switchesOf} [switchesOf]
  * @property {typeof import("./draw/timers.js").timersOf} [timersOf]
  * @property {typeof import("./values.js").valuesOf} [valuesOf]

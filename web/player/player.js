@@ -1,7 +1,7 @@
 /**
  * Connects the picture, the run, the controls and the panels.
  *
- * @import { Act, Actor, Linked, Moment, Parts, Scene, Story, World } from "./types.js"
+ * @import { Act, Actor, Linked, Moment, Parts, Scene, Story, Timeline, World } from "./types.js"
  */
 import { fill, word } from "../words.js";
 import { markWay, WITHIN } from "../reader/go.js";
@@ -21,7 +21,6 @@ import { hintOf } from "./hint.js";
 import { fromFragment, isAsLinked } from "./simulation/link.js";
 import { listingOf } from "./listing.js";
 import { offer } from "./menu.js";
-import { still } from "./draw/messages.js";
 import { itemsOf } from "./simulation/offers.js";
 import { reminderOf } from "./reminder.js";
 import { Run, SPEEDS } from "./run.js";
@@ -148,17 +147,40 @@ function followLinks(scene, run) {
 }
 
 /**
- * With reduced motion, the result of a beat is shown at once. This is the time at which that beat
- * began.
+ * The time at which the current beat began. What has happened since then stays visible. A beat in
+ * which nothing happens comments on the one before, whose traces therefore stay.
  * @param {Run} run
+ * @param {boolean} keepsTraces
  */
-function beganAt(run) {
-  const story = still.matches && run.told();
-  return story && run.beat() ? endOfBeat(story, run.beat() - 1) : undefined;
+function beganAt(run, keepsTraces) {
+  const story = run.told();
+  if (!story || !run.beat()) return undefined;
+  let beat = run.beat();
+  run.played.advance(endOfBeat(story, beat));
+  while (keepsTraces && beat > 1 && !eventsOf(story, run.played, beat).length) beat -= 1;
+  return endOfBeat(story, beat - 1);
 }
 
 /** The current beat, if a story is told. @param {Run} run */
 const beatOf = (run) => run.told()?.[2][run.beat() - 1];
+
+/**
+ * Draws the picture, and returns the moment of the run.
+ * @param {Scene} scene
+ * @param {Stage} stage
+ * @param {Run} run
+ * @param {Actor | undefined} knower
+ * @param {[Timeline, number] | undefined} poster the moment that a cover shows instead
+ */
+function drawStage(scene, stage, run, knower, poster) {
+  const { played, now, moves } = run;
+  find("svg.stage").classList.toggle("poster", !!poster);
+  // Outlines and rings already show what has come of earlier messages.
+  const since = beganAt(run, !scene.outlines && !find("[data-diagram=ring]"));
+  if (!poster) return stage.draw(played, now, knower, run.verdict(), since, moves, beatOf(run));
+  stage.draw(...poster, undefined, undefined, poster[1]);
+  return played.at(now);
+}
 
 /**
  * Tells the presenter's window the position in the story, and the sentence that Next leads to.
@@ -177,7 +199,7 @@ function tellPresenter(scene, run, isUnsolved) {
 }
 
 /**
- * Marks what the picture shows: a story, the actors that a beat is about, or the view of one actor.
+ * Marks what the picture shows: a story, or the view of one actor.
  * Returns the actors that the beat is about.
  * @param {Scene} scene
  * @param {Story | undefined} told
@@ -192,10 +214,6 @@ function markPicture(scene, told, beat, knower) {
   svg.classList.toggle("telling", !!told && beat > 0);
 
   const look = (told && told[2][beat - 1]?.[1]) || [];
-  for (const { id, written } of scene.actors) {
-    find(`[data-actor="${written}"]`).classList.toggle("look", look.includes(id));
-  }
-
   svg.classList.toggle("known", !!knower);
   find(".under").classList.toggle("known", !!knower);
   find(".under").classList.toggle("told", !!told);
@@ -264,8 +282,7 @@ function startPlayer(parts) {
   function draw() {
     const knower = knows();
     if (changesPicture?.()) stage = new Stage(scene, find("svg.stage"), parts);
-    const moment = stage.draw(
-      run.played, run.now, knower, run.verdict(), beganAt(run), run.moves, beatOf(run));
+    const moment = drawStage(scene, stage, run, knower, poster?.());
 
     const { world, past } = moment;
     const { verdict } = run.played;
@@ -303,6 +320,7 @@ function startPlayer(parts) {
 
   const knows = knowerOf(scene, draw);
   const run = new Run(scene, draw);
+  const poster = parts.posterOf?.(scene, run);
   const drawRule = listingOf(scene, run);
   const drawGuess = parts.guessOf?.(scene, run);
   const drawHint = hintOf();

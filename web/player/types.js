@@ -101,6 +101,8 @@
  * @property {[name: string, number: number][]} [limits] the limits of the protocol
  * @property {string[]} [initials] the short names of all actors, if some have names of their own
  * @property {WirePalette} [palette] the colours of values, unless actors are drawn as cards
+ * @property {[sets: [role: number, register: number][], rolesOfMembers: number[]]} [outlines]
+ * @property {number[]} [refusals] the messages that are drawn in red
  * @property {any} [diagram] the settings of the diagram, which only its own script knows
  * @property {Constants} constants
  *

@@ -9,6 +9,7 @@
 pub mod archive;
 pub mod deck;
 pub mod draw;
+pub mod frame;
 pub mod page;
 pub mod scene;
 pub mod site;

@@ -379,7 +379,8 @@ pub(crate) fn resolve_actor_or_role(
 }
 
 /// Returns the actors to highlight in a beat without `look`: those that its conditions single out,
-/// or else those that act, receive, crash or restart in its `do`.
+/// or else those that act, receive, crash or restart in its `do`. A beat that runs on after these
+/// is about what has come of an action, and not about who began it.
 fn default_highlighted_actors(
     rules: Rules<'_>,
     until: &[Until],
@@ -394,16 +395,17 @@ fn default_highlighted_actors(
         }
     }
 
+    let runs_on = !until.is_empty();
     if actors.is_empty() {
         actors.extend(does.iter().filter_map(|intervention| match intervention {
-            Intervention::Deliver(who, ..) => (who.len() == 1).then(|| who[0]),
+            Intervention::Deliver(who, ..) => (who.len() == 1 && !runs_on).then(|| who[0]),
             Intervention::Click(click) => match &click.action {
-                RawClickAction::Do(who, ..)
-                | RawClickAction::Act(
-                    ClickAction::Act(who)
-                    | ClickAction::ActorFault(Fault::Kill, who)
-                    | ClickAction::ActorFault(Fault::Restart, who),
-                ) => Some(*who),
+                RawClickAction::Do(who, ..) | RawClickAction::Act(ClickAction::Act(who)) => {
+                    (!runs_on).then_some(*who)
+                }
+                RawClickAction::Act(ClickAction::ActorFault(Fault::Kill | Fault::Restart, who)) => {
+                    Some(*who)
+                }
                 _ => None,
             },
         }));

@@ -148,6 +148,8 @@ struct Names {
     actors: Vec<String>,
     /// The registers with a label, each with its role.
     registers: Vec<(String, String)>,
+    /// The registers that hold sets, as `role.register`.
+    sets: Vec<String>,
     /// Expressions for the numbers that the actors have.
     numbers: Vec<String>,
     /// Conditions and values that an exercise may ask about, for an actor called `one`.
@@ -203,6 +205,10 @@ impl Names {
             }
             let shown = role.registers.iter().filter(|it| it.shown.is_some());
             (self.registers).extend(shown.map(|it| (role.name.clone(), it.name.clone())));
+
+            let sets =
+                (role.registers.iter()).filter(|it| matches!(it.first, Expr::Value(Value::Set(_))));
+            (self.sets).extend(sets.map(|it| format!("{}.{}", role.name, it.name)));
 
             let numbers = (role.registers.iter())
                 .filter(|it| matches!(it.first, Expr::Value(Value::Number(_))))
@@ -336,7 +342,9 @@ impl Names {
                 suggest(&self.numbers, "count(p in peers: p.knows = news)"),
             ),
             Drive => choice(["step", "auto", "network"]),
-            Waits => toggles(&self.messages),
+            Outline => toggles(&self.sets),
+            Hide => toggles(&self.cast),
+            Waits | Refusals => toggles(&self.messages),
             Dare | Find => choice(&self.claims),
             Faults => toggles(FAULTS.iter().map(|row| row.name)),
             Start | Demo => lines(actor),

@@ -216,7 +216,7 @@ impl Lesson {
         let scene = content.scenes.iter().find(|scene| scene.name == name)?;
 
         let files = merge_with_built_in_templates(&inputs.templates, &mut Diagnostics::new());
-        let mut sheets = vec!["stage", "history", "values", "shapes"];
+        let mut sheets = vec!["stage", "history", "values", "shapes", "emphasis"];
         sheets.extend(styles::diagram_styles([scene]));
         let theme = templates::theme_file_path(&settings.theme);
         let style = Styles::new(&files, &theme).concat_with_common(&sheets);

@@ -162,6 +162,8 @@ class Recorder {
 
     extendBand(0, entries[0].me);
     const ordered = entries.filter(({ place }) => !isNaN(place)).sort((a, b) => a.place - b.place);
+    // Until an operation has its place, nothing is known but the value at the start.
+    if (bands.length && !ordered.length) bands[0].to = at + trunc((end - at + 2) / 3);
     for (const { me, bar, place } of ordered) {
       at = max(at, bar.from) + 1;
       bar.effect = { at, lane: band ? lane : undefined, order: place };

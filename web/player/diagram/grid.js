@@ -102,6 +102,13 @@ function firstIndex(rows, nCells) {
   return 1 + Math.max(0, longest + Number(isBehind) - nCells);
 }
 
+/** The first index at which two rows have different entries, or 0. @param {Row[]} rows */
+function findConflict([one, other]) {
+  const differs = (/** @type {Cell | undefined} */ entry, /** @type {number} */ at) =>
+    entry && other.entries[at] && entry.text !== other.entries[at].text;
+  return other ? one.entries.findIndex(differs) + 1 : 0;
+}
+
 /**
  * Writes the text and the colour of a cell or a column. Returns whether the text has changed.
  * @type {(box: Element, text: string, fill: string | undefined) => boolean}
@@ -159,6 +166,37 @@ function drawCells(element, { entries, pointedAt }, first, swells) {
   });
 }
 
+/** Shows the note below a row that ends in a provisional entry. @param {Element} row */
+function drawNote(row) {
+  const [note] = all(row, ".note");
+  if (!note) return;
+  const isShown = all(row, ".final, .provisional").at(-1)?.matches(".provisional");
+  setAttribute(note, "display", isShown ? undefined : "none");
+  // It is wider than the last cell.
+  const cells = all(row, ".entry").slice(0, -1);
+  const start = cells.find((it) => it.matches(".provisional")) ?? cells[cells.length - 1];
+  setAttribute(note, "x", `${start.children[0].getAttribute("x")}`);
+}
+
+/**
+ * Writes the entries that a row has lost above their cells, struck out.
+ * @type {(row: Element, now: Row["entries"], before: Row["entries"], first: number) => void}
+ */
+function drawLostEntries(row, now, before, first) {
+  for (const old of all(row, ".was")) old.remove();
+  all(row, ".entry").forEach(({ children: [rect, text] }, position) => {
+    const [old, entry] = [before, now].map((it) => it[first + position - 1]);
+    // An entry that has become final may be written in another way.
+    if (!old || old.text === entry?.text || (old.fill && old.fill === entry?.fill)) return;
+    const copy = /** @type {Element} */ (text.cloneNode());
+    copy.textContent = old.text;
+    copy.setAttribute("class", "was");
+    if (entry) copy.setAttribute("y", `${Number(rect.getAttribute("y")) - 14}`);
+    copy.toggleAttribute("data-above", !!entry);
+    row.append(copy);
+  });
+}
+
 /**
  * What screen readers say about a row, with all its entries.
  * @type {(settings: Settings, tools: Tools, me: Actor, row: Row, registers: any[]) => string}
@@ -186,10 +224,10 @@ const start = (scene, tools) => {
     return text.includes("\0") ? "–" : withDashes(text);
   };
 
-  return ({ group, moment: { world }, now, knower }) => {
+  return ({ group, moment: { world }, now, knower, before, differing = [] }) => {
     const isPlaying = now > drawnAt && now - drawnAt <= STEP_MS_MAX;
     drawnAt = now;
-    const from = [group, world, knower];
+    const from = [group, world, knower, before, differing.length];
     if (from.every((it, nth) => it === drawn[nth])) return;
     drawn = from;
 
@@ -210,6 +248,7 @@ const start = (scene, tools) => {
     const swells = isPlaying && first === drawnFirst;
     drawnFirst = first;
 
+    const conflict = findConflict(rows.filter((_, nth) => differing.includes(actors[nth])));
     fit(all(group, ".grid-row").flatMap((element, nth) => {
       const me = actors[nth];
       /** @type {{ alive: boolean, registers: any[] }} */
@@ -228,7 +267,13 @@ const start = (scene, tools) => {
         const fill = isColoured ? fillOfNumber(settings, value) : tools.palette.fillOfText(text);
         return write(box, text, fill);
       });
-      return [...columns, ...drawCells(element, rows[nth], first, swells)];
+      const cells = drawCells(element, rows[nth], first, swells);
+      const old = before && alive ? readEntries(settings, tools, me, before.actors[me.id]) : [];
+      drawLostEntries(element, rows[nth].entries, old, first);
+      drawNote(element);
+      all(element, ".entry").forEach((entry, position) =>
+        entry.classList.toggle("blamed", differing.includes(me) && first + position === conflict));
+      return [...columns, ...cells];
     }));
   };
 };

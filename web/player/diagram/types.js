@@ -3,7 +3,7 @@
  * own, which comes before the player on the pages that use it, and sets `globalThis.startDiagram`.
  * It gets the player's functions as `Tools`, because importing them would copy the evaluator.
  *
- * @import { Actor, Moment, Scene, Timeline } from "../types.js"
+ * @import { Actor, Moment, Scene, Timeline, World } from "../types.js"
  * @import { Palette } from "../draw/palette.js"
  *
  * @typedef {object} Tools
@@ -20,6 +20,8 @@
  * @property {Moment} moment
  * @property {number} now the time in the run, in milliseconds
  * @property {Actor | undefined} knower the actor whose view is shown, if the others are hidden
+ * @property {Actor[]} [differing] the actors whose disagreement breaks a claim
+ * @property {World} [before] the world at the start of the current beat, if a story is told
  *
  * @typedef {(scene: Scene, tools: Tools) => (frame: DiagramFrame) => void} StartDiagram returns the
  *   function that is called for every frame. The settings are in `scene.diagram`

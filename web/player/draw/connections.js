@@ -11,35 +11,41 @@
  * @property {number} width
  * @property {number} height
  *
- * @typedef {object} Line a line between two actors
+ * @typedef {object} Line a line from one actor to another
  * @property {string} between the names of the actors
  * @property {Point[]} corners its corners, including both ends
- * @property {boolean} [isExtra] whether it is only drawn while a message uses it
- * @property {string} [path] its path with rounded corners, if the build has drawn it
+ * @property {boolean} isExtra whether it is only drawn while a message uses it
+ * @property {string} path the data of its curve
  *
  * @typedef {object} Picture
  * @property {Box[]} cards the card of each actor
  * @property {boolean} hasShapes whether actors are drawn as shapes
  * @property {Box[]} shapes the shape of each actor
+ * @property {Box[]} badges the square around the circle of each shape, whatever its form
+ * @property {boolean[]} areSolid whether each actor has the colour of its role
+ * @property {boolean[]} areHidden whether each actor is only a point at the edge
  * @property {Box[][]} values the values of each actor
+ * @property {Box[]} labels the labels beside these values
  * @property {SVGGElement | undefined} diagram the diagram in this arrangement
  * @property {Box[]} names the names of the roles, the headers and the diagram
  * @property {Box} frame
- * @property {Map<string, Line>} lines by the names of the actors
- * @property {SVGElement} background what the lines are drawn in
+ * @property {Map<string, Line>} lines the routes from the build, by the names of their actors
+ * @property {Map<string, Line>} courses the lines that messages have followed, likewise
  * @property {number} rows the maximum number of lines in the text of a message
  * @property {number} letter the font size of names and messages
  *
  * @import { Actor } from "../types.js"
  */
 import { findAll } from "../../make.js";
-import { shape } from "./shape.js";
+import { bow, cutCorners, pathOf } from "./curves.js";
 
 /**
  * The distance that messages keep from cards: one less than in
  * crates/generator/src/draw/connection.rs, which rounds all positions.
  */
 const CLEARANCE = 6;
+/** The radius of a badge before it is scaled, as in crates/generator/src/draw/figure.rs. */
+const BADGE_RADIUS = 30;
 
 /**
  * Whether two boxes overlap or are less than `air` apart.
@@ -61,8 +67,8 @@ export const isUnobstructed = ({ cards, names, frame }, box) =>
   !names.some((name) => overlaps(name, box, 2));
 
 /**
- * The corners of a line drawn by crates/generator/src/draw/connection.rs. It has rounded corners:
- * quadratic curves whose control points are the corners.
+ * The corners of a line drawn by crates/generator/src/draw/connection.rs. They are its ends, and
+ * the control points of its quadratic curves.
  * @param {Element} path
  */
 function cornersOf(path) {
@@ -98,8 +104,6 @@ function spaceAround({ parentElement }, own, scale) {
  * @returns {Picture}
  */
 export function measure(svg, figures, layer) {
-  for (const path of svg.querySelectorAll(".extra")) path.remove();
-
   const home = /** @type {DOMMatrix} */ (layer.getScreenCTM()).inverse();
 
   /** @param {Element | null} element */
@@ -122,12 +126,20 @@ export function measure(svg, figures, layer) {
     }));
   const diagram = findAll("[data-diagram]", svg).find(({ parentNode }) => isDrawn(parentNode));
 
-  const style = getComputedStyle(layer);
+  const size = parseFloat(getComputedStyle(layer).fontSize);
   return {
     cards: figures.map((figure) => boxOf(figure.querySelector(".panel, .area, .badge"))),
     hasShapes: !!svg.querySelector(".shapes"),
     shapes: figures.map((figure) => boxOf(figure.querySelector(".shape"))),
+    badges: figures.map((figure) => {
+      const badge = /** @type {SVGGraphicsElement} */ (figure.querySelector(".badge"));
+      const { a, e, f } = home.multiply(/** @type {DOMMatrix} */ (badge.getScreenCTM()));
+      return { x: e, y: f, width: 2 * BADGE_RADIUS * a, height: 2 * BADGE_RADIUS * a };
+    }),
+    areSolid: figures.map((figure) => figure.matches(".solid")),
+    areHidden: figures.map((figure) => figure.matches(".offstage")),
     values: figures.map((figure) => findAll(".value", figure).map(boxOf)),
+    labels: findAll(".label", svg).filter(isDrawn).map(boxOf),
     diagram,
     // A fifth of a text's box is empty space above the letters, and another fifth is below them.
     names: findAll(":is(.roles, .headers) text", svg)
@@ -137,45 +149,43 @@ export function measure(svg, figures, layer) {
       .concat(findAll("[data-obstacle]", diagram ?? layer).map(boxOf)),
     frame: spaceAround(svg, boxOf(svg), home.a),
     lines: new Map(lines.map((line) => [line.between, line])),
-    background,
+    courses: new Map(),
     rows: Number(background.dataset.lines),
-    letter: parseFloat(style.getPropertyValue("--name")) || parseFloat(style.fontSize) * 0.8,
+    letter: Math.max(size * 0.8, Math.min(size, 22)),
   };
 }
 
 /**
- * The line between two actors, and whether it runs from the second to the first. If the author has
- * left it out, it is straight.
+ * The line that a message follows. If the author has left out its route, it is straight.
  * @param {Picture} picture
  * @param {Actor} from
  * @param {Actor} to
- * @param {Size} size that of the message
- * @returns {{ line: Line, isBack: boolean }}
+ * @param {number} width that of the message
+ * @returns {Line}
  */
-export function lineBetween(picture, from, to, size) {
-  const { lines, cards } = picture;
-  const shapes = picture.hasShapes ? picture.shapes : cards;
-  const [there, back] = [`${from.written}, ${to.written}`, `${to.written}, ${from.written}`];
+export function lineBetween(picture, from, to, width) {
+  const { lines, courses, cards } = picture;
+  const between = `${from.written}, ${to.written}`;
+  const known = courses.get(between);
+  if (known) return known;
 
-  const known = lines.get(there);
-  if (known) return { line: known, isBack: false };
-  const other = lines.get(back);
-  if (other) return { line: other, isBack: true };
+  const [there, back] = [lines.get(between), lines.get(`${to.written}, ${from.written}`)];
+  const centres = [from, to].map(({ id }) => /** @type {Point} */ ([cards[id].x, cards[id].y]));
+  let corners = there?.corners ?? back?.corners.toReversed() ?? centres;
+  if (from === to) corners = cutCorners(routeSelfLoop(picture, cards[from.id], width));
+  else if ((there ?? back)?.isExtra) corners = bow(corners, picture.letter);
 
-  const [a, b] = [from, to].map(({ id }) => (from === to ? cards : shapes)[id]);
-  /** @type {Point[]} */
-  const corners = from === to ? routeSelfLoop(picture, a, size) : [[a.x, a.y], [b.x, b.y]];
-  const line = { between: there, corners, isExtra: true };
-  lines.set(there, line);
-  return { line, isBack: false };
+  const line = { between, corners: cutCorners(corners), isExtra: true, path: pathOf(corners) };
+  courses.set(between, line);
+  return line;
 }
 
 /**
  * A loop beside a card, for messages that an actor sends to itself: on the outer side if there is
  * room, even if it is only long enough for the message.
- * @type {(picture: Picture, card: Box, size: Size) => Point[]}
+ * @type {(picture: Picture, card: Box, wide: number) => Point[]}
  */
-function routeSelfLoop(picture, { x, y, width, height }, [wide]) {
+function routeSelfLoop(picture, { x, y, width, height }, wide) {
   const { letter, frame } = picture;
   const outwards = x < frame.x - 1 ? -1 : 1;
   const least = CLEARANCE + 1 + wide / 2;
@@ -209,17 +219,4 @@ function routeSelfLoop(picture, { x, y, width, height }, [wide]) {
     [down ? middle + sign * down * letter : far, y + sign * right * letter];
 
   return [aside(edge, -1), aside(far, -1), aside(far, 1), aside(edge, 1)];
-}
-
-/**
- * Draws those lines that are only there while a message uses them.
- * @type {(picture: Picture, used: Set<Line>) => void}
- */
-export function drawExtra({ background }, used) {
-  for (const path of background.querySelectorAll(".extra")) path.remove();
-  for (const { between, corners, isExtra } of used) {
-    if (!isExtra) continue;
-    const path = { d: `M${corners.join("L")}`, class: "connection extra", "data-between": between };
-    background.prepend(shape("path", path));
-  }
 }

@@ -184,6 +184,14 @@ export class Figure {
     });
   }
 
+  /** The text of the tag that names its state, if it has one. */
+  #tagText() {
+    const { classList, dataset } = this.element;
+    const state = ["dead", "isolated"].find((it) => classList.contains(it)) ?? dataset.mark;
+    const tags = findAll(".tag", this.element);
+    return plain(tags.find((it) => it.dataset.for === state) ?? null);
+  }
+
   /** Tells screen readers what the figure shows, and what a click does. */
   #name() {
     if (!this.#named) return;
@@ -192,12 +200,15 @@ export class Figure {
     const initial = plain(find(".initial", this.element));
     const crashed = held.alive || isHidden ? "" : word("crashed");
     const apart = held.apart === SPLIT_OFF ? word("split_off") : word("isolated");
+    const cutOff = held.apart && !isHidden ? apart : "";
+    const tag = this.#tagText();
     const values = isHidden ? [] : this.#describeValues(held, blamed ?? []);
     const isValueBlamed = blamed?.some((register) => this.#me.registers[register]?.shown);
 
     const label = joinName([
-      [[initial, true], [called?.one || name, false], [crashed, false]],
-      [[held.apart && !isHidden ? apart : "", false]],
+      [[initial, true], [called?.one || name, false], [crashed, crashed === tag]],
+      [[cutOff, cutOff === tag]],
+      [[tag === crashed || tag === cutOff ? "" : tag, true]],
       [[blamed && !isValueBlamed ? word("breaks_claim") : "", false]],
       ...values,
       [[hasBegun ? "" : plain(find(".bubble", this.element)), true]],

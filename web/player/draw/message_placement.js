@@ -10,7 +10,6 @@
  *
  * @typedef {object} Message
  * @property {Line} line
- * @property {boolean} isBack whether it travels from the end of the line to its beginning
  * @property {Size} size
  * @property {number} wish the part of its way after which it would rest if it were alone
  * @property {number} [stop] the part of its line at which a wall stops it; that is its wish then
@@ -55,8 +54,6 @@ const OVERTAKES = 20;
 /** What it costs to be nearer to another line, and by how many units that counts. */
 const STRAYS = 50;
 const STRAYS_FROM = 2;
-/** Corners are drawn rounded, so a line passes each at about this distance. */
-const CORNER_CUT = 8;
 
 /**
  * The point after this part of a line, from 0 to 1.
@@ -111,35 +108,35 @@ function longest(all) {
  * @param {Line[]} lines all lines that are drawn
  * @returns {Way}
  */
-function wayOf({ line, isBack, size, wish, stop }, picture, lines) {
+function wayOf({ line, size, wish, stop }, picture, lines) {
   const [width, height] = size;
   const points = Array.from({ length: STEPS + 1 }, (_, nth) => along(line.corners, nth / STEPS));
   const [first, last] =
     longest(points.map(([x, y]) => isUnobstructed(picture, { x, y, width, height })));
   const [start, end] = first <= last ? [first / STEPS, last / STEPS] : [0.5, 0.5];
-  const best = stop ?? start + (end - start) * (isBack ? 1 - wish : wish);
+  const best = stop ?? start + (end - start) * wish;
 
-  const others = lines.filter((other) => other !== line);
+  // The way back, and a route that is always drawn, run right beside it.
+  const back = line.between.split(", ").reverse().join(", ");
+  const others = lines.filter(({ between }) => between !== line.between && between !== back);
   const [[x1, y1], [x2, y2]] = [points[0], points[STEPS]];
 
   /** @type {Spot[]} */
   const spots = [];
   points.forEach(([x, y], nth) => {
-    const cut = Math.max(0, ...line.corners.slice(1, -1).map(([cornerX, cornerY]) =>
-      CORNER_CUT - Math.hypot(x - cornerX, y - cornerY) / 2));
     for (const [right, down] of ASIDE) {
       const aside = /** @type {Point} */ ([right * width, down * height]);
       const box = { x: x + aside[0], y: y + aside[1], width, height };
       if (!isUnobstructed(picture, box)) continue;
 
-      const own = distance([line], box) + cut;
+      const own = distance([line], box);
       const other = distance(others, box);
       const near =
         other < own - STRAYS_FROM ? STRAYS : Math.max(0, 1 - other / picture.letter);
 
       const part = nth / STEPS;
       const cost = 2 * Math.abs(part - best) + 3 * (Math.abs(right) + Math.abs(down)) + near;
-      const ahead = ((box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1)) * (isBack ? -1 : 1);
+      const ahead = (box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1);
       spots.push({ part, aside, box, ahead, cost });
     }
   });
@@ -162,7 +159,7 @@ function middle({ corners }, [width, height]) {
  * @param {number} enough
  */
 function costAmong(messages, spots, one, spot, enough) {
-  const { line, isBack } = messages[one];
+  const { line } = messages[one];
   const { box, ahead } = spot;
   let cost = spot.cost;
   for (let other = 0; other < spots.length && cost < enough; other++) {
@@ -176,7 +173,7 @@ function costAmong(messages, spots, one, spot, enough) {
       cost += COVERS * (1 + 2 * share);
     }
 
-    if (messages[other].line !== line || messages[other].isBack !== isBack) continue;
+    if (messages[other].line !== line) continue;
     if (other < one ? its.ahead <= ahead : its.ahead >= ahead) cost += OVERTAKES;
   }
   return cost;
@@ -195,8 +192,8 @@ function waysOf(messages, picture, lines, areShort) {
   const known = new Map();
 
   return messages.map((message) => {
-    const { line, isBack, size, wish, stop } = message;
-    const key = [line.between, isBack, size, wish, stop].join();
+    const { line, size, wish, stop } = message;
+    const key = [line.between, size, wish, stop].join();
     let way = known.get(key) || (areShort ? undefined : wayOf(message, picture, lines));
     if (!way?.spots.length) {
       way = { ...wayOf({ ...message, size: short }, picture, lines), isShort: true };
@@ -250,8 +247,8 @@ function place(messages, ways, order) {
  * @type {(messages: Message[], picture: Picture) => Rest}
  */
 export function restOf(messages, picture) {
-  const used = new Set(messages.map(({ line }) => line));
-  const lines = [...picture.lines.values()].filter((line) => !line.isExtra || used.has(line));
+  const drawn = [...picture.lines.values()].filter(({ isExtra }) => !isExtra);
+  const lines = [...new Set([...drawn, ...messages.map(({ line }) => line)])];
   const order = [...messages.keys()];
 
   // Between shapes, many routes run close together. If the messages pile up there, their colours
@@ -293,18 +290,13 @@ export function restOf(messages, picture) {
   return all.misplaced.length ? rest : all;
 }
 
-/** The line of a message, from its sender to its receiver. @param {Message} message */
-export const cornersOf = ({ line: { corners }, isBack }) =>
-  isBack ? corners.toReversed() : corners;
-
 /**
  * How far along its line a message is after this part of its way; both are from 0 to 1. Halfway, it
  * is at its resting place.
- * @type {(message: Message, way: Pick<Way, "start" | "end">, spot: Spot, part: number) => number}
+ * @type {(way: Pick<Way, "start" | "end">, spot: Spot, part: number) => number}
  */
-export function fractionOf({ isBack }, { start, end }, { part: stop }, part) {
-  const [from, to] = isBack ? [end, start] : [start, end];
-  return stop + ((part < 0.5 ? from : to) - stop) * Math.abs(2 * part - 1);
+export function fractionOf({ start, end }, { part: stop }, part) {
+  return stop + ((part < 0.5 ? start : end) - stop) * Math.abs(2 * part - 1);
 }
 
 /**
@@ -313,6 +305,6 @@ export function fractionOf({ isBack }, { start, end }, { part: stop }, part) {
  */
 export function placeOf(message, way, spot, part) {
   const near = 1 - Math.abs(2 * part - 1);
-  const [x, y] = along(message.line.corners, fractionOf(message, way, spot, part));
+  const [x, y] = along(message.line.corners, fractionOf(way, spot, part));
   return [x + spot.aside[0] * near, y + spot.aside[1] * near];
 }

@@ -3,19 +3,20 @@
  *
  * @import { Envelope, Scene } from "../types.js"
  * @import { Picture, Size } from "./connections.js"
- * @import { Palette } from "./palette.js"
- * @import { Trail } from "./trail.js"
+ * @import { Seen } from "./visible_messages.js"
  *
  * @typedef {"moves" | "held" | "waits" | "lost" | "arrived"} State
  */
 import { ABOUT, makeClickable } from "./clickable.js";
 import { clickOf, doableTo } from "../simulation/offers.js";
-import { setData } from "./palette.js";
 import { shape } from "./shape.js";
 import { carriedBy, textOf } from "../simulation/story.js";
 
 /** The minimum number of characters in a text that is broken into two lines. */
-const WRAP_CHARS_MIN = 10;
+const WRAP_CHARS_MIN = 12;
+
+/** Chinese and Japanese letters. They are twice as wide, and a line may end before each. */
+const SQUARE = /[\u3041-\u9fff]/g;
 
 /**
  * Splits a text into lines, which are written in the same direction: near its middle if it may have
@@ -23,24 +24,22 @@ const WRAP_CHARS_MIN = 10;
  * @type {(text: string, count: number) => string[]}
  */
 function wrapMessageText(text, count) {
-  const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
-  if (count < 2 || [...text].length < WRAP_CHARS_MIN || !spaces.length) return [text];
+  /** @param {string} part */
+  const length = (part) => [...part.replace(SQUARE, "##")].length;
+  const breaks = [...text.matchAll(/ |(?!^)[\u3041-\u9fff]/g)].map(({ index }) => index);
+  if (count < 2 || length(text) < WRAP_CHARS_MIN || !breaks.length) return [text];
 
   /** @param {number} at */
-  const longest = (at) => Math.max(at, text.length - at - 1);
-  const at = spaces.reduce((best, other) => (longest(other) < longest(best) ? other : best));
+  const longest = (at) => Math.max(length(text.slice(0, at)), length(text.slice(at).trimStart()));
+  const at = breaks.reduce((best, other) => (longest(other) < longest(best) ? other : best));
   // The second line may begin with a foreign word.
   const mark = /^\P{L}*[\u0590-\u08ff]/u.test(text) ? "\u200f" : "";
   // A space without width keeps the words apart for whatever reads the text, and moves nothing.
-  return [`${text.slice(0, at)}\u200b`, mark + text.slice(at + 1)];
+  return [`${text.slice(0, at)}\u200b`, mark + text.slice(at).trimStart()];
 }
 
 export class Pill {
   group;
-  /** Shown instead of motion, among cards. @type {SVGGraphicsElement | undefined} */
-  arrow;
-  /** Its route, among shapes. @type {Trail | undefined} */
-  trail;
   /** Its whole text. */
   says;
   /** Its size with this text. @type {Size} */
@@ -54,27 +53,27 @@ export class Pill {
   /** What it was last written and sized for. @type {any[]} */
   #drawn = [];
   #isShort = false;
+  /** Whether it is a copy without a text. @type {boolean | undefined} */
+  #isDot;
 
   /**
    * @param {Scene} scene
    * @param {Envelope} envelope
-   * @param {string} colour that of its sender
-   * @param {Palette} palette
+   * @param {Record<string, string>} style the attributes that give it its colours
    */
-  constructor(scene, envelope, colour, palette) {
+  constructor(scene, envelope, style) {
     const { from, to, name, nth } = envelope;
     this.#scene = scene;
     this.says = textOf(scene, envelope);
     this.#called = `${this.says} from ${from.name} to ${to.name}`;
     this.group = shape("g", {
-      class: colour,
+      ...style,
       "data-message": scene.program.messages[name],
       "data-from": from.written,
       "data-to": to.written,
       "data-nth": nth,
     });
 
-    setData(this.group, "fill", palette.fillOfMessage(envelope, this.says));
     this.group.append(this.#panel, this.#text);
     const ids = [from.id, to.id, nth];
     const carries = () => carriedBy(scene, envelope);
@@ -96,14 +95,17 @@ export class Pill {
   /**
    * Writes its text. Returns whether it has to be measured again, which happens after all pills
    * have been written.
-   * @type {(state: State, picture: Picture) => boolean}
+   * @type {(seen: Seen, picture: Picture) => boolean}
    */
-  write(state, picture) {
-    if (this.#drawn[0] === state && this.#drawn[1] === picture) return false;
+  write({ state, isRepeated: isDot = false }, picture) {
+    const isSame = this.#drawn[0] === state && this.#isDot === isDot;
+    if (isSame && this.#drawn[1] === picture) return false;
     this.#drawn = [state, picture];
+    this.#isDot = isDot;
     this.group.dataset.state = state;
-    this.#lines =
-      wrapMessageText(state === "lost" ? `✕\u00a0${this.says}` : this.says, picture.rows);
+    this.group.classList.toggle("dot", isDot);
+    const parts = [state === "lost" && "✕", !isDot && this.says].filter(Boolean);
+    this.#lines = wrapMessageText(parts.join("\u00a0"), picture.rows);
     this.#spell(this.#lines);
 
     const can = /moves|held/.test(state) ? clickOf(this.#scene, this.#can()) : undefined;
@@ -115,7 +117,9 @@ export class Pill {
   /** @param {number} letter the font size */
   measure(letter) {
     const width = Math.ceil(this.#text.getBBox().width + letter);
-    this.size = [width, Math.ceil(this.#lines.length * letter * 1.2 + letter / 2)];
+    const height = Math.ceil(this.#lines.length * letter * 1.2 + letter / 2);
+    const dot = Math.ceil(letter * (this.#lines[0] ? 1.5 : 0.9));
+    this.size = this.#isDot ? [dot, dot] : [width, height];
   }
 
   /**
@@ -135,11 +139,5 @@ export class Pill {
     const row = height / (isShort ? 1 : this.#lines.length);
     const panel = { x: -width / 2, y: -height / 2, width, height, rx: row / 2 };
     for (const [name, value] of Object.entries(panel)) this.#panel.setAttribute(name, `${value}`);
-  }
-
-  remove() {
-    this.trail?.group.remove();
-    this.group.remove();
-    this.arrow?.remove();
   }
 }

@@ -10,7 +10,7 @@ import { pictured, same, withDashes } from "../simulation/evaluate.js";
 import { textOf } from "../simulation/story.js";
 import { overlaps } from "./connections.js";
 import { fillOfLabel } from "./label_colour.js";
-import { gone, still } from "./messages.js";
+import { gone, still } from "./visible_messages.js";
 import { Palette } from "./palette.js";
 import { shape } from "./shape.js";
 

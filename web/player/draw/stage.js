@@ -9,6 +9,7 @@
 import { find, findAll } from "../../make.js";
 import { findBlame, jointOf } from "./blame.js";
 import { measure } from "./connections.js";
+import { drawReplacedValues, emphasize } from "./emphasis.js";
 import { Figure, fit } from "./figure.js";
 import { MISSING, same, show, text, valueOrMissing } from "../simulation/evaluate.js";
 import { seenBy } from "../simulation/knowledge.js";
@@ -16,6 +17,7 @@ import { Messages } from "./messages.js";
 import { doable } from "../simulation/offers.js";
 import { Palette } from "./palette.js";
 import { move, shape } from "./shape.js";
+import { lastWave, sinceLastPause, still } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
@@ -39,6 +41,12 @@ export class Stage {
   #blame;
   /** Draws a partition, if actors are shapes. */
   #drawWall;
+  /** Draws the sets that the scene outlines. */
+  #drawOutlines;
+  /** The values that the current beat has replaced. */
+  #replaced = shape("g", { class: "replaced", "aria-hidden": "true" });
+  /** The recent arrivals whose messages stay visible. @type {Happening[]} */
+  #arrivals = [];
   /** Draws the diagram, if the scene has one. */
   #drawDiagram;
   /** Updates the entries of a list that the reader looks at. */
@@ -73,10 +81,12 @@ export class Stage {
     // Messages are drawn below the actors, so that none ever covers a card.
     find(".roles", svg).before(this.#messages.group);
     if (find(".shapes", svg) && !lines.length) {
-      const [wall, blame] = ["wall", "blame"]
+      const [outlines, wall, labels, blame] = ["sets", "wall", "sets", "blame"]
         .map((name) => shape("g", { class: name, "aria-hidden": "true" }));
-      this.#messages.group.before(wall);
-      find(".world", svg).append(blame);
+      this.#messages.group.before(outlines, wall);
+      find(".world", svg).append(labels, this.#replaced, blame);
+      for (const opening of findAll(".opening", svg)) opening.remove();
+      this.#drawOutlines = parts.outlinesOf?.([outlines, labels], scene, this.#figures);
       this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawJoint = jointOf(blame, this.#figures);
     }
@@ -94,10 +104,12 @@ export class Stage {
     }
 
     // The arrangement changes when a phone is rotated, a panel opens, or a frame is displayed.
-    new ResizeObserver(() => {
+    const measureAgain = () => {
       this.#picture = null;
       if (this.#latest) this.draw(...this.#latest);
-    }).observe(svg);
+    };
+    new ResizeObserver(measureAgain).observe(svg);
+    document.fonts.addEventListener("loadingdone", measureAgain);
   }
 
   /** Whether the picture marks values that break a claim. */
@@ -133,7 +145,7 @@ export class Stage {
     const { past } = moment;
     const recent = past.slice(past.findLastIndex((event) => event.at <= since) + 1);
 
-    const written = this.#drawActors(run, moment, recent, now, knower, turn);
+    const written = this.#drawActors(run, moment, recent, now, knower, turn, beat);
     this.#svg.dataset.time = `${Math.floor(now)}`;
 
     // All changes are made above this line, because measuring after each change would force a new
@@ -142,26 +154,48 @@ export class Stage {
     const picture = this.#picture ||= this.#measure();
     if (!picture) return moment;
 
-    fit(isNew ? this.#figures.flatMap(({ labels }) => [...labels.values()]) : written);
-    if (written.length) this.#drawWhole?.();
+    fit(isNew ? this.#figures.flatMap(({ labels }) => [...labels.values()]) : written ?? []);
+    if (written?.length) this.#drawWhole?.();
+    const first = beat && !knower ? recent[0] : undefined;
+    if (written || isNew) {
+      drawReplacedValues(this.#replaced, this.#scene, this.#figures, first, picture);
+    }
 
     this.#drawTimers?.(run, moment, now, knower);
-    const withSign = this.#drawJoint?.(this.#blame, picture) ?? picture;
+    const outlined = this.#drawOutlines?.(moment.world, picture, knower) ?? picture;
+    const withSign = this.#drawJoint?.(this.#blame, outlined) ?? outlined;
     const side = this.#drawWall?.(knower ? undefined : moment.world, picture);
-    if (picture.diagram) this.#drawDiagram?.({ group: picture.diagram, run, moment, now, knower });
+    const [group, before] = [picture.diagram, first?.before];
+    const differing = this.#blame?.differ ? this.#blame.who : [];
+    if (group) this.#drawDiagram?.({ group, run, moment, now, knower, before, differing });
 
     // No actor knows that a message was lost.
-    const [seen, lost] = knower ? [seenBy(moment, knower), []] : [moment, recent];
+    const seen = knower ? seenBy(moment, knower) : moment;
+    const ended = knower ? [] : recent.filter((it) => this.#staysVisible(it, now));
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
-    const weigh = (/** @type {Happening} */ event) => this.#weigh(event, beat);
+    // Messages recede that were sent before the sentence, or before its own message arrived.
+    const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
+    const context = { picture: withSign, colourOf, side, focusAt };
     if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower);
-    else this.#messages.draw(seen, lost, now, moves, { picture: withSign, colourOf, weigh, side });
+    else this.#messages.draw(seen, ended, now, moves, context);
     return moment;
   }
 
   /**
+   * Whether the message of a recent event is still drawn. A loss soon makes way for arrivals of
+   * another kind, unless somebody has caused it.
+   * @type {(event: Happening, now: number) => boolean}
+   */
+  #staysVisible(event, now) {
+    if (!event.lost) return this.#arrivals.includes(event);
+    const { envelope = event.envelope } = this.#arrivals[0] ?? {};
+    const isOfSameKind = envelope?.name === event.envelope?.name;
+    return event.what === "drop" || now - event.at < FRESH_MS || isOfSameKind;
+  }
+
+  /**
    * How much the arrival of a message has to do with a beat. It counts most if the beat waits for
-   * it, then if its effect can be seen, and then if the beat is about its receiver.
+   * it, then if the beat is about its receiver, and then if its effect can be seen.
    * @type {(event: Happening, beat?: Beat) => number}
    */
   #weigh({ me, envelope, before, world }, [, look, until] = [0, [], []]) {
@@ -169,27 +203,28 @@ export class Stage {
     const [old, now] = [before, world].map(({ actors }) => actors[me.id].registers);
     const isVisible = [...this.#figures[me.id].labels.keys(), this.#palette.sourceOf(me) ?? -1]
       .some((register) => !same(old[register], now[register]));
-    return 4 * Number(isAwaited) + 2 * Number(isVisible) + Number(look.includes(me.id));
+    return 4 * Number(isAwaited) + 2 * Number(look.includes(me.id)) + Number(isVisible);
   }
 
   /**
    * Draws the actors and the lines between them, unless they are still the same. Returns the
-   * registers that have been written.
+   * registers that have been written, or nothing if all is the same.
    * @param {Timeline} run
    * @param {Moment} moment
    * @param {Happening[]} recent
    * @param {number} now
    * @param {Actor | undefined} knower
    * @param {Verdict | undefined} turn
-   * @returns {Element[]}
+   * @param {Beat | undefined} beat
+   * @returns {Element[] | undefined}
    */
-  #drawActors(run, moment, recent, now, knower, turn) {
+  #drawActors(run, moment, recent, now, knower, turn, beat) {
     const { past, world, flying } = moment;
     const stops = run.stopped || run.cut;
     const isOver = !!stops && !stops.isRound && now >= stops.at;
 
-    const all = [run, past.length, recent.length, isOver, !!turn, knower];
-    if (same(all, this.#drawn)) return [];
+    const all = [run, past.length, recent.length, isOver, !!turn, beat?.[0], knower];
+    if (same(all, this.#drawn)) return undefined;
 
     const before = this.#drawn.at(-1);
     this.#drawn = all;
@@ -214,6 +249,13 @@ export class Stage {
       const isNew = figure.draw(world.actors[me.id], own, look);
       return isNew ? [...figure.labels.values()] : [];
     });
+
+    // In free play, they would be a trace of everything, unless nothing moves.
+    const weigh = (/** @type {Happening} */ event) => this.#weigh(event, beat);
+    const { travelMs } = this.#scene.constants;
+    const causes = beat || still.matches ? sinceLastPause(recent, travelMs) : [];
+    this.#arrivals = lastWave(causes, weigh, Number(!!beat?.[1].length));
+    emphasize(this.#svg, this.#figures, beat, this.#arrivals);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>

@@ -9,6 +9,7 @@
  *
  * @typedef {(point: Point) => number} Side negative on one side of a wall, positive on the other
  */
+import { word } from "../../words.js";
 import { SPLIT_OFF } from "../simulation/world.js";
 import { shape } from "./shape.js";
 
@@ -97,6 +98,8 @@ export function wallOf(layer, actors) {
     const { pieces, side } = wallBetween(some, others, routes, picture);
     const d = pieces.map((piece) => `M${piece.map((it) => it.map((n) => n.toFixed(1))).join("L")}`);
     layer.append(shape("path", { d: d.join("") }));
+    const [x, y] = pieces[0]?.[0] ?? [];
+    if (pieces.length) layer.append(shape("text", { x, y, dy: ".35em" }, word("partition")));
     return (drawn.side = side);
   };
 }

@@ -17,17 +17,19 @@ use crate::draw::markup;
 use crate::draw::measure::WordWidths;
 use crate::draw::message_placement::polyline_length;
 use crate::draw::number::format_two_decimals_max;
+use crate::draw::outline::draw_outlines;
 use crate::draw::sequence_diagram;
-use crate::draw::shapes::figure::{self as shapes, with_fill};
+use crate::draw::shape_parts;
 use crate::draw::trajectories::{self, Trajectories, Trajectory, Waypoint};
 use crate::draw::viewport::PRINT_FRAME;
 use crate::draw::wall::draw_wall;
-use crate::draw::{connection, figure, measure, stage, to_inline_svg};
+use crate::draw::{connection, emphasis, figure, measure, messages, stage, to_inline_svg};
+use crate::frame::describe;
+use crate::frame::key_frames::{snapshot_scene, subjects_of_beat};
+use crate::frame::overlay::{Overlay, OverlayFinder};
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
-use crate::scene::picture::describe;
-use crate::scene::picture::key_frames::{snapshot_scene, subjects_of_beat};
-use crate::scene::picture::overlay::{Overlay, OverlayFinder};
+use crate::scene::picture::flight::FlightStatus;
 use crate::scene::picture::palette::{Fill, Palette, find_word};
 use crate::scene::play::Play;
 use crate::words;
@@ -261,6 +263,7 @@ struct AnimatedStory<'a> {
     /// The marks on the cause of a violation, and the walls of partitions, with their times.
     blames: Vec<(Range<u32>, Group)>,
     walls: Vec<(Range<u32>, Group)>,
+    outlines: Vec<(Range<u32>, Group)>,
     /// The bounding box of everything.
     bounds: Rect,
 }
@@ -291,7 +294,20 @@ impl<'a> AnimatedStory<'a> {
         };
 
         let walls = (partitions.into_iter())
-            .map(|(time, partition)| (time, draw_wall(partition, &space)))
+            .map(|(time, partition)| {
+                (
+                    time,
+                    draw_wall(partition, scene.words.text("partition"), &space),
+                )
+            })
+            .collect();
+        let outlines =
+            intervals_with_constant_key(&overlays, whole.clone(), |it| it.outlines.clone());
+        let outlines = outlines
+            .into_iter()
+            .filter(|(_, it)| !it.outlines.is_empty());
+        let outlines = outlines
+            .map(|(time, it)| (time, draw_outlines(scene, &it.outlines, &mut space.clone())))
             .collect();
         let mut bounds = space.bounds;
         let mut blames = Vec::new();
@@ -313,6 +329,7 @@ impl<'a> AnimatedStory<'a> {
             flights,
             blames,
             walls,
+            outlines,
             bounds,
         }
     }
@@ -328,7 +345,7 @@ impl<'a> AnimatedStory<'a> {
             ..
         } = self;
 
-        let mut world = stage::root_group_scaled_to_width(arrangement, arrangement.size.width).add(
+        let mut world = stage::root_group(arrangement).add(
             stage::draw_cluster_box_and_connections(&snapshots[0].1, arrangement, false),
         );
 
@@ -343,6 +360,15 @@ impl<'a> AnimatedStory<'a> {
             world = world.add(group);
         }
 
+        // A lifted row lies behind everything, and a border on top of its card.
+        let highlights =
+            draw_actor_highlights_per_beat(snapshots, play, looks, arrangement, keyframes);
+        let (behind, on_top) = match arrangement.shapes {
+            Some(_) => (highlights, Group::new()),
+            None => (Group::new(), highlights),
+        };
+        world = world.add(behind);
+
         // A diagram is drawn again whenever it changes.
         let diagram = |scene: &Scene| diagram::draw(scene, looks, arrangement);
         let markup = |scene: &Scene| {
@@ -355,20 +381,14 @@ impl<'a> AnimatedStory<'a> {
                 world = world.add(keyframes.show_during(diagram, &span, false));
             }
         }
-        if let Some(headers) = shapes::draw_headers(scene, arrangement) {
+        if let Some(headers) = shape_parts::draw_headers(scene, arrangement) {
             world = world.add(headers);
         }
 
-        for (time, wall) in &self.walls {
-            world = world.add(keyframes.show_during(wall.clone(), time, false));
+        for (time, part) in self.outlines.iter().chain(&self.walls) {
+            world = world.add(keyframes.show_during(part.clone(), time, false));
         }
-        // A halo lies behind its shape, and a border on top of its card.
-        let highlights = draw_actor_highlights_per_beat(scene, play, looks, arrangement, keyframes);
-        let (behind, on_top) = match arrangement.shapes {
-            Some(_) => (highlights, Group::new()),
-            None => (Group::new(), highlights),
-        };
-        world = world.add(behind).add(self.draw_messages(keyframes));
+        world = world.add(self.draw_messages(keyframes));
 
         for actor in scene.cast.actors() {
             world = world.add(draw_animated_actor(
@@ -388,39 +408,23 @@ impl<'a> AnimatedStory<'a> {
         world
     }
 
-    /// Draws every message while it is in flight, and for a while after it was lost. Among shapes,
-    /// it leaves a trail. Among cards, it gets a connection for that time if the picture has none.
+    /// Draws every message with its trail while it is in flight, and for a while after it was lost.
     fn draw_messages(&self, keyframes: &mut Keyframes) -> Group {
         let mut lines = Group::new();
         let mut pills = Group::new();
 
         for trajectory in &self.flights.messages {
-            let has_trail = self.arrangement.shapes.is_some();
-            if !has_trail && !trajectory.is_line_permanent {
-                let line = Path::new()
-                    .set("class", "connection")
-                    .set("d", connection::rounded_path_data(&trajectory.line));
-                lines = lines.add(keyframes.show_during(
-                    Group::new().add(line),
-                    &trajectory.time,
-                    false,
-                ));
-            }
-
             // A moving message is drawn at the origin, and its keyframes translate it.
             let mut rect = trajectory.rect_at(trajectory.time.start);
             if !trajectory.is_lost {
                 (rect.x, rect.y) = (0, 0);
             }
 
-            let class = self
-                .looks
-                .look_of_actor(&self.scene.cast, trajectory.from)
-                .class;
+            let flight = &trajectory.flight;
+            let style = |group| messages::with_message_style(group, self.scene, self.looks, flight);
             let scale = self.flights.scale_percent;
-            let pill =
-                stage::draw_message_pill(&trajectory.label, class, rect, scale, &self.arrangement);
-            let pill = with_fill(pill, trajectory.fill);
+            let pill = messages::draw_message_pill(&flight.label, rect, scale, &self.arrangement);
+            let pill = style(pill);
 
             let now = trajectory.waypoint_at(keyframes.poster_ms);
             let (pill, trail) = if trajectory.is_lost {
@@ -429,7 +433,7 @@ impl<'a> AnimatedStory<'a> {
                 (group.clone().add(pill.set("data-state", "lost")), group)
             } else {
                 // The trail shares the keyframes of the pill, but its class keeps it in place.
-                let name = keyframes.add_movement(trajectory, has_trail);
+                let name = keyframes.add_movement(trajectory);
                 let [moving, trail] = ["timed moves", "timed moves trails"]
                     .map(|class| keyframes.group_with_animation(class, &name, &trajectory.time));
                 // The attribute places the message in the poster frame. The animation overrides it.
@@ -437,10 +441,8 @@ impl<'a> AnimatedStory<'a> {
                 (moving.add(pill), trail)
             };
             pills = pills.add(pill);
-            if has_trail {
-                let trail = trail.set("stroke-dashoffset", now.distance_left);
-                lines = lines.add(trail.add(draw_trail(trajectory, class)));
-            }
+            let trail = trail.set("stroke-dashoffset", now.distance_left);
+            lines = lines.add(trail.add(style(draw_trail(trajectory, &self.arrangement))));
         }
 
         lines.add(pills)
@@ -449,16 +451,19 @@ impl<'a> AnimatedStory<'a> {
 
 /// Draws the line of a message as one long dash, which an inherited `stroke-dashoffset` shortens to
 /// the way that the message has come. Dots show the rest, unless it is lost.
-fn draw_trail(trajectory: &Trajectory, role_class: &str) -> Group {
-    let line = Path::new().set("d", connection::rounded_path_data(&trajectory.line));
-    let mut group = Group::new().set("class", role_class);
-    if !trajectory.is_lost && !trajectory.is_line_permanent {
-        let dots = line.clone().set("class", "trail ahead");
+fn draw_trail(trajectory: &Trajectory, arrangement: &Arrangement) -> Group {
+    let line = Path::new().set("d", connection::curve_path_data(&trajectory.line));
+    let mut group = Group::new().set("class", "trail");
+    if trajectory.is_lost {
+        group = group.set("data-course", FlightStatus::Lost.name());
+    } else {
+        let dots = line.clone().set("class", "ahead");
         group = group.add(dots.set("stroke-dashoffset", 0));
+        group = group.add(messages::draw_arrowhead(&trajectory.line, arrangement));
     }
     let length = polyline_length(&trajectory.line).round() as i32;
     let dashes = format!("{length} {}", 2 * length);
-    group.add(line.set("class", "trail").set("stroke-dasharray", dashes))
+    group.add(line.set("class", "behind").set("stroke-dasharray", dashes))
 }
 
 /// Returns the sentence of each beat, followed by the verdict if the run reaches one in that beat.
@@ -482,7 +487,7 @@ fn snapshots_after_each_event(scene: &Scene, play: &Play) -> (Timed<Scene>, Time
     let finder = OverlayFinder::new(scene, play);
     let mut world = play.opening.clone();
     let mut snapshots = vec![(0, snapshot_scene(scene, play, &world, 0))];
-    let mut overlays = vec![(0, finder.find(&world, 0))];
+    let mut overlays = vec![(0, finder.find(&snapshots[0].1, &world, 0))];
     for event in play.story.events() {
         let _ = world.apply(play.rules(), event.step);
         let now = event.time_ms;
@@ -492,7 +497,10 @@ fn snapshots_after_each_event(scene: &Scene, play: &Play) -> (Timed<Scene>, Time
             overlays.pop();
         }
         snapshots.push((now, snapshot_scene(scene, play, &world, now)));
-        overlays.push((now, finder.find(&world, now)));
+        overlays.push((
+            now,
+            finder.find(&snapshots[snapshots.len() - 1].1, &world, now),
+        ));
     }
     (snapshots, overlays)
 }
@@ -601,7 +609,7 @@ impl Keyframes {
 
     /// Adds an animation in which a message fades in, follows its trajectory, and fades out.
     /// Returns its name.
-    fn add_movement(&mut self, trajectory: &Trajectory, has_trail: bool) -> String {
+    fn add_movement(&mut self, trajectory: &Trajectory) -> String {
         let Trajectory {
             waypoints, time, ..
         } = trajectory;
@@ -633,7 +641,7 @@ impl Keyframes {
             let first = if index == 0 { "0%," } else { "" };
             let last = if index + 1 == count { ",to" } else { "" };
             let when = self.keyframe_percentage(waypoint.time_ms);
-            let declarations = waypoint_to_css(*waypoint, has_trail);
+            let declarations = waypoint_to_css(*waypoint);
             let _ = write!(self.css, "{first}{when}{last}{{{declarations}}}");
         }
         self.css.push('}');
@@ -642,16 +650,14 @@ impl Keyframes {
 }
 
 /// Returns the declarations that put a message, and the end of its trail, at a waypoint.
-fn waypoint_to_css(waypoint: Waypoint, has_trail: bool) -> String {
+fn waypoint_to_css(waypoint: Waypoint) -> String {
     let Point { x, y } = waypoint.position;
     let mut css = format!("transform:translate({x}px,{y}px)");
     if waypoint.size_percent != 100 {
         let size = format_two_decimals_max(f64::from(waypoint.size_percent) / 100.0);
         let _ = write!(css, " scale({size})");
     }
-    if has_trail {
-        let _ = write!(css, ";stroke-dashoffset:{}px", waypoint.distance_left);
-    }
+    let _ = write!(css, ";stroke-dashoffset:{}px", waypoint.distance_left);
     css
 }
 
@@ -672,7 +678,7 @@ fn draw_animated_actor(
     let state = |scene: &Scene| {
         let faults = (scene.dead.contains(&actor), scene.isolated.contains(&actor));
         let fill = scene.palette.fill_of_actor(scene, actor);
-        (faults, fill, shapes::mark_of_actor(scene, actor))
+        (faults, fill, shape_parts::mark_of_actor(scene, actor))
     };
 
     for (span, scene) in intervals_with_constant_key(snapshots, 0..keyframes.duration_ms, state) {
@@ -723,7 +729,7 @@ fn intervals_with_constant_key<S, T: PartialEq>(
 
 /// Highlights the actors that a sentence is about, while that sentence is shown.
 fn draw_actor_highlights_per_beat(
-    scene: &Scene,
+    snapshots: &[(u32, Scene)],
     play: &Play,
     looks: &RoleLooks,
     arrangement: &Arrangement,
@@ -732,10 +738,13 @@ fn draw_actor_highlights_per_beat(
     let mut group = Group::new();
 
     for index in 0..play.story.beats.len() {
-        for actor in subjects_of_beat(scene, play, index) {
+        let time = beat_interval_ms(play, index, keyframes.duration_ms);
+        let last_until = |end: u32| snapshots.partition_point(|(at, _)| *at <= end).max(1) - 1;
+        let [before, scene] = [time.start, time.end].map(|it| &snapshots[last_until(it)].1);
+        for actor in subjects_of_beat(play, index, [before, scene]) {
             group = group.add(keyframes.show_during(
-                stage::draw_highlight(scene, looks, arrangement, actor),
-                &beat_interval_ms(play, index, keyframes.duration_ms),
+                emphasis::draw_highlight(scene, looks, arrangement, actor),
+                &time,
                 false,
             ));
         }
@@ -838,8 +847,6 @@ fn colour_values_in_line(line: &str, values: &[(&str, Fill)]) -> Text {
 
 /// Wraps a text into as few lines as possible, all of about the same length.
 fn wrap_into_even_lines(text: &str, font_size: i32) -> Vec<String> {
-    // `measure` assumes bold text, and regular text is about a tenth narrower.
-    let font_size = font_size * 9 / 10;
     let words = WordWidths::measure(text);
     let widest = WIDTH - 4 * MARGIN;
     let fewest = words.count_wrapped_lines(font_size, widest);
@@ -869,18 +876,18 @@ fn draw_numbered_transcript(
         .iter()
         .map(|sentence| WordWidths::measure(sentence))
         .collect();
-    // The line height is 5/4, and 9/10 converts from bold to regular widths.
+    // The line height is 5/4.
     let fits = |size: &i32| {
         let lines = words
             .iter()
-            .map(|sentence| sentence.count_wrapped_lines(size * 9 / 10, width));
+            .map(|sentence| sentence.count_wrapped_lines(*size, width));
         i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < available
     };
     // If even a font of 6 units does not fit, the list overflows.
     let size = (6..=SUBTITLE_FONT.0).rev().find(fits).unwrap_or(6);
     let lines = numbered
         .iter()
-        .flat_map(|text| measure::wrap_text(text, size * 9 / 10, width));
+        .flat_map(|text| measure::wrap_text(text, size, width));
 
     let edge = if is_right_to_left {
         WIDTH - 2 * MARGIN

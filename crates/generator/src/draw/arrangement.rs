@@ -12,11 +12,13 @@ pub struct Arrangement {
     pub font: FontMetrics,
     /// The card of each role.
     pub cards: Vec<Card>,
+    /// The cards of the actors whose layout differs from that of their role, as in a circle.
+    pub own_cards: BTreeMap<Actor, Card>,
     /// The bounding box of each actor, including its speech bubble.
     pub actor_rects: BTreeMap<Actor, Rect>,
     /// The lines along which messages travel.
     pub connections: Vec<Connection>,
-    /// The anchor of each role's name: the middle of its column, or the start of its row.
+    /// The centre of each role's name.
     pub name_positions: Vec<Point>,
     /// The box around some roles, if there is one.
     pub cluster: Option<Rect>,
@@ -35,8 +37,8 @@ pub struct Arrangement {
 /// The positions of the parts that only shapes have.
 #[derive(Clone, Debug, Default)]
 pub struct ShapeLayout {
-    /// The cards of the actors whose layout differs from that of their role, as in a circle.
-    pub mirrored_cards: BTreeMap<Actor, Card>,
+    /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
+    pub rows: BTreeMap<Actor, Rect>,
     /// The bounding boxes of the headers, by role and by position among its visible registers.
     pub headers: BTreeMap<(usize, usize), Rect>,
     /// The parts of a diagram that messages must not cover, if it has no area of its own.
@@ -48,11 +50,14 @@ pub struct ShapeLayout {
 impl Arrangement {
     /// Returns the card of an actor.
     pub fn card(&self, actor: Actor) -> &Card {
-        let mirrored = self
-            .shapes
-            .as_ref()
-            .and_then(|it| it.mirrored_cards.get(&actor));
-        mirrored.unwrap_or(&self.cards[actor.role])
+        (self.own_cards.get(&actor)).unwrap_or(&self.cards[actor.role])
+    }
+
+    /// Returns the centre of an actor's shape.
+    pub fn shape_centre(&self, actor: Actor) -> Point {
+        self.actor_rects[&actor]
+            .centre()
+            .plus(self.card(actor).badge)
     }
 
     /// Returns the bounding box of an actor without its speech bubble.
@@ -78,6 +83,4 @@ pub struct Connection {
     pub corners: Vec<Point>,
     /// Whether it is drawn even while no message travels on it.
     pub is_drawn: bool,
-    /// Whether it passes behind no other actor, and its messages are visible without interruption.
-    pub is_clear: bool,
 }

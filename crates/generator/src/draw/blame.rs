@@ -6,10 +6,10 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::card;
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::message_placement::{PlacementArea, point_at_fraction};
-use crate::draw::shapes::figure::{draw_chip, ring_rect};
+use crate::draw::shape_parts::{draw_chip, ring_rect};
+use crate::frame::overlay::Blame;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
-use crate::scene::picture::overlay::Blame;
 use svg::node::element::{Circle, Group, Path, Text};
 
 /// The room that the stroke of a mark needs on each side.

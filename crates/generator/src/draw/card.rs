@@ -16,34 +16,18 @@ pub const OVERFLOW_MARKER_WIDTH: i32 = 190;
 const CELLS_WIDTH_MAX: i32 = 1150;
 
 /// The font size below which labels no longer shrink faster than values, in units.
-const LABEL_SIZE_MIN: i32 = 15;
-
-/// The gap between a badge and the speech bubble beside it, in percent of the font size.
-pub const BUBBLE_GAP: i32 = 45;
+const LABEL_SIZE_MIN: i32 = 22;
 
 /// How the parts of a card are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CardForm {
     /// The badge, and beside it names on the left and values on the right.
     Rows,
-    /// The same in two columns.
-    Grid,
     /// The badge on top, names and values below.
     Stack,
     /// The badge on top, then each name above its value.
     Tower,
-    /// A badge without registers, with its speech bubble beside it instead of above.
-    Aside,
 }
-
-/// All forms, the best-looking first, each with its cost (see [`crate::draw::layout`]).
-pub const CARD_FORMS: [(CardForm, i32); 5] = [
-    (CardForm::Rows, 0),
-    (CardForm::Stack, 3),
-    (CardForm::Aside, 3),
-    (CardForm::Grid, 5),
-    (CardForm::Tower, 25),
-];
 
 /// The font size and the row height of a card, in units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,6 +39,29 @@ pub struct FontMetrics {
 }
 
 impl FontMetrics {
+    /// Returns the metrics for a font size of values.
+    pub fn for_size(value_size: i32) -> FontMetrics {
+        FontMetrics {
+            value_size,
+            row_height: value_size * 140 / 100,
+        }
+    }
+
+    /// Returns the font size of the names of roles.
+    pub fn name_font_size(self) -> i32 {
+        self.label_font_size().max(self.value_size * 9 / 10)
+    }
+
+    /// Returns the font size of tags and of replaced values, which is the smallest.
+    pub fn tag_font_size(self) -> i32 {
+        self.value_size.min(LABEL_SIZE_MIN)
+    }
+
+    /// Returns the height of the row with names and headers, and of the gap below it.
+    pub fn heading_height(self) -> i32 {
+        self.name_font_size() * 150 / 100
+    }
+
     /// Returns the font size of register names and messages: four fifths of that of values, but at
     /// least `LABEL_SIZE_MIN`, unless values are smaller still.
     #[inline]
@@ -85,14 +92,14 @@ pub struct Card {
     pub height: i32,
     /// The part of the height that is reserved at the top for the speech bubble.
     pub bubble_height: i32,
-    /// The horizontal offset of the body's centre, if the speech bubble is beside it; otherwise 0.
-    pub body_offset_x: i32,
     /// The centre of the badge.
     pub badge: Point,
     /// The radius of the badge.
     pub radius: i32,
     /// The position of each register.
     pub slots: Vec<RegisterSlot>,
+    /// The distance from the badge to the tags that name its state, if they are beside it.
+    pub tag_offset: Option<i32>,
     /// Whether the actor is drawn as a shape, without an outline around its registers.
     pub is_shape: bool,
 }
@@ -125,8 +132,6 @@ pub struct CardContents {
     bubble_width: i32,
     /// Whether there are lists. Their cells are taller than text.
     has_cells: bool,
-    /// The side of the actors that has room for speech bubbles: -1 is left, 1 is right, 0 is none.
-    free_side: i32,
 }
 
 /// The widths of the name and the value of a register, in percent of their font sizes.
@@ -137,9 +142,8 @@ struct RegisterWidths {
 }
 
 impl CardContents {
-    /// Measures the cards of the role at index `role` of the cast. Roles are arranged in rows if
-    /// `is_tall`, otherwise in columns.
-    pub fn measure(scene: &Scene, role: usize, is_tall: bool) -> CardContents {
+    /// Measures the cards of the role at index `role` of the cast.
+    pub fn measure(scene: &Scene, role: usize) -> CardContents {
         let mut registers: Vec<RegisterWidths> = Vec::new();
         let mut widest_bubble = 0;
         let mut has_cells = false;
@@ -165,15 +169,10 @@ impl CardContents {
                 widest_bubble.max(sentence.map_or(0, |text| speech_bubble_width_percent(text)));
         }
 
-        let last = scene.cast.roles.len() - 1;
-        // Messages pass between columns, and other actors stand beside each other in rows.
-        let outer_side = i32::from(role == last) - i32::from(role == 0);
-        let free_side = if is_tall { 0 } else { outer_side };
         CardContents {
             registers,
             bubble_width: widest_bubble,
             has_cells,
-            free_side,
         }
     }
 
@@ -210,9 +209,9 @@ pub fn max_value_width_percent(register: &DisplayRegister) -> i32 {
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
 pub fn list_cell_width_percent(widest_text: &str) -> i32 {
-    // The padding is 0.25em at each side. A cell is at least 1.4em wide, which makes it about
+    // The padding is 0.32em at each side. A cell is at least 1.4em wide, which makes it about
     // square.
-    (measure::bold_text_width(widest_text, 100) + 50).max(140)
+    (measure::bold_text_width(widest_text, 100) + 64).max(140)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
@@ -236,37 +235,19 @@ fn count_to_i32(n: usize) -> i32 {
 
 /// Returns the width of a speech bubble, in percent of the value font size.
 pub fn speech_bubble_width_percent(text: &str) -> i32 {
-    // Its text is set at 0.8em, with a padding of 0.5em at each side.
-    measure::regular_text_width(text, 80) + 100
+    // The padding is 0.5em at each side.
+    measure::regular_text_width(text, 100) + 100
 }
 
 /// Lays out the card of a role in this form.
 pub fn lay_out_card(contents: &CardContents, form: CardForm, font: FontMetrics) -> Card {
     let card = match form {
         _ if contents.has_no_registers() => badge_only_card(font.percent_of_value_size(160)),
-        CardForm::Rows | CardForm::Aside => lay_out_registers_beside_badge(contents, 1, font),
-        CardForm::Grid => lay_out_registers_beside_badge(contents, 2, font),
+        CardForm::Rows => lay_out_registers_beside_badge(contents, font),
         CardForm::Stack => lay_out_registers_below_badge(contents, false, font),
         CardForm::Tower => lay_out_registers_below_badge(contents, true, font),
     };
-    let has_room_aside = contents.has_no_registers() && contents.free_side != 0;
-    if form == CardForm::Aside && has_room_aside && contents.bubble_width > 0 {
-        return add_bubble_beside(card, contents.bubble_width, contents.free_side, font);
-    }
-
     add_bubble_above(card, contents.bubble_width, font)
-}
-
-/// Makes room beside a bare badge for a speech bubble. `side` is -1 for left, and 1 for right.
-pub fn add_bubble_beside(card: Card, bubble_width: i32, side: i32, font: FontMetrics) -> Card {
-    let bubble_space = font.percent_of_value_size(bubble_width + BUBBLE_GAP);
-    let offset_x = -side * bubble_space / 2;
-    Card {
-        width: card.width + bubble_space,
-        body_offset_x: offset_x,
-        badge: point(offset_x, card.badge.y),
-        ..card
-    }
 }
 
 /// Makes room above a card for a speech bubble whose width is in percent of the font size.
@@ -300,66 +281,46 @@ pub fn badge_only_card(radius: i32) -> Card {
         body_width: size,
         height: size,
         bubble_height: 0,
-        body_offset_x: 0,
         badge: point(0, 0),
         radius,
         slots: Vec::new(),
+        tag_offset: None,
         is_shape: false,
     }
 }
 
-/// Lays out names and values beside the badge, in `n_columns` columns.
-fn lay_out_registers_beside_badge(
-    contents: &CardContents,
-    n_columns: usize,
-    font: FontMetrics,
-) -> Card {
+/// Lays out names and values beside the badge.
+fn lay_out_registers_beside_badge(contents: &CardContents, font: FontMetrics) -> Card {
     // The padding follows the row height, so it tightens along with the rows at small fonts.
     let pad = font.row_height * 44 / 100;
     let radius = font.percent_of_value_size(125);
-    let rows = contents.registers.len().div_ceil(n_columns);
-    let height = (2 * radius + pad).max(count_to_i32(rows) * font.row_height + pad);
+    let n_rows = count_to_i32(contents.registers.len());
+    let height = (2 * radius).max(n_rows * font.row_height) + pad;
 
-    // Positions are relative to the left edge until the width is known.
-    let mut left = pad + 2 * radius + pad;
-    let mut slots = Vec::new();
-
-    for column in contents.registers.chunks(rows) {
-        // A name and its value are at least 0.6em apart, and two columns 1em.
-        let width = column
-            .iter()
-            .map(|widths| {
-                font.percent_of_label_size(widths.name)
-                    + font.percent_of_value_size(60 + widths.value)
-            })
-            .max()
-            .unwrap_or(0);
-
-        for index in 0..count_to_i32(column.len()) {
-            // The rows are centred on the middle of the card.
-            let y = (2 * index + 1 - count_to_i32(column.len())) * font.row_height / 2;
-            slots.push(RegisterSlot {
-                name: Some(point(left, y)),
-                value: point(left + width, y),
-            });
+    // A name and its value are at least 0.6em apart.
+    let widths = contents.registers.iter().map(|widths| {
+        font.percent_of_label_size(widths.name) + font.percent_of_value_size(60 + widths.value)
+    });
+    let text_width = widths.max().unwrap_or(0);
+    let width = 2 * radius + text_width + 3 * pad;
+    let slot = |index: i32| {
+        // The rows are centred on the middle of the card.
+        let y = (2 * index + 1 - n_rows) * font.row_height / 2;
+        RegisterSlot {
+            name: Some(point(width / 2 - pad - text_width, y)),
+            value: point(width / 2 - pad, y),
         }
-        left += width + font.value_size;
-    }
-
-    let width = left - font.value_size + pad;
-    for slot in &mut slots {
-        slot.name = slot.name.map(|name| point(name.x - width / 2, name.y));
-        slot.value.x -= width / 2;
-    }
+    };
+    let slots = (0..n_rows).map(slot).collect();
     Card {
         width,
         body_width: width,
         height,
         bubble_height: 0,
-        body_offset_x: 0,
         badge: point(pad + radius - width / 2, 0),
         radius,
         slots,
+        tag_offset: None,
         is_shape: false,
     }
 }
@@ -426,10 +387,10 @@ fn lay_out_registers_below_badge(
         body_width: width,
         height,
         bubble_height: 0,
-        body_offset_x: 0,
         badge: point(0, -height / 2 + pad + radius),
         radius,
         slots: slots.collect(),
+        tag_offset: None,
         is_shape: false,
     }
 }
@@ -437,7 +398,7 @@ fn lay_out_registers_below_badge(
 /// Returns the rectangle of an actor without its speech bubble, grown by `outset` on each side.
 pub fn outline_rect(card: &Card, outset: i32) -> Rect {
     Rect {
-        x: card.body_offset_x,
+        x: 0,
         y: card.bubble_height / 2,
         width: card.body_width + 2 * outset,
         height: card.height - card.bubble_height + 2 * outset,

@@ -5,10 +5,11 @@ use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::look::{self, RoleLook};
 use crate::draw::measure;
 use crate::draw::number::{format_percent_as_em, format_two_decimals_max};
-use crate::draw::shapes::figure as shapes;
+use crate::draw::value_size::is_short_number;
+use crate::draw::{shape_parts, state_tag};
+use crate::frame::describe;
 use crate::protocol::format::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
-use crate::scene::picture::describe;
 use crate::scene::picture::palette::Fill;
 use crate::scene::{DisplayRegister, Scene, ValueForm};
 use svg::node::element::{Circle, Group, Line, Rectangle, Text};
@@ -43,6 +44,13 @@ pub fn draw_actor(
     }
 }
 
+/// Returns whether a shape has the colour of its role. Without any values to show, or with a colour
+/// of its own, an empty shape would say less.
+pub fn is_solid(scene: &Scene, look: RoleLook, actor: Actor) -> bool {
+    let is_left_empty = scene.chosen_fills.get(&actor.role) == Some(&None);
+    look.is_individual || !scene.palette.styles_actors() && !is_left_empty
+}
+
 /// Draws the figure without registers and speech bubble.
 pub fn draw_actor_without_registers(
     scene: &Scene,
@@ -52,18 +60,13 @@ pub fn draw_actor_without_registers(
     font: FontMetrics,
 ) -> Group {
     let is_lit = scene.highlighted.contains(&actor);
-    let is_left_empty = scene.chosen_fills.get(&actor.role) == Some(&None);
     let classes: Vec<&str> = [
         (look.class, true),
         ("figure", card.is_shape),
-        // Without any values to show, or with a colour of its own, an empty shape would say less.
-        (
-            "solid",
-            card.is_shape
-                && (look.is_individual || !scene.palette.styles_actors() && !is_left_empty),
-        ),
+        ("solid", card.is_shape && is_solid(scene, look, actor)),
         ("dead", scene.dead.contains(&actor)),
         ("isolated", scene.isolated.contains(&actor)),
+        ("offstage", scene.options.hidden_roles.contains(&actor.role)),
         ("lit", is_lit),
         ("dim", !scene.highlighted.is_empty() && !is_lit),
     ]
@@ -73,8 +76,8 @@ pub fn draw_actor_without_registers(
     .collect();
 
     let group = Group::new().set("class", classes.join(" "));
-    let mut group = shapes::with_fill(group, scene.palette.fill_of_actor(scene, actor));
-    if let Some(mark) = shapes::mark_of_actor(scene, actor) {
+    let mut group = shape_parts::with_fill(group, scene.palette.fill_of_actor(scene, actor));
+    if let Some(mark) = shape_parts::mark_of_actor(scene, actor) {
         group = group.set("data-mark", mark.name());
     }
 
@@ -83,11 +86,15 @@ pub fn draw_actor_without_registers(
         group = group.add(draw_ring("ring", card, RING_GAP, font));
     }
 
-    let badge = draw_badge(scene, actor, look, card);
+    let badge = draw_badge(scene, actor, look, card, font);
     if card.is_shape {
         // It is invisible, but takes clicks, and tells the player where messages must not rest.
         let area = draw_rounded_rect("area", card::outline_rect(card, 0), 0);
-        return group.add(area).add(shapes::add_marks(badge, scene, actor));
+        let group = group
+            .add(area)
+            .add(shape_parts::add_marks(badge, scene, actor));
+        let tags = state_tag::draw_tags(scene, actor, card, font);
+        return tags.into_iter().fold(group, Group::add);
     }
     if scene.visible_registers(actor).next().is_some() {
         group = group.add(draw_ring("panel", card, 0, font));
@@ -99,7 +106,7 @@ pub fn draw_actor_without_registers(
 pub fn draw_register_name(register: &DisplayRegister, slot: usize, card: &Card) -> Text {
     let label = Text::new(register.name.as_str()).set("class", format!("label n{slot}"));
     // `dy=".35em"` centres text vertically on its position, here and elsewhere.
-    shapes::place_or_hide(label.set("dy", ".35em"), card.slots[slot].name)
+    shape_parts::place_or_hide(label.set("dy", ".35em"), card.slots[slot].name)
 }
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
@@ -118,11 +125,18 @@ pub fn badge_scale_percent(card: &Card) -> i32 {
     card.radius * 100 / BADGE_RADIUS
 }
 
+/// Returns the font size of the initial, before the badge is scaled. In a small shape it takes more
+/// of the room, so that it is as legible as a tag.
+pub fn initial_font_size(card: &Card, font: FontMetrics) -> i32 {
+    let legible = (font.tag_font_size() * BADGE_RADIUS + card.radius - 1) / card.radius;
+    legible.clamp(21, 26)
+}
+
 /// Returns the rectangle and the corner radius of a ring at the distance `outset` from a card.
 /// Around a bare badge, and around a shape, it is a circle.
 pub fn ring_geometry(card: &Card, outset: i32, font: FontMetrics) -> (Rect, i32) {
     let area = if card.is_shape {
-        shapes::ring_rect(card)
+        shape_parts::ring_rect(card)
     } else {
         card::outline_rect(card, outset)
     };
@@ -139,7 +153,8 @@ pub fn draw_ring(class: &str, card: &Card, outset: i32, font: FontMetrics) -> Re
     draw_rounded_rect(class, area, corner_radius)
 }
 
-fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectangle {
+/// Draws a rectangle with rounded corners.
+pub fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectangle {
     Rectangle::new()
         .set("class", class)
         .set("x", area.left())
@@ -150,7 +165,13 @@ fn draw_rounded_rect(class: &str, area: Rect, corner_radius: i32) -> Rectangle {
 }
 
 /// Draws the shape of the role with its initial and the actor's number.
-fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group {
+fn draw_badge(
+    scene: &Scene,
+    actor: Actor,
+    look: RoleLook,
+    card: &Card,
+    font: FontMetrics,
+) -> Group {
     let (role, n_actors) = &scene.cast.roles[actor.role];
     let custom_names = scene.cast.display_names.get(role);
     let mut initial = format::uppercase_initial(&describe::role_display_name(scene, role, 1));
@@ -158,15 +179,24 @@ fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group
         initial.push_str(&actor.number.to_string());
     }
 
-    let name = (scene.still.names.get(&actor).cloned())
-        .or_else(|| format::abbreviate_custom_name(custom_names?, actor.number));
+    let name = (scene.still.names.get(&actor).cloned()).or_else(|| {
+        // Short names need no abbreviation, which readers would have to look up.
+        let names = custom_names?;
+        let is_large = card.is_shape && card.radius > BADGE_RADIUS;
+        let are_short = is_large && names.names.iter().all(|it| it.chars().count() <= 3);
+        let whole = names.actor_name(actor.number).filter(|_| are_short);
+        whole
+            .map(str::to_string)
+            .or_else(|| format::abbreviate_custom_name(names, actor.number))
+    });
     let is_named = name.is_some();
     let initial = name.unwrap_or(initial);
 
     let shift = look::initial_letter_offset_y(look, BADGE_RADIUS);
-    // A long name is scaled down to 85 % of the badge's diameter. `stage.css` sets it at 25px.
-    let fit_percent =
-        100 * (BADGE_RADIUS * 17 / 10) / measure::bold_text_width(&initial, 25).max(1);
+    // A long name is scaled down to 80 % of the badge's diameter.
+    let font_size = initial_font_size(card, font);
+    let width = measure::bold_text_width(&initial, font_size).max(1);
+    let fit_percent = 100 * (BADGE_RADIUS * 16 / 10) / width;
     let mut text = Text::new(initial)
         .set("class", "initial")
         .set("y", shift)
@@ -185,6 +215,7 @@ fn draw_badge(scene: &Scene, actor: Actor, look: RoleLook, card: &Card) -> Group
     let translation = card.badge.to_svg_translate();
     Group::new()
         .set("class", "badge")
+        .set("font-size", font_size)
         .set("transform", format!("{translation} scale({scale})"))
         .add(shape)
         .add(text)
@@ -206,10 +237,15 @@ pub fn draw_register_value(
     let (class, group) = match &register.form {
         ValueForm::Text(_) => {
             let text = replace_none_with_dash(&register.value);
-            let class = if text == "–" { "nothing " } else { "" };
+            let class = match (text == "–", card.is_shape && is_short_number(register)) {
+                (true, true) => "number nothing ",
+                (true, false) => "nothing ",
+                (false, true) => "number ",
+                (false, false) => "",
+            };
             if card.is_shape {
                 let fill = scene.palette.fill_of_register(scene, actor, index);
-                group = shapes::with_fill(group, fill).add(shapes::draw_chip(register));
+                group = shape_parts::with_fill(group, fill).add(shape_parts::draw_chip(register));
             }
             (class, group.add(Text::new(text).set("dy", ".35em")))
         }
@@ -352,7 +388,7 @@ fn draw_membership_dots(members: &[bool], shows_majority: bool, right: i32) -> G
 /// arrangement of a picture has its own.
 fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
     let width = card::speech_bubble_width_percent(message);
-    let (position, tail_to) = bubble_and_tail_position(message, card, font);
+    let position = bubble_position(message, card, font);
 
     let panel = Rectangle::new()
         .set("x", format_percent_as_em(-width / 2))
@@ -360,19 +396,13 @@ fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
         .set("height", format_percent_as_em(145))
         .set("rx", format_percent_as_em(50));
 
-    let mut tail = Line::new()
+    let tail = Line::new()
         .set("y1", format_percent_as_em(145))
         .set("y2", format_percent_as_em(175));
-    if let Some(to) = tail_to {
-        tail = tail.set(
-            "transform",
-            format!("{} rotate(-90)", to.to_svg_translate()),
-        );
-    }
 
-    // The text is set at 0.8em, so 0.91 of its own `em` is the middle of the 1.45em panel.
+    // This is the middle of the panel.
     let text = Text::new(message)
-        .set("y", format_percent_as_em(91))
+        .set("y", format_percent_as_em(72))
         .set("dy", ".35em");
     Group::new()
         .set("class", "bubble")
@@ -382,37 +412,12 @@ fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
         .add(text)
 }
 
-/// Returns the middle of the top edge of a speech bubble. If the bubble is beside its actor, also
-/// returns the translation of its tail, which is then rotated to be horizontal.
-pub fn bubble_and_tail_position(
-    text: &str,
-    card: &Card,
-    font: FontMetrics,
-) -> (Point, Option<Point>) {
-    // The bubble is above the actor, at the top of the space that the card reserves for it.
+/// Returns the middle of the top edge of a speech bubble, in the space that the card reserves for
+/// it.
+pub fn bubble_position(text: &str, card: &Card, font: FontMetrics) -> Point {
     let half = font.percent_of_value_size(card::speech_bubble_width_percent(text)) / 2;
-    if card.body_offset_x == 0 {
-        let leeway = i32::from(card.is_shape) * (card.width / 2 - half).max(0);
-        return (
-            point(card.badge.x.clamp(-leeway, leeway), -card.height / 2),
-            None,
-        );
-    }
-
-    let from_actor = card.radius + font.percent_of_value_size(card::BUBBLE_GAP) + half;
-    let x = card.body_offset_x - card.body_offset_x.signum() * from_actor;
-
-    // The tail is drawn from 1.45em to 1.75em; this moves it to the edge that faces the actor.
-    let is_left = x < card.body_offset_x;
-    let tail = if is_left {
-        half - font.percent_of_value_size(145)
-    } else {
-        -half - font.percent_of_value_size(175)
-    };
-
-    // Half of the panel's height of 1.45em, which centres the bubble on the actor.
-    let middle = font.percent_of_value_size(72);
-    (point(x, -middle), Some(point(tail, middle)))
+    let leeway = i32::from(card.is_shape) * (card.width / 2 - half).max(0);
+    point(card.badge.x.clamp(-leeway, leeway), -card.height / 2)
 }
 
 #[cfg(test)]

@@ -21,6 +21,22 @@ impl Point {
         format!("translate({} {})", self.x, self.y)
     }
 
+    /// Returns the sum of two vectors.
+    pub fn plus(self, other: Point) -> Point {
+        point(self.x + other.x, self.y + other.y)
+    }
+
+    /// Returns the vector from `other` to this point.
+    pub fn minus(self, other: Point) -> Point {
+        point(self.x - other.x, self.y - other.y)
+    }
+
+    /// Returns the point after `part` of `whole` equal steps to `target`.
+    pub fn part_way(self, target: Point, part: i32, whole: i32) -> Point {
+        let Point { x, y } = target.minus(self);
+        self.plus(point(x * part / whole, y * part / whole))
+    }
+
     /// Returns the distance to another point, rounded down.
     pub fn distance_to(self, other: Point) -> i32 {
         let [x, y] = [other.x - self.x, other.y - self.y].map(i64::from);
@@ -50,6 +66,14 @@ impl Size {
         width: 0,
         height: 0,
     };
+
+    /// Returns the size of a square.
+    pub fn square(side: i32) -> Size {
+        Size {
+            width: side,
+            height: side,
+        }
+    }
 }
 
 /// A rectangle given by its centre and size.
@@ -90,6 +114,11 @@ impl Rect {
     /// Its centre.
     pub fn centre(self) -> Point {
         point(self.x, self.y)
+    }
+
+    /// Returns the same rectangle, moved by a vector.
+    pub fn shifted(self, by: Point) -> Rect {
+        Rect::from_centre(self.centre().plus(by), self.size())
     }
 
     /// Its size.
@@ -150,35 +179,26 @@ impl Rect {
 
     /// Returns the bounding box of both rectangles.
     pub fn union(self, other: Rect) -> Rect {
-        Rect::from_corners(
-            point(self.left().min(other.left()), self.top().min(other.top())),
-            point(
-                self.right().max(other.right()),
-                self.bottom().max(other.bottom()),
-            ),
-        )
+        let (left, top) = (self.left().min(other.left()), self.top().min(other.top()));
+        // An odd size would lose a unit when it is halved, again with every union.
+        let half_width = (self.right().max(other.right()) - left + 1) / 2;
+        let half_height = (self.bottom().max(other.bottom()) - top + 1) / 2;
+        Rect {
+            x: left + half_width,
+            y: top + half_height,
+            width: 2 * half_width,
+            height: 2 * half_height,
+        }
     }
 }
 
-/// The position of the first point on an ellipse.
-#[derive(Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
-pub enum EllipseStart {
-    Left,
-    Top,
-    /// Beside the last point.
-    TopLeft,
-}
-
-/// Places `count` points on an ellipse stretched to fill the square from −1000 to 1000, clockwise.
-pub fn points_on_ellipse(count: i32, first: EllipseStart) -> Vec<(i32, i32)> {
+/// Places `count` points on an ellipse stretched to fill the square from −1000 to 1000, clockwise
+/// from the top. An even number has none in the middle, where values would be in the way of
+/// messages.
+pub fn points_on_ellipse(count: i32) -> Vec<(i32, i32)> {
     let turn = std::f64::consts::TAU / f64::from(count);
     // Angles count from the right, and clockwise because y grows downwards.
-    let start = match first {
-        EllipseStart::Left => 0.5 * std::f64::consts::TAU,
-        EllipseStart::Top => -0.25 * std::f64::consts::TAU,
-        EllipseStart::TopLeft => -0.25 * std::f64::consts::TAU - turn / 2.0,
-    };
+    let start = -0.25 * std::f64::consts::TAU - turn / 2.0 * f64::from(1 - count % 2);
 
     let points = (0..count).map(|index| (start + turn * f64::from(index)).sin_cos());
     let x: Vec<f64> = points.clone().map(|(_, x)| x).collect();

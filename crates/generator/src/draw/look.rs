@@ -8,11 +8,12 @@
 use crate::deck::caption::CaptionRoles;
 use crate::deck::settings::RoleSettings;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
+use crate::draw::geometry::{Point, point};
 use crate::draw::theme;
 use crate::scene::cast::{Actor, Cast};
 use crate::table::toml_reader::Spanned;
 use std::collections::BTreeMap;
-use svg::node::element::{Circle, Element, Group, Path, Polygon, Rectangle};
+use svg::node::element::{Circle, Element, Group, Path, Rectangle};
 
 /// The colour and the shape of a role's actors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -177,6 +178,14 @@ impl RoleLooks {
             .into_iter()
             .chain(theme::parse_theme_colours(theme_css)))
         .map(|(name, colour)| (name.to_string(), colour.modes[0].clone()));
+        let light = light.flat_map(|(name, colour)| {
+            let tones = [
+                ("line", theme::darken(&colour)),
+                ("tint", theme::lighten(&colour)),
+            ];
+            let tones = tones.map(|(tone, colour)| (format!("{name}-{tone}"), colour));
+            tones.into_iter().chain([(name, colour)])
+        });
         RoleLooks {
             light_colours: light.collect(),
             ..self
@@ -336,31 +345,41 @@ pub fn draw_role_shape(look: RoleLook, radius: i32) -> Element {
     // The corners of polygons are in percent of the radius.
     let points: &[(i32, i32)] = match look.shape {
         Shape::Disc => return Circle::new().set("r", radius).into(),
-        Shape::Square => return draw_rounded_square(radius * 88 / 100, radius / 6).into(),
+        Shape::Square => return draw_rounded_square(radius * 92 / 100, radius * 2 / 5).into(),
         Shape::Frame => {
-            let inner = draw_rounded_square(radius * 72 / 100, radius / 10).set("class", "inset");
-            let outer = draw_rounded_square(radius * 94 / 100, radius / 6);
+            let inner = draw_rounded_square(radius * 76 / 100, radius / 5).set("class", "inset");
+            let outer = draw_rounded_square(radius * 96 / 100, radius * 2 / 5);
             return Group::new().add(outer).add(inner).into();
         }
         Shape::Drum => return draw_cylinder(radius).into(),
-        Shape::Arrow => &[(-90, -84), (40, -84), (104, 0), (40, 84), (-90, 84)],
+        Shape::Arrow => &[(-96, -90), (46, -90), (118, 0), (46, 90), (-96, 90)],
         Shape::Hexagon => &[
-            (-54, -94),
-            (54, -94),
-            (108, 0),
-            (54, 94),
-            (-54, 94),
-            (-108, 0),
+            (-58, -98),
+            (58, -98),
+            (116, 0),
+            (58, 98),
+            (-58, 98),
+            (-116, 0),
         ],
-        Shape::Diamond => &[(0, -116), (116, 0), (0, 116), (-116, 0)],
+        Shape::Diamond => &[(0, -130), (130, 0), (0, 130), (-130, 0)],
     };
 
-    let points = points
+    let corners = points
         .iter()
-        .map(|(x, y)| format!("{},{}", x * radius / 100, y * radius / 100))
-        .collect::<Vec<_>>()
-        .join(" ");
-    Polygon::new().set("points", points).into()
+        .map(|(x, y)| point(x * radius / 100, y * radius / 100));
+    draw_rounded_polygon(&corners.collect::<Vec<_>>()).into()
+}
+
+fn draw_rounded_polygon(corners: &[Point]) -> Path {
+    let parts = corners.iter().enumerate().map(|(index, corner)| {
+        let [from, to] = [corners.len() - 1, 1]
+            .map(|step| corner.part_way(corners[(index + step) % corners.len()], 1, 5));
+        format!(
+            "{} {}Q{} {} {} {}",
+            from.x, from.y, corner.x, corner.y, to.x, to.y
+        )
+    });
+    Path::new().set("d", format!("M{}z", parts.collect::<Vec<_>>().join("L")))
 }
 
 fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
@@ -376,7 +395,7 @@ fn draw_rounded_square(half_side: i32, corner_radius: i32) -> Rectangle {
 fn draw_cylinder(radius: i32) -> Group {
     // Half the width, half the height of the straight sides, and the vertical radius of the
     // ellipses at both ends.
-    let (w, top, lid) = (radius * 88 / 100, radius * 66 / 100, radius * 26 / 100);
+    let (w, top, lid) = (radius * 96 / 100, radius * 72 / 100, radius * 26 / 100);
     let (left, wide) = (-w, 2 * w);
     // `ring` is the front edge of the lid. `body` runs down, around the bottom and up, and is
     // closed below by the back edge of the lid.

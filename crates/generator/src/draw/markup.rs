@@ -4,6 +4,7 @@
 
 use crate::draw::look::RoleLooks;
 use rustc_hash::FxHashMap;
+use std::borrow::Cow;
 use std::fmt::Write;
 use std::sync::LazyLock;
 use svg::node::Node;
@@ -13,7 +14,8 @@ type Attributes = &'static [(&'static str, &'static str)];
 
 /// A tiny style sheet. Each entry has the class that the parent must have (or `""`), the class or
 /// tag name to match, and the attributes to set. Later entries override earlier ones. `--ink` and
-/// the like are colours of the theme, and `--accent` is that of the role.
+/// the like are colours of the theme, and `--accent` is that of the role. `--tone` and `--tint` are
+/// those of the nearest value for lines and for large areas.
 const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     (
         "",
@@ -64,11 +66,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ("", "shape", &[("fill", "--accent")]),
     ("", "inset", &[("fill", "none"), ("stroke", "--on-accent")]),
     // Some programs resolve `em` against the wrong font size, so this is 0.35em in units.
-    (
-        "",
-        "initial",
-        &[("dy", "8.4"), ("fill", "--on-accent"), ("font-size", "24")],
-    ),
+    ("", "initial", &[("dy", "8"), ("fill", "--on-accent")]),
     (
         "",
         "label",
@@ -95,24 +93,50 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         &[("fill", "--surface"), ("stroke", "--accent")],
     ),
     ("bubble", "line", &[("stroke", "--accent")]),
-    ("bubble", "text", &[("font-size", ".8em")]),
     ("pill", "rect", &[("fill", "--accent")]),
     (
         "pill",
         "text",
         &[("fill", "--on-accent"), ("font-size", ".8em")],
     ),
-    ("", "arrow", &[("fill", "none"), ("stroke", "--accent")]),
+    ("", "offstage", &[("visibility", "hidden")]),
+    ("", "lifts", &[("visibility", "hidden")]),
+    ("", "lift", &[("fill", "--surface"), ("stroke", "--line")]),
+    ("tag", "rect", &[("fill", "--ink")]),
+    ("tag", "text", &[("fill", "--paper")]),
+    (
+        "",
+        "replaced",
+        &[("fill", "--muted"), ("text-decoration", "line-through")],
+    ),
+    ("", "set", &[("fill", "none"), ("stroke-linecap", "round")]),
+    ("set", "edge", &[("stroke", "--tone")]),
+    ("set", "tint", &[("stroke", "--tint")]),
+    (
+        "",
+        "overlap",
+        &[
+            ("fill", "--surface"),
+            ("stroke", "--ink"),
+            ("stroke-width", "6"),
+        ],
+    ),
+    (
+        "set-label",
+        "text",
+        &[("fill", "--ink"), ("font-size", ".8em"), ("stroke", "none")],
+    ),
     ("", "halo", &[("fill", "--accent"), ("fill-opacity", ".13")]),
     (
         "",
         "trail",
         &[
             ("fill", "none"),
-            ("stroke", "--accent"),
+            ("stroke", "--tone"),
             ("stroke-width", "2.5"),
         ],
     ),
+    ("trail", "head", &[("fill", "--tone")]),
     (
         "",
         "ahead",
@@ -206,11 +230,11 @@ const SHAPE_FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "shape",
         &[
             ("fill", "--fill"),
-            ("stroke", "--accent"),
-            ("stroke-width", "2.5"),
+            ("stroke", "--tone"),
+            ("stroke-width", "2"),
         ],
     ),
-    ("", "inset", &[("stroke", "--accent")]),
+    ("", "inset", &[("stroke", "--tone")]),
     ("", "initial", &[("fill", "--on-fill")]),
     ("", "crown", &[("fill", "--accent")]),
     (
@@ -232,8 +256,8 @@ const SHAPE_FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "rect",
         &[
             ("fill", "--fill"),
-            ("stroke", "--accent"),
-            ("stroke-width", "2.5"),
+            ("stroke", "--tone"),
+            ("stroke-width", "2"),
         ],
     ),
     ("pill", "text", &[("fill", "--on-fill")]),
@@ -300,6 +324,23 @@ enum Colours<'a> {
 
 impl Colours<'_> {
     const EMPTY: Colours<'static> = Colours::Named("surface", "ink");
+
+    /// Returns the name of the theme's colour that a variable such as `--fill` stands for here.
+    fn name_of<'a>(&'a self, variable: &'a str) -> Cow<'a, str> {
+        match (variable, self) {
+            ("fill", Colours::Value(name)) => format!("value-{name}").into(),
+            ("tone", Colours::Value(name)) => format!("value-{name}-line").into(),
+            ("tint", Colours::Value(name)) => format!("value-{name}-tint").into(),
+            ("on-fill", Colours::Value(_)) => "on-value".into(),
+            ("tone", Colours::Named("accent", _)) => "accent".into(),
+            ("tone", _) => "muted".into(),
+            ("tint", _) => "quiet".into(),
+            ("fill", Colours::Named(name, _)) | ("on-fill", Colours::Named(_, name)) => {
+                (*name).into()
+            }
+            _ => variable.into(),
+        }
+    }
 }
 
 struct SvgWriter<'a> {
@@ -328,7 +369,7 @@ impl SvgWriter<'_> {
         let attribute = |name: &str| own.get(name).map(|value| &**value);
         let accent = if classes.contains(&"dead") {
             looks.light_mode_colour("muted")
-        } else if attribute("data-state") == Some("lost") {
+        } else if classes.contains(&"refusal") {
             looks.light_mode_colour("alarm")
         } else {
             classes
@@ -348,11 +389,15 @@ impl SvgWriter<'_> {
         };
         let is_solid = has_class(&["solid"]) || matches!(mark, Some("crown" | "solid"));
         let fill = match attribute("data-fill") {
+            _ if [attribute("data-state"), attribute("data-course")].contains(&Some("lost")) => {
+                Colours::Named("paper", "muted")
+            }
+            _ if has_class(&["refusal"]) => Colours::Named("accent", "on-accent"),
             Some(fill) => Colours::Value(fill),
             None if is_solid && has_class(&["figure"]) => Colours::Named("accent", "on-accent"),
             // Its text keeps the colour that it inherits.
             None if has_class(&["value"]) => Colours::Named("none", ""),
-            None if has_class(&["pill"]) => Colours::Named("surface", "accent"),
+            None if has_class(&["pill"]) => Colours::EMPTY,
             None => parent.fill,
         };
         let colour = |name: &str| match name {
@@ -365,14 +410,8 @@ impl SvgWriter<'_> {
         if !parent.is_hidden {
             let matching = matching_fallback_attributes(name, &classes, parent, is_in_shape);
             for (name, value) in matching {
-                let value = match (value.strip_prefix("--"), fill) {
-                    (Some("fill"), Colours::Value(name)) => colour(&format!("value-{name}")),
-                    (Some("on-fill"), Colours::Value(_)) => colour("on-value"),
-                    (Some("fill"), Colours::Named(name, _))
-                    | (Some("on-fill"), Colours::Named(_, name))
-                    | (Some(name), _) => colour(name),
-                    (None, _) => Some(value),
-                };
+                let variable = value.strip_prefix("--");
+                let value = variable.map_or(Some(value), |it| colour(&fill.name_of(it)));
                 // A custom theme may lack a colour.
                 let Some(value) = value else { continue };
                 attributes.retain(|(other, _)| *other != name);
@@ -527,10 +566,7 @@ mod tests {
                 "{svg}"
             );
             // This theme has no colour for text on an accent.
-            assert!(
-                svg.contains("class=\"initial\" dy=\"8.4\" font-size=\"24\""),
-                "{svg}"
-            );
+            assert!(svg.contains("class=\"initial\" dy=\"8\">"), "{svg}");
         }
     }
 }

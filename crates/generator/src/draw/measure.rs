@@ -1,26 +1,40 @@
-//! Estimates the width of text without knowing the font.
+//! Measures text as it is set in the typeface that pages bring along.
 //!
-//! The reader's font is unknown at build time, so widths are estimates for the widest common one
-//! (DejaVu Sans Bold). In any other font, text is narrower than its space, and nothing overlaps.
+//! Letters that it lacks come from a font of the reader's system, so their widths are generous
+//! estimates.
 
-/// The width of a bold text, in percent of the font size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TextWidth(i64);
+use rustc_hash::FxHashMap;
+use std::sync::LazyLock;
+
+/// The width of a text in regular and in bold weight, in percent of the font size.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TextWidth {
+    regular: i64,
+    bold: i64,
+}
 
 impl TextWidth {
     /// Measures a text.
     pub fn measure(text: &str) -> TextWidth {
-        TextWidth(text.chars().map(estimate_char_width_percent).sum())
+        let widths = text.chars().map(measure_char);
+        widths.fold(TextWidth::default(), TextWidth::plus)
     }
 
     /// Returns the width in units when set in bold.
     pub fn bold_at_size(self, font_size: i32) -> i32 {
-        percent_rounded_up(self.0, font_size)
+        percent_rounded_up(self.bold, font_size)
     }
 
-    /// Returns the width in units when set in regular weight, estimated as 89 % of bold.
+    /// Returns the width in units when set in regular weight.
     pub fn regular_at_size(self, font_size: i32) -> i32 {
-        percent_rounded_up(self.bold_at_size(font_size).into(), 89)
+        percent_rounded_up(self.regular, font_size)
+    }
+
+    fn plus(self, other: TextWidth) -> TextWidth {
+        TextWidth {
+            regular: self.regular + other.regular,
+            bold: self.bold + other.bold,
+        }
     }
 }
 
@@ -29,39 +43,56 @@ fn percent_rounded_up(length: i64, percent: i32) -> i32 {
     i32::try_from((length * i64::from(percent) + 99) / 100).unwrap_or(i32::MAX)
 }
 
-/// The widths of the words of a text, from which its line breaks follow at any font size.
+/// The widths of the words of a text, and of the space after each. Its line breaks at any font size
+/// follow from them.
 #[derive(Debug, PartialEq, Eq)]
-pub struct WordWidths(Vec<TextWidth>);
+pub struct WordWidths(Vec<[TextWidth; 2]>);
 
 impl WordWidths {
     /// Measures each word of a text.
     pub fn measure(text: &str) -> WordWidths {
-        WordWidths(text.split_whitespace().map(TextWidth::measure).collect())
+        let measure = |(word, space)| [word, space].map(TextWidth::measure);
+        WordWidths(split_into_words(text).map(measure).collect())
     }
 
     /// Returns the number of lines that [`wrap_text`] would produce.
     pub fn count_wrapped_lines(&self, font_size: i32, width_max: i32) -> usize {
-        self.whether_words_start_lines(font_size, width_max)
-            .filter(|starts_line| *starts_line)
-            .count()
+        let starts = self.whether_words_start_lines(|it| it.bold_at_size(font_size) <= width_max);
+        starts.filter(|starts_line| *starts_line).count()
+    }
+
+    /// Returns the number of lines in regular weight.
+    pub fn count_regular_lines(&self, font_size: i32, width_max: i32) -> usize {
+        let fits = |it: TextWidth| it.regular_at_size(font_size) <= width_max;
+        let starts = self.whether_words_start_lines(fits);
+        starts.filter(|starts_line| *starts_line).count()
     }
 
     /// Wraps greedily, and yields for each word whether it begins a line.
     fn whether_words_start_lines(
         &self,
-        font_size: i32,
-        width_max: i32,
+        fits: impl Fn(TextWidth) -> bool,
     ) -> impl Iterator<Item = bool> {
         let mut line: Option<TextWidth> = None;
 
-        self.0.iter().map(move |word| {
-            let longer =
-                line.map(|line| TextWidth(line.0 + estimate_char_width_percent(' ') + word.0));
-            let longer = longer.filter(|line| line.bold_at_size(font_size) <= width_max);
-            line = longer.or(Some(*word));
+        self.0.iter().map(move |&[word, space]| {
+            let longer = line.map(|line| line.plus(word)).filter(|it| fits(*it));
+            line = Some(longer.unwrap_or(word).plus(space));
             longer.is_none()
         })
     }
+}
+
+/// Splits a text wherever a line may end. Yields each part, and the space after it if there is one.
+/// Chinese and Japanese have none.
+fn split_into_words(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    let mut start = 0;
+    unicode_linebreak::linebreaks(text).filter_map(move |(end, _)| {
+        let part = &text[std::mem::replace(&mut start, end)..end];
+        let word = part.trim_matches(|it: char| it.is_ascii_whitespace());
+        let space = if part.ends_with(word) { "" } else { " " };
+        (!word.is_empty()).then_some((word, space))
+    })
 }
 
 /// Returns the width of `text` in units when set in bold.
@@ -74,43 +105,54 @@ pub fn regular_text_width(text: &str, font_size: i32) -> i32 {
     TextWidth::measure(text).regular_at_size(font_size)
 }
 
-/// Breaks `text` at spaces into lines no wider than `width_max`. A longer word gets its own line.
+/// Breaks `text` into lines no wider than `width_max` in bold. A longer word gets its own line.
 pub fn wrap_text(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
     let widths = WordWidths::measure(text);
+    let starts = widths.whether_words_start_lines(|it| it.bold_at_size(font_size) <= width_max);
     let mut lines: Vec<String> = Vec::new();
+    let mut gap = "";
 
-    for (word, breaks) in text
-        .split_whitespace()
-        .zip(widths.whether_words_start_lines(font_size, width_max))
-    {
+    for ((word, space), starts_line) in split_into_words(text).zip(starts) {
         match lines.last_mut() {
-            Some(line) if !breaks => line.extend([" ", word]),
+            Some(line) if !starts_line => line.extend([gap, word]),
             _ => lines.push(word.to_string()),
         }
+        gap = space;
     }
 
     lines
 }
 
-/// Estimates the advance width of a character, in percent of the font size.
-#[inline]
-fn estimate_char_width_percent(character: char) -> i64 {
-    match character {
-        // Accents, vowel signs, and marks that only change the direction of a text.
-        '\u{300}'..='\u{36F}'
-        | '\u{591}'..='\u{5BD}'
-        | '\u{610}'..='\u{61A}'
-        | '\u{64B}'..='\u{65F}'
-        | '\u{200B}'..='\u{200F}'
-        | '\u{2066}'..='\u{2069}' => 0,
-        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | ' ' | '’' => 40,
-        'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '/' | '-' => 52,
-        'm' | 'w' | 'M' | 'W' | '@' | '%' | '—' | '…' => 112,
-        'A'..='Z' | '−' | '+' | '=' | '<' | '>' | '→' => 88,
-        '\u{0}'..='\u{2E7F}' => 72,
-        // The CJK blocks begin at U+2E80. From there on, characters count as full width.
-        _ => 112,
-    }
+fn measure_char(character: char) -> TextWidth {
+    static WIDTHS: LazyLock<FxHashMap<char, TextWidth>> = LazyLock::new(|| {
+        let parse = |line: &str| {
+            let mut numbers = line.split(' ').map(|it| it.parse::<u32>().ok());
+            let character = char::from_u32(numbers.next()??)?;
+            let (regular, bold) = (numbers.next()??.into(), numbers.next()??.into());
+            Some((character, TextWidth { regular, bold }))
+        };
+        let lines = include_str!("widths.txt").lines();
+        lines.filter_map(parse).collect()
+    });
+
+    WIDTHS.get(&character).copied().unwrap_or_else(|| {
+        let (regular, bold) = match character {
+            // Accents, vowel signs, and marks that only change the direction of a text.
+            '\u{300}'..='\u{36F}'
+            | '\u{591}'..='\u{5BD}'
+            | '\u{610}'..='\u{61A}'
+            | '\u{64B}'..='\u{65F}'
+            | '\u{200B}'..='\u{200F}'
+            | '\u{2066}'..='\u{2069}' => (0, 0),
+            // Arrows, mathematical signs and dingbats.
+            '\u{2190}'..='\u{27FF}' => (90, 90),
+            '\u{0}'..='\u{2E7F}' => (64, 72),
+            // The CJK blocks begin at U+2E80, and their letters are square.
+            '\u{2E80}'..='\u{FFFF}' => (100, 102),
+            _ => (125, 125),
+        };
+        TextWidth { regular, bold }
+    })
 }
 
 #[cfg(test)]
@@ -120,7 +162,7 @@ mod tests {
     #[test]
     fn width_grows_with_text_size_and_weight() {
         assert_eq!(bold_text_width("", 32), 0);
-        assert_eq!(bold_text_width("o", 100), 72);
+        assert!(bold_text_width("il", 100) < bold_text_width("o", 100));
         assert!(regular_text_width("prepared", 32) < bold_text_width("prepared", 32));
         assert!(bold_text_width("漢字", 32) > bold_text_width("ab", 32));
     }
@@ -128,11 +170,19 @@ mod tests {
     #[test]
     fn text_wraps_between_words_only() {
         assert_eq!(
-            wrap_text("one cluster, one request", 30, 260),
+            wrap_text("one cluster, one request", 30, 200),
             ["one cluster,", "one request"]
         );
         assert_eq!(wrap_text("indivisible", 30, 10), ["indivisible"]);
         assert!(wrap_text("  ", 30, 100).is_empty());
+    }
+
+    #[test]
+    fn japanese_wraps_without_spaces_but_not_before_a_full_stop() {
+        assert_eq!(
+            wrap_text("過半数が必要。次へ", 10, 35),
+            ["過半数", "が必", "要。次", "へ"]
+        );
     }
 
     #[test]

@@ -7,7 +7,7 @@
 //! while a page plays.
 
 use crate::draw::arrangement::Arrangement;
-use crate::draw::connection::CLEARANCE;
+use crate::draw::connection::{CLEARANCE, bow, cut_corners};
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::scene::cast::Actor;
 use std::ops::Range;
@@ -30,8 +30,6 @@ const OVERTAKE_COST: f64 = 20.0;
 /// The cost of being nearer to another line than to its own, by more than the tolerance in units.
 const STRAY_COST: f64 = 50.0;
 const STRAY_TOLERANCE: f64 = 2.0;
-/// Corners are drawn rounded, so a line passes each at about this distance.
-const CORNER_CUT: f64 = 8.0;
 
 /// The corners of a line, including both ends.
 pub type Polyline = Vec<Point>;
@@ -52,7 +50,7 @@ pub struct MessageToPlace {
 }
 
 /// The area in which messages are placed, with its obstacles.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct PlacementArea<'a> {
     /// Where the actors and the lines between them are.
     pub arrangement: &'a Arrangement,
@@ -246,9 +244,6 @@ fn unobstructed_placements(
 
     let mut placements = Vec::new();
     for (fraction, Point { x, y }) in points {
-        let cut = (message.line.windows(3))
-            .map(|three| CORNER_CUT - f64::from(three[1].distance_to(point(x, y))) / 2.0)
-            .fold(0.0, f64::max);
         for (right, down) in SIDE_OFFSETS {
             let centre = point(x + right * size.width / 2, y + down * size.height / 2);
             let area = Rect::from_centre(centre, size);
@@ -259,7 +254,7 @@ fn unobstructed_placements(
             // It must be clear to which line the message belongs. Another line within one font size
             // of its centre costs up to 1, and one that is nearer than its own costs more than an
             // overlap.
-            let own = distance_from_centre_to_segments(&own, area) + cut;
+            let own = distance_from_centre_to_segments(&own, area);
             let other = distance_from_centre_to_segments(&others, area);
             let ambiguity = if other < own - STRAY_TOLERANCE {
                 STRAY_COST
@@ -295,32 +290,23 @@ impl PlacementArea<'_> {
             && !names.any(|name| rect.overlaps(*name, MESSAGE_GAP))
     }
 
-    /// Returns the line from one actor to another, and whether the picture always shows it. Authors
-    /// may leave out lines, and the loop of an actor that sends to itself is only shown while it
-    /// does.
-    pub fn route_and_is_always_drawn(
-        &self,
-        from: Actor,
-        to: Actor,
-        message_width: i32,
-    ) -> (Polyline, bool) {
+    /// Returns the line that a message follows from one actor to another.
+    pub fn course(&self, from: Actor, to: Actor, message_width: i32) -> Polyline {
+        let arrangement = self.arrangement;
         let ends = (from.min(to), from.max(to));
-        let mut lines = self.arrangement.connections.iter();
+        let route = (arrangement.connections.iter()).find(|it| (it.from, it.to) == ends);
+        let [a, b] = [from, to].map(|it| arrangement.actor_rect_without_bubble(it));
 
-        if let Some(line) = lines.find(|line| (line.from, line.to) == ends) {
-            let mut corners = line.corners.clone();
-            if from > to {
-                corners.reverse();
-            }
-            return (corners, line.is_drawn);
+        let mut corners = route.map_or(vec![a.centre(), b.centre()], |it| it.corners.clone());
+        if route.is_some() && from > to {
+            corners.reverse();
         }
-
-        let a = self.arrangement.actor_rect_without_bubble(from);
-        let b = self.arrangement.actor_rect_without_bubble(to);
         if from == to {
-            return (self.route_self_loop(a, message_width), false);
+            corners = cut_corners(&self.route_self_loop(a, message_width));
+        } else if route.is_some_and(|it| !it.is_drawn) {
+            corners = bow(&corners, arrangement.font.label_font_size());
         }
-        (vec![a.centre(), b.centre()], false)
+        cut_corners(&corners)
     }
 
     /// Routes the loop for messages from an actor to itself. It prefers the outer side, even if the

@@ -42,8 +42,6 @@ const ARROWHEAD_SIZE: (f64, f64) = (18.0, 7.0);
 const CROSS_ARM: i32 = 9;
 /// The margin at the edges.
 const MARGIN: i32 = 9;
-/// The largest font size.
-const FONT_SIZE_MAX: i32 = 30;
 /// The highest cost of a font that is still easy to read (see [`Viewport::fonts`]).
 const FONT_COST_MAX: i32 = 100;
 /// The largest distance between two lifelines.
@@ -62,19 +60,14 @@ pub fn arrange_lifelines(
     diagram: &SequenceDiagram,
     viewport: Viewport,
 ) -> Arrangement {
-    // Larger text would dominate the diagram.
     let font = viewport
         .fonts
         .iter()
-        .filter(|(value, _, cost)| *value <= FONT_SIZE_MAX && *cost <= FONT_COST_MAX);
+        .filter(|(_, cost)| *cost <= FONT_COST_MAX);
 
     let mut candidates: Vec<(i32, FontMetrics, i32)> = Vec::new();
-    for &(value, row, font_cost) in font {
-        let row = value * row / 100;
-        let font = FontMetrics {
-            value_size: value,
-            row_height: row,
-        };
+    for &(value_size, font_cost) in font {
+        let font = FontMetrics::for_size(value_size);
         for (height, height_cost) in viewport.heights {
             candidates.push((
                 font_cost + height_cost,
@@ -155,6 +148,7 @@ fn arrange_lifelines_and_check_fit(
     let arrangement = Arrangement {
         font,
         cards: vec![card; scene.cast.roles.len()],
+        own_cards: BTreeMap::new(),
         actor_rects: at.collect(),
         connections: Vec::new(),
         name_positions: Vec::new(),
@@ -393,6 +387,8 @@ struct DiagramPainter<'a> {
     positions: BTreeMap<u32, i32>,
     /// The rectangles that labels cover so far.
     label_rects: Vec<Rect>,
+    /// Whether labels also keep off other arrows. While a run plays, they would have to jump.
+    avoids_arrows: bool,
 }
 
 /// Draws the diagram as it is at `diagram.now`.
@@ -460,6 +456,7 @@ pub fn draw_diagram_as_timed_shapes(
         axis,
         positions,
         label_rects: Vec::new(),
+        avoids_arrows: scene.options.is_exercise,
     };
 
     let class = |actor: Actor| looks.look_of_actor(&scene.cast, actor).class;
@@ -753,6 +750,23 @@ impl DiagramPainter<'_> {
             })
     }
 
+    /// Returns points along the arrows that labels keep off, but not on the one with these ends.
+    fn points_on_other_arrows(&self, start: Point, end: Point) -> Vec<Rect> {
+        let arrows = self
+            .diagram
+            .arrows
+            .iter()
+            .filter(|it| self.avoids_arrows && it.arrives_at.is_some());
+        let ends = arrows.map(|it| {
+            [(it.from, it.sent_at), (it.to, it.arrives_at)]
+                .map(|(actor, at)| self.point_on_lifeline(actor, self.time_coordinate(at)))
+        });
+        let others = ends.filter(|it| *it != [start, end]);
+        let points =
+            others.flat_map(|[from, to]| (0..=24).map(move |it| from.part_way(to, it, 24)));
+        points.map(|it| Rect::from_centre(it, Size::ZERO)).collect()
+    }
+
     /// Finds the first position on an arrow where its label covers no other, and reserves it.
     fn reserve_label_position(&mut self, label: &str, start: Point, end: Point) -> Point {
         let size = Size {
@@ -766,12 +780,14 @@ impl DiagramPainter<'_> {
         };
 
         let margin = size.height / LABEL_MARGIN_DIVISOR;
-        let mut candidates = LABEL_POSITIONS.into_iter().map(rect);
-        let free = candidates.find(|rect| {
-            !self
-                .label_rects
+        let is_free = |rect: &Rect| !(self.label_rects.iter()).any(|it| rect.overlaps(*it, margin));
+        let candidates = LABEL_POSITIONS.into_iter().map(rect).filter(is_free);
+        let others = self.points_on_other_arrows(start, end);
+        let free = candidates.min_by_key(|rect| {
+            others
                 .iter()
-                .any(|other| rect.overlaps(*other, margin))
+                .filter(|it| rect.overlaps(**it, margin))
+                .count()
         });
         // If every position covers something, the best one is used anyway.
         let rect = free.unwrap_or_else(|| rect(LABEL_POSITIONS[0]));

@@ -8,26 +8,28 @@ use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::blame::draw_blame;
 use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::connection;
+use crate::draw::emphasis::{draw_highlight, draw_lift, draw_replaced_values};
 use crate::draw::figure;
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout;
 use crate::draw::look::RoleLooks;
 use crate::draw::markup;
 use crate::draw::measure;
-use crate::draw::message_placement::{
-    self, MessageToPlace, PlacementArea, point_at_fraction, truncate_polyline,
-};
+use crate::draw::message_placement::PlacementArea;
+use crate::draw::messages::draw_messages;
 use crate::draw::number::format_two_decimals_max;
+use crate::draw::outline::draw_outlines;
 use crate::draw::sequence_diagram;
-use crate::draw::shapes::figure::{self as shapes, with_fill};
 use crate::draw::viewport::{BESIDE_PANEL, LEGIBLE_FONT_PX, PRINT_FRAME, TALL, Viewport, WIDE};
 use crate::draw::wall::draw_wall;
 use crate::draw::{diagram, to_inline_svg};
+use crate::draw::{shape_parts, state_tag};
+use crate::frame::describe;
+use crate::frame::key_frames::{self, KeyFrame, ReplacedValue};
+use crate::frame::outlines::{Outline, find_outlines};
+use crate::frame::overlay::Overlay;
 use crate::scene::cast::Actor;
-use crate::scene::picture::describe;
-use crate::scene::picture::flight::{Flight, FlightStatus};
-use crate::scene::picture::key_frames::{self, KeyFrame};
-use crate::scene::picture::overlay::Overlay;
+use crate::scene::picture::flight::Flight;
 use crate::scene::picture::palette::Fill;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::{DisplayRegister, Scene};
@@ -74,39 +76,24 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     let tall = layout::arrange_scene(scene, TALL);
     let beside = layout::arrange_scene(scene, BESIDE_PANEL);
 
-    let mut world = root_group_scaled_to_width(&wide, WIDE.width);
+    let Overlay { outlines, .. } = overlay_at_opening(scene);
+    let mut world = root_group(&wide);
+    if zoom(&wide) != "1" {
+        world = world.set("transform", format!("scale({})", zoom(&wide)));
+    }
 
     // Lines and messages differ in shape between arrangements, so each arrangement gets its own
     // copy, marked by its class. Actors and names are drawn once, and moved by CSS.
     for (class, arrangement) in [("wide", &wide), ("beside", &beside), ("tall", &tall)] {
-        let background = draw_cluster_box_and_connections(scene, arrangement, scene.play.is_some())
-            .set("class", class);
-        world = world.add(background.set("data-lines", arrangement.message_lines_max));
-
-        if let Some(history) = &scene.sequence_diagram {
-            let history =
-                sequence_diagram::draw_sequence_diagram(scene, history, looks, arrangement);
-            world = world.add(history.set("class", format!("history {class}")));
-        }
-
-        if let Some(diagram) = diagram::draw(scene, looks, arrangement) {
-            world = world.add(Group::new().set("class", class).add(diagram));
-        }
-
-        if !scene.still.flights.is_empty() {
-            let messages = draw_messages(scene, looks, &scene.still.flights, arrangement)
-                .set("stroke", "none");
-            let group = Group::new().set("class", class);
-            // The script of an exercise removes these before it plays a run.
-            let group = match scene.play {
-                Some(_) => group.set("data-given", ""),
-                None => group,
-            };
-            world = world.add(group.add(messages));
+        let layers = draw_layers(scene, looks, arrangement, &outlines);
+        for mut layer in layers {
+            let own = layer.get_attributes_mut().remove("class");
+            let classes = own.map_or(class.to_string(), |own| format!("{own} {class}"));
+            world = world.add(layer.set("class", classes));
         }
     }
     world = world.add(draw_role_names(scene, looks, &wide));
-    if let Some(headers) = shapes::draw_headers(scene, &wide) {
+    if let Some(headers) = shape_parts::draw_headers(scene, &wide) {
         world = world.add(headers);
     }
 
@@ -149,6 +136,53 @@ pub fn draw_slide_picture(scene: &Scene, looks: &RoleLooks, described_by: &str) 
     }
 }
 
+/// Draws the parts of a slide's picture that belong to one arrangement, from the bottom up.
+fn draw_layers(
+    scene: &Scene,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+    outlines: &[Outline],
+) -> Vec<Group> {
+    let plays = scene.play.is_some();
+    let mut background = draw_cluster_box_and_connections(scene, arrangement, plays);
+    background.get_attributes_mut().remove("class");
+    // The player shows the panels of the rows that a sentence is about.
+    let lifts = (scene.cast.actors().filter(|_| plays)).filter_map(|it| draw_lift(arrangement, it));
+    let lifts = lifts.fold(None, |group: Option<Group>, lift| {
+        Some(
+            group
+                .unwrap_or_else(|| Group::new().set("class", "lifts"))
+                .add(lift),
+        )
+    });
+    let mut layers = Vec::from_iter(lifts);
+    layers.push(background.set("data-lines", arrangement.message_lines_max));
+
+    if let Some(history) = &scene.sequence_diagram {
+        let history = sequence_diagram::draw_sequence_diagram(scene, history, looks, arrangement);
+        layers.push(history.set("class", "history"));
+    }
+    layers.extend(diagram::draw(scene, looks, arrangement).map(|it| Group::new().add(it)));
+
+    let mut space = message_placement_area(scene, arrangement);
+    if !outlines.is_empty() {
+        // The player draws its own.
+        let group = Group::new().set("class", "opening");
+        layers.push(group.add(draw_outlines(scene, outlines, &mut space)));
+    }
+    if !scene.still.flights.is_empty() {
+        let messages = draw_messages(scene, looks, &scene.still.flights, &space);
+        let group = Group::new().add(messages.set("stroke", "none"));
+        // The script of an exercise removes these before it plays a run.
+        layers.push(if plays {
+            group.set("data-given", "")
+        } else {
+            group
+        });
+    }
+    layers
+}
+
 /// Draws a small, purely visual copy of a slide's picture: nothing in it is labelled or focusable.
 /// Shapes show the end of their story, because most stories of a deck begin alike.
 pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
@@ -180,9 +214,10 @@ pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
     let wide = layout::arrange_scene(scene, WIDE);
     let backdrop = &mut Backdrop::new(scene, looks, &wide, content_bounds(&wide));
 
-    let history = history_before_story(scene);
+    let (history, overlay) = (history_before_story(scene), overlay_at_opening(scene));
     let moment = Moment {
         history: history.as_ref(),
+        overlay: Some(&overlay),
         ..Moment::at_start(scene)
     };
 
@@ -237,9 +272,10 @@ pub fn draw_frames_for_screen(
     );
     let backdrop = &mut Backdrop::new(scene, looks, &arrangement, view);
 
-    let history = history_before_story(scene);
+    let (history, overlay) = (history_before_story(scene), overlay_at_opening(scene));
     let opening = Moment {
         history: history.as_ref(),
+        overlay: Some(&overlay),
         ..Moment::at_start(scene)
     };
     let beats = frames.iter().map(Moment::from_key_frame);
@@ -256,6 +292,15 @@ fn history_before_story(scene: &Scene) -> Option<SequenceDiagram> {
     let history = scene.sequence_diagram.clone()?;
     let now = if scene.play.is_some() { 0 } else { history.now };
     Some(SequenceDiagram { now, ..history })
+}
+
+/// Returns what is drawn across the actors before anything has happened.
+fn overlay_at_opening(scene: &Scene) -> Overlay {
+    let outlines = (scene.play.iter()).flat_map(|it| find_outlines(scene, it, &it.opening));
+    Overlay {
+        outlines: outlines.collect(),
+        ..Overlay::default()
+    }
 }
 
 /// Returns the bounding box of a picture, with room for the blame in all of these frames.
@@ -281,6 +326,7 @@ struct Moment<'a> {
     /// The sequence diagram, which is drawn instead of the messages.
     history: Option<&'a SequenceDiagram>,
     subjects: &'a [Actor],
+    replaced: &'a [ReplacedValue],
     overlay: Option<&'a Overlay>,
 }
 
@@ -291,6 +337,7 @@ impl<'a> Moment<'a> {
             flights: &scene.still.flights,
             history: scene.sequence_diagram.as_ref(),
             subjects: &[],
+            replaced: &[],
             overlay: None,
         }
     }
@@ -299,6 +346,7 @@ impl<'a> Moment<'a> {
         Moment {
             flights: &frame.flights,
             subjects: &frame.subjects,
+            replaced: &frame.replaced,
             overlay: Some(&frame.overlay),
             ..Moment::at_start(&frame.scene)
         }
@@ -368,22 +416,23 @@ impl<'a> Backdrop<'a> {
 fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Backdrop<'_>) -> SVG {
     let Moment { scene, flights, .. } = moment;
     let arrangement = backdrop.arrangement;
-    let mut world = root_group_scaled_to_width(arrangement, arrangement.size.width)
-        .add(draw_cluster_box_and_connections(scene, arrangement, false));
+    let mut space = message_placement_area(scene, arrangement);
+    let highlights = (moment
+        .subjects
+        .iter()
+        .filter(|_| arrangement.shapes.is_some()))
+    .map(|actor| draw_highlight(scene, looks, arrangement, *actor));
+    let mut world = highlights.fold(root_group(arrangement), Group::add);
+    world = world.add(draw_cluster_box_and_connections(scene, arrangement, false));
 
     if let Some(diagram) = diagram::draw(scene, looks, arrangement) {
         world = world.add(diagram);
     }
-    if arrangement.shapes.is_some() {
-        for actor in moment.subjects {
-            world = world.add(draw_highlight(scene, looks, arrangement, *actor));
-        }
+    if let Some(overlay) = moment.overlay.filter(|it| !it.outlines.is_empty()) {
+        world = world.add(draw_outlines(scene, &overlay.outlines, &mut space));
     }
     if let Some(partition) = moment.overlay.and_then(|it| it.partition.as_ref()) {
-        world = world.add(draw_wall(
-            partition,
-            &message_placement_area(scene, arrangement),
-        ));
+        world = world.add(draw_wall(partition, scene.words.text("partition"), &space));
     }
     match moment.history {
         Some(diagram) => {
@@ -395,7 +444,7 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
             ));
         }
         None if flights.is_empty() => {}
-        None => world = world.add(draw_messages(scene, looks, flights, arrangement)),
+        None => world = world.add(draw_messages(scene, looks, flights, &space)),
     }
 
     for actor in scene.cast.actors() {
@@ -404,33 +453,20 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
 
     // Names go on top because the ring around an isolated actor would cross the name of its role.
     world = world.add(backdrop.names.clone());
-    if let Some(headers) = shapes::draw_headers(scene, arrangement) {
+    if let Some(headers) = shape_parts::draw_headers(scene, arrangement) {
         world = world.add(headers);
     }
     if let Some(blame) = moment.overlay.and_then(|it| it.blame.as_ref()) {
-        world = world.add(draw_blame(scene, blame, &message_placement_area(scene, arrangement)).0);
+        world = world.add(draw_blame(scene, blame, &space).0);
+    }
+    if !moment.replaced.is_empty() {
+        world = world.add(draw_replaced_values(scene, moment.replaced, &space));
     }
     SVG::new()
         .set("class", "stage")
         .set("viewBox", backdrop.view.to_view_box())
         .set("aria-hidden", "true")
         .add(world)
-}
-
-/// Marks an actor that a sentence is about: with a halo around a shape, or a border on a card.
-pub(super) fn draw_highlight(
-    scene: &Scene,
-    looks: &RoleLooks,
-    arrangement: &Arrangement,
-    actor: Actor,
-) -> Group {
-    let card = arrangement.card(actor);
-    let class = if card.is_shape { "halo" } else { "look" };
-    let centre = arrangement.actor_rects[&actor].centre();
-    Group::new()
-        .set("class", looks.look_of_actor(&scene.cast, actor).class)
-        .set("transform", centre.to_svg_translate())
-        .add(figure::draw_ring(class, card, 0, arrangement.font))
 }
 
 /// Returns the bounding box of everything in a picture, with a small margin.
@@ -480,25 +516,19 @@ pub(super) fn content_bounds(arrangement: &Arrangement) -> Rect {
     )
 }
 
-/// Creates the empty group that will contain everything, scaled from the size of its arrangement to
-/// `width`.
-pub(super) fn root_group_scaled_to_width(arrangement: &Arrangement, width: i32) -> Group {
-    let group = Group::new()
-        .set(
-            "class",
-            if arrangement.shapes.is_some() {
-                "world shapes"
-            } else {
-                "world"
-            },
-        )
-        .set("font-size", arrangement.font.value_size);
-    let scale = format_two_decimals_max(f64::from(width) / f64::from(arrangement.size.width));
-    if scale == "1" {
-        group
-    } else {
-        group.set("transform", format!("scale({scale})"))
-    }
+/// Creates the empty group that will contain everything.
+pub(super) fn root_group(arrangement: &Arrangement) -> Group {
+    let has_shapes = arrangement.shapes.is_some();
+    Group::new()
+        .set("class", if has_shapes { "world shapes" } else { "world" })
+        .set("font-size", arrangement.font.value_size)
+}
+
+/// Returns the scale at which an arrangement fills a slide's picture. A browser fits the square
+/// view box to the shorter side of the available space.
+fn zoom(arrangement: &Arrangement) -> String {
+    let Size { width, height } = arrangement.size;
+    format_two_decimals_max(f64::from(VIEW_BOX_SIDE) / f64::from(width.min(height)))
 }
 
 /// Draws the box around a cluster, and the lines along which messages travel. Only the player
@@ -544,7 +574,7 @@ pub(super) fn draw_cluster_box_and_connections(
 
         let mut line = Path::new()
             .set("class", class)
-            .set("d", connection::rounded_path_data(corners));
+            .set("d", connection::curve_path_data(corners));
 
         if is_for_player {
             let ends = format!(
@@ -573,29 +603,38 @@ pub(super) fn draw_cluster_box_and_connections(
     group
 }
 
+/// Lists the name of each role. That of a hidden one is empty, and so is that of the only one left.
+fn role_names(scene: &Scene) -> impl Iterator<Item = String> {
+    scene
+        .cast
+        .roles
+        .iter()
+        .enumerate()
+        .map(|(index, (role, n_actors))| {
+            let hidden = &scene.options.hidden_roles;
+            let is_shown = !hidden.contains(&index) && hidden.len() + 1 < scene.cast.roles.len();
+            let name = is_shown.then(|| describe::role_display_name(scene, role, *n_actors));
+            name.unwrap_or_default()
+        })
+}
+
 /// Returns the bounding boxes of the role names.
 fn role_name_rects(scene: &Scene, arrangement: &Arrangement) -> Vec<Rect> {
     if arrangement.name_positions.len() < 2 {
         return Vec::new();
     }
-    let size = arrangement.font.label_font_size();
+    let size = arrangement.font.name_font_size();
 
     let mut rects = Vec::new();
-    for ((role, n_actors), name) in scene.cast.roles.iter().zip(&arrangement.name_positions) {
-        let width =
-            measure::bold_text_width(&describe::role_display_name(scene, role, *n_actors), size);
-        // With roles in rows, this is where the name begins.
-        let x = if arrangement.is_tall {
-            name.x + width / 2
-        } else {
-            name.x
-        };
-        rects.push(Rect {
-            x,
-            y: name.y,
-            width,
-            height: size,
-        });
+    for (text, name) in role_names(scene).zip(&arrangement.name_positions) {
+        let width = measure::bold_text_width(&text, size);
+        rects.push(Rect::from_centre(
+            *name,
+            Size {
+                width,
+                height: size,
+            },
+        ));
     }
     rects
 }
@@ -613,8 +652,9 @@ pub(super) fn draw_role_names(
         return group;
     }
 
-    for ((role, n_actors), position) in scene.cast.roles.iter().zip(&arrangement.name_positions) {
-        let text = Text::new(describe::role_display_name(scene, role, *n_actors))
+    let names = role_names(scene).zip(&scene.cast.roles);
+    for ((name, (role, _)), position) in names.zip(&arrangement.name_positions) {
+        let text = Text::new(name)
             .set("class", looks.look_of_role(role).class)
             .set("transform", position.to_svg_translate())
             .set("dy", ".35em");
@@ -658,171 +698,17 @@ pub(super) fn message_placement_area<'a>(
     }
 }
 
-/// Draws the messages of a beat: each as an arrow that reaches as far as the message has travelled,
-/// with its text where it covers nothing.
-fn draw_messages(
-    scene: &Scene,
-    looks: &RoleLooks,
-    flights: &[Flight],
-    arrangement: &Arrangement,
-) -> Group {
-    let space = message_placement_area(scene, arrangement);
-
-    // Messages that have not arrived are placed first, because their position shows how far they
-    // have come.
-    let (arrived, others): (Vec<&Flight>, Vec<&Flight>) = flights
-        .iter()
-        .partition(|flight| flight.status == FlightStatus::Arrived);
-    let resting: Vec<MessageToPlace> = others
-        .iter()
-        .map(|flight| placement_request_for_flight(flight, &space))
-        .collect();
-    let (placements, scale) = message_placement::place_messages(&resting, &space);
-
-    let mut arrows = Group::new();
-    let mut pills = Group::new();
-    for ((flight, MessageToPlace { line, .. }), place) in
-        others.iter().zip(&resting).zip(&placements)
-    {
-        let class = looks.look_of_actor(&scene.cast, flight.from).class;
-        let travelled = truncate_polyline(line, place.fraction);
-        // Without a line to follow, only these dots say where the message is going.
-        let is_on_line = space.route_and_is_always_drawn(flight.from, flight.to, 0).1;
-        if arrangement.shapes.is_some() && !is_on_line {
-            arrows = arrows.add(draw_arrow(&format!("{class} trail ahead"), line));
-        }
-        arrows = arrows.add(draw_arrow(&format!("{class} arrow short"), &travelled));
-
-        let label = place.abbreviate_if_needed(&label_with_loss_mark(flight));
-        let state = if flight.status == FlightStatus::Lost {
-            "lost"
-        } else {
-            "moves"
-        };
-        let pill = draw_message_pill(&label, class, place.rect, scale, arrangement);
-        pills = pills.add(with_fill(pill, flight.fill).set("data-state", state));
-    }
-
-    let mut taken: Vec<Rect> = placements.iter().map(|place| place.rect).collect();
-
-    for flight in arrived {
-        let class = looks.look_of_actor(&scene.cast, flight.from).class;
-        let MessageToPlace { line, size, .. } = placement_request_for_flight(flight, &space);
-        arrows = arrows.add(draw_arrow(&format!("{class} arrow"), &line));
-
-        // If there is no room for the text, the arrow is drawn without it.
-        if let Some(place) = find_free_label_rect(&line, size, &space, &taken) {
-            taken.push(place);
-            let pill = draw_message_pill(&flight.label, class, place, 100, arrangement);
-            pills = pills.add(with_fill(pill, flight.fill));
-        }
-    }
-
-    Group::new().add(arrows).add(pills)
-}
-
-/// Describes a message for placement. It prefers the middle of its line.
-fn placement_request_for_flight(flight: &Flight, space: &PlacementArea<'_>) -> MessageToPlace {
-    let Arrangement {
-        font,
-        message_lines_max: lines,
-        ..
-    } = *space.arrangement;
-    let size = connection::measure_message_pill(&label_with_loss_mark(flight), font, lines);
-    MessageToPlace {
-        ends: (flight.from, flight.to),
-        line: space
-            .route_and_is_always_drawn(flight.from, flight.to, size.width)
-            .0,
-        size,
-        preferred_fraction: 0.5,
-        // All messages of a still picture are visible at once, so they share one time.
-        time: 0..0,
-    }
-}
-
-/// Returns the text of a message, with a cross if it was lost.
-fn label_with_loss_mark(Flight { label, status, .. }: &Flight) -> String {
-    match status {
-        FlightStatus::Lost => format!("✕\u{a0}{label}"),
-        _ => label.clone(),
-    }
-}
-
-fn draw_arrow(class: &str, line: &[Point]) -> Path {
-    Path::new()
-        .set("class", class)
-        .set("d", connection::rounded_path_data(line))
-}
-
-/// Finds a position for the label of a message that has arrived: near the middle of its line, or
-/// above or below it, where it covers nothing.
-fn find_free_label_rect(
-    line: &[Point],
-    size: Size,
-    space: &PlacementArea<'_>,
-    taken: &[Rect],
-) -> Option<Rect> {
-    // Every position on the line is tried before the rows above and below it, which are three
-    // quarters of a label apart. In each row, the search works outwards from just before the
-    // middle. Labels stay 2 units apart.
-    for row_offset in [0, -1, 1, -2, 2] {
-        for fraction in [0.4, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.0, 0.9] {
-            let Point { x, y } = point_at_fraction(line, fraction);
-            let rect = Rect::from_centre(point(x, y + row_offset * size.height * 3 / 4), size);
-            if space.is_unobstructed(rect) && !taken.iter().any(|other| rect.overlaps(*other, 2)) {
-                return Some(rect);
-            }
-        }
-    }
-
-    None
-}
-
-/// Draws a message as a pill with its text inside.
-pub(super) fn draw_message_pill(
-    label: &str,
-    class: &str,
-    rect: Rect,
-    text_scale_percent: i32,
-    arrangement: &Arrangement,
-) -> Group {
-    let panel = Rectangle::new()
-        .set("x", -rect.width / 2)
-        .set("y", -rect.height / 2)
-        .set("width", rect.width)
-        .set("height", rect.height)
-        .set("rx", arrangement.font.percent_of_value_size(75));
-    let mut group = Group::new()
-        .set("class", format!("{class} pill"))
-        .set("data-message", "")
-        .set("transform", rect.centre().to_svg_translate())
-        .add(panel);
-
-    let lines = connection::wrap_message_text(label, arrangement.message_lines_max);
-    // The line height must match `measure_message_pill`. The lines are centred on the origin.
-    let step = arrangement.font.label_font_size() * 6 / 5;
-    let count = i32::try_from(lines.len()).expect("one or two");
-    for (index, line) in (0..).zip(lines) {
-        let y = (2 * index + 1 - count) * step / 2;
-        let mut text = Text::new(line).set("y", y).set("dy", ".35em");
-        // Only the text is scaled, because `rect` already has the scaled size.
-        if text_scale_percent != 100 {
-            let text_scale_percent = format_two_decimals_max(f64::from(text_scale_percent) / 100.0);
-            text = text.set("transform", format!("scale({text_scale_percent})"));
-        }
-        group = group.add(text);
-    }
-    group
-}
-
 /// Returns the smallest size in pixels at which all text of a picture is legible.
 fn min_legible_size(arrangement: &Arrangement) -> Size {
-    // The initial has a font size of 25 in a badge of radius 30, and is scaled with it.
-    let badges = arrangement.cards.iter().map(|card| card.radius * 25 / 30);
-    let smallest = badges
-        .fold(arrangement.font.label_font_size(), i32::min)
-        .max(1);
+    // An initial is scaled with its badge. The shapes of a hidden role are points.
+    let font = arrangement.font;
+    let initial = |it| figure::initial_font_size(it, font) * figure::badge_scale_percent(it) / 100;
+    let initials = arrangement
+        .cards
+        .iter()
+        .filter(|it| it.radius > 1)
+        .map(initial);
+    let smallest = initials.fold(font.tag_font_size(), i32::min).max(1);
 
     // Rounds up, so that the text is never smaller than the limit.
     let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
@@ -836,28 +722,19 @@ fn min_legible_size(arrangement: &Arrangement) -> Size {
 fn picture_size_css(arrangement: &Arrangement) -> String {
     let Size { width, height } = arrangement.size;
     let least = min_legible_size(arrangement).height;
-    format!(".stage{{--ratio:{width}/{height};--least:{least}px}}")
+    // Copies of earlier players and style sheets read the font size of labels from `--name`.
+    let label = arrangement.font.label_font_size();
+    format!(".stage{{--ratio:{width}/{height};--least:{least}px}}.world{{--name:{label}px}}")
 }
 
 /// Returns the CSS rules that move everything to its position in this arrangement.
 fn css_to_apply_arrangement(scene: &Scene, arrangement: &Arrangement) -> String {
-    // A browser fits the square view box to the shorter side of the available space.
-    let Size { width, height } = arrangement.size;
-    let zoom = format_two_decimals_max(f64::from(VIEW_BOX_SIDE) / f64::from(width.min(height)));
-    let font = arrangement.font;
+    let (font, zoom) = (arrangement.font, zoom(arrangement));
     let mut style = format!(
-        "{}.world{{--name:{}px;font-size:{}px;transform:scale({zoom})}}",
+        "{}.world{{font-size:{}px;transform:scale({zoom})}}",
         picture_size_css(arrangement),
-        font.label_font_size(),
         font.value_size
     );
-
-    let anchor = if arrangement.is_tall {
-        "start"
-    } else {
-        "middle"
-    };
-    style.push_str(&format!(".roles text{{text-anchor:{anchor}}}"));
 
     for (index, name) in (1..).zip(&arrangement.name_positions) {
         let translation = css_translate(*name);
@@ -866,7 +743,7 @@ fn css_to_apply_arrangement(scene: &Scene, arrangement: &Arrangement) -> String 
         ));
     }
 
-    for (index, position) in (1..).zip(shapes::header_positions(scene, arrangement)) {
+    for (index, position) in (1..).zip(shape_parts::header_positions(scene, arrangement)) {
         let declarations = css_to_place_or_hide(position);
         style.push_str(&format!(".headers :nth-child({index}){{{declarations}}}"));
     }
@@ -898,15 +775,9 @@ fn css_to_apply_arrangement(scene: &Scene, arrangement: &Arrangement) -> String 
             continue;
         };
 
-        let (bubble, tail) = figure::bubble_and_tail_position(says, card, font);
-        let bubble = css_translate(bubble);
-        let tail = tail
-            .map(|to| format!("{} rotate(-90deg)", css_translate(to)))
-            .unwrap_or("none".to_string());
-
+        let bubble = css_translate(figure::bubble_position(says, card, font));
         style.push_str(&format!(
-            "[data-actor=\"{name}\"] .bubble{{transform:{bubble}}}\
-             [data-actor=\"{name}\"] .bubble line{{transform:{tail}}}"
+            "[data-actor=\"{name}\"] .bubble{{transform:{bubble}}}"
         ));
     }
     style
@@ -929,8 +800,15 @@ fn card_css_rules(card: &Card, font: FontMetrics) -> Vec<(String, String)> {
     }
 
     let scale = format_two_decimals_max(f64::from(figure::badge_scale_percent(card)) / 100.0);
-    let badge = format!("transform:{} scale({scale})", css_translate(card.badge));
+    let (position, size) = (
+        css_translate(card.badge),
+        figure::initial_font_size(card, font),
+    );
+    let badge = format!("transform:{position} scale({scale});font-size:{size}px");
     rules.push((".badge".to_string(), badge));
+    let position = css_translate(state_tag::tag_position(card, font));
+    let tags = format!("transform:{position};font-size:{}px", font.tag_font_size());
+    rules.push((".tags".to_string(), tags));
 
     for (index, slot) in card.slots.iter().enumerate() {
         rules.push((format!(".n{index}"), css_to_place_or_hide(slot.name)));

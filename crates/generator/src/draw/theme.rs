@@ -42,6 +42,26 @@ pub fn parse_theme_colours(css: &str) -> BTreeMap<&str, ThemeColour> {
     colours
 }
 
+/// Returns the tone in which lines have a colour, as `values.css` mixes it.
+pub fn darken(colour: &str) -> String {
+    map_channels(colour, |it| it * 7 / 10)
+}
+
+/// Returns the tint of a colour.
+pub fn lighten(colour: &str) -> String {
+    map_channels(colour, |it| 255 - (255 - it) * 3 / 10)
+}
+
+/// Changes each channel of `#rrggbb`. A colour in another notation stays as it is.
+fn map_channels(colour: &str, change: fn(u32) -> u32) -> String {
+    let digits = colour.strip_prefix('#').filter(|it| it.len() == 6);
+    let Some(rgb) = digits.and_then(|it| u32::from_str_radix(it, 16).ok()) else {
+        return colour.to_string();
+    };
+    let [red, green, blue] = [16, 8, 0].map(|shift| change(rgb >> shift & 255));
+    format!("#{red:02x}{green:02x}{blue:02x}")
+}
+
 /// Resolves `light-dark()` in a CSS value, for light and for dark mode.
 pub fn resolve_light_dark(value: &str) -> [String; 2] {
     let mode =

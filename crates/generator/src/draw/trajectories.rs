@@ -9,11 +9,11 @@ use crate::draw::message_placement::{
     self, MessageToPlace, Placement, PlacementArea, Polyline, point_at_fraction, polyline_length,
 };
 use crate::draw::wall::cut_at_wall;
+use crate::frame::key_frames::envelope_to_flight;
+use crate::frame::overlay::Partition;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
-use crate::scene::picture::labels::message_label;
-use crate::scene::picture::overlay::Partition;
-use crate::scene::picture::palette::Fill;
+use crate::scene::picture::flight::{Flight, FlightStatus};
 use crate::scene::picture::sequence_diagram::{self, MessageOutcomes};
 use crate::scene::play::Play;
 use crate::simulation::timeline::TRAVEL_MS;
@@ -22,7 +22,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 /// The number of straight steps that approximate each half of a line with corners.
-const STEPS_PER_BENT_HALF: u32 = 8;
+const STEPS_PER_BENT_HALF: u32 = 4;
 
 /// The size of a message as it leaves or enters a shape, in percent.
 const SIZE_AT_SHAPE: i32 = 35;
@@ -30,11 +30,8 @@ const SIZE_AT_SHAPE: i32 = 35;
 /// The movement of a message in flight, or the position of one that has just been lost.
 #[derive(Debug)]
 pub struct Trajectory {
-    pub from: Actor,
-    /// Its text, or the first letter if there is no room for more.
-    pub label: String,
-    /// The colour of the value that it carries.
-    pub fill: Option<Fill>,
+    /// The message. Its label is the first letter if there is no room for more.
+    pub flight: Flight,
     pub is_lost: bool,
     /// When it is visible, in milliseconds.
     pub time: Range<u32>,
@@ -44,8 +41,6 @@ pub struct Trajectory {
     pub size: Size,
     /// Its line, from the sender to the receiver.
     pub line: Polyline,
-    /// Whether the picture shows that line even without a message.
-    pub is_line_permanent: bool,
 }
 
 /// The state of a message at one time.
@@ -111,7 +106,10 @@ pub fn plan_message_trajectories(
     for trip in self::collect_message_trips(scene, play) {
         // A lost message stays for a while where it was lost.
         let lost = trip.is_lost.then(|| MessageTrip {
-            label: format!("✕\u{a0}{}", trip.label),
+            flight: Flight {
+                label: format!("✕\u{a0}{}", trip.flight.label),
+                ..trip.flight
+            },
             time: trip.time.end..trip.time.end + lost_visible_ms,
             ..trip
         });
@@ -123,16 +121,16 @@ pub fn plan_message_trajectories(
     }
 
     let mut messages = Vec::new();
-    let mut are_shown = Vec::new();
 
     for trip in &trips {
         let arrangement = space.arrangement;
         let size = connection::measure_message_pill(
-            &trip.label,
+            &trip.flight.label,
             arrangement.font,
             arrangement.message_lines_max,
         );
-        let (mut line, is_shown) = space.route_and_is_always_drawn(trip.from, trip.to, size.width);
+        let Flight { from, to, .. } = trip.flight;
+        let mut line = space.course(from, to, size.width);
         if let Some(partition) = trip.find_wall(partitions) {
             line = cut_at_wall(&line, partition, space);
         }
@@ -144,9 +142,8 @@ pub fn plan_message_trajectories(
             (0.5, mid_flight_pause_interval(&trip.time))
         };
 
-        are_shown.push(is_shown);
         messages.push(MessageToPlace {
-            ends: (trip.from, trip.to),
+            ends: (from, to),
             line,
             size,
             preferred_fraction,
@@ -158,9 +155,7 @@ pub fn plan_message_trajectories(
     let lines = messages.into_iter().map(|message| message.line);
 
     let mut planned = Vec::new();
-    for (((trip, line), is_shown), placement) in
-        trips.into_iter().zip(lines).zip(are_shown).zip(placements)
-    {
+    for ((trip, line), placement) in trips.into_iter().zip(lines).zip(placements) {
         let stops = if trip.is_lost {
             vec![waypoint_towards_rest(
                 &line,
@@ -175,15 +170,15 @@ pub fn plan_message_trajectories(
         };
 
         planned.push(Trajectory {
-            from: trip.from,
-            label: placement.abbreviate_if_needed(&trip.label),
-            fill: trip.fill,
+            flight: Flight {
+                label: placement.abbreviate_if_needed(&trip.flight.label),
+                ..trip.flight
+            },
             is_lost: trip.is_lost,
             time: trip.time,
             waypoints: stops,
             size: placement.rect.size(),
             line,
-            is_line_permanent: is_shown,
         });
     }
 
@@ -310,10 +305,7 @@ fn waypoint_towards_rest(
 
 /// A message of a run, before it is placed.
 struct MessageTrip {
-    from: Actor,
-    to: Actor,
-    label: String,
-    fill: Option<Fill>,
+    flight: Flight,
     /// When it is sent, and when it arrives or is lost (`u32::MAX` if neither happens), in
     /// milliseconds.
     time: Range<u32>,
@@ -333,7 +325,8 @@ impl MessageTrip {
         let (_, partition) = partitions
             .iter()
             .find(|(time, _)| time.contains(&lost_ms))?;
-        let has_end = |side: &Vec<Actor>| side.contains(&self.from) || side.contains(&self.to);
+        let Flight { from, to, .. } = &self.flight;
+        let has_end = |side: &Vec<Actor>| side.contains(from) || side.contains(to);
         (!self.arrives && partition.iter().all(has_end)).then_some(partition)
     }
 }
@@ -349,12 +342,8 @@ fn trip_of_envelope(
     let (sent_ms, _) = play.story.run.flights.get(&envelope.id)?;
     let end = outcomes.get(&envelope.id).copied();
     let (arrives, is_lost) = end.unwrap_or((u32::MAX, false));
-    let label = message_label(&play.program, &play.cluster, envelope);
     Some(MessageTrip {
-        from: play.actor_id_to_cast_actor(&scene.cast, envelope.from)?,
-        to: play.actor_id_to_cast_actor(&scene.cast, envelope.to)?,
-        fill: scene.palette.fill_of_message(play, envelope, &label),
-        label,
+        flight: envelope_to_flight(scene, play, envelope, FlightStatus::InFlight)?,
         time: *sent_ms..arrives,
         arrives: !is_lost,
         is_lost,

@@ -6,22 +6,25 @@ use crate::draw::geometry::Size;
 /// scrolls instead.
 pub const LEGIBLE_FONT_PX: i32 = 12;
 
-/// The space for a picture: its size, the direction in which roles are placed, and the options that
-/// the layout tries.
+/// The space for a picture, and the sizes at which it may be drawn there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Viewport {
     /// The width in units. A picture is scaled to its space and keeps these proportions.
     pub width: i32,
     /// The height in units.
     pub height: i32,
-    /// Whether roles are arranged in rows rather than columns.
+    /// The part of the height that each row of answers or other controls takes away.
+    pub control_row_height: i32,
+    /// Whether roles are arranged in bands rather than lanes.
     pub is_tall: bool,
-    /// The heights to try, in percent of `height`, with their costs (see [`crate::draw::layout`]).
-    /// On most screens, a taller picture is scaled down and has smaller text, or the slide scrolls.
+    /// The scale of sizes for actors, in the order of preference: the font size of values, and the
+    /// radius of shapes. The first is only for small casts.
+    pub sizes: &'static [(i32, i32)],
+    /// The heights that diagrams try, in percent of `height`, with their costs. A cost of 1 is
+    /// about as bad as text that is 1 % smaller.
     pub heights: &'static [(i32, i32)],
-    /// The fonts to try, largest first: the font size of values, the row height in percent of it,
-    /// and the cost.
-    pub fonts: &'static [(i32, i32, i32)],
+    /// The font sizes that diagrams try, largest first, with their costs.
+    pub fonts: &'static [(i32, i32)],
     /// The height in pixels that is visible without scrolling, if taller pictures scroll.
     pub visible_height: Option<i32>,
 }
@@ -38,51 +41,52 @@ impl Viewport {
 
 /// A slide of 1280 by 720 pixels, where a unit is a pixel.
 pub const WIDE: Viewport = Viewport {
-    width: 1184,
-    height: 440,
+    width: 1152,
+    height: 456,
+    control_row_height: 60,
     is_tall: false,
+    sizes: &[
+        (34, 60),
+        (30, 42),
+        (30, 34),
+        (26, 42),
+        (26, 34),
+        (22, 34),
+        (26, 26),
+        (22, 26),
+    ],
     heights: &[(100, 0)],
     fonts: &[
-        (44, 170, 0),
-        (40, 170, 5),
-        (37, 170, 10),
-        (34, 170, 15),
-        (32, 165, 20),
-        (30, 160, 25),
-        (28, 155, 31),
-        (26, 150, 38),
-        (24, 145, 45),
-        (22, 140, 53),
-        (20, 135, 62),
-        (18, 130, 85),
-        (16, 125, 120),
-        (14, 120, 200),
-        (11, 120, 400),
+        (30, 25),
+        (26, 38),
+        (22, 53),
+        (20, 62),
+        (18, 85),
+        (16, 120),
+        (14, 200),
+        (11, 400),
     ],
     visible_height: None,
 };
 
-/// A slide with a panel open beside the picture, and windows that are neither wide nor portrait.
+/// A slide with a panel open beside the picture, a cover, and windows that are neither wide nor
+/// portrait.
 pub const BESIDE_PANEL: Viewport = Viewport {
-    width: 726,
-    height: 440,
+    width: 720,
+    height: 500,
+    control_row_height: 66,
     is_tall: false,
+    sizes: &[(28, 54), (26, 50), (24, 40), (22, 34), (18, 28), (18, 22)],
     heights: &[(100, 0)],
     fonts: &[
-        (36, 160, 0),
-        (33, 160, 6),
-        (30, 155, 13),
-        (27, 150, 21),
-        (25, 150, 28),
-        (23, 145, 36),
-        (21, 140, 45),
-        (19, 135, 55),
-        (17, 130, 66),
-        (16, 125, 74),
-        (15, 125, 84),
-        (14, 120, 100),
-        (13, 120, 120),
-        (10, 120, 400),
+        (26, 24),
+        (22, 40),
+        (19, 55),
+        (17, 66),
+        (15, 84),
+        (14, 100),
+        (13, 120),
+        (10, 400),
     ],
     visible_height: None,
 };
@@ -91,7 +95,9 @@ pub const BESIDE_PANEL: Viewport = Viewport {
 pub const TALL: Viewport = Viewport {
     width: 353,
     height: 370,
+    control_row_height: 0,
     is_tall: true,
+    sizes: &[(20, 38), (19, 32), (17, 27), (15, 23), (14, 20)],
     heights: &[
         (100, 0),
         (110, 5),
@@ -106,19 +112,16 @@ pub const TALL: Viewport = Viewport {
         (230, 77),
         (280, 97),
     ],
+    // On a small phone, the last two are smaller than 12 pixels.
     fonts: &[
-        (28, 150, 0),
-        (25, 150, 8),
-        (23, 145, 15),
-        (21, 140, 23),
-        (19, 140, 32),
-        (17, 130, 42),
-        (16, 125, 48),
-        (15, 125, 54),
-        (14, 120, 110),
-        // On a small phone, these are smaller than 12 pixels.
-        (13, 120, 150),
-        (11, 120, 400),
+        (21, 23),
+        (19, 32),
+        (17, 42),
+        (16, 48),
+        (15, 54),
+        (14, 110),
+        (13, 150),
+        (11, 400),
     ],
     visible_height: Some(440),
 };
@@ -127,17 +130,18 @@ pub const TALL: Viewport = Viewport {
 pub const PRINT_FRAME: Viewport = Viewport {
     width: 585,
     height: 320,
+    control_row_height: 0,
     is_tall: false,
+    sizes: &[(18, 34), (17, 30), (15, 25), (14, 20)],
     heights: &[(100, 0)],
     fonts: &[
-        (18, 150, 0),
-        (17, 145, 9),
-        (16, 140, 18),
-        (15, 135, 27),
-        (14, 130, 36),
-        (13, 125, 40),
-        (12, 120, 52),
-        (10, 120, 400),
+        (18, 0),
+        (16, 18),
+        (15, 27),
+        (14, 36),
+        (13, 40),
+        (12, 52),
+        (10, 400),
     ],
     visible_height: None,
 };

@@ -7,9 +7,9 @@ use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::message_placement::{
     PlacementArea, Polyline, point_at_fraction, truncate_polyline,
 };
-use crate::scene::picture::overlay::Partition;
+use crate::frame::overlay::Partition;
 use std::fmt::Write;
-use svg::node::element::{Group, Path};
+use svg::node::element::{Group, Path, Text};
 
 /// The distance between the points at which the side is looked up.
 const GRID: i32 = 12;
@@ -52,8 +52,9 @@ pub(super) fn cut_at_wall(
     })
 }
 
-/// Draws the wall. It leaves a gap for texts, and for actors that can reach both sides.
-pub(super) fn draw_wall(partition: &Partition, space: &PlacementArea<'_>) -> Group {
+/// Draws the wall, with a label where it begins. It leaves a gap for texts, and for actors that can
+/// reach both sides.
+pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementArea<'_>) -> Group {
     let arrangement = space.arrangement;
     let (inside, outside): (Vec<_>, Vec<_>) = (arrangement.actor_rects.iter())
         .partition(|(actor, _)| partition.iter().any(|side| side.contains(actor)));
@@ -87,21 +88,29 @@ pub(super) fn draw_wall(partition: &Partition, space: &PlacementArea<'_>) -> Gro
     let row = |y: &i32| xs.iter().map(|x| sample(*x, *y)).collect::<Vec<_>>();
     let grid: Vec<_> = ys.iter().map(row).collect();
 
-    let mut path = String::new();
+    let (mut path, mut start) = (String::new(), None);
     for rows in grid.windows(2) {
         for (above, below) in rows[0].windows(2).zip(rows[1].windows(2)) {
             let crossings = find_crossings([above[0], above[1], below[1], below[0]]);
             let is_free = |it: &Point| distance_to_nearest(obstacles.clone(), *it) > GRID;
             if crossings.first().is_some_and(is_free) {
+                start = start.or(Some(crossings[0]));
                 for (index, Point { x, y }) in crossings.into_iter().enumerate() {
                     let _ = write!(path, "{}{x} {y}", if index == 0 { 'M' } else { 'L' });
                 }
             }
         }
     }
-    Group::new()
+    let wall = Group::new()
         .set("class", "wall")
-        .add(Path::new().set("d", path))
+        .add(Path::new().set("d", path));
+    let label = start.map(|it| {
+        Text::new(label)
+            .set("x", it.x)
+            .set("y", it.y)
+            .set("dy", ".35em")
+    });
+    label.into_iter().fold(wall, Group::add)
 }
 
 /// Returns where the wall enters and leaves a cell: on the edges whose ends are on different sides.

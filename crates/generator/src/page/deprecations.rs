@@ -18,23 +18,17 @@ fn custom_template_files(files: &TemplateFiles) -> impl Iterator<Item = (&String
 /// Scripts that replace the player only on some slides. Earlier versions had built-in ones.
 pub const PARTIAL_PLAYERS: [&str; 3] = ["bundles/basic.js", "bundles/lists.js", "bundles/game.js"];
 
-/// Draws the scenes as cards if the deck replaces the player or the style of pictures with files
-/// that were written for cards, and know nothing of shapes.
+/// Draws the scenes as cards if the deck replaces the player with one that knows nothing of shapes.
 pub fn fall_back_on_cards(files: &TemplateFiles, scenes: &mut [Scene]) {
-    // Only today's files, and so their copies, contain these names.
-    let predates = |path: &str, name: &str| {
-        let file = files
-            .get(path)
-            .filter(|it| !built_in::is_built_in_template(it));
-        file.is_some_and(|file| !file.text.contains(name))
+    // A script has no version, but every player for shapes has this property.
+    let predates_shapes = |path: &str| {
+        let file = (files.get(path)).filter(|it| !built_in::is_built_in_template(it));
+        file.is_some_and(|file| !file.text.contains("hasShapes"))
     };
     let mut players = ["bundles/player.js"].into_iter().chain(PARTIAL_PLAYERS);
-    let has_old_player = players.any(|path| predates(path, "hasShapes"));
-    let has_old_style = predates("style/stage.css", "shapes.css");
-
-    // Diagrams are newer than cards and have style sheets of their own, but need today's player.
-    let needs_cards = |it: &&mut Scene| has_old_player || has_old_style && it.diagram.is_none();
-    (scenes.iter_mut().filter(needs_cards)).for_each(Scene::fall_back_on_cards);
+    if players.any(predates_shapes) {
+        scenes.iter_mut().for_each(Scene::fall_back_on_cards);
+    }
 }
 
 /// Whether a deck's file is an unchanged copy of ours. In a style sheet, the comments between the

@@ -1,14 +1,14 @@
 //! Turns the variants of an exercise into what its page and its sheets show.
 
 use crate::deck::highlight::escape_html;
+use crate::frame::describe;
+use crate::frame::exercise::blank_name;
 use crate::page::wire;
 use crate::protocol::format;
 use crate::protocol::value::Value;
 use crate::scene::Scene;
-use crate::scene::exercise::picture::blank_name;
 use crate::scene::exercise::variant::{Part, Solution, Variant};
 use crate::scene::exercise::{Exercise, Question};
-use crate::scene::picture::describe;
 use crate::scene::play::Play;
 use serde::Serialize;
 use serde_json::json;

@@ -17,12 +17,12 @@ const LINE_HEIGHT_PERCENT: i32 = 132;
 
 /// The width and height of a text box, in pixels.
 type BoxSize = (i32, i32);
-/// The box below the headline: the width of the screen without two margins of 3 units.
-const FULL_BOX: BoxSize = (1184, 540);
+/// The box below the headline: the width of the screen without two margins of 4 units.
+const FULL_BOX: BoxSize = (1152, 540);
 /// The box beside images.
 const BOX_BESIDE_IMAGES: BoxSize = (520, 540);
 /// The largest box below a drawn picture, which shrinks to make room for it.
-const CAPTION_BOX: BoxSize = (1184, 240);
+const CAPTION_BOX: BoxSize = (1152, 240);
 
 /// The smallest font size, in pixels.
 const FONT_SIZE_MIN: i32 = 18;
@@ -68,21 +68,21 @@ fn total_height_if_width_fits<'b>(
 
 /// The default font size of sentences below a picture, and the largest that a theme may ask for, in
 /// pixels.
-const SENTENCE_FONT_SIZES: (i32, i32) = (32, 42);
-/// The default and the largest font size of headlines, in pixels.
-const HEADLINE_FONT_SIZES: (i32, i32) = (38, 46);
+const SENTENCE_FONT_SIZES: (i32, i32) = (30, 40);
+/// The smallest and the largest font size of headlines, in pixels.
+const HEADLINE_FONT_SIZES: (i32, i32) = (34, 54);
 
-/// Returns the largest font size at which a headline fits on one line, or else the default size, so
+/// Returns the largest font size at which a headline fits on one line, or else the smallest, so
 /// that larger text takes no space from the picture.
 pub fn largest_fitting_headline_size(text: &str) -> i32 {
-    let (normal, largest) = HEADLINE_FONT_SIZES;
+    let (smallest, largest) = HEADLINE_FONT_SIZES;
     let width = TextWidth::measure(text);
-    // Headlines have a negative `letter-spacing`, which makes them about 3 % narrower.
-    let fits_on_one_line = |size: &i32| width.bold_at_size(*size) <= CAPTION_BOX.0 * 100 / 97;
-    (normal..=largest)
+    // Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
+    let fits_on_one_line = |size: &i32| width.bold_at_size(*size) <= CAPTION_BOX.0 * 100 / 96;
+    (smallest..=largest)
         .rev()
         .find(fits_on_one_line)
-        .unwrap_or(normal)
+        .unwrap_or(smallest)
 }
 
 /// Returns the largest font size at which no sentence is taller than two lines of the default size,
@@ -108,10 +108,22 @@ pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [No
         .unwrap_or(normal - 4)
 }
 
+/// The smallest and the largest font size of answers, in pixels.
+const ANSWER_FONT_SIZES: (i32, i32) = (20, 34);
+
+/// Returns the largest font size at which answers fit in one row, or else the smallest.
+pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
+    let (smallest, largest) = ANSWER_FONT_SIZES;
+    // Its letter and its padding take 3em, and its border and the gap to the next 16 pixels.
+    let width = |text: &String, size| TextWidth::measure(text).bold_at_size(size) + 3 * size + 16;
+    let fits = |size: &i32| answers.iter().map(|it| width(it, *size)).sum::<i32>() <= CAPTION_BOX.0;
+    (smallest..=largest).rev().find(fits).unwrap_or(smallest)
+}
+
 /// Whether a caption of this length class fits below a picture without scrolling.
 pub fn fits_below_picture(text: &[Node], length_class: usize) -> bool {
     // As `[data-length]` in `slide.css`.
-    let size = [32, 26, 22, 17][length_class.clamp(1, 4) - 1];
+    let size = [30, 26, 22, 17][length_class.clamp(1, 4) - 1];
     let height = total_height_if_width_fits(&measure_blocks(text), CAPTION_BOX.0, size);
     height.is_some_and(|height| height <= CAPTION_BOX.1)
 }
@@ -156,9 +168,8 @@ impl Block {
 
 /// Returns the number of lines after wrapping.
 fn count_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
-    // Widths are estimated for bold text, and regular text takes 89 % of that. Both arguments are
-    // in hundredths of a pixel.
-    let lines = text.count_wrapped_lines(font_size * 89, width * 100);
+    // Some words are bold, and values have a padding.
+    let lines = text.count_regular_lines(font_size, width * 95 / 100);
     // The fallback leaves room to multiply by a line height without overflow.
     i32::try_from(lines.max(1)).unwrap_or(i32::MAX / 10_000)
 }

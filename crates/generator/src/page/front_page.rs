@@ -147,7 +147,8 @@ pub fn render_front_page(
     };
 
     let mut style = templates.styles.concat_with_common(&[
-        "stage", "history", "moving", "values", "shapes", "grid", "ring", "bars", "chart", "front",
+        "stage", "history", "moving", "values", "shapes", "emphasis", "grid", "ring", "bars",
+        "chart", "front",
     ]);
     style.extend(cards.iter().map(|(_, card)| card.style.as_str()));
 

@@ -21,7 +21,9 @@ pub fn render_overview(
     let (deck, templates) = (pages.deck, pages.templates);
     let mut images = deck.slides.iter().flat_map(text::list_images);
     let text = images.next().map_or("", |_| "text");
-    let mut names = vec!["stage", "history", "values", "shapes", text, "overview"];
+    let mut names = vec![
+        "stage", "history", "values", "shapes", "emphasis", text, "overview",
+    ];
     names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
 
     let title = format!(

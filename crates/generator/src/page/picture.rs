@@ -23,7 +23,8 @@ pub fn render_animated_svg(
     let title = slide.map_or("", |slide| slide.heading_text());
 
     let stylesheets = [
-        "theme", "roles", "stage", "history", "moving", "picture", "values", "shapes",
+        "font", "theme", "roles", "stage", "history", "moving", "picture", "values", "shapes",
+        "emphasis",
     ];
     let stylesheets = stylesheets
         .into_iter()

@@ -17,6 +17,7 @@ pub fn select_bundles(
     scene: &Scene,
     play: &Play,
     wire: &Value,
+    is_cover: bool,
 ) -> Vec<&'static str> {
     let has = |field: &str| wire.get(field).is_some();
     let asks = !slide.question.html.is_empty() || !play.answers.is_empty();
@@ -24,12 +25,14 @@ pub fn select_bundles(
     let bundles = [
         ("player/core", true),
         ("player/buttons", has("buttons")),
+        ("player/cover", is_cover),
         ("player/dare", has("dare")),
         ("player/endings", has("endings")),
         ("player/guess", asks),
         ("player/history", scene.sequence_diagram.is_some()),
         ("player/lists", contains(wire, is_list_node)),
         ("player/numbers", !play.numbers.is_empty()),
+        ("player/outlines", has("outlines")),
         (
             "player/switches",
             has("switches") || has("lacks") || has("off"),

@@ -8,6 +8,8 @@ use crate::diagnostic::Diagnostics;
 use crate::draw::look::RoleLooks;
 use crate::draw::space_time_diagram::{self, DiagramSlice};
 use crate::draw::stage;
+use crate::frame::describe;
+use crate::frame::key_frames;
 use crate::page::context::{
     DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
 };
@@ -18,8 +20,6 @@ use crate::page::slide::{self, PageRenderer};
 use crate::page::styles;
 use crate::page::text::{self, TextStyles};
 use crate::scene::Scene;
-use crate::scene::picture::describe;
-use crate::scene::picture::key_frames;
 use crate::scene::play::Play;
 use memchr::memmem;
 use tera::Value;
@@ -75,6 +75,7 @@ impl PageRenderer<'_> {
             "player",
             "values",
             "shapes",
+            "emphasis",
             text,
             "paper",
             "cover-sheet",

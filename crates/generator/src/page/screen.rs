@@ -7,22 +7,22 @@ use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
 use crate::draw::viewport::{BESIDE_PANEL, WIDE};
+use crate::frame::{describe, key_frames};
 use crate::page::context::{HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::exercise::build_variant_context;
 use crate::page::slide::{self, PageRenderer};
 use crate::page::{styles, text};
 use crate::scene::Scene;
-use crate::scene::picture::{describe, key_frames};
 use crate::scene::play::Play;
 use crate::story::sentences;
 use serde::Serialize;
 use tera::Value;
 
 /// The style sheets of the page. Those for paper are left out, because it looks like the screen.
-const STYLES: [&str; 12] = [
-    "theme", "page", "roles", "logo", "stage", "history", "player", "values", "shapes", "text",
-    "plain", "blocks",
+const STYLES: [&str; 14] = [
+    "font", "theme", "page", "roles", "logo", "stage", "history", "player", "values", "shapes",
+    "emphasis", "text", "plain", "blocks",
 ];
 
 /// The data for `screen.html`.

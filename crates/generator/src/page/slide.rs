@@ -2,13 +2,14 @@
 
 use crate::deck::Deck;
 use crate::deck::columns::SlideColumn;
-use crate::deck::highlight::escape_html;
+use crate::deck::highlight::{escape_html, html_to_plain_text};
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::look::RoleLooks;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, Picture};
+use crate::frame::describe;
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, DeckContext, EndingContext, ExitLink, HeadingContext,
     NumberContext, OtherLanguage, PageHead, PlayContext, PrintedScene, RedirectPage, SlideContext,
@@ -30,7 +31,6 @@ use crate::page::{
 use crate::protocol::format;
 use crate::protocol::program::{Claim, LabelId};
 use crate::scene::Scene;
-use crate::scene::picture::describe;
 use crate::scene::play::{DareSolution, Play};
 use crate::scene::run::link;
 use crate::simulation::claims;
@@ -206,7 +206,7 @@ impl<'a> PageRenderer<'a> {
         let play = scene.and_then(|scene| scene.play.as_ref());
         let wire = (scene.filter(|_| exercise.is_none()))
             .and_then(|it| wire::serialize_scene_for_player(it, self.scene_mode));
-        let script = self.select_script(slide, scene, wire.as_ref(), exercise.is_some());
+        let script = self.select_script(index, scene, wire.as_ref(), exercise.is_some());
         let play = play.zip(wire.as_ref());
         let answers = build_answer_contexts(slide, scene);
         let play =
@@ -251,11 +251,12 @@ impl<'a> PageRenderer<'a> {
     /// Returns the smallest script that can show a slide. `wire` is the data for the player.
     fn select_script(
         &self,
-        slide: &Slide,
+        index: usize,
         scene: Option<&Scene>,
         wire: Option<&serde_json::Value>,
         is_exercise: bool,
     ) -> Value {
+        let (slide, is_cover) = (&self.deck.slides[index], self.is_cover(index));
         let scripts = &self.templates.scripts;
         let diagram = scene.and_then(|scene| Some(scene.diagram.as_ref()?.name()));
         let mut names = Vec::from_iter(diagram);
@@ -265,7 +266,9 @@ impl<'a> PageRenderer<'a> {
             let custom = [player_parts::custom_player_name(scene, wire), "player"];
             match custom.into_iter().find(|name| scripts.is_custom(name)) {
                 Some(name) => names.push(name),
-                None => names.extend(player_parts::select_bundles(slide, scene, play, wire)),
+                None => names.extend(player_parts::select_bundles(
+                    slide, scene, play, wire, is_cover,
+                )),
             }
         } else if is_exercise {
             names.push("exercise");
@@ -377,6 +380,7 @@ impl<'a> PageRenderer<'a> {
             ("player", plays),
             ("values", is_drawn),
             ("shapes", is_drawn),
+            ("emphasis", is_drawn),
             (diagram.unwrap_or_default(), diagram.is_some()),
             ("exercise", scene.is_some_and(|it| it.exercise.is_some())),
             ("hint", self.shows_legend(index, scenes)),
@@ -590,7 +594,9 @@ pub fn count_text_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
 /// sentences below a picture fit, in multiples of `--unit`.
 fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) -> String {
     let units = |size: i32| format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
-    let headline = units(fit::largest_fitting_headline_size(heading));
+    // A question has the place of the headline until it is answered.
+    let sizes = [heading, &slide.question.text].map(fit::largest_fitting_headline_size);
+    let headline = units(sizes[0].min(sizes[1]));
     let Some(scene) = scene else {
         return format!("h1{{--fits:{headline}}}");
     };
@@ -601,7 +607,14 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
     let is_short = word_count_class(&slide.caption.text) == 1;
     let short = is_short.then(|| text::visible_blocks(slide)).into_iter();
     let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
-    format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}")
+    let mut css = format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}");
+    let answers = scene.answers_on(slide);
+    if !answers.is_empty() {
+        let texts = answers.iter().map(|it| html_to_plain_text(&it.html));
+        let size = units(fit::largest_fitting_answer_size(&texts.collect::<Vec<_>>()));
+        css += &format!(".guess{{--answers-fit:{size}}}");
+    }
+    css
 }
 
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 /// The style sheets that every page uses. `theme` stands for the deck's theme.
-const COMMON_STYLES: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
+const COMMON_STYLES: [&str; 6] = ["font", "theme", "page", "roles", "panels", "print"];
 
 /// The style sheets by name: `slide` is `style/slide.css`. Each is prepared on first use.
 pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);

@@ -8,13 +8,13 @@
 //! JavaScript. So no text in a protocol can make a page do anything that the player does not know,
 //! and Rust does not have to write a second language.
 
+use crate::frame::equality;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{ActionChoice, SENDS_MAX};
 use crate::protocol::format;
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::scene::controls::{Button, Controls};
-use crate::scene::picture::equality;
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::{DareSolution, Play};
 use crate::scene::run::verdict;
@@ -81,6 +81,18 @@ fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
     let mut fields = Map::new();
     if scene.view == View::Shapes {
         fields.insert("palette".to_string(), serialize_palette(scene, play));
+    }
+    let options = &scene.options;
+    if !options.outlines.is_empty() {
+        let roles = play.program.role_ids().filter(|it| {
+            let role = scene.cast.role_index(&play.program.roles[*it].name);
+            role.is_some_and(|it| options.outlined_roles.contains(&it))
+        });
+        let outlines = json!([options.outlines, roles.collect::<Vec<_>>()]);
+        fields.insert("outlines".to_string(), outlines);
+    }
+    if !options.refusals.is_empty() {
+        fields.insert("refusals".to_string(), json!(options.refusals));
     }
     let mut names = play
         .program

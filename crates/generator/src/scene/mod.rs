@@ -21,6 +21,7 @@ use crate::diagnostic::Span;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::Exercise;
+use crate::scene::picture::options::PictureOptions;
 use crate::scene::picture::palette::Palette;
 use crate::scene::picture::reserved_space::SeenValues;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
@@ -77,6 +78,8 @@ pub struct Scene {
     pub self_sending_roles: BTreeSet<usize>,
     /// How its actors are drawn.
     pub view: View,
+    /// What its picture outlines, hides and makes room for.
+    pub options: PictureOptions,
     /// The colours of its values. Empty until all scenes of the deck are known.
     pub palette: Arc<Palette>,
     /// The value of the key `fill`: for a role, the index of a register, or `None` for no colour.
@@ -123,6 +126,8 @@ impl Scene {
     pub fn fall_back_on_cards(&mut self) {
         self.view = View::Cards;
         self.diagram = None;
+        self.options.outlines.clear();
+        self.options.hidden_roles.clear();
         for register in self.registers.values_mut().flatten() {
             register.is_hidden = self.sequence_diagram.is_some();
         }

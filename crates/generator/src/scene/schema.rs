@@ -108,6 +108,12 @@ scene_keys! {
     Show show: Option<Strings>, Optional, Setup, Picture, "registers shown", NoText;
     /// The register that gives the actors of a role their colour.
     Fill fill: RawFills, Optional, Setup, Picture, "colour of actors", NoText;
+    /// The registers whose sets of actors are drawn as outlines around them.
+    Outline outline: Strings, Required, Setup, Picture, "sets drawn as outlines", NoText;
+    /// The roles that the picture leaves out.
+    Hide hide: Strings, Required, Setup, Picture, "hidden roles", NoText;
+    /// The messages that are drawn in red.
+    Refusals refusals: Strings, Required, Setup, Picture, "messages that refuse", NoText;
     /// A grid with one list for each actor.
     Grid grid: Option<RawGrid>, Required, Setup, Picture, "grid", NoText;
     /// A ring on which actors own arcs.

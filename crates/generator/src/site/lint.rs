@@ -8,9 +8,10 @@
 use crate::deck::Deck;
 use crate::deck::slides::Slide;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
-use crate::draw::measure::WordWidths;
+use crate::draw::measure::{WordWidths, regular_text_width};
 use crate::draw::stage;
 use crate::draw::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
+use crate::draw::value_size::value_width_percent;
 use crate::page::fit;
 use crate::page::slide::{count_text_steps, word_count_class};
 use crate::protocol::format;
@@ -72,6 +73,24 @@ pub fn warn_about_unseen_content(
     }
 }
 
+/// Reports hidden roles that readers must click. A click anywhere on a cover does that for them.
+pub fn check_hidden_roles(
+    deck: &Deck,
+    slide_scenes: &[Option<&Scene>],
+    diagnostics: &mut Diagnostics,
+) {
+    let has_cover = deck.slides[0].title.text.is_empty();
+    let mut reported = BTreeSet::new();
+    let scenes = slide_scenes[usize::from(has_cover)..].iter().flatten();
+    for scene in scenes.filter(|it| reported.insert(&it.name)) {
+        for span in &scene.options.hidden_clicks {
+            let message = "readers must click this role, so it cannot be hidden";
+            let help = "remove it from `hide`, or let it act in `start`";
+            diagnostics.push(Diagnostic::error(span.clone(), message).help(help));
+        }
+    }
+}
+
 /// Returns the names of the scenes that slides refer to.
 fn used_scene_names(deck: &Deck) -> BTreeSet<&str> {
     deck.slides
@@ -120,9 +139,26 @@ fn warn_if_picture_text_too_small(scene: &Scene, diagnostics: &mut Diagnostics) 
     if size < FONT_SIZE_MIN {
         let message =
             format!("the values in this picture are only about {size} pixels high at 1280×720");
-        let help = "use a smaller cast, or show fewer and shorter registers";
+        let help = match find_widest_register(scene) {
+            Some(name) => format!("leave `{name}`, which takes the most room, out of `show`"),
+            None => "use a smaller cast".to_string(),
+        };
         diagnostics.push(Diagnostic::warning(scene.span.clone(), message).help(help));
     }
+}
+
+/// Returns the name of the register whose column is the widest, with that of its role.
+fn find_widest_register(scene: &Scene) -> Option<String> {
+    let registers = scene.cast.actors().flat_map(|actor| {
+        (scene.visible_registers(actor)).map(move |(_, register)| (actor, register))
+    });
+    let (actor, widest) = registers
+        .max_by_key(|(_, it)| value_width_percent(it).max(regular_text_width(&it.name, 100)))?;
+    Some(format!(
+        "{}.{}",
+        scene.cast.role_name(actor),
+        widest.register
+    ))
 }
 
 /// Warns if one answer is right in more than three quarters of the variants.
@@ -427,7 +463,7 @@ const HEADLINE_LINES_MAX: usize = 2;
 
 fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
     // The size and width of the headline in `templates/style/slide.css`, at 1280×720.
-    let n_lines = WordWidths::measure(slide.heading_text()).count_wrapped_lines(38, 1184);
+    let n_lines = WordWidths::measure(slide.heading_text()).count_wrapped_lines(34, 1152);
 
     if n_lines > HEADLINE_LINES_MAX {
         let message = format!(

@@ -313,6 +313,7 @@ fn build_one_language(
 
     let all_scenes = &scenes;
     let scenes = scenes_by_slide(&deck, all_scenes);
+    lint::check_hidden_roles(&deck, &scenes, diagnostics);
     lint::warn_about_unseen_content(&deck, &scenes, all_scenes, diagnostics);
     if inputs.extras.advice {
         let theme = files.get(&templates::theme_file_path(&deck.settings.theme));

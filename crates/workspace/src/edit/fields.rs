@@ -11,11 +11,11 @@ use generator::deck::columns::SlideColumn;
 use generator::deck::highlight::escape_html;
 use generator::deck::slides::Slide;
 use generator::deck::{Deck, Group, markdown};
+use generator::frame::describe;
 use generator::scene::Scene;
 use generator::scene::parse::picture_keys::{
     split_register_name_and_value, split_sender_receiver_label,
 };
-use generator::scene::picture::describe;
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
 use protocol::program::Program;

@@ -40,11 +40,8 @@ pub fn arrange(scene: &Scene, bars: &Bars, mut viewport: Viewport) -> Arrangemen
     loop {
         let fonts = viewport.fonts.iter();
         let mut candidates = Vec::new();
-        for &(value_size, row, cost) in fonts.filter(|it| it.0 <= FONT_SIZE_MAX) {
-            let font = FontMetrics {
-                value_size,
-                row_height: value_size * row / 100,
-            };
+        for &(value_size, cost) in fonts.filter(|it| it.0 <= FONT_SIZE_MAX) {
+            let font = FontMetrics::for_size(value_size);
             let heights = viewport.heights.iter().filter(|_| cost <= FONT_COST_MAX);
             candidates.extend(heights.map(|(height, more)| (cost + more, font, *height)));
         }
@@ -117,19 +114,19 @@ fn arrange_lanes(
         .collect();
     let routes = scene.connections.iter().filter(|_| gutter > 0);
     let connections = routes.map(|&(from, to)| {
-        let [a, b] = [from, to].map(|actor| actor_rects[&actor].centre());
+        let [a, b] = [from, to].map(|actor| point(x - extent, actor_rects[&actor].y));
         let aside = left + gutter / 2;
         Connection {
             from,
             to,
-            corners: vec![a, point(aside, a.y), point(aside, b.y), b],
+            corners: connection::cut_corners(&[a, point(aside, a.y), point(aside, b.y), b]),
             is_drawn: false,
-            is_clear: true,
         }
     });
     Some(Arrangement {
         font,
         cards: vec![card; scene.cast.roles.len()],
+        own_cards: BTreeMap::new(),
         connections: connections.collect(),
         actor_rects,
         name_positions: Vec::new(),

@@ -7,9 +7,10 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::card::FontMetrics;
 use crate::draw::diagram::Canvas;
 use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::layout::attempt::{DiagramRequest, DiagramSize};
+use crate::draw::layout::lanes;
 use crate::draw::measure;
-use crate::draw::shapes::figure::with_fill;
-use crate::draw::shapes::layout::{self, DiagramSize};
+use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
 use crate::protocol::format::with_minus_sign;
 use crate::scene::Scene;
@@ -49,9 +50,14 @@ pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement 
                 width: width.max(em(1500)),
                 height: header + em(highest),
             },
+            footer: 0,
         }
     };
-    layout::arrange_shapes(scene, viewport, Some(&measure))
+    let request = DiagramRequest {
+        measure: &measure,
+        role: None,
+    };
+    lanes::arrange(scene, viewport, Some(request))
 }
 
 fn number_width(font: FontMetrics) -> i32 {

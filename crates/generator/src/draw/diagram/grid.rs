@@ -1,16 +1,17 @@
 //! Turns a grid of lists into an arrangement, and into SVG.
 //!
-//! Where the actors stand in a column beside the grid, each list continues the line of its actor.
-//! Otherwise the grid is a table whose rows begin with the names of the actors.
+//! Each list continues the row of its actor. If a phone is too narrow for that, the grid is a table
+//! below the actors, whose rows begin with their names.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::card::FontMetrics;
 use crate::draw::diagram::Canvas;
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::measure;
-use crate::draw::shapes::figure::with_fill;
-use crate::draw::shapes::layout::{self, DiagramSize};
+use crate::draw::layout::attempt::{DiagramRequest, DiagramSize};
+use crate::draw::layout::lanes;
+use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::{Viewport, WIDE};
+use crate::draw::{measure, state_tag};
 use crate::scene::cast::Actor;
 use crate::scene::diagram::grid::{CELLS_MIN, Entry, EntryColour, Grid, Row, fill_of_number};
 use crate::scene::picture::palette::Fill;
@@ -19,9 +20,9 @@ use svg::node::element::{Group, Path, Rectangle, Text};
 
 // Lengths are in percent of the font size.
 /// The smallest and the largest distance from one row of a table to the next.
-const ROW_PITCH: [i32; 2] = [150, 240];
+const ROW_PITCH: [i32; 2] = [150, 260];
 /// The smallest and the largest distance from one cell to the next, if its text is short.
-const CELL_PITCH: [i32; 2] = [160, 250];
+const CELL_PITCH: [i32; 2] = [170, 600];
 /// The gap between two cells.
 const GAP: i32 = 20;
 /// The additional gap below a row for pointers.
@@ -30,8 +31,10 @@ const POINTER_GAP: i32 = 25;
 const PADDING: i32 = 50;
 /// The widest text of a cell. A longer one is compressed.
 const TEXT_WIDTH_MAX: i32 = 600;
-/// The height of the line with the legend, and of that with the indices.
-const LINE_HEIGHT: i32 = 110;
+/// The height of the line with the legend.
+const LINE_HEIGHT: i32 = 120;
+/// The distance from the end of the title to the middle of the first index.
+const INDEX_ROOM: i32 = 70;
 /// The width of a sign in the legend with its gap, and the gap between two items.
 const LEGEND_SPACING: [i32; 2] = [100, 70];
 /// The most cells that a row insists on, and that it has unless the author asks for more.
@@ -39,21 +42,51 @@ const CELLS_MAX: [usize; 2] = [6, 12];
 
 /// Places the actors, and leaves the area that the grid fills.
 pub fn arrange(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
-    let contents = Contents::measure(scene, grid);
+    // Even a phone may have room for rows, and then no actor is drawn twice.
+    let in_rows = (viewport.is_tall && scene.cast.roles.len() == 1).then(|| {
+        let is_tall = false;
+        arrange_as(
+            scene,
+            grid,
+            Viewport {
+                is_tall,
+                ..viewport
+            },
+        )
+    });
+    let in_rows = in_rows.filter(|it| it.size == viewport.size());
+    in_rows.unwrap_or_else(|| arrange_as(scene, grid, viewport))
+}
+
+fn arrange_as(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
+    let contents = Contents::measure(scene, grid, viewport.is_tall);
     let needed = match grid.cells {
-        Some(cells) if viewport == WIDE => cells,
+        Some(cells) if viewport.width == WIDE.width => cells,
         Some(cells) => cells.min(CELLS_MAX[0]),
         None => grid.longest_in_story().clamp(CELLS_MIN, CELLS_MAX[0]),
     };
-    let measure = |font| contents.sizes(font, needed, viewport);
-    let mut arrangement = layout::arrange_shapes(scene, viewport, Some(&measure));
+    let measure = |font| contents.sizes(font, needed);
+    let request = DiagramRequest {
+        measure: &measure,
+        role: Some(grid.role),
+    };
+    let mut arrangement = lanes::arrange(scene, viewport, Some(request));
     arrangement.diagram_area = Layout::new(scene, &contents, &arrangement).map(|it| it.bounds);
+
+    // The panel behind an actor's row reaches to the end of its list.
+    let area = arrangement.diagram_area.filter(|_| !viewport.is_tall);
+    if let Some((shapes, area)) = arrangement.shapes.as_mut().zip(area) {
+        let end = area.right() + arrangement.cards[grid.role].radius / 3;
+        for (_, row) in (shapes.rows.iter_mut()).filter(|(it, _)| it.role == grid.role) {
+            *row = row.union(Rect::from_centre(point(end, row.y), Size::ZERO));
+        }
+    }
     arrangement
 }
 
 /// Draws the grid at one time of its story.
 pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
-    let contents = Contents::measure(canvas.scene, grid);
+    let contents = Contents::measure(canvas.scene, grid, canvas.arrangement.is_tall);
     let Some(layout) = Layout::new(canvas.scene, &contents, canvas.arrangement) else {
         return Group::new();
     };
@@ -108,10 +141,14 @@ struct Contents<'a> {
     text_width: i32,
     /// The number of cells beyond which more would stay empty.
     n_cells: usize,
+    /// Whether it is a table below the actors.
+    is_table: bool,
+    /// The text below a list that has provisional entries, unless the legend explains these.
+    note: Option<String>,
 }
 
 impl<'a> Contents<'a> {
-    fn measure(scene: &Scene, grid: &'a Grid) -> Contents<'a> {
+    fn measure(scene: &Scene, grid: &'a Grid, is_table: bool) -> Contents<'a> {
         let register = |index: usize| {
             let first = scene.cast.actors_of_role(grid.role).next()?;
             scene.registers.get(&first)?.get(index)
@@ -138,8 +175,17 @@ impl<'a> Contents<'a> {
         };
         let names = grid.names.iter();
         let names = names.map(|it| measure::bold_text_width(it, 100));
+        let note = match &grid.legend[..] {
+            _ if is_table || !grid.pointers.is_empty() => None,
+            // It stands in the line of the tags.
+            _ if state_tag::reserved_width_percent(scene, grid.role) == 0 => None,
+            [solid] => Some(scene.words.format_text("not_yet", &[("state", solid)])),
+            texts => texts.get(1).cloned(),
+        };
         Contents {
             grid,
+            is_table,
+            note,
             name_width: names.max().unwrap_or(0) + 2 * GAP,
             columns: columns.map(column_widths).collect(),
             text_width: text_width.min(TEXT_WIDTH_MAX),
@@ -153,13 +199,30 @@ impl<'a> Contents<'a> {
             let label = font.label_font_size() * label / 100;
             label.max(font.percent_of_value_size(*value)) + font.percent_of_value_size(3 * GAP)
         });
-        let name = font.percent_of_value_size(self.name_width);
+        let name = i32::from(self.is_table) * font.percent_of_value_size(self.name_width);
         std::iter::once(name).chain(columns).collect()
+    }
+
+    /// Returns how far the title reaches out in front of the cells. It ends at the first index.
+    fn title_overhang(&self, font: FontMetrics) -> i32 {
+        let title = measure::regular_text_width(&self.grid.title, font.label_font_size());
+        let before_index = self.cell_pitches(font)[0] / 2 - font.percent_of_value_size(INDEX_ROOM);
+        let free = if self.columns.is_empty() {
+            self.leading_widths(font)[0]
+        } else {
+            0
+        };
+        (title - before_index - free).max(0)
+    }
+
+    /// Returns the room for the legend below the cells.
+    fn legend_height(&self, font: FontMetrics) -> i32 {
+        i32::from(self.legend(font).1 > 0) * font.percent_of_value_size(LINE_HEIGHT)
     }
 
     /// Returns the smallest and the largest distance from one cell to the next, in units.
     fn cell_pitches(&self, font: FontMetrics) -> [i32; 2] {
-        let for_text = [1, 2].map(|it| self.text_width + it * PADDING + GAP);
+        let for_text = [1, 4].map(|it| self.text_width + it * PADDING + GAP);
         [0, 1].map(|it| font.percent_of_value_size(CELL_PITCH[it].max(for_text[it])))
     }
 
@@ -177,39 +240,41 @@ impl<'a> Contents<'a> {
         let grid = self.grid;
         let entries = [Sign::Solid, Sign::Provisional]
             .into_iter()
-            .zip(&grid.legend);
+            .zip(grid.legend.iter().filter(|_| self.note.is_none()));
         let pointers = grid.pointers.iter().enumerate();
         let pointers = pointers.map(|(index, (_, name))| (Sign::Pointer(index), name));
         let [sign_width, gap] = LEGEND_SPACING.map(|it| font.percent_of_value_size(it));
 
-        let mut end = measure::bold_text_width(&grid.title, font.label_font_size());
+        let mut end = -gap;
         let mut items = Vec::new();
         for (sign, text) in entries.chain(pointers) {
             items.push((sign, text.as_str(), end + gap));
             end += gap + sign_width + measure::regular_text_width(text, font.label_font_size());
         }
-        (items, end)
+        (items, end.max(0))
     }
 
-    fn sizes(&self, font: FontMetrics, n_cells_min: usize, viewport: Viewport) -> DiagramSize {
-        let all_leading: i32 = self.leading_widths(font).iter().sum();
+    fn sizes(&self, font: FontMetrics, n_cells_min: usize) -> DiagramSize {
+        let footer = self.legend_height(font);
+        let leading = self.leading_widths(font).iter().sum::<i32>() + self.title_overhang(font);
         let [narrow, wide] = self.cell_pitches(font);
         let rows = to_i32(self.grid.names.len()) * self.row_pitches(font)[0];
-        let legend = self.legend(font).1;
+        // Centring the area may cost it a unit.
+        let width = |n_cells: usize, pitch: i32| leading + to_i32(n_cells) * pitch + 2;
         let min = Size {
-            width: (all_leading + to_i32(n_cells_min) * narrow).max(legend),
-            height: font.percent_of_value_size(2 * LINE_HEIGHT + GAP) + rows,
+            width: width(n_cells_min, narrow).max(self.legend(font).1),
+            height: font.heading_height() + rows + footer,
         };
         let max = Size {
-            width: (all_leading + to_i32(self.n_cells) * wide).max(min.width),
+            width: width(self.n_cells, wide).max(min.width),
             // Beside the actors, the rows have to reach as far as these do.
-            height: if viewport.is_tall {
+            height: if self.is_table {
                 min.height + rows / 3
             } else {
                 i32::MAX
             },
         };
-        DiagramSize { min, max }
+        DiagramSize { min, max, footer }
     }
 }
 
@@ -224,6 +289,8 @@ enum Sign {
 /// The positions of the parts of a grid, in units.
 struct Layout {
     bounds: Rect,
+    /// The middle of the line with the title and the indices.
+    heading_y: i32,
     /// The middle of the names, unless the rows continue the lines of their actors.
     name_x: Option<i32>,
     /// The middle and the width of each column.
@@ -242,30 +309,35 @@ impl Layout {
     fn new(scene: &Scene, contents: &Contents<'_>, arrangement: &Arrangement) -> Option<Layout> {
         let (area, font) = (arrangement.diagram_area?, arrangement.font);
         let em = |percent| font.percent_of_value_size(percent);
-        let head = em(2 * LINE_HEIGHT + GAP);
+        let (head, footer) = (font.heading_height(), contents.legend_height(font));
         let n_rows = to_i32(contents.grid.names.len()).max(1);
         let [lowest, highest] = contents.row_pitches(font);
-        let gap = contents.row_gap(font);
 
-        let beside_actors = shape_ys(scene, contents.grid, arrangement).and_then(|ys| {
-            let distance = ys.get(1).map_or(highest, |second| second - ys[0]);
-            let pitch = distance.min(highest).min(2 * (ys[0] - area.top() - head));
-            (pitch >= lowest).then_some((ys, pitch))
-        });
-        let has_names = beside_actors.is_none();
-        let (row_ys, pitch) = beside_actors.unwrap_or_else(|| {
-            let pitch = ((area.height - head) / n_rows).clamp(lowest, highest);
-            let first = area.y + (head - (n_rows - 1) * pitch) / 2;
-            ((0..n_rows).map(|row| first + row * pitch).collect(), pitch)
-        });
+        let (row_ys, pitch, heading_y): (Vec<i32>, i32, i32) = if contents.is_table {
+            let pitch = ((area.height - head - footer) / n_rows).clamp(lowest, highest);
+            let first = area.y + (head - footer - (n_rows - 1) * pitch) / 2;
+            let ys = (0..n_rows).map(|row| first + row * pitch);
+            (ys.collect(), pitch, first - (pitch + head) / 2)
+        } else {
+            let actors = scene.cast.actors_of_role(contents.grid.role);
+            let ys: Vec<i32> = actors.map(|it| arrangement.shape_centre(it).y).collect();
+            // A note needs room below the cells.
+            let tenths = if contents.note.is_some() { 14 } else { 17 };
+            let height = (arrangement.cards[contents.grid.role].radius * tenths / 10).max(em(180));
+            let shape = height + contents.row_gap(font);
+            let pitch = ys.get(1).map_or(highest, |second| second - ys[0]);
+            let heading_y = arrangement.name_positions[contents.grid.role].y;
+            (ys, pitch.min(highest).min(shape), heading_y)
+        };
 
         let leading = contents.leading_widths(font);
-        let mut cells_left = area.left() + if has_names { leading[0] } else { em(GAP) };
+        let mut cells_left = area.left() + leading[0];
         let mut columns = Vec::new();
         for (width, (value, _)) in leading[1..].iter().zip(&contents.columns) {
             columns.push((cells_left + width / 2 - em(GAP), em(*value)));
             cells_left += width;
         }
+        cells_left += contents.title_overhang(font);
         let room = area.right() - cells_left;
         let [narrow, wide] = contents.cell_pitches(font);
         let fitting = usize::try_from(room / narrow.max(1)).unwrap_or(0);
@@ -273,22 +345,25 @@ impl Layout {
         let cell_pitch = (room / to_i32(n_cells)).min(wide);
 
         // Rounding must not make the bounds smaller than what they contain.
-        let top = row_ys[0] - pitch / 2 - head - 2;
-        let bottom = row_ys[row_ys.len() - 1] + pitch / 2 + 2;
+        let top = heading_y - head / 2;
+        let bottom = row_ys[row_ys.len() - 1] + pitch / 2 + footer + 2;
         Some(Layout {
             bounds: Rect {
                 y: (top + bottom) / 2,
                 height: bottom - top,
                 ..area
             },
-            name_x: has_names.then_some(area.left() + leading[0] / 2 - em(GAP) / 2),
+            heading_y,
+            name_x: contents
+                .is_table
+                .then_some(area.left() + leading[0] / 2 - em(GAP) / 2),
             columns,
             row_ys,
             cells_left,
             cell_pitch,
             cell: Size {
                 width: cell_pitch - em(GAP),
-                height: (pitch - gap).min(cell_pitch * 9 / 8),
+                height: (pitch - contents.row_gap(font)).min(cell_pitch * 9 / 8),
             },
             n_cells,
         })
@@ -297,24 +372,6 @@ impl Layout {
     fn cell_x(&self, position: usize) -> i32 {
         self.cells_left + to_i32(position) * self.cell_pitch + self.cell.width / 2
     }
-}
-
-/// Returns the height of each shape, if the actors of a grid stand in a column next to it.
-fn shape_ys(scene: &Scene, grid: &Grid, arrangement: &Arrangement) -> Option<Vec<i32>> {
-    let actors = scene.cast.actors_of_role(grid.role);
-    let shapes: Vec<Point> = actors
-        .map(|actor| {
-            let (rect, badge) = (
-                arrangement.actor_rects[&actor],
-                arrangement.card(actor).badge,
-            );
-            point(rect.x + badge.x, rect.y + badge.y)
-        })
-        .collect();
-    let first = shapes.first()?;
-    let is_next_to_it = !arrangement.is_tall && grid.role + 1 == scene.cast.roles.len();
-    (is_next_to_it && shapes.iter().all(|it| it.x == first.x))
-        .then(|| shapes.iter().map(|it| it.y).collect())
 }
 
 fn rectangle(centre: Point, size: Size) -> Rectangle {
@@ -358,17 +415,16 @@ impl Painter<'_> {
     /// Draws the title, the legend, the labels of the columns, and the indices.
     fn draw_head(&self) -> Group {
         let (layout, font) = (&self.layout, self.canvas.arrangement.font);
-        let index_y =
-            layout.row_ys[0] - layout.cell.height / 2 - self.em(LINE_HEIGHT / 2 + GAP / 2);
-        let legend_y = index_y - self.em(LINE_HEIGHT + GAP / 2);
+        let index_y = layout.heading_y;
+        let legend_y = layout.bounds.bottom() - self.em(LINE_HEIGHT * 2 / 5);
         let (items, width) = self.contents.legend(font);
         let left = layout.cells_left.min(layout.bounds.right() - width);
 
-        let title = text_at(&self.grid.title, point(left, legend_y)).set("font-weight", 700);
+        let title_end = point(layout.cell_x(0) - self.em(INDEX_ROOM), index_y);
+        let title = text_at(&self.grid.title, title_end).set("text-anchor", "end");
         let mut legend = Group::new()
             .set("class", "legend")
-            .set("text-anchor", "start")
-            .add(title);
+            .set("text-anchor", "start");
         for (sign, text, offset) in items {
             let side = self.em(70);
             let centre = point(left + offset + side / 2, legend_y);
@@ -394,6 +450,7 @@ impl Painter<'_> {
             .set("aria-hidden", "true")
             .set("fill", self.theme_colour("muted"))
             .set("font-size", font.label_font_size())
+            .add(title.set("class", "grid-title"))
             .add(legend);
         let first = self.canvas.scene.cast.actors_of_role(self.grid.role).next();
         for (register, (x, _)) in
@@ -461,7 +518,39 @@ impl Painter<'_> {
             let column = Group::new().set("class", "column").add(chip).add(text);
             group = group.add(with_fill(column, fill));
         }
-        (0..self.layout.n_cells).fold(group, |group, it| group.add(self.draw_cell(row, it)))
+        group =
+            (0..self.layout.n_cells).fold(group, |group, it| group.add(self.draw_cell(row, it)));
+        self.draw_note(row).into_iter().fold(group, Group::add)
+    }
+
+    /// Draws the note below a list that ends in a provisional entry. The player needs it anyway.
+    fn draw_note(&self, row: &Row) -> Option<Text> {
+        let is_shown = matches!(row.entries.last(), Some(Some(it)) if !it.is_solid);
+        let note = self.contents.note.as_ref();
+        let note = note.filter(|_| is_shown || self.canvas.scene.play.is_some())?;
+        // It begins at the first provisional entry, but is wider than the last cell.
+        let is_provisional = |it: &Option<Entry>| it.as_ref().is_some_and(|it| !it.is_solid);
+        let first = row.entries.iter().position(is_provisional).unwrap_or(0);
+        let position = (first + 1).saturating_sub(self.first_index);
+        let position = position.min(self.layout.n_cells - 2);
+        let font = self.canvas.arrangement.font;
+        let x = self.layout.cell_x(position) - self.layout.cell.width / 2;
+        let text = text_at(
+            note,
+            point(
+                x,
+                self.layout.cell.height / 2 + font.tag_font_size() * 3 / 5,
+            ),
+        )
+        .set("class", "note")
+        .set("text-anchor", "start")
+        .set("font-weight", 400)
+        .set("font-size", font.tag_font_size());
+        Some(if is_shown {
+            text
+        } else {
+            text.set("display", "none")
+        })
     }
 
     /// Returns what screen readers say about a row, with all its entries.
@@ -527,17 +616,16 @@ impl Painter<'_> {
     }
 
     fn draw_box(&self, centre: Point, size: Size, kind: &str, fill: Option<Fill>) -> Rectangle {
-        let plain = rectangle(centre, size).set("rx", size.height / 7);
+        let plain = rectangle(centre, size).set("rx", size.height / 5);
         let outlined = |rect: Rectangle| {
             rect.set("fill", self.value_colour(fill, "surface"))
                 .set("stroke", self.theme_colour("ink"))
         };
         match kind {
-            "final" => outlined(plain).set("stroke-width", 2),
+            "final" => outlined(plain).set("stroke-width", 1),
             "provisional" => outlined(plain)
                 .set("fill-opacity", 0.4)
                 .set("stroke-dasharray", "5 4"),
-            "vacant" => plain.set("fill", self.theme_colour("quiet")),
             _ => plain.set("fill", "none"),
         }
     }

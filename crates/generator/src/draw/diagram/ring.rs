@@ -7,16 +7,15 @@ use crate::draw::arrangement::{Arrangement, Connection, ShapeLayout};
 use crate::draw::card::{Card, FontMetrics};
 use crate::draw::diagram::Canvas;
 use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::layout::figure::{Contents, FigureBuilder, Placement, count_to_i32, shape_extent};
+use crate::draw::layout::spacing::Spacing;
 use crate::draw::measure;
-use crate::draw::shapes::figure::with_fill;
-use crate::draw::shapes::figure_layout::{
-    Contents, FigureBuilder, Labels, Placement, count_to_i32, shape_extent,
-};
+use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
+use crate::frame::describe;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::ring::{Ring, RingState};
-use crate::scene::picture::describe;
 use std::collections::BTreeMap;
 use svg::node::element::{Circle, Group, Path, Text};
 
@@ -61,16 +60,12 @@ pub fn arrange(scene: &Scene, ring: &Ring, viewport: Viewport) -> Arrangement {
     let roles = 0..scene.cast.roles.len();
     let contents: Vec<Contents> = roles.map(|role| Contents::measure(scene, role)).collect();
     loop {
-        for &(value_size, row, _) in fonts {
-            let row_height = value_size * row / 100;
+        for &(value_size, _) in fonts {
             let planner = Planner {
                 scene,
                 ring,
                 contents: &contents,
-                font: FontMetrics {
-                    value_size,
-                    row_height,
-                },
+                font: FontMetrics::for_size(value_size),
                 size,
                 is_tall: viewport.is_tall,
             };
@@ -131,15 +126,17 @@ impl Planner<'_> {
     fn card(&self, role: usize, is_beside: bool, side: i32) -> Card {
         let contents = &self.contents[role];
         let builder = FigureBuilder {
+            spacing: Spacing::Normal,
             contents,
             font: self.font,
             radius: self.shape_radius(),
+            name_width: 0,
         };
         let placement = match is_beside {
-            true => Placement::Beside(contents.values.len()),
-            false => Placement::Below,
+            true => Placement::ListBeside(side),
+            false => Placement::ListBelow(1),
         };
-        builder.lay_out(placement, Labels::Inline, side).card
+        builder.lay_out(placement).card
     }
 
     /// Returns the arrangement with the largest ring that fits.
@@ -185,12 +182,14 @@ impl Planner<'_> {
         let first_card = |role| actors[&Actor { role, number: 1 }].card.clone();
         let cards: Vec<Card> = (0..self.scene.cast.roles.len()).map(first_card).collect();
         let mirrored = (actors.iter()).filter(|(actor, it)| it.card != cards[actor.role]);
+        let own_cards = mirrored
+            .map(|(actor, it)| (*actor, it.card.clone()))
+            .collect();
         let shapes = ShapeLayout {
-            mirrored_cards: (mirrored.map(|(actor, it)| (*actor, it.card.clone()))).collect(),
-            headers: BTreeMap::new(),
             obstacles: self.number_rects(radius).map(shift_rect).collect(),
             // `draw` expects the ring first.
             used_areas: vec![shift_rect(square(CENTRE, 2 * radius)), shift_rect(bounds)],
+            ..ShapeLayout::default()
         };
         let connections = self.scene.connections.iter().map(|&(from, to)| {
             let corners = self.route(&actors, [from, to], radius);
@@ -199,7 +198,6 @@ impl Planner<'_> {
                 to,
                 corners: corners.into_iter().map(shift).collect(),
                 is_drawn: false,
-                is_clear: true,
             }
         });
         Some(Arrangement {
@@ -218,6 +216,7 @@ impl Planner<'_> {
             shapes: Some(shapes),
             diagram_area: None,
             cards,
+            own_cards,
         })
     }
 
@@ -266,7 +265,7 @@ impl Planner<'_> {
         let mut names = Vec::new();
         for (role, (name, count)) in self.scene.cast.roles.iter().enumerate().rev() {
             let name = describe::role_display_name(self.scene, name, *count);
-            let width = measure::bold_text_width(&name, em(90));
+            let width = measure::bold_text_width(&name, self.font.name_font_size());
             let mut centre = CENTRE;
             if role != self.ring.role {
                 let card = self.card(role, false, 1);
@@ -294,9 +293,7 @@ impl Planner<'_> {
                 let name = Rect::from_centre(centre, Size { width, height });
                 bounds = bounds.union(block).union(name);
             }
-            // In rows, a name begins at its position.
-            let indent = i32::from(self.is_tall) * width / 2;
-            names.insert(0, point(centre.x - indent, centre.y));
+            names.insert(0, centre);
         }
         (names, bounds)
     }

@@ -285,6 +285,10 @@ impl Bars {
         let mut ordered: Vec<_> = entries.iter().zip(&mut bars).collect();
         ordered.retain(|(entry, _)| entry.order.is_some());
         ordered.sort_by_key(|(entry, _)| entry.order);
+        // Until an operation has its place, nothing is known but the value at the start.
+        if let Some(first) = bands.first_mut().filter(|_| ordered.is_empty()) {
+            first.to = end.map(|end| at + (end - at + 2) / 3);
+        }
         for (entry, bar) in ordered {
             at = at.max(bar.from) + 1;
             bar.effect = Some(Effect {

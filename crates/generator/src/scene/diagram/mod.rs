@@ -85,6 +85,14 @@ impl Diagram {
         key.name()
     }
 
+    /// Returns the role whose rows it continues, by its index in the cast.
+    pub fn continued_role(&self) -> Option<usize> {
+        match &*self.kind {
+            DiagramKind::Grid(grid) => Some(grid.role),
+            _ => None,
+        }
+    }
+
     /// Records the story. This happens again after a search has changed it.
     pub(crate) fn record_story(&mut self, play: &Play, cast: &Cast) {
         match Arc::make_mut(&mut self.kind) {

@@ -6,7 +6,6 @@
 
 pub mod formula;
 pub(crate) mod keys;
-pub mod picture;
 pub mod resolve;
 pub mod variant;
 

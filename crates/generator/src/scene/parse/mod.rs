@@ -1,5 +1,6 @@
 //! Turns the keys of a scene into a picture and a play, and reports invalid ones.
 
+mod emphasis_keys;
 pub mod numbers;
 pub mod options;
 pub mod picture_keys;

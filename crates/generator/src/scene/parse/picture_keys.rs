@@ -8,6 +8,7 @@ use crate::protocol::format;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::picture::channels;
 use crate::scene::picture::flight::{Flight, FlightStatus};
+use crate::scene::picture::options::PictureOptions;
 use crate::scene::picture::still::{self, StillPicture};
 use crate::scene::schema::{RawCluster, RawScene};
 use crate::scene::{ClusterBox, DisplayRegister, Scene, ValueForm, View};
@@ -57,6 +58,7 @@ pub(crate) fn build_scene_without_play(
         self_sending_roles: BTreeSet::new(),
         permanent_connections: BTreeSet::new(),
         view: View::Shapes,
+        options: PictureOptions::default(),
         palette: Arc::default(),
         chosen_fills: BTreeMap::new(),
         seen_values: BTreeMap::new(),
@@ -246,6 +248,7 @@ impl ActorResolver<'_> {
                 label: label.clone(),
                 status: FlightStatus::InFlight,
                 fill: None,
+                is_refusal: false,
             })
             .collect()
     }

@@ -6,6 +6,7 @@ use crate::diagnostic::{Diagnostics, Source, Span, suggest};
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::resolve::{report_conflicting_keys, resolve_exercise};
+use crate::scene::parse::emphasis_keys::apply_emphasis_keys;
 use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
@@ -157,6 +158,7 @@ fn resolve_and_attach_play(
     if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
         scene.sequence_diagram = Some(SequenceDiagram::from_story(scene, play));
     }
+    apply_emphasis_keys(scene, raw, reader);
     scene.exercise = (raw.exercise.as_ref()).and_then(|it| resolve_exercise(it, scene, reader));
     Some(())
 }

@@ -16,6 +16,8 @@ pub struct Flight {
     pub status: FlightStatus,
     /// The colour of the value that it carries.
     pub fill: Option<Fill>,
+    /// Whether the scene lists it among its `refusals`.
+    pub is_refusal: bool,
 }
 
 /// The status of a message at the moment of the picture.
@@ -25,4 +27,11 @@ pub enum FlightStatus {
     Arrived,
     Lost,
     InFlight,
+}
+
+impl FlightStatus {
+    /// Returns its name in the attributes `data-state` and `data-course`.
+    pub fn name(self) -> &'static str {
+        ["arrived", "lost", "moves"][self as usize]
+    }
 }

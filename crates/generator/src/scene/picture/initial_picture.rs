@@ -15,9 +15,10 @@ use crate::scene::picture::labels::{
 use crate::scene::picture::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
 use crate::scene::picture::reserved_space::{ReservedSpace, ValueKind};
 use crate::scene::play::Play;
+use crate::simulation::fault::Fault;
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
-use crate::simulation::world::{EnvelopeId, World};
+use crate::simulation::world::{Connectivity, EnvelopeId, World};
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -123,6 +124,16 @@ fn reserve_space_and_add_connections(scene: &mut Scene) {
     // are added.
     let mut connections = std::mem::take(&mut space.connections);
     let role = |id: RoleId| scene.cast.role_index(&play.program.roles[id].name);
+    if [Fault::Kill, Fault::Isolate]
+        .iter()
+        .any(|it| play.faults.contains(*it))
+    {
+        let inside = play
+            .program
+            .role_ids()
+            .filter(|it| !play.program.roles[*it].outside);
+        space.failing_roles.extend(inside.filter_map(role));
+    }
     let channels = channels::infer_channels_from_sends(&play.program);
 
     let mut permanent = BTreeSet::new();
@@ -239,6 +250,9 @@ impl<'a> SpaceObserver<'a> {
         let play = self.play;
         for (id, (actor, seen)) in play.cluster.actors().zip(&mut self.actors) {
             let current = &world.actors[id].registers;
+            if !world.actors[id].alive || world.actors[id].network == Connectivity::Isolated {
+                space.failing_roles.extend(actor.map(|it| it.role));
+            }
             let Some(actor) = actor.filter(|_| !seen.contains(current)) else {
                 continue;
             };

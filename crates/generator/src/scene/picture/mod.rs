@@ -1,15 +1,11 @@
-//! Turns the states of a run into the labels, connections and descriptions of pictures.
+//! What a scene says about its picture for the whole of a run: labels, connections, the room that
+//! values need, and the table of colours.
 
 pub mod channels;
-pub mod colouring;
-pub mod describe;
-pub(crate) mod equality;
-mod fill_source;
 pub mod flight;
 pub(crate) mod initial_picture;
-pub mod key_frames;
 pub mod labels;
-pub mod overlay;
+pub mod options;
 pub mod palette;
 pub mod random_runs;
 pub(crate) mod reserved_space;

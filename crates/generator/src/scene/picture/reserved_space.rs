@@ -76,6 +76,8 @@ pub(crate) struct ReservedSpace {
     message_labels: BTreeSet<String>,
     widest_messages: BTreeMap<(usize, usize), String>,
     self_sending_roles: BTreeSet<usize>,
+    /// The roles of which an actor has crashed or been cut off.
+    pub failing_roles: BTreeSet<usize>,
     /// The actors between which messages travelled, each pair in the order of the cast.
     pub connections: BTreeSet<(Actor, Actor)>,
 }
@@ -162,6 +164,7 @@ impl ReservedSpace {
         self.message_labels
             .extend(other.message_labels.iter().cloned());
         self.self_sending_roles.extend(&other.self_sending_roles);
+        self.failing_roles.extend(&other.failing_roles);
         self.connections.extend(&other.connections);
     }
 
@@ -198,6 +201,7 @@ impl ReservedSpace {
         }
 
         scene.widest_messages.extend(self.widest_messages.clone());
+        scene.options.failing_roles.extend(&self.failing_roles);
         scene.self_sending_roles.extend(&self.self_sending_roles);
     }
 }

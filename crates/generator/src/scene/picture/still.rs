@@ -87,6 +87,9 @@ pub(crate) fn reserve_space_per_series(scenes: &mut [Scene]) {
         }
 
         let space = spaces.entry(series_start_index(index, scene)).or_default();
+        space
+            .failing_roles
+            .extend(scene.dead.iter().map(|it| it.role));
         for (actor, shown) in &scene.registers {
             space.reserve_for_registers(*actor, shown.iter().map(|register| &register.form));
             for (index, register) in shown.iter().enumerate() {

@@ -2,9 +2,9 @@
 //! words, so that equal ones look equal and higher counters darker. These colours hold only within
 //! the scene.
 
+use crate::frame::fill_source::{self, Mentions};
 use crate::protocol::format;
 use crate::protocol::program::{MessageId, Program, RegisterId, RoleId};
-use crate::scene::picture::fill_source::{self, Mentions};
 use crate::scene::picture::palette::{Fill, FillSource, Palette, contains_word, parse_amount};
 use crate::scene::picture::reserved_space::{SeenValues, ValueKind};
 use crate::scene::{DisplayRegister, Scene, ValueForm};
@@ -39,7 +39,9 @@ struct Candidate<'a> {
 /// Completes a palette that has the colours of the scene's words.
 pub fn add_fills(scene: &Scene, palette: &mut Palette) {
     let candidates = list_candidates(scene, palette);
+    let n_words = palette.words.len();
     colour_actor_names(scene, &candidates, palette);
+    let n_names = palette.words.len() - n_words;
     colour_list_entries(&candidates, palette);
 
     let mut sources: Vec<&Candidate<'_>> = Vec::new();
@@ -57,7 +59,9 @@ pub fn add_fills(scene: &Scene, palette: &mut Palette) {
     // Numbers that are compared, or copied from such a one, have its colours. They fill a role
     // that has nothing else, and otherwise get a coloured label.
     let originals = compared.clone();
-    for number in (candidates.iter()).filter(|it| it.seen.kind == ValueKind::Number) {
+    // In a grid, the entries are what readers compare.
+    let has_grid = (scene.diagram.iter()).any(|it| it.continued_role().is_some());
+    for number in (candidates.iter()).filter(|it| it.seen.kind == ValueKind::Number && !has_grid) {
         let source = sources.iter().find(|it| it.role == number.role);
         if source.is_some_and(|it| it.index == number.index) || !number.is_visible {
             continue;
@@ -75,8 +79,8 @@ pub fn add_fills(scene: &Scene, palette: &mut Palette) {
     palette.sources = sources.iter().map(|it| (it.role, it.to_source())).collect();
     colour_compared_values(scene, &compared, palette);
 
-    // A scene without any other colour is about its counters.
-    if palette.words.is_empty() && sources.is_empty() && compared.is_empty() {
+    // A scene that has colours for nothing but names is about its counters.
+    if palette.words.len() == n_names && sources.is_empty() && compared.is_empty() {
         shaded.extend((candidates.iter()).filter(|it| it.is_visible && it.needs_shades()));
         (palette.labelled).extend(shaded.iter().map(|it| (it.role, it.index)));
     }

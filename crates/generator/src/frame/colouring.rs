@@ -6,9 +6,10 @@
 
 use crate::deck::settings::ValueSetting;
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
+use crate::frame::equality::{self, EMPTY_VALUES, register_id};
+use crate::frame::fill_source;
 use crate::protocol::program::Program;
-use crate::scene::picture::equality::{self, EMPTY_VALUES, register_id};
-use crate::scene::picture::fill_source;
+use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Mark, Palette, contains_word};
 use crate::scene::play::Play;
 use crate::scene::{Scene, View};
@@ -261,6 +262,23 @@ fn list_still_words(scene: &Scene) -> Vec<Word> {
     words
 }
 
+/// Returns the words with a mark that a role holds only in registers that are not shown.
+fn find_hidden_words(scene: &Scene, palette: &Palette) -> BTreeSet<(usize, String)> {
+    let mut is_hidden = BTreeMap::new();
+    for (&(role, index), seen) in &scene.seen_values {
+        let registers = scene.registers.get(&Actor { role, number: 1 });
+        let register = registers.and_then(|it| it.get(index));
+        for (word, _) in &palette.marks {
+            if seen.texts.iter().any(|it| contains_word(it, word)) {
+                let entry = is_hidden.entry((role, word.clone())).or_insert(true);
+                *entry &= register.is_some_and(|it| it.is_hidden);
+            }
+        }
+    }
+    is_hidden.retain(|_, it| *it);
+    is_hidden.into_keys().collect()
+}
+
 fn set_palette(scene: &mut Scene, styled: &[(&str, Style)]) {
     if scene.view == View::Cards {
         return;
@@ -278,6 +296,7 @@ fn set_palette(scene: &mut Scene, styled: &[(&str, Style)]) {
     palette.marks.dedup();
 
     equality::add_fills(scene, &mut palette);
+    scene.options.hidden_words = find_hidden_words(scene, &palette);
 
     if let Some(play) = &mut scene.play {
         for beat in &mut play.story.beats {

@@ -1,11 +1,11 @@
 //! Turns a variant into a scene that shows its state, with blanks in the place of the answers.
 
+use crate::frame::key_frames::{envelope_to_flight, snapshot_scene};
 use crate::protocol::format::replace_none_with_dash;
 use crate::scene::diagram::DiagramKind;
 use crate::scene::exercise::Question;
 use crate::scene::exercise::variant::{Blank, Solution, Variant};
 use crate::scene::picture::flight::FlightStatus;
-use crate::scene::picture::key_frames::{envelope_to_flight, snapshot_scene};
 use crate::scene::picture::labels::{displayed_registers_of_actor, message_label};
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::play::Play;

@@ -1,8 +1,9 @@
 //! Turns a moment of a story into what pictures draw across several actors: the cause of a
-//! violation, and the two sides of a partition.
+//! violation, the two sides of a partition, and outlines.
 //!
 //! `web/player/draw/blame.js` and `wall.js` follow the same rules.
 
+use crate::frame::outlines::{Outline, find_outlines};
 use crate::protocol::ast::Quantifier;
 use crate::protocol::program::{Claim, Condition, Expr, RegisterId};
 use crate::protocol::value::{ActorId, Value};
@@ -20,6 +21,8 @@ pub struct Overlay {
     pub blame: Option<Blame>,
     /// The sides of a partition, if there is one.
     pub partition: Option<Partition>,
+    /// The sets that are drawn around their members.
+    pub outlines: Vec<Outline>,
 }
 
 /// The actors that are split off, and the others inside the service.
@@ -54,14 +57,16 @@ impl<'a> OverlayFinder<'a> {
         }
     }
 
-    /// Returns the overlay for the world that the story has reached at `time_ms`. Cards have none.
-    pub fn find(&self, world: &World, time_ms: u32) -> Overlay {
+    /// Returns the overlay for the world that the story has reached at `time_ms`, and that
+    /// `snapshot` shows. Cards have none.
+    pub fn find(&self, snapshot: &Scene, world: &World, time_ms: u32) -> Overlay {
         if self.scene.view == View::Cards {
             return Overlay::default();
         }
         Overlay {
             blame: (self.find_violation(world, time_ms)).or_else(|| self.find_disagreement(world)),
             partition: find_partition(self.scene, self.play, world),
+            outlines: find_outlines(snapshot, self.play, world),
         }
     }
 

@@ -1,18 +1,22 @@
 //! Turns the beats of a scene into key frames for paper: the state of the scene at the end of each
 //! sentence, and the messages that travelled during it.
 
-use crate::scene::Scene;
+use crate::frame::overlay::{Overlay, OverlayFinder, find_partition};
+use crate::protocol::format::replace_none_with_dash;
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::{Flight, FlightStatus};
 use crate::scene::picture::labels;
 use crate::scene::picture::labels::message_label;
-use crate::scene::picture::overlay::{Overlay, OverlayFinder, find_partition};
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
+use crate::scene::{Scene, ValueForm};
 use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, Step, World};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The most actors that a sentence is taken to be about because it has changed them.
+const CHANGED_SUBJECTS_MAX: usize = 3;
 
 /// A beat of a run as a picture.
 #[derive(Debug)]
@@ -23,25 +27,45 @@ pub struct KeyFrame {
     pub flights: Vec<Flight>,
     /// The actors that its sentence is about.
     pub subjects: Vec<Actor>,
+    /// The values that the beat has replaced.
+    pub replaced: Vec<ReplacedValue>,
     /// What is drawn across its actors.
     pub overlay: Overlay,
+}
+
+/// The earlier value of a register.
+#[derive(Debug)]
+pub struct ReplacedValue {
+    /// Whose it is.
+    pub actor: Actor,
+    /// The index of the register in [`Scene::registers`].
+    pub index: usize,
+    /// Its text.
+    pub text: String,
 }
 
 /// Returns a key frame for each beat of the story.
 pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
     let mut world = play.opening.clone();
-    let beats = 0..play.story.beats.len();
+    let mut frames: Vec<KeyFrame> = Vec::new();
     let overlays = OverlayFinder::new(scene, play);
-    beats
-        .map(|index| {
-            let end_ms = play.story.schedule.beat_ends_ms[index];
-            let frame = build_key_frame(scene, play, index, &mut world);
-            KeyFrame {
-                overlay: overlays.find(&world, end_ms),
-                ..frame
-            }
-        })
-        .collect()
+    for index in 0..play.story.beats.len() {
+        let end_ms = play.story.schedule.beat_ends_ms[index];
+        let (snapshot, flights) = play_beat(scene, play, index, &mut world);
+        let pictures = [frames.last().map_or(scene, |it| &it.scene), &snapshot];
+        let (subjects, replaced) = (
+            subjects_of_beat(play, index, pictures),
+            find_replaced_values(pictures),
+        );
+        frames.push(KeyFrame {
+            overlay: overlays.find(&snapshot, &world, end_ms),
+            scene: snapshot,
+            flights,
+            subjects,
+            replaced,
+        });
+    }
+    frames
 }
 
 /// Returns the end of the story without any messages, if the scene has a story.
@@ -49,23 +73,51 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
     let play = scene.play.as_ref()?;
     let end_ms = *play.story.schedule.beat_ends_ms.last()?;
     let world = play.world_after_story();
+    let snapshot = snapshot_scene(scene, play, &world, end_ms);
     Some(KeyFrame {
-        scene: snapshot_scene(scene, play, &world, end_ms),
+        overlay: OverlayFinder::new(scene, play).find(&snapshot, &world, end_ms),
+        scene: snapshot,
         flights: Vec::new(),
         subjects: Vec::new(),
-        overlay: OverlayFinder::new(scene, play).find(&world, end_ms),
+        replaced: Vec::new(),
     })
 }
 
-/// Returns the actors that the sentence of a beat is about.
-pub fn subjects_of_beat(scene: &Scene, play: &Play, beat_index: usize) -> Vec<Actor> {
+/// Returns the actors that the sentence of a beat is about: those that it names, or else the few
+/// whose values differ between the pictures before and after it.
+pub fn subjects_of_beat(
+    play: &Play,
+    beat_index: usize,
+    [before, after]: [&Scene; 2],
+) -> Vec<Actor> {
     let ids = play.story.beats[beat_index].look.iter();
-    ids.filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, *id))
-        .collect()
+    let mut subjects: Vec<Actor> = ids
+        .filter_map(|id| play.actor_id_to_cast_actor(&after.cast, *id))
+        .collect();
+    if subjects.is_empty() {
+        let has_changed = |it: &Actor| {
+            !before
+                .visible_registers(*it)
+                .eq(after.visible_registers(*it))
+        };
+        subjects.extend(after.cast.actors().filter(has_changed));
+        subjects.truncate(if subjects.len() > CHANGED_SUBJECTS_MAX {
+            0
+        } else {
+            CHANGED_SUBJECTS_MAX
+        });
+    }
+    subjects
 }
 
-/// Returns the key frame of a beat, and advances `world` from the start of the beat to its end.
-fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut World) -> KeyFrame {
+/// Advances `world` from the start of a beat to its end. Returns the picture there, and the
+/// messages that have travelled.
+fn play_beat(
+    scene: &Scene,
+    play: &Play,
+    beat_index: usize,
+    world: &mut World,
+) -> (Scene, Vec<Flight>) {
     // Keyed by the id of the envelope, which puts the messages in the order of sending.
     let mut travelled = BTreeMap::new();
 
@@ -97,18 +149,32 @@ fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut Wo
         .sequence_diagram
         .clone()
         .map(|history| SequenceDiagram { now, ..history });
-    KeyFrame {
-        scene: Scene {
-            sequence_diagram: history,
-            ..snapshot_scene(scene, play, world, now)
-        },
-        flights: travelled.into_values().flatten().collect(),
-        subjects: subjects_of_beat(scene, play, beat_index),
-        overlay: Overlay::default(),
-    }
+    let snapshot = Scene {
+        sequence_diagram: history,
+        ..snapshot_scene(scene, play, world, now)
+    };
+    (snapshot, travelled.into_values().flatten().collect())
 }
 
-/// Returns a message as a picture shows it, if both its ends are in the picture.
+/// Returns the values of one picture that differ in the next. A dash is not worth striking out.
+fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
+    let mut replaced = Vec::new();
+    for actor in after.cast.actors() {
+        let pairs = before
+            .visible_registers(actor)
+            .zip(after.visible_registers(actor));
+        for ((index, old), _) in pairs.filter(|((_, old), (_, new))| old.value != new.value) {
+            let text = replace_none_with_dash(&old.value);
+            if matches!(old.form, ValueForm::Text(_)) && text != "–" && old.raw != "none" {
+                replaced.push(ReplacedValue { actor, index, text });
+            }
+        }
+    }
+    replaced
+}
+
+/// Returns a message as a picture shows it, if both its ends are in the picture, and one is
+/// visible.
 pub(crate) fn envelope_to_flight(
     scene: &Scene,
     play: &Play,
@@ -116,9 +182,13 @@ pub(crate) fn envelope_to_flight(
     status: FlightStatus,
 ) -> Option<Flight> {
     let label = message_label(&play.program, &play.cluster, envelope);
-    Some(Flight {
-        from: play.actor_id_to_cast_actor(&scene.cast, envelope.from)?,
-        to: play.actor_id_to_cast_actor(&scene.cast, envelope.to)?,
+    let from = play.actor_id_to_cast_actor(&scene.cast, envelope.from)?;
+    let to = play.actor_id_to_cast_actor(&scene.cast, envelope.to)?;
+    let is_visible = |it: Actor| !scene.options.hidden_roles.contains(&it.role);
+    (is_visible(from) || is_visible(to)).then(|| Flight {
+        from,
+        to,
+        is_refusal: scene.options.refusals.contains(&envelope.message.name),
         fill: scene.palette.fill_of_message(play, envelope, &label),
         label,
         status,
@@ -184,6 +254,7 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World, time_ms: u32) -
         self_sending_roles: scene.self_sending_roles.clone(),
         permanent_connections: scene.permanent_connections.clone(),
         view: scene.view,
+        options: scene.options.clone(),
         palette: scene.palette.clone(),
         chosen_fills: scene.chosen_fills.clone(),
         seen_values: BTreeMap::new(),

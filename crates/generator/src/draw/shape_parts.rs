@@ -1,10 +1,10 @@
-//! Draws an actor as a shape with its values, and the headers that label them.
+//! Draws the parts that only shapes have: marks, the labels behind values, and their headers.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::card::Card;
 use crate::draw::geometry::{Point, Rect, Size};
 use crate::draw::number::format_percent_as_em;
-use crate::draw::shapes::figure_layout::value_width_percent;
+use crate::draw::value_size::value_width_percent;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Mark};
 use crate::scene::{DisplayRegister, Scene};
@@ -46,8 +46,12 @@ pub fn add_marks(mut badge: Group, scene: &Scene, actor: Actor) -> Group {
     };
 
     let is_crowned = mark_of_actor(scene, actor) == Some(Mark::Crown);
-    if is_crowned || plays && (scene.palette.marks.iter()).any(|(_, it)| *it == Mark::Crown) {
-        let crown = Path::new().set("d", "M-14-31l-3-15 9 6 8-11 8 11 9-6-3 15z");
+    // A tag says more than a crown, and both would crowd the rows.
+    let is_unnamed =
+        |word: &String| !(scene.options.hidden_words).contains(&(actor.role, word.clone()));
+    let mut marks = scene.palette.marks.iter();
+    if (is_crowned || plays) && marks.any(|(word, it)| *it == Mark::Crown && is_unnamed(word)) {
+        let crown = Path::new().set("d", "M-10-29l-2-11 6.5 4.5 5.5-7 5.5 7 6.5-4.5-2 11z");
         badge = badge.add(with_display(
             Group::new().set("class", "crown").add(crown),
             is_crowned,
@@ -58,9 +62,9 @@ pub fn add_marks(mut badge: Group, scene: &Scene, actor: Actor) -> Group {
     if is_dead || plays {
         let cross = Group::new()
             .set("class", "crashed")
-            .set("transform", "translate(22 -21)")
-            .add(Circle::new().set("r", 12))
-            .add(Path::new().set("d", "M-5-5l10 10m0-10l-10 10"));
+            .set("transform", "translate(23 -21)")
+            .add(Circle::new().set("r", 10))
+            .add(Path::new().set("d", "M-4-4l8 8m0-8l-8 8"));
         badge = badge.add(with_display(cross, is_dead));
     }
     badge
@@ -105,11 +109,13 @@ pub fn header_positions(scene: &Scene, arrangement: &Arrangement) -> Vec<Option<
         .collect()
 }
 
-/// Lists the labels of the visible registers, by role and position. A single actor has its labels
-/// in front of its values.
+/// Lists the labels of the visible registers, by role and position.
 fn header_labels(scene: &Scene) -> Vec<((usize, usize), &str)> {
     let mut labels = Vec::new();
-    for role in (0..scene.cast.roles.len()).filter(|role| scene.cast.roles[*role].1 > 1) {
+    let continued = scene.diagram.as_ref().and_then(|it| it.continued_role());
+    // A single actor has its labels in front of its values.
+    let may_have_headers = |role: &usize| scene.cast.roles[*role].1 > 1 || continued == Some(*role);
+    for role in (0..scene.cast.roles.len()).filter(may_have_headers) {
         let actors = scene.cast.actors_of_role(role);
         let fullest = actors.max_by_key(|actor| scene.visible_registers(*actor).count());
         let registers = fullest

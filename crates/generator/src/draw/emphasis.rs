@@ -1,0 +1,105 @@
+//! Draws what a sentence has done: the rows that it is about, and the values that it has replaced.
+//!
+//! `web/player/draw/emphasis.js` does the same while a page plays.
+
+use crate::draw::arrangement::Arrangement;
+use crate::draw::figure;
+use crate::draw::geometry::{Rect, Size, point};
+use crate::draw::look::RoleLooks;
+use crate::draw::measure;
+use crate::draw::message_placement::PlacementArea;
+use crate::draw::value_size::value_width_percent;
+use crate::frame::key_frames::ReplacedValue;
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use svg::node::element::{Group, Rectangle, Text};
+
+/// Draws the panel that lifts the row of an actor off the page, if it has one.
+pub(super) fn draw_lift(arrangement: &Arrangement, actor: Actor) -> Option<Rectangle> {
+    let row = *arrangement.shapes.as_ref()?.rows.get(&actor)?;
+    let radius = arrangement.card(actor).radius / 2;
+    Some(figure::draw_rounded_rect("lift", row, radius))
+}
+
+/// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around its shape
+/// or a border on its card.
+pub(super) fn draw_highlight(
+    scene: &Scene,
+    looks: &RoleLooks,
+    arrangement: &Arrangement,
+    actor: Actor,
+) -> Group {
+    if scene.options.hidden_roles.contains(&actor.role) {
+        return Group::new();
+    }
+    if let Some(lift) = draw_lift(arrangement, actor) {
+        return Group::new().add(lift);
+    }
+    let card = arrangement.card(actor);
+    let class = if card.is_shape { "halo" } else { "look" };
+    let centre = arrangement.actor_rects[&actor].centre();
+    Group::new()
+        .set("class", looks.look_of_actor(&scene.cast, actor).class)
+        .set("transform", centre.to_svg_translate())
+        .add(figure::draw_ring(class, card, 0, arrangement.font))
+}
+
+/// Writes each replaced value beside its successor, or else above it, if there is room.
+pub(super) fn draw_replaced_values(
+    scene: &Scene,
+    replaced: &[ReplacedValue],
+    space: &PlacementArea<'_>,
+) -> Group {
+    let arrangement = space.arrangement;
+    let font = arrangement.font;
+    let mut taken = space.names.clone();
+    let mut values = Vec::new();
+    for actor in scene.cast.actors() {
+        let (card, centre) = (
+            arrangement.card(actor),
+            arrangement.actor_rects[&actor].centre(),
+        );
+        let shape = Size::square(card.radius * 2);
+        taken.push(Rect::from_centre(arrangement.shape_centre(actor), shape));
+        for (slot, (index, register)) in card.slots.iter().zip(scene.visible_registers(actor)) {
+            let size = Size {
+                width: font.percent_of_value_size(value_width_percent(register)),
+                height: font.percent_of_value_size(136),
+            };
+            values.push((
+                (actor, index),
+                Rect::from_centre(centre.plus(slot.value), size),
+            ));
+        }
+    }
+    taken.extend(values.iter().map(|(_, rect)| *rect));
+
+    let mut group = Group::new().set("class", "replaced");
+    for ReplacedValue { actor, index, text } in replaced {
+        let Some((_, value)) = values.iter().find(|(key, _)| *key == (*actor, *index)) else {
+            continue;
+        };
+        let size = Size {
+            width: measure::regular_text_width(text, font.value_size),
+            height: font.value_size * 4 / 5,
+        };
+        let places = [
+            point(value.left() - size.width / 2 - 5, value.y),
+            point(value.right() + size.width / 2 + 5, value.y),
+            point(value.x, value.top() - size.height / 2 - 3),
+        ];
+        let mut places = places.into_iter().map(|it| Rect::from_centre(it, size));
+        let row = arrangement
+            .shapes
+            .as_ref()
+            .and_then(|it| it.rows.get(actor));
+        let row = row.unwrap_or(&arrangement.actor_rects[actor]);
+        let is_free = |it: &Rect| !taken.iter().any(|other| it.overlaps(*other, 0));
+        if let Some(place) = places.find(|it| row.contains(*it) && is_free(it)) {
+            taken.push(place);
+            let text = Text::new(text.as_str()).set("dy", ".35em");
+            group = group.add(text.set("x", place.x).set("y", place.y));
+        }
+    }
+    group
+}

@@ -1,0 +1,179 @@
+//! Places the roles one below the other, each in a band that has its name at the left.
+
+use crate::draw::connection::CLEARANCE;
+use crate::draw::geometry::{Rect, point};
+use crate::draw::layout::attempt::{Attempt, Placed};
+use crate::draw::layout::spacing::Spacing;
+
+use crate::draw::layout::block::{ACTOR_GAP, Block, BlockBuilder, Formation};
+use crate::draw::layout::figure::{Placement, count_to_i32};
+
+/// Returns the blocks and the area of the diagram, and the height that they need. Returns `None` if
+/// they are too wide.
+pub(super) fn place(attempt: Attempt<'_>) -> Option<(Placed, i32)> {
+    let Attempt { problem, frame, .. } = attempt;
+    let diagram = problem.diagram.map(|it| (it.measure)(attempt.font));
+    if diagram.is_some_and(|it| it.min.width > frame.width) {
+        return None;
+    }
+    let lanes = 0..problem.roles.len();
+    let blocks: Option<Vec<Block>> = lanes.map(|it| build_band(attempt, it)).collect();
+    let mut blocks = blocks?;
+    align_single_actors(attempt, &mut blocks);
+
+    let mut gaps = measure_gaps(attempt, &blocks);
+    let diagram_gap = attempt.font.value_size;
+    let heights = blocks.iter().map(|it| it.bounds().height);
+    let needed = heights.chain(gaps.iter().copied()).sum::<i32>()
+        + diagram.map_or(0, |it| diagram_gap + it.min.height);
+
+    let spare = (frame.height - needed).max(0);
+    let growth = diagram.map_or(0, |it| (spare / 2).min(it.max.height - it.min.height));
+    let n_gaps = count_to_i32(gaps.len()) - 1;
+    let extra = ((spare - growth) / n_gaps.max(1)).min(2 * attempt.radius);
+    gaps[1..].iter_mut().for_each(|gap| *gap += extra);
+    let height = needed + growth + n_gaps * extra;
+
+    let mut y = frame.y - height / 2;
+    for (block, gap) in blocks.iter_mut().zip(gaps) {
+        block.shift(point(0, y + gap - block.bounds().top()));
+        y = block.bounds().bottom();
+    }
+    // A single role is in the middle, although hidden ones need a gap on only one side of it.
+    if !problem.is_tall {
+        for (block, role) in blocks.iter_mut().zip(&problem.roles) {
+            let edge = frame.y + (block.bounds().y - frame.y).signum() * frame.height / 2;
+            block.shift(point(
+                0,
+                if role.is_hidden { edge } else { frame.y } - block.bounds().y,
+            ));
+        }
+    }
+    let diagram_area = diagram.map(|it| {
+        let height = it.min.height + growth;
+        Rect {
+            y: y + diagram_gap + height / 2,
+            width: frame.width.min(it.max.width),
+            height,
+            ..frame
+        }
+    });
+    Some(((blocks, diagram_area), height))
+}
+
+/// Returns the space before each band.
+fn measure_gaps(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<i32> {
+    let mut gaps = attempt.message_gaps(|it| it.height);
+    let (padding, title) = attempt.box_padding();
+    for (lane, (gap, block)) in gaps.iter_mut().zip(blocks).enumerate() {
+        let arcs = block.bounds().top() - block.bounds_with_gutter().top();
+        let least = i32::from(lane > 0) * attempt.font.percent_of_value_size(70);
+        *gap = least.max(arcs).max(*gap);
+        *gap += match attempt.problem.boxed_lanes() {
+            Some((first, _)) if lane > 0 && first == lane => title.height,
+            Some((_, last)) if last + 1 == lane => padding,
+            _ => 0,
+        };
+    }
+    gaps
+}
+
+/// Returns the first form of a role that is narrow enough.
+fn build_band(attempt: Attempt<'_>, lane: usize) -> Option<Block> {
+    let Attempt { problem, frame, .. } = attempt;
+    let builder = attempt.block_builder(lane);
+    if problem.is_circle() && !builder.role.is_hidden {
+        let mut circle = builder.circle(frame.size(), true)?;
+        circle.shift(point(-circle.bounds().x, 0));
+        return Some(circle);
+    }
+
+    let placements = match builder.role.count {
+        1 if problem.is_tall => [Placement::ListBeside(1), Placement::ListBelow(1)],
+        1 => [Placement::ListBelow(1), Placement::ListBeside(1)],
+        2 if !problem.is_tall => [Placement::ListBelow(1), Placement::Column],
+        _ if builder.role.cards.is_some() => [Placement::ListBelow(1), Placement::Column],
+        _ => [Placement::Column, Placement::ListBelow(1)],
+    };
+    let mut rows = (placements.into_iter()).flat_map(|it| [(it, true), (it, false)]);
+    let row = rows.find_map(|(it, is_beside)| build_row(attempt, builder, it, is_beside));
+    let columns = [Placement::Row(1), Placement::ListBeside(1)].into_iter();
+    let mut columns = columns.skip(usize::from(builder.role.count == 1));
+    let may_be_column = (attempt.spacing == Spacing::Tight) || !problem.is_tall;
+    row.or_else(|| {
+        columns.find_map(|it| build_column(attempt, builder, it).filter(|_| may_be_column))
+    })
+}
+
+/// Spreads a role across the frame, with its name beside its shapes or above them.
+fn build_row(
+    attempt: Attempt<'_>,
+    builder: BlockBuilder<'_>,
+    placement: Placement,
+    is_name_beside: bool,
+) -> Option<Block> {
+    let (frame, role) = (attempt.frame, builder.role);
+    let figure = builder.figure(placement);
+    let name = builder.name_size();
+    let tight = builder.row(&figure, 0);
+    let headers = tight.actor_bounds().left() - tight.bounds().left();
+    let inset = headers.max(i32::from(is_name_beside && name.width > 0) * (name.width + CLEARANCE));
+    let room = frame.width - inset - figure.card.width;
+
+    let is_pair = role.count == 2 && role.has_peers;
+    let between = i32::from(is_pair) * (builder.message.width + 2 * CLEARANCE);
+    let least = figure.card.width + between + ACTOR_GAP + CLEARANCE;
+    if room < least * (role.count - 1) || name.width > frame.width {
+        return None;
+    }
+    // However much room there is, actors stay close enough to be seen as a group.
+    let wanted = least + attempt.radius * if is_pair { 4 } else { 2 };
+    let mut block = builder.row(&figure, wanted.min(room / (role.count - 1).max(1)));
+
+    let actors = block.actor_bounds();
+    let centred = if name.width > 0 { 0 } else { -block.bounds().x };
+    let x = centred.min(frame.right() - actors.right());
+    block.shift(point(x.max(frame.left() + inset - actors.left()), 0));
+    let above = block.bounds_with_gutter().top() - name.height / 2;
+    let y = if is_name_beside { 0 } else { above };
+    block.name = Rect::from_centre(point(frame.left() + name.width / 2, y), name);
+    Some(block)
+}
+
+/// Puts the actors of a role that is too wide for a row below each other. Routes run beside them.
+fn build_column(
+    attempt: Attempt<'_>,
+    builder: BlockBuilder<'_>,
+    placement: Placement,
+) -> Option<Block> {
+    let figure = builder.figure(placement);
+    let pitch = figure.card.height + ACTOR_GAP + CLEARANCE;
+    let top = builder.column(&figure, pitch, 0, -1).actor_bounds().top();
+    let mut block = builder.column(&figure, pitch, top - attempt.font.heading_height() / 2, -1);
+    let is_alone = attempt.problem.roles.len() == 1;
+    block.gutter = block.gutter.max(i32::from(!is_alone) * attempt.radius);
+
+    let spare = attempt.frame.width - block.bounds_with_gutter().width;
+    // Routes need room to turn towards their actors.
+    block.gutter += i32::from(!is_alone) * (spare - CLEARANCE).clamp(0, 3 * attempt.radius);
+    let bounds = block.bounds_with_gutter();
+    block.shift(point(-bounds.x, 0));
+    (bounds.width <= attempt.frame.width).then_some(block)
+}
+
+/// Lines up the shapes of all single actors, if their values leave room for that.
+fn align_single_actors(attempt: Attempt<'_>, blocks: &mut [Block]) {
+    let is_single = |it: &Block| it.formation == Formation::Row && it.actors.len() == 1;
+    let singles = blocks.iter().filter(|it| is_single(it));
+    let x = singles.map(|it| it.actors[0].anchor.x).min().unwrap_or(0);
+    for block in blocks.iter_mut().filter(|it| is_single(it)) {
+        let (actor, name) = (block.actor_bounds(), block.name);
+        let is_name_beside = name.width > 0 && name.bottom() > actor.top() + 1;
+        let left = match is_name_beside {
+            true => name.right() + CLEARANCE,
+            false => attempt.frame.left(),
+        };
+        let anchor = &mut block.actors[0].anchor;
+        anchor.x += (x - anchor.x).max(left - actor.left()).min(0);
+    }
+}

@@ -1,0 +1,211 @@
+//! Places the roles of a scene one after the other: in lanes on a wide screen, and in bands on a
+//! phone. A scene gets the first size on the viewport's scale at which it fits.
+
+use crate::draw::arrangement::{Arrangement, ShapeLayout};
+use crate::draw::card::FontMetrics;
+use crate::draw::geometry::{Rect, Size, point};
+use crate::draw::layout::attempt::{Attempt, DiagramRequest, Placed, Problem};
+use crate::draw::layout::block::{Block, Formation, Role};
+use crate::draw::layout::route::Router;
+use crate::draw::layout::spacing::Spacing::{self, Normal, Roomy, Tight, Wrapped};
+use crate::draw::layout::{bands, columns};
+use crate::draw::viewport::Viewport;
+use crate::scene::cast::Actor;
+use crate::scene::{Scene, View};
+use std::collections::BTreeMap;
+
+/// The margin at the edges of a picture, in units.
+const MARGIN: i32 = 5;
+/// The largest font size at which messages take two lines. Above it, smaller type looks better.
+const WRAP_FONT_MAX: i32 = 26;
+/// Arranges the actors of a scene, and leaves room for a diagram if there is one.
+pub fn arrange(
+    scene: &Scene,
+    mut viewport: Viewport,
+    diagram: Option<DiagramRequest<'_>>,
+) -> Arrangement {
+    let problem = Problem::new(scene, diagram, viewport.is_tall);
+    // The largest shapes are for a few actors. Otherwise the size would change from slide to slide
+    // with the room that the text leaves.
+    let visible = problem.visible_roles();
+    let is_small = visible.len() == 1 || visible.iter().all(|it| it.count < 3);
+    let sizes = &viewport.sizes[usize::from(!is_small)..];
+    let smallest = sizes[sizes.len() - 1];
+    let mut sizes: Vec<_> = (sizes.iter())
+        .flat_map(|size| [Roomy, Normal, Wrapped, Tight].map(|it| (*size, it)))
+        .filter(|(size, spacing)| match viewport.is_tall {
+            true => *spacing != Roomy,
+            false => {
+                *spacing < Wrapped
+                    || size.0 <= WRAP_FONT_MAX && *spacing < Tight
+                    || size.0 == smallest.0
+            }
+        })
+        .collect();
+    // On a phone, small actors in a band are better than large ones below each other.
+    sizes.sort_by_key(|(_, spacing)| *spacing == Tight && viewport.is_tall);
+
+    let height = viewport.height;
+    loop {
+        // Only a phone scrolls, and only if no size avoids that. It need not use the smallest then.
+        let larger = viewport.sizes[viewport.sizes.len() - 2];
+        let scrolling = [(larger, Wrapped), (smallest, Tight)].map(|it| (it, true));
+        let scrolling = scrolling.into_iter().filter(|_| viewport.is_tall);
+        let mut attempts = sizes.iter().map(|it| (*it, false)).chain(scrolling);
+        let found =
+            attempts.find_map(|(it, may_scroll)| problem.try_size(it, viewport, may_scroll));
+        if let Some(arrangement) = found {
+            // If only the width was short, more height would make everything smaller for nothing.
+            let low = Viewport { height, ..viewport };
+            let has_grown = viewport.height > height && !viewport.is_tall;
+            let low = has_grown.then(|| problem.try_size((smallest, Tight), low, false));
+            return low.flatten().unwrap_or(arrangement);
+        }
+        // Nothing fits, so the picture gets more units, and is scaled down.
+        sizes = vec![(smallest, Tight)];
+        viewport.width += viewport.width / 25;
+        viewport.height += viewport.height / 25;
+    }
+}
+
+impl Problem<'_> {
+    fn try_size(
+        &self,
+        ((value_size, radius), spacing): ((i32, i32), Spacing),
+        viewport: Viewport,
+        may_scroll: bool,
+    ) -> Option<Arrangement> {
+        let mut attempt = Attempt {
+            problem: self,
+            font: FontMetrics::for_size(value_size),
+            radius,
+            spacing,
+            frame: Rect::from_centre(point(0, 0), viewport.size()),
+        };
+        let (padding, title) = attempt.box_padding();
+        attempt.frame.y = (title.height - padding) / 2;
+        attempt.frame.width -= 2 * (MARGIN + padding);
+        attempt.frame.height -= 2 * MARGIN + padding + title.height;
+        // The panels behind large shapes reach further.
+        attempt.frame.height -= (radius - 42).max(0);
+        if title.width > attempt.frame.width {
+            return None;
+        }
+
+        // A single role has the whole width to itself, unless its rows go on in a diagram.
+        let is_row = |role: &Role| self.diagram.is_none() && (role.count < 3 || !role.has_peers);
+        let is_in_bands = self.is_tall || matches!(self.visible_roles()[..], [it] if is_row(it));
+        let mut size = viewport.size();
+        let placed = if is_in_bands {
+            let (placed, height) = bands::place(attempt)?;
+            size.height = size.height.max(size.height - attempt.frame.height + height);
+            let height_max = viewport.visible_height.unwrap_or(viewport.height);
+            (size.height <= height_max || may_scroll).then_some(placed)?
+        } else {
+            columns::place(attempt)?
+        };
+        Some(attempt.assemble(&placed, size, is_in_bands))
+    }
+}
+
+impl Attempt<'_> {
+    fn assemble(
+        self,
+        (blocks, diagram_area): &Placed,
+        size: Size,
+        is_in_bands: bool,
+    ) -> Arrangement {
+        let Problem { scene, roles, .. } = self.problem;
+        let in_cast_order = || (0..roles.len()).map(|role| &blocks[self.problem.lane_of(role)]);
+
+        let mut shapes = ShapeLayout::default();
+        let (mut actor_rects, mut own_cards) = (BTreeMap::new(), BTreeMap::new());
+        for (role, block) in in_cast_order().enumerate() {
+            for (number, placed) in (1..).zip(&block.actors) {
+                actor_rects.insert(Actor { role, number }, placed.rect());
+                if placed.card != block.actors[0].card {
+                    own_cards.insert(Actor { role, number }, placed.card.clone());
+                }
+            }
+            let headers = block.headers.iter().enumerate();
+            (shapes.headers).extend(headers.map(|(index, rect)| ((role, index), *rect)));
+            // In a circle, panels would be in the way of outlines.
+            let is_outlined = scene.options.outlined_roles.contains(&role);
+            let has_rows = !(is_outlined && block.formation == Formation::Circle);
+            let rows = (1..).zip(self.row_rects(block)).filter(|_| has_rows);
+            (shapes.rows).extend(rows.map(|(number, rect)| (Actor { role, number }, rect)));
+            shapes.used_areas.push(block.bounds_with_gutter());
+        }
+        shapes.used_areas.extend(shapes.rows.values());
+
+        let router = Router {
+            blocks,
+            frame: Rect::from_centre(point(0, 0), size),
+            is_in_bands,
+        };
+        let connections = self.problem.pairs.iter().map(|&(from, to)| {
+            let is_drawn = scene.permanent_connections.contains(&(from, to))
+                || scene.view == View::Cards && scene.connections.contains(&(from, to));
+            let lanes = [from, to].map(|it| self.problem.lane_of(it.role));
+            router.connect([from, to], lanes, is_drawn)
+        });
+        Arrangement {
+            font: self.font,
+            cards: in_cast_order()
+                .map(|it| it.actors[0].card.clone())
+                .collect(),
+            own_cards,
+            actor_rects,
+            connections: connections.collect(),
+            name_positions: in_cast_order().map(|it| it.name.centre()).collect(),
+            cluster: self.box_around(blocks),
+            message_lines_max: self.message_lines(),
+            size,
+            is_tall: is_in_bands,
+            shapes: (scene.view == View::Shapes).then_some(shapes),
+            diagram_area: *diagram_area,
+        }
+    }
+
+    /// Returns the panels that lift the actors of a block off the page while a sentence is about
+    /// them. Neighbours do not touch.
+    fn row_rects(self, block: &Block) -> Vec<Rect> {
+        let pitch = match &block.actors[..] {
+            [first, second, ..] => second.anchor.minus(first.anchor),
+            _ => point(i32::MAX, i32::MAX),
+        };
+        let padding = self.radius
+            / if block.formation == Formation::Row {
+                8
+            } else {
+                3
+            };
+        let shapes = block.actors.iter().filter(|it| it.card.is_shape);
+        let rects = shapes.map(|actor| {
+            let mut rect = actor.symmetric_body();
+            (rect.width, rect.height) = (rect.width + 2 * padding, rect.height + self.radius / 3);
+            match block.formation {
+                Formation::Column => rect.height = rect.height.min(pitch.y - 4),
+                Formation::Row => rect.width = rect.width.min(pitch.x - 4),
+                Formation::Circle => {}
+            }
+            // A tag needs more air below it than a shape does above.
+            rect.y += (actor.body().top() - rect.top() - padding).max(0) / 2;
+            rect
+        });
+        rects.collect()
+    }
+
+    fn box_around(self, blocks: &[Block]) -> Option<Rect> {
+        let (first, last) = self.problem.boxed_lanes()?;
+        let bounds = blocks[first..=last].iter().map(Block::bounds_with_gutter);
+        let inner = bounds.reduce(Rect::union)?;
+        let (padding, title) = self.box_padding();
+        Some(Rect {
+            y: inner.y + (padding - title.height) / 2,
+            width: inner.width.max(title.width) + 2 * padding,
+            height: inner.height + padding + title.height,
+            ..inner
+        })
+    }
+}

@@ -1,0 +1,34 @@
+//! Turns a scene into an arrangement: the position of every actor, and the routes between them.
+//!
+//! Rules decide what stands where, and only the size is searched for. [`figure`] places the values
+//! around one shape, `block` the actors of one role, and [`lanes`] the roles, with `columns` or
+//! `bands`. `route` then finds the way for messages.
+
+pub mod attempt;
+mod bands;
+mod block;
+mod columns;
+pub mod figure;
+pub mod lanes;
+mod route;
+pub mod spacing;
+
+use crate::draw::arrangement::Arrangement;
+use crate::draw::viewport::Viewport;
+use crate::draw::{diagram, sequence_diagram};
+use crate::scene::Scene;
+
+/// Arranges a scene for a viewport.
+pub fn arrange_scene(scene: &Scene, viewport: Viewport) -> Arrangement {
+    let viewport = Viewport {
+        height: viewport.height - scene.options.n_control_rows * viewport.control_row_height,
+        ..viewport
+    };
+    if let Some(history) = &scene.sequence_diagram {
+        return sequence_diagram::arrange_lifelines(scene, history, viewport);
+    }
+    match &scene.diagram {
+        Some(diagram) => diagram::arrange(scene, diagram, viewport),
+        None => lanes::arrange(scene, viewport, None),
+    }
+}

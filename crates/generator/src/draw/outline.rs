@@ -1,0 +1,151 @@
+//! Draws sets of actors as outlines around their members, like `web/player/draw/outlines.js`.
+//!
+//! An outline is one wide stroke through the shapes of its members, on top of a wider one that is
+//! its edge. Members that are not neighbours are joined by a thin neck.
+
+use crate::draw::arrangement::Arrangement;
+use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::measure;
+use crate::draw::message_placement::PlacementArea;
+use crate::draw::shape_parts::with_fill;
+use crate::frame::outlines::Outline;
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use std::fmt::Write;
+use svg::node::element::{Circle, Group, Path, Text};
+
+/// The radius of an outline and the width of a neck, in percent of the radius of shapes.
+const RADIUS: i32 = 134;
+const NECK: i32 = 30;
+/// The width of the edge of an outline.
+const EDGE: i32 = 3;
+
+/// Draws outlines, and adds their labels to the obstacles in `space`.
+pub(super) fn draw_outlines(
+    scene: &Scene,
+    outlines: &[Outline],
+    space: &mut PlacementArea<'_>,
+) -> Group {
+    let arrangement = space.arrangement;
+    let mut group = Group::new().set("class", "sets");
+    let mut labels = Vec::new();
+    let is_shared = |actor: &Actor| {
+        outlines
+            .iter()
+            .filter(|it| it.members.contains(actor))
+            .count()
+            > 1
+    };
+    let shared: Vec<Actor> = scene.cast.actors().filter(is_shared).collect();
+    for outline in outlines {
+        let radius = arrangement.card(outline.members[0]).radius;
+        let (body, necks) = trace_members(scene, &outline.members, arrangement);
+        let mut band = Group::new().set("class", "set");
+        for (class, edge) in [("edge", 2 * EDGE), ("tint", 0)] {
+            for (data, percent) in [(&necks, NECK), (&body, 2 * RADIUS)] {
+                let path = Path::new().set("class", class).set("d", data.as_str());
+                if !data.is_empty() {
+                    band = band.add(path.set("stroke-width", radius * percent / 100 + edge));
+                }
+            }
+        }
+        group = group.add(with_fill(band, outline.fill));
+        // The label keeps away from where outlines overlap.
+        let mut members = outline.members.clone();
+        if shared.contains(&members[0]) {
+            members.reverse();
+        }
+        let label = place_label(&outline.label, &members, space);
+        labels.extend(label.map(|it| with_fill(it, outline.fill)));
+    }
+
+    for actor in &shared {
+        let Point { x, y } = arrangement.shape_centre(*actor);
+        let radius = arrangement.card(*actor).radius * RADIUS / 100;
+        let ring = Circle::new().set("class", "overlap").set("r", radius);
+        group = group.add(ring.set("cx", x).set("cy", y));
+    }
+    if let [actor] = shared[..] {
+        labels.extend(place_label(scene.words.text("in_both"), &[actor], space));
+    }
+    labels.into_iter().fold(group, Group::add)
+}
+
+/// Returns the path through neighbouring members, and that of the necks between the others.
+fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) -> (String, String) {
+    let centre = |actor: &Actor| arrangement.shape_centre(*actor);
+    let all: Vec<Point> = (scene
+        .cast
+        .actors_of_role(members[0].role)
+        .map(|it| centre(&it)))
+    .collect();
+    let is_line = all.iter().all(|it| it.x == all[0].x) || all.iter().all(|it| it.y == all[0].y);
+    let radius = arrangement.card(members[0]).radius;
+
+    let (mut body, mut necks) = (String::new(), String::new());
+    for Point { x, y } in members.iter().map(centre) {
+        let _ = write!(body, "M{x} {y}h.1");
+    }
+    let (first, last) = (members[0], members[members.len() - 1]);
+    // In a circle, the last actor stands next to the first.
+    let closes = !is_line && usize::from(last.number - first.number) + 1 == all.len();
+    let mut may_skip_neck = closes;
+    let pairs = members
+        .windows(2)
+        .map(|it| (it[0], it[1], it[1].number - it[0].number == 1));
+    for (one, other, are_neighbours) in pairs.chain(closes.then_some((last, first, true))) {
+        let (a, b) = (centre(&one), centre(&other));
+        if are_neighbours {
+            let _ = write!(body, "M{} {}L{} {}", a.x, a.y, b.x, b.y);
+        } else if !std::mem::take(&mut may_skip_neck) {
+            // In a line, it swerves around the others, on the side that has no values.
+            let side = -arrangement.card(one).badge.x.signum().min(0) * 2 - 1;
+            let aside = i32::from(is_line) * radius * 4;
+            let aside = if a.x == b.x {
+                point(-side * aside, 0)
+            } else {
+                point(0, -aside)
+            };
+            let bend = a.part_way(b, 1, 2).plus(aside);
+            let _ = write!(
+                necks,
+                "M{} {}Q{} {} {} {}",
+                a.x, a.y, bend.x, bend.y, b.x, b.y
+            );
+        }
+    }
+    (body, necks)
+}
+
+/// Writes a text beside some members, at the first place that is free.
+fn place_label(text: &str, members: &[Actor], space: &mut PlacementArea<'_>) -> Option<Group> {
+    let arrangement = space.arrangement;
+    let font_size = arrangement.font.label_font_size();
+    let size = Size {
+        width: measure::bold_text_width(text, font_size),
+        height: font_size,
+    };
+    let reach = arrangement.card(members[0]).radius * RADIUS / 100 + font_size / 2;
+    let centres: Vec<Point> = members
+        .iter()
+        .map(|it| arrangement.shape_centre(*it))
+        .collect();
+    // Between two members, no route ends.
+    let between = centres.windows(2).map(|it| it[0].part_way(it[1], 1, 2));
+    let mut places = between.chain(centres.iter().copied()).flat_map(|from| {
+        let mut sides = [(-1, 0), (1, 0), (0, 1), (0, -1)].map(|(x, y)| {
+            from.plus(point(
+                x * (reach + size.width / 2),
+                y * (reach + size.height / 2),
+            ))
+        });
+        // The middle of the picture is where the members look.
+        sides[..2].sort_by_key(|it| it.x.abs());
+        sides.map(|it| Rect::from_centre(it, size))
+    });
+    let place = places.find(|it| space.is_unobstructed(*it))?;
+    space.names.push(place);
+    let text = Text::new(text).set("dy", ".35em");
+    let group = Group::new().set("class", "set-label").add(text);
+    Some(group.set("transform", place.centre().to_svg_translate()))
+}

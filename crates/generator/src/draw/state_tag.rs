@@ -1,0 +1,96 @@
+//! Draws the tags below or beside a shape that name an actor's state: crashed, isolated, or a word
+//! that has a mark, such as `leader`. The style sheet shows the one that applies.
+
+use crate::draw::card::{Card, FontMetrics};
+use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::measure;
+use crate::draw::shape_parts::mark_of_actor;
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
+use svg::node::element::{Group, Text};
+
+/// The height of a tag, in percent of its font size.
+const HEIGHT: i32 = 104;
+
+/// Lists the tags for the faults, each with its state and its text.
+fn list_faults(scene: &Scene) -> [(&'static str, &str); 2] {
+    [("dead", "crashed"), ("isolated", "isolated")]
+        .map(|(state, key)| (state, scene.words.text(key)))
+}
+
+/// Lists the tags for the marks of a role whose words the picture does not show anyway.
+fn list_marks(scene: &Scene, role: usize) -> impl Iterator<Item = (&'static str, &str)> {
+    let marks = &scene.palette.marks;
+    let named = marks.iter().filter(move |(word, mark)| {
+        let is_only_word = marks.iter().filter(|(_, other)| other == mark).count() == 1;
+        is_only_word && scene.options.hidden_words.contains(&(role, word.clone()))
+    });
+    named.map(|(word, mark)| (mark.name(), word.as_str()))
+}
+
+fn width_percent(text: &str) -> i32 {
+    measure::bold_text_width(text, 100)
+}
+
+/// Returns the width of the widest tag that an actor of a role may get, in percent of its font
+/// size.
+pub fn reserved_width_percent(scene: &Scene, role: usize) -> i32 {
+    let faults = list_faults(scene).into_iter();
+    let faults = faults.filter(|_| scene.options.failing_roles.contains(&role));
+    let widths = faults.chain(list_marks(scene, role));
+    widths
+        .map(|(_, text)| width_percent(text))
+        .max()
+        .unwrap_or(0)
+}
+
+/// Returns the area of a tag, relative to the centre of its shape.
+pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
+    let font_size = font.tag_font_size();
+    let size = Size {
+        width: width_percent * font_size / 100,
+        height: HEIGHT * font_size / 100,
+    };
+    Rect::from_centre(point(0, radius * 94 / 100 + size.height / 2), size)
+}
+
+/// Returns the centre of the tags of a card.
+pub fn tag_position(card: &Card, font: FontMetrics) -> Point {
+    let below = tag_rect(0, card.radius, font).centre();
+    card.badge
+        .plus(card.tag_offset.map_or(below, |x| point(x, 0)))
+}
+
+/// Draws the tags of an actor. A scene that plays needs them all, even while they are hidden.
+pub fn draw_tags(scene: &Scene, actor: Actor, card: &Card, font: FontMetrics) -> Option<Group> {
+    // Lines and bars show a crash where it happens.
+    let diagram = scene.diagram.as_ref().map(|it| &*it.kind);
+    if scene.sequence_diagram.is_some() || matches!(diagram, Some(DiagramKind::Bars(_))) {
+        return None;
+    }
+    let current = match mark_of_actor(scene, actor) {
+        _ if scene.dead.contains(&actor) => "dead",
+        _ if scene.isolated.contains(&actor) => "isolated",
+        mark => mark.map_or("", |it| it.name()),
+    };
+    let may_fail = scene.options.failing_roles.contains(&actor.role);
+    let faults = list_faults(scene).into_iter().filter(|_| may_fail);
+    let tags = (faults.chain(list_marks(scene, actor.role)))
+        .filter(|(state, _)| scene.play.is_some() || *state == current);
+
+    let mut group = None;
+    for (state, text) in tags {
+        let mut tag = Text::new(text)
+            .set("dy", ".35em")
+            .set("class", "tag")
+            .set("data-for", state);
+        if state != current {
+            tag = tag.set("display", "none");
+        }
+        group = Some(group.unwrap_or_else(Group::new).add(tag));
+    }
+    let group = group?.set("class", "tags");
+    let group = group.set("font-size", font.tag_font_size());
+    Some(group.set("transform", tag_position(card, font).to_svg_translate()))
+}

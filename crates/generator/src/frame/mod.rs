@@ -1,0 +1,11 @@
+//! Turns a parsed scene into what is visible at one moment of its run: colours, values, messages,
+//! outlines and walls, and their description in words. `draw` places all that.
+
+pub mod colouring;
+pub mod describe;
+pub(crate) mod equality;
+pub mod exercise;
+mod fill_source;
+pub mod key_frames;
+pub mod outlines;
+pub mod overlay;

@@ -1,0 +1,109 @@
+//! Turns a moment of a run into the sets of actors that its picture outlines.
+//!
+//! `web/player/draw/outlines.js` follows the same rules.
+
+use crate::protocol::format;
+use crate::protocol::program::Register;
+use crate::protocol::value::Value;
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use crate::scene::picture::palette::Fill;
+use crate::scene::play::Play;
+use crate::simulation::world::World;
+
+/// A set of actors that is drawn around them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outline {
+    /// Its members, of which there is at least one, in the order of the cast.
+    pub members: Vec<Actor>,
+    /// Whose set it is, and what it is called.
+    pub label: String,
+    /// The colour of its owner, or else of the members of a single owner, unless an earlier outline
+    /// has that.
+    pub fill: Option<Fill>,
+}
+
+/// Returns the outlines in a world, which `scene` shows: the sets of actors that are up, unless
+/// they are empty. If a role has several actors, each shows only the last of these in the key
+/// `outline`.
+pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> {
+    let fill_of = |actor: Actor| scene.palette.fill_of_actor(scene, actor);
+    let mut outlines: Vec<Outline> = Vec::new();
+    for owner in play.cluster.actors().filter(|it| world.actors[*it].alive) {
+        let role = play.cluster.role_of(owner);
+        let own = scene.options.outlines.iter().filter(|it| it.0 == role);
+        let mut sets: Vec<_> = own
+            .map(|(_, id)| {
+                (
+                    *id,
+                    list_members(scene, play, &world.actors[owner].registers[*id]),
+                )
+            })
+            .filter(|(_, members)| !members.is_empty())
+            .collect();
+        let is_alone = play.cluster.actors_of_role(role).count() == 1;
+        let first = if is_alone {
+            0
+        } else {
+            sets.len().saturating_sub(1)
+        };
+
+        for (id, members) in sets.drain(first..) {
+            let register = &play.program.roles[role].registers[id];
+            let name = &name_with_count(
+                scene,
+                play.actor_id_to_cast_actor(&scene.cast, owner),
+                register,
+            );
+            let who = format::actor_abbreviation(&play.program, &play.cluster, owner);
+            let label = match is_alone {
+                true => name.to_string(),
+                false => (scene.words).format_text("set_of", &[("who", &who), ("name", name)]),
+            };
+            let is_new = |actor: &&Actor| outlines.iter().all(|it| !it.members.contains(actor));
+            let fill = (play
+                .actor_id_to_cast_actor(&scene.cast, owner)
+                .and_then(fill_of))
+            .or_else(|| fill_of(*members.iter().find(is_new).filter(|_| is_alone)?));
+            let fill = fill.filter(|it| outlines.iter().all(|other| other.fill != Some(*it)));
+            outlines.push(Outline {
+                members,
+                label,
+                fill,
+            });
+        }
+    }
+    outlines
+}
+
+/// Returns the members of a set that can be outlined together.
+fn list_members(scene: &Scene, play: &Play, value: &Value) -> Vec<Actor> {
+    let Value::Set(bits) = value else {
+        return Vec::new();
+    };
+    let ids = play.cluster.actors().filter(|it| bits >> it.0 & 1 == 1);
+    let actors = ids.filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, id));
+    let mut members: Vec<Actor> = actors
+        .filter(|it| scene.options.outlined_roles.contains(&it.role))
+        .collect();
+    let role = members.first().map(|it| it.role);
+    members.retain(|it| Some(it.role) == role);
+    members
+}
+
+/// Returns the label of a register. One such as `"votes {count(votes)}/2"` keeps its count.
+fn name_with_count(scene: &Scene, owner: Option<Actor>, register: &Register) -> String {
+    let name = register.picture_label().unwrap_or(&register.name);
+    let has_text = register
+        .shown
+        .as_ref()
+        .is_some_and(|it| !it.value.is_empty());
+    let mut shown = owner
+        .and_then(|it| scene.registers.get(&it))
+        .into_iter()
+        .flatten();
+    match shown.find(|it| has_text && it.register == register.name) {
+        Some(shown) => format!("{name} {}", shown.value).trim().to_string(),
+        None => name.to_string(),
+    }
+}

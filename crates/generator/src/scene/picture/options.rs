@@ -1,0 +1,28 @@
+//! The choices about a picture that hold at every moment of its scene.
+
+use crate::diagnostic::Span;
+use crate::protocol::program::{MessageId, RegisterId, RoleId};
+use std::collections::BTreeSet;
+
+/// What a picture outlines, hides and makes room for. Roles are given by their indices in the cast.
+#[derive(Clone, Debug, Default)]
+pub struct PictureOptions {
+    /// The registers whose sets of actors are drawn as outlines, in the order of the key.
+    pub outlines: Vec<(RoleId, RegisterId)>,
+    /// The roles whose actors these sets hold.
+    pub outlined_roles: BTreeSet<usize>,
+    /// The roles that are not drawn. Their messages enter from the edge.
+    pub hidden_roles: BTreeSet<usize>,
+    /// The entries of `hide` whose roles readers must click. Only a cover clicks them itself.
+    pub hidden_clicks: Vec<Span>,
+    /// The messages that are drawn in red.
+    pub refusals: BTreeSet<MessageId>,
+    /// The roles whose actors may crash or be isolated.
+    pub failing_roles: BTreeSet<usize>,
+    /// The words that the actors of a role may hold in registers that are not shown.
+    pub hidden_words: BTreeSet<(usize, String)>,
+    /// Whether it is the picture of an exercise, in which every message counts.
+    pub is_exercise: bool,
+    /// The number of rows that answers, buttons and other controls take from the picture.
+    pub n_control_rows: i32,
+}

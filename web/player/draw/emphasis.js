@@ -1,0 +1,91 @@
+/**
+ * Shows what a sentence has done: it lifts the rows that it is about, lets the others recede, and
+ * keeps the values that it has replaced. crates/generator/src/draw/emphasis.rs draws the same.
+ *
+ * @import { Beat, Happening, Scene } from "../types.js"
+ * @import { Box, Picture } from "./connections.js"
+ * @import { Figure } from "./figure.js"
+ */
+import { find, findAll } from "../../make.js";
+import { overlaps } from "./connections.js";
+import { pictured, withDashes } from "../simulation/evaluate.js";
+import { shape } from "./shape.js";
+
+/** The most rows that are lifted although the sentence does not name them. */
+const CHANGED_ROWS_MAX = 3;
+/** How far a replaced value may reach beyond its actor, and still be on the panel behind that. */
+const OVERHANG = 6;
+
+/**
+ * Lifts the actors that a beat is about, or else those that it has changed. If there are any, all
+ * that take no part recede.
+ * @type {(svg: SVGSVGElement, figures: Figure[], beat: Beat | undefined, arrivals: Happening[])
+ *   => void}
+ */
+export function emphasize(svg, figures, beat, arrivals) {
+  const ids = [...figures.keys()].filter((id) => !figures[id].element.matches(".offstage"));
+  const changed = beat ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
+  const named = ids.filter((id) => beat?.[1].includes(id));
+  const subjects = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
+  const ends = arrivals.flatMap(({ envelope }) => [envelope?.from.id, envelope?.to.id]);
+  const involved = [...subjects, ...changed, ...ends];
+
+  for (const id of ids) {
+    const { classList } = figures[id].element;
+    classList.toggle("look", named.includes(id));
+    classList.toggle("recedes", subjects.length > 0 && !involved.includes(id));
+  }
+  for (const { children } of findAll(".lifts", svg)) {
+    // If all rows were lifted, none would stand out.
+    const isLifted = (/** @type {number} */ id) =>
+      subjects.includes(id) && subjects.length < Math.max(2, ids.length);
+    [...children].forEach((lift, nth) => lift.classList.toggle("on", isLifted(ids[nth])));
+    svg.classList.add("lifting");
+  }
+}
+
+/**
+ * Writes each value that has been replaced beside its successor, or else above it, if there is
+ * room.
+ * @param {Element} layer
+ * @param {Scene} scene
+ * @param {Figure[]} figures
+ * @param {Happening | undefined} first the first event of the beat
+ * @param {Picture} picture
+ */
+export function drawReplacedValues(layer, scene, figures, first, picture) {
+  const replaced = scene.actors.flatMap((me) =>
+    [...figures[me.id].labels].flatMap(([register, label], slot) => {
+      if (!first || !label.matches(".fresh:not(.cells, .dots)")) return [];
+      const { registers } = first.before.actors[me.id];
+      const text = withDashes(pictured(scene, me, registers, register));
+      const wasEmpty = registers[register] === null || text === "–";
+      if (wasEmpty || text === label.textContent?.trim()) return [];
+      const value = picture.values[me.id][slot];
+      return [{ text: shape("text", { dy: ".35em" }, text), value, row: picture.cards[me.id] }];
+    }));
+  layer.replaceChildren(...replaced.map(({ text }) => text));
+
+  // Outlines need room around the shapes.
+  const shapes = picture.shapes
+    .map((it) => ({ ...it, width: it.width * (scene.outlines ? 1.7 : 1) }));
+  const taken = [...picture.names, ...shapes, ...picture.values.flat(), ...picture.labels];
+  const height = picture.letter;
+  const widths = replaced.map(({ text }) => text.getBBox().width);
+  replaced.forEach(({ text, row, value: { x, y, ...size } }, nth) => {
+    const width = widths[nth];
+    const place = [
+      { x: x - (size.width + width) / 2 - 5, y, width, height },
+      { x: x + (size.width + width) / 2 + 5, y, width, height },
+      { x, y: y - (size.height + height) / 2 - 3, width, height },
+    ].find((box) => isInside(row, box) && !taken.some((it) => overlaps(it, box, -1)));
+    if (!place) return text.remove();
+    taken.push(place);
+    text.setAttribute("transform", `translate(${place.x} ${place.y})`);
+  });
+}
+
+/** @type {(row: Box, box: Box) => boolean} */
+const isInside = (row, box) =>
+  Math.abs(box.x - row.x) <= (row.width - box.width) / 2 + OVERHANG &&
+  Math.abs(box.y - row.y) <= (row.height - box.height) / 2 + OVERHANG;

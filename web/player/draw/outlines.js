@@ -1,0 +1,174 @@
+/**
+ * Draws sets of actors as outlines around their members, like
+ * crates/generator/src/frame/outlines.rs and crates/generator/src/draw/outline.rs.
+ *
+ * @import { Actor, Scene, World } from "../types.js"
+ * @import { Box, Picture } from "./connections.js"
+ * @import { Figure } from "./figure.js"
+ *
+ * @typedef {{ members: Actor[], label: string, fill: string | undefined }} Outline
+ */
+import { fill as fillIn, word } from "../../words.js";
+import { isUnobstructed } from "./connections.js";
+import { pictured } from "../simulation/evaluate.js";
+import { membersOf } from "../simulation/knowledge.js";
+import { setData } from "./palette.js";
+import { move, shape } from "./shape.js";
+
+/** The radius of an outline and the width of a neck, in radii of shapes. */
+const [RADIUS, NECK] = [1.34, 0.3];
+/** The width of the edge of an outline. */
+const EDGE = 3;
+
+/**
+ * The outlines in a world: the sets of actors that are up, unless they are empty. If a role has
+ * several actors, each shows only the last of these.
+ * @type {(scene: Scene, world: World, owners: Actor[], figures: Figure[]) => Outline[]}
+ */
+function findOutlines(scene, world, owners, figures) {
+  const [sets, roles] = scene.outlines ?? [[], []];
+  /** @type {Outline[]} */
+  const outlines = [];
+  for (const me of owners.filter(({ id }) => world.actors[id].alive)) {
+    const own = sets.filter(([role]) => role === me.role).map(([, register]) => {
+      const all = membersOf(world.actors[me.id].registers[register]);
+      const members = all.filter(({ role }) => roles.includes(role));
+      return { register, members: members.filter(({ role }) => role === members[0].role) };
+    });
+    const isAlone = scene.actors.filter(({ role }) => role === me.role).length === 1;
+    const filled = own.filter(({ members }) => members.length);
+
+    for (const { register, members } of filled.slice(isAlone ? 0 : -1)) {
+      const { shown, name: written } = me.registers[register];
+      // A label such as "votes {count(votes)}/2" keeps its count.
+      const { registers } = world.actors[me.id];
+      const count = shown?.value.length ? pictured(scene, me, registers, register) : "";
+      const name = `${shown?.name || written} ${count}`.trim();
+      const fresh = members.find((one) => outlines.every((it) => !it.members.includes(one)));
+      const [fill] = [me, isAlone && fresh].flatMap((it) =>
+        (it && figures[it.id].element.dataset.fill) || []);
+      outlines.push({
+        members,
+        label: isAlone ? name : fillIn(word("set_of"), { who: me.short, name }),
+        fill: outlines.some((it) => it.fill === fill) ? undefined : fill,
+      });
+    }
+  }
+  return outlines;
+}
+
+/**
+ * The path through neighbouring members, and that of the necks between the others.
+ * @type {(members: Actor[], all: Box[], side: number, radius: number) => string[]}
+ */
+function traceMembers(members, all, side, radius) {
+  /** @param {"x" | "y"} axis */
+  const areLevel = (axis) => all.every((it) => Math.abs(it[axis] - all[0][axis]) < 2);
+  const isLine = areLevel("x") || areLevel("y");
+  const places = members.map(({ number }) => number - 1);
+  const write = (/** @type {number} */ place) => `${all[place].x} ${all[place].y}`;
+
+  let body = places.map((it) => `M${write(it)}h.1`).join("");
+  let necks = "";
+  // In a circle, the last actor stands next to the first.
+  let maySkipNeck = !isLine && !places[0] && places.at(-1) === all.length - 1;
+  if (maySkipNeck) body += `M${write(all.length - 1)}L${write(0)}`;
+  places.slice(1).forEach((place, nth) => {
+    const [a, b] = [all[places[nth]], all[place]];
+    if (place === places[nth] + 1) body += `M${write(places[nth])}L${write(place)}`;
+    else if (maySkipNeck) maySkipNeck = false;
+    else {
+      // In a line, it swerves around the others, on the side that has no values.
+      const aside = Number(isLine) * radius * 4;
+      const [right, down] = areLevel("x") ? [side * aside, 0] : [0, -aside];
+      const bend = `${(a.x + b.x) / 2 + right} ${(a.y + b.y) / 2 + down}`;
+      necks += `M${write(places[nth])}Q${bend} ${write(place)}`;
+    }
+  });
+  return [body, necks];
+}
+
+/**
+ * Moves a label beside some shapes, to the first place that is free. Returns that place.
+ * @type {(label: SVGGraphicsElement, centres: Box[], radius: number, picture: Picture) => Box[]}
+ */
+function placeLabel(label, centres, radius, picture) {
+  const [width, height] = [label.getBBox().width, picture.letter];
+  const reach = radius * RADIUS + picture.letter / 2;
+  // Between two members, no route ends.
+  const between = centres.slice(1).map(({ x, y }, nth) =>
+    ({ x: (x + centres[nth].x) / 2, y: (y + centres[nth].y) / 2 }));
+  const place = [...between, ...centres].flatMap(({ x, y }) => {
+    // The middle of the picture is where the members look.
+    const inwards = x < picture.frame.x ? 1 : -1;
+    return [[inwards, 0], [-inwards, 0], [0, 1], [0, -1]].map(([right, down]) =>
+      ({ x: x + right * (reach + width / 2), y: y + down * (reach + height / 2), width, height }));
+  }).find((box) => isUnobstructed(picture, box));
+  if (place) move(label, place.x, place.y);
+  else label.remove();
+  return place ? [place] : [];
+}
+
+/**
+ * Returns a function that draws the outlines of a world into `layers`: the first for the outlines,
+ * and the second for their labels. It returns the picture with these labels as obstacles.
+ * @type {(layers: Element[], scene: Scene, figures: Figure[])
+ *   => (world: World, picture: Picture, knower?: Actor) => Picture}
+ */
+export function outlinesOf([bands, labels], scene, figures) {
+  /** @type {{ from: any[], key?: string, result?: Picture }} */
+  const drawn = { from: [] };
+
+  /** @type {(outlines: Outline[], picture: Picture) => Picture} */
+  const draw = (outlines, picture) => {
+    const result = { ...picture, names: [...picture.names] };
+    bands.replaceChildren();
+    labels.replaceChildren();
+    /** @type {(text: string, members: Actor[], fill?: string) => void} */
+    const addLabel = (text, members, fill) => {
+      const label = shape("g", { class: "set-label" });
+      label.append(shape("text", { dy: ".35em" }, text));
+      setData(label, "fill", fill);
+      labels.append(label);
+      const centres = members.map(({ id }) => picture.badges[id]);
+      result.names.push(...placeLabel(label, centres, centres[0].width / 2, result));
+    };
+
+    const shared = scene.actors.filter((me) =>
+      outlines.filter(({ members }) => members.includes(me)).length > 1);
+    for (const { members, label, fill } of outlines) {
+      const { id, role } = members[0];
+      const all = scene.actors.filter((it) => it.role === role).map((it) => picture.badges[it.id]);
+      const radius = picture.badges[id].width / 2;
+      const side = picture.cards[id].x < picture.badges[id].x - 2 ? 1 : -1;
+      const [body, necks] = traceMembers(members, all, side, radius);
+      const band = shape("g", { class: "set" });
+      for (const [name, edge] of Object.entries({ edge: 2 * EDGE, tint: 0 })) {
+        band.append(...[[necks, NECK], [body, 2 * RADIUS]].map(([d, width]) =>
+          shape("path", { class: name, d, "stroke-width": radius * Number(width) + edge })));
+      }
+      setData(band, "fill", fill);
+      bands.append(band);
+      // The label keeps away from where outlines overlap.
+      addLabel(label, shared.includes(members[0]) ? members.toReversed() : members, fill);
+    }
+
+    for (const { x, y, width } of shared.map(({ id }) => picture.badges[id])) {
+      bands.append(shape("circle", { class: "overlap", cx: x, cy: y, r: (width / 2) * RADIUS }));
+    }
+    if (shared.length === 1) addLabel(word("in_both"), shared);
+    return result;
+  };
+
+  return (world, picture, knower) => {
+    const from = [world, picture, knower];
+    if (drawn.result && from.every((it, nth) => it === drawn.from[nth])) return drawn.result;
+    const outlines = findOutlines(scene, world, knower ? [knower] : scene.actors, figures);
+    const key = outlines.map((it) => [it.label, it.fill, it.members.map(({ id }) => id)]).join(";");
+    if (!drawn.result || key !== drawn.key || picture !== drawn.from[1]) {
+      drawn.result = draw(outlines, picture);
+    }
+    Object.assign(drawn, { from, key });
+    return drawn.result;
+  };
+}

@@ -1,0 +1,147 @@
+/**
+ * Chooses the messages that the picture shows at a moment, and those that have a label.
+ *
+ * @import { Envelope, Happening, Moment, Scene } from "../types.js"
+ * @import { State } from "./pill.js"
+ *
+ * @typedef {object} Seen a message that is visible
+ * @property {Envelope} envelope
+ * @property {State} state
+ * @property {number} part how far it has come on its way, from 0 to 1
+ * @property {number} wish the part of its way after which it would rest if it were alone
+ * @property {boolean} [isRepeated] whether it needs no label, as when another message has its text
+ */
+import { heldIn } from "../simulation/timeline.js";
+import { textOf } from "../simulation/story.js";
+
+/** The maximum number of messages in the picture. With more, it would be unreadable and slow. */
+export const MESSAGES_MAX = 150;
+/** The part of its way at which a message that has arrived has its label. */
+const NEAR_RECEIVER = 0.62;
+
+/** Matches if the reader prefers reduced motion. */
+export const still = matchMedia("(prefers-reduced-motion: reduce)");
+
+/**
+ * How far a message has come at a time, from 0 to 1. One that takes longer pauses halfway.
+ * @param {Envelope} envelope
+ * @param {number} at
+ * @param {number} travelMs how long a message travels
+ */
+export function gone({ left, arrives }, at, travelMs) {
+  if (arrives - left <= travelMs) return Math.min(1, (at - left) / (arrives - left));
+  return Math.max(Math.min(0.5, (at - left) / travelMs), 1 - (arrives - at) / travelMs);
+}
+
+/**
+ * The recent events that have led to the last one. An actor that sends something of its own accord,
+ * long after a message has arrived, begins something new.
+ * @type {(recent: Happening[], travelMs: number) => Happening[]}
+ */
+export function sinceLastPause(recent, travelMs) {
+  const last = recent.findLast(({ lost }) => !lost);
+  if (!last?.sent.length || last.envelope) return recent;
+  return recent.filter(({ at }) => last.at - at < travelMs);
+}
+
+/**
+ * Chooses the arrivals that stay visible: the last kind of message among those that matter most.
+ * All of them together would hide what has come of them.
+ * @type {(recent: Happening[], weigh: (event: Happening) => number, leastWeight: number)
+ *   => Happening[]}
+ */
+export function lastWave(recent, weigh, leastWeight) {
+  const arrivals = recent.filter(({ envelope, lost }) => envelope && !lost);
+  const weights = arrivals.map(weigh);
+  // Some have nothing to do with the sentence.
+  const most = Math.max(leastWeight, ...weights);
+  const name = arrivals[weights.lastIndexOf(most)]?.envelope?.name;
+  const isAsHeavy = (/** @type {number} */ nth) => weights[nth] === most;
+  const wave = arrivals.filter(({ envelope }, nth) => envelope?.name === name && isAsHeavy(nth));
+  // A request and its reply are not in each other's way.
+  const [request, reply, more] = new Set(arrivals.map(({ envelope }) => envelope));
+  const isExchange = request && reply && !more && request.from.role !== request.to.role &&
+    request.from === reply.to && request.to === reply.from;
+  return isExchange && wave.length ? arrivals : wave;
+}
+
+/**
+ * The messages of a moment, in the order of sending. They only travel while the run goes on.
+ * @param {Scene} scene
+ * @param {Moment} moment
+ * @param {Happening[]} ended recent events whose messages stay visible, be they lost or not
+ * @param {number | undefined} now the time, if the run goes on
+ * @returns {Seen[]}
+ */
+export function seenIn(scene, { world, flying, past }, ended, now) {
+  const { travelMs } = scene.constants;
+  /** @type {Seen[]} */
+  const seen = [];
+  /** @type {(envelope: Envelope, state: State, wish: number, part?: number) => void} */
+  const see = (envelope, state, wish, part = 0.5) => seen.push({ envelope, state, part, wish });
+
+  for (const { inbox } of world.actors) inbox.forEach((one) => see(one, "waits", 1));
+  const held = heldIn(past);
+  for (const one of flying) {
+    const part = now === undefined ? 0.5 : gone(one, now, travelMs);
+    if (held.has(one)) see(one, "held", 0.5, Math.min(0.5, part));
+    else see(one, "moves", 0.5, part);
+  }
+
+  // Of the messages that have ended on one line, only the last stays.
+  const lines = new Set();
+  for (const { envelope, lost, at } of ended.toReversed()) {
+    const line = `${envelope?.from.id} ${envelope?.to.id}`;
+    if (!envelope || lines.has(line) || seen.some((it) => it.envelope === envelope)) continue;
+    lines.add(line);
+    if (lost) see(envelope, "lost", still.matches ? 0.5 : gone(envelope, at, travelMs));
+    else see(envelope, "arrived", NEAR_RECEIVER);
+  }
+
+  const sorted = seen
+    .slice(0, MESSAGES_MAX)
+    .sort(({ envelope: a }, { envelope: b }) => a.left - b.left || a.nth - b.nth);
+  markRepeated(scene, sorted, now !== undefined);
+  return sorted;
+}
+
+/**
+ * Lets the messages stand out that have arrived by the end of a sentence. Losses need no label
+ * beside them. Replies belong to the next sentence, and are not drawn yet where they would be in
+ * the way: among several messages, and between peers, whose lines are close together.
+ * @type {(scene: Scene, seen: Seen[]) => Seen[]}
+ */
+export function quieten({ refusals }, seen) {
+  const arrived = seen.filter(({ state }) => state === "arrived").map((it) => it.envelope);
+  for (const one of seen) one.isRepeated ||= one.state === "lost" && arrived.length > 0;
+
+  /** @type {(reply: Envelope, request: Envelope) => boolean} */
+  const isInTheWay = ({ from, to, left }, request) =>
+    request.to === from && request.arrives <= left && request.from.role === to.role &&
+    (seen.length > 2 || from.role === to.role);
+  return seen.filter(({ envelope, state }) => state !== "moves" ||
+    refusals?.includes(envelope.name) || !arrived.some((it) => isInTheWay(envelope, it)));
+}
+
+/**
+ * The copies of a broadcast share one label, unless the reader has to pick one. So do equal
+ * messages to one actor.
+ * @type {(scene: Scene, seen: Seen[], moves: boolean) => void}
+ */
+function markRepeated(scene, seen, moves) {
+  /** The first message with each text, by its sender and by its receiver. */
+  const first = new Map();
+  // The copy that has come furthest has the label.
+  const rank = (/** @type {Seen} */ { state }) =>
+    Number(state === "lost") - Number(state === "arrived");
+  for (const one of seen.toSorted((a, b) => rank(a) - rank(b))) {
+    const { envelope, state } = one;
+    const isPicked = state === "held" || (scene.drive === "network" && state !== "arrived");
+    const text = `${moves || state === "waits" ? state : ""} ${textOf(scene, envelope)}`;
+    const [from, to] = [`from ${envelope.from.id} ${text}`, `to ${envelope.to.id} ${text}`];
+    const isCopy = first.has(from) && first.get(from) !== envelope.to;
+    const isEqual = first.has(to) && first.get(to) !== envelope.from;
+    one.isRepeated = !isPicked && (isCopy || isEqual);
+    if (!one.isRepeated) first.set(from, envelope.to).set(to, envelope.from);
+  }
+}
