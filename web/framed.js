@@ -123,11 +123,11 @@ export function hearSlide(shown, change, does) {
     const { source, data } = event;
     if (!isHome(event)) return;
 
-    // The slide that is being replaced may have got one more key.
+    // The slide that is being replaced may have got one more key. Once that slide is gone, its
+    // message has no source.
     const frames = [WINDOW.frame, ...findAll(".above")];
-    if (data?.press && frames.some((frame) => frame?.contentWindow === source)) {
-      change({ key: data.press });
-    }
+    const isOurs = source ? frames.some((frame) => frame?.contentWindow === source) : isLoading;
+    if (data?.press && isOurs) change({ key: data.press });
     if (source !== WINDOW.frame?.contentWindow) return;
 
     const { name } = shown();

@@ -109,6 +109,7 @@ in_every_engine! {
     keys::keys_pressed_while_loading_are_not_lost,
     slow_pages::quick_keys_wait_for_slow_pages,
     slow_pages::back_drops_the_waiting_keys,
+    slow_pages::key_of_an_unloaded_slide_counts,
     slow_pages::stored_keys_are_not_replayed,
     slow_pages::keys_wait_many_seconds_without_frames,
     keys::no_key_is_lost_in_full_screen,

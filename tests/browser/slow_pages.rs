@@ -90,6 +90,24 @@ pub async fn back_drops_the_waiting_keys(browser: &mut Browser) {
     }
 }
 
+/// A slide passes a key on with a message, which may arrive after the slide has been unloaded.
+pub async fn key_of_an_unloaded_slide_counts(browser: &mut Browser) {
+    let host = serve(&build_deck(browser, "unloaded"));
+    browser.open(&host.url("/present.html#index.html")).await;
+    browser
+        .wait_for("document.documentElement.dataset.ready === ''")
+        .await;
+    host.website().held = Some("/1.html");
+    browser.eval(&dispatch("PageDown", 1)).await;
+    wait_for_page(browser, 1).await;
+
+    let late = "dispatchEvent(new MessageEvent('message',
+        { data: { press: { key: 'PageDown' } }, origin: location.origin }))";
+    browser.eval(late).await;
+    host.website().held = None;
+    wait_for_page(browser, 2).await;
+}
+
 /// Without frames, keys are stored for the next page. They are not meant for a page that comes
 /// from a reload, or much later.
 pub async fn stored_keys_are_not_replayed(browser: &mut Browser) {
