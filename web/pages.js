@@ -5,6 +5,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { build } from "esbuild";
 import { minify } from "terser";
+import { DIAGRAM_KINDS } from "./diagram_kinds.js";
 import { splitPlayer } from "./split_player.js";
 
 const [, , folder] = process.argv;
@@ -23,10 +24,7 @@ const { outputFiles } = await build({
     paper: "paper/main.js",
     player: "player/main.js",
     exercise: "exercise/main.js",
-    bars: "player/diagram/bars.js",
-    chart: "player/diagram/chart.js",
-    grid: "player/diagram/grid.js",
-    ring: "player/diagram/ring.js",
+    ...Object.fromEntries(DIAGRAM_KINDS.map(([name]) => [name, `player/diagram/${name}.js`])),
     present: "present/main.js",
     reader: "reader/main.js",
     text: "reader/text.js",

@@ -8,6 +8,7 @@
 import { rejection } from "../errors.js";
 import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
 import { rebase } from "./rebase.js";
+import { DIAGRAM_KINDS } from "../diagram_kinds.js";
 import { HAS_OWN_SCRIPTS } from "./server.js";
 
 /** How long to wait for the next key. Half a line of a protocol is rarely worth checking. */
@@ -15,7 +16,7 @@ const DELAY_MS = { cell: 60, setting: 60, field: 150, key: 250, file: 450 };
 /** After such a pause, further typing is undone separately. */
 const GROUP_PAUSE_MS = 1200;
 /** The keys of a scene of which it can have only one. */
-export const VIEW_KEYS = ["picture", "grid", "ring", "bars", "chart"];
+export const VIEW_KEYS = ["picture", ...DIAGRAM_KINDS.map(([name]) => name)];
 
 /** @param {Target} target */
 export const idOf = (target) => JSON.stringify(Object.entries(target).sort());

@@ -9,6 +9,7 @@
 import { make } from "../make.js";
 import { offerAnimation } from "./animations.js";
 import { protocolFile } from "./deck.js";
+import { DIAGRAM_KINDS } from "../diagram_kinds.js";
 import { VIEW_KEYS } from "./drafts.js";
 import { makeKeyControl } from "./form.js";
 import { fold, hint, labelled, redrawer, section, select } from "./widgets.js";
@@ -18,10 +19,7 @@ const VIEWS = [
   ["", "Shapes"],
   ["lines", "Time lines"],
   ["cards", "Cards"],
-  ["grid", "Grid of lists"],
-  ["ring", "Ring"],
-  ["bars", "Bars for operations"],
-  ["chart", "Chart of a number"],
+  ...DIAGRAM_KINDS,
   ["shapes", "Shapes, never with a chart"],
 ];
 /** What a picture without a protocol consists of. */

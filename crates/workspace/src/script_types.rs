@@ -1,6 +1,8 @@
-//! Generates `web/api.d.ts`, the scripts' view of our requests and responses, from the Rust types.
+//! Generates `web/api.d.ts`, the scripts' view of our requests and responses, from the Rust types,
+//! and `web/diagram_kinds.js` from the table of diagrams.
 
 use generator::deck;
+use generator::scene::diagram::KINDS;
 use std::any::TypeId;
 use std::collections::BTreeMap;
 use std::{env, fs};
@@ -83,11 +85,25 @@ impl TypeVisitor for Declarations {
 
 #[test]
 fn the_types_of_the_scripts_are_up_to_date() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/api.d.ts");
-    let generated = generate();
+    assert_up_to_date("api.d.ts", &generate());
+}
+
+#[test]
+fn the_kinds_of_diagrams_in_the_scripts_are_up_to_date() {
+    let rows = (KINDS.iter()).map(|(name, title)| format!("  [{name:?}, {title:?}],\n"));
+    let rows = rows.collect::<Vec<_>>().concat();
+    let summary = "/** The kinds of diagrams, each with its name and its title. */";
+    let kind = "/** @type {[string, string][]} */";
+    let generated =
+        format!("{summary}\n{HEADER}\n{kind}\nexport const DIAGRAM_KINDS = [\n{rows}];\n");
+    assert_up_to_date("diagram_kinds.js", &generated);
+}
+
+fn assert_up_to_date(file: &str, generated: &str) {
+    let path = format!("{}/../../web/{file}", env!("CARGO_MANIFEST_DIR"));
     if env::var_os("UPDATE_EXPECT").is_some() {
-        fs::write(path, &generated).expect("the file is writable");
+        fs::write(&path, generated).expect("the file is writable");
     }
-    let committed = fs::read_to_string(path).expect("the file exists");
+    let committed = fs::read_to_string(&path).expect("the file exists");
     assert!(committed == generated, "{path} is stale:\n{HEADER}");
 }

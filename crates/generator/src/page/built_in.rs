@@ -2,6 +2,7 @@
 //! `web/bundles/`. A deck can replace each file with its own.
 
 use crate::diagnostic::{Diagnostics, Source};
+use crate::scene::diagram::with_kinds;
 use crate::words::{self, Words};
 use include_dir::{Dir, include_dir};
 use std::collections::BTreeMap;
@@ -16,7 +17,7 @@ pub const PATH_PREFIX: &str = "(built-in) ";
 static TEMPLATES: Dir<'static> = include_dir!("$SYNOD_FILES/templates");
 
 macro_rules! embed_bundles {
-    ($($name:literal),+) => {
+    ($($name:expr),+) => {
         &[$((
             $name,
             include_str!(concat!(env!("SYNOD_FILES"), "/web/bundles/", $name, ".js")),
@@ -27,9 +28,16 @@ macro_rules! embed_bundles {
 /// The scripts that a deck can override, as `templates/bundles/NAME.js`. No deck may replace those
 /// of the editor and the studio.
 static SCRIPTS: &[(&str, &str)] = embed_bundles![
-    "bars", "chart", "exercise", "first", "grid", "paper", "player", "present", "reader", "text",
-    "ring", "screen"
+    "exercise", "first", "paper", "player", "present", "reader", "text", "screen"
 ];
+
+macro_rules! embed_diagrams {
+    ($($kind:ident $name:ident $title:literal),+) => {
+        embed_bundles![$(stringify!($name)),+]
+    };
+}
+/// The scripts of diagrams, which a deck can override likewise.
+static DIAGRAMS: &[(&str, &str)] = with_kinds!(embed_diagrams);
 
 /// The core of the player and its parts. They only fit each other, so a deck can only replace all
 /// of them at once.
@@ -75,7 +83,10 @@ pub fn template_files() -> TemplateFiles {
 }
 
 fn collect_embedded_templates() -> TemplateFiles {
-    let scripts = SCRIPTS.iter().map(|(name, text)| script_source(name, text));
+    let scripts = SCRIPTS
+        .iter()
+        .chain(DIAGRAMS)
+        .map(|(name, text)| script_source(name, text));
     let mut sources: TemplateFiles = scripts.collect();
     let mut folders = vec![&TEMPLATES];
 

@@ -12,6 +12,7 @@ use crate::page::series::{STUDIO_FOLDER, encode_path_segment};
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
+use crate::scene::diagram;
 use crate::story::reading_time_ms;
 use crate::table::toml_reader::Spanned;
 use tera::Value;
@@ -146,10 +147,10 @@ pub fn render_front_page(
         ..DeckContext::default()
     };
 
-    let mut style = templates.styles.concat_with_common(&[
-        "stage", "history", "moving", "values", "shapes", "emphasis", "grid", "ring", "bars",
-        "chart", "front",
-    ]);
+    let mut sheets = vec!["stage", "history", "moving", "values", "shapes", "emphasis"];
+    sheets.extend(diagram::KINDS.iter().map(|(name, _)| *name));
+    sheets.push("front");
+    let mut style = templates.styles.concat_with_common(&sheets);
     style.extend(cards.iter().map(|(_, card)| card.style.as_str()));
 
     let decks = cards

@@ -9,7 +9,7 @@ use crate::draw::arrangement::Arrangement;
 use crate::draw::look::RoleLooks;
 use crate::draw::viewport::Viewport;
 use crate::scene::Scene;
-use crate::scene::diagram::{Diagram, DiagramKind};
+use crate::scene::diagram::{Diagram, DiagramKind, with_kinds};
 use svg::node::element::Group;
 
 /// Everything that a diagram is drawn from, besides its own data.
@@ -23,15 +23,23 @@ struct Canvas<'a> {
     now_ms: Option<u32>,
 }
 
-/// Places the actors of a scene together with its diagram.
-pub(super) fn arrange(scene: &Scene, diagram: &Diagram, viewport: Viewport) -> Arrangement {
-    match &*diagram.kind {
-        DiagramKind::Grid(it) => grid::arrange(scene, it, viewport),
-        DiagramKind::Ring(it) => ring::arrange(scene, it, viewport),
-        DiagramKind::Bars(it) => bars::arrange(scene, it, viewport),
-        DiagramKind::Chart(it) => chart::arrange(scene, it, viewport),
-    }
+macro_rules! dispatch {
+    ($($kind:ident $name:ident $title:literal),+) => {
+        /// Places the actors of a scene together with its diagram.
+        pub(super) fn arrange(scene: &Scene, diagram: &Diagram, viewport: Viewport) -> Arrangement {
+            match &*diagram.kind {
+                $(DiagramKind::$kind(it) => $name::arrange(scene, it, viewport)),+
+            }
+        }
+
+        fn draw_kind(kind: &DiagramKind, canvas: Canvas<'_>) -> Group {
+            match kind {
+                $(DiagramKind::$kind(it) => $name::draw(it, canvas)),+
+            }
+        }
+    };
 }
+with_kinds!(dispatch);
 
 /// Draws the diagram of a scene, if it has one.
 pub(super) fn draw(scene: &Scene, looks: &RoleLooks, arrangement: &Arrangement) -> Option<Group> {
@@ -42,11 +50,5 @@ pub(super) fn draw(scene: &Scene, looks: &RoleLooks, arrangement: &Arrangement) 
         arrangement,
         now_ms: diagram.now_ms,
     };
-    let group = match &*diagram.kind {
-        DiagramKind::Grid(it) => grid::draw(it, canvas),
-        DiagramKind::Ring(it) => ring::draw(it, canvas),
-        DiagramKind::Bars(it) => bars::draw(it, canvas),
-        DiagramKind::Chart(it) => chart::draw(it, canvas),
-    };
-    Some(group.set("data-diagram", diagram.name()))
+    Some(draw_kind(&diagram.kind, canvas).set("data-diagram", diagram.name()))
 }

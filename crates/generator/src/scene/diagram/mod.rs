@@ -11,10 +11,10 @@ pub mod grid;
 pub(crate) mod keys;
 pub mod ring;
 
+use crate::diagnostic::Span;
 use crate::diagnostic::reader::Reader;
 use crate::scene::Scene;
 use crate::scene::cast::Cast;
-use crate::scene::diagram::{bars::Bars, chart::Chart, grid::Grid, ring::Ring};
 use crate::scene::play::Play;
 use crate::scene::schema::{RawScene, SceneKey};
 use std::sync::Arc;
@@ -28,43 +28,98 @@ pub struct Diagram {
     pub now_ms: Option<u32>,
 }
 
-/// The kinds of diagrams.
-#[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "each module describes its own")]
-pub enum DiagramKind {
-    Grid(Grid),
-    Ring(Ring),
-    Bars(Bars),
-    Chart(Chart),
+/// The table of the kinds of diagrams, which it passes to a macro. Each has its type, its name, and
+/// what the editor calls it. The name is that of its key, modules, script and style sheet.
+macro_rules! with_kinds {
+    ($use:ident) => {
+        $use! {
+            Grid grid "Grid of lists",
+            Ring ring "Ring",
+            Bars bars "Bars for operations",
+            Chart chart "Chart of a number"
+        }
+    };
 }
+pub(crate) use with_kinds;
+
+macro_rules! define_kinds {
+    ($($kind:ident $name:ident $title:literal),+) => {
+        /// The name of each kind of diagram, and what the editor calls it.
+        pub const KINDS: &[(&str, &str)] = &[$((stringify!($name), $title)),+];
+
+        /// The kinds of diagrams.
+        #[derive(Clone, Debug)]
+        pub enum DiagramKind {
+            $(#[doc = $title] $kind($name::$kind)),+
+        }
+
+        /// Returns where a scene has keys that ask for a diagram.
+        fn spans_of_keys(raw: &RawScene) -> Vec<&Span> {
+            [$(raw.$name.as_ref().map(|it| &it.span)),+].into_iter().flatten().collect()
+        }
+
+        impl DiagramKind {
+            /// Resolves the first of these keys.
+            fn resolve(raw: &RawScene, scene: &mut Scene, reader: &Reader) -> Option<DiagramKind> {
+                $(if let Some(raw) = &raw.$name {
+                    return $name::$kind::resolve(raw, scene, reader).map(DiagramKind::$kind);
+                })+
+                None
+            }
+        }
+
+        impl Diagram {
+            /// Returns its key, which is also the name of its script, its style sheet and its
+            /// class.
+            pub fn name(&self) -> &'static str {
+                match *self.kind {
+                    $(DiagramKind::$kind(_) => SceneKey::$kind.name()),+
+                }
+            }
+
+            /// Records the story. This happens again after a search has changed it.
+            pub(crate) fn record_story(&mut self, play: &Play, cast: &Cast) {
+                match Arc::make_mut(&mut self.kind) {
+                    $(DiagramKind::$kind(it) => it.record_story(play, cast)),+
+                }
+            }
+
+            /// Translates the texts that its author has written.
+            pub(crate) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
+                match Arc::make_mut(&mut self.kind) {
+                    $(DiagramKind::$kind(it) => it.translate(translate_text)),+
+                }
+            }
+
+            /// Returns the settings that its script needs.
+            pub fn to_wire(&self) -> serde_json::Value {
+                match &*self.kind {
+                    $(DiagramKind::$kind(it) => it.to_wire()),+
+                }
+            }
+        }
+    };
+}
+with_kinds!(define_kinds);
 
 impl Diagram {
     /// Resolves the diagram that a scene asks for, or gets by default. Errors go to `reader`.
     pub(crate) fn resolve(raw: &RawScene, scene: &mut Scene, reader: &Reader) -> Option<Diagram> {
-        let spans = [
-            raw.grid.as_ref().map(|it| &it.span),
-            raw.ring.as_ref().map(|it| &it.span),
-            raw.bars.as_ref().map(|it| &it.span),
-            raw.chart.as_ref().map(|it| &it.span),
-        ];
-        let picture = raw.picture.as_ref().map(|picture| &picture.span);
-        if let Some(second) = spans.into_iter().chain([picture]).flatten().nth(1) {
-            let message =
-                "a scene can have only one of `grid`, `ring`, `bars`, `chart` and `picture`";
+        let mut spans = spans_of_keys(raw);
+        let has_key = !spans.is_empty();
+        spans.extend(raw.picture.as_ref().map(|picture| &picture.span));
+        if let Some(second) = spans.get(1) {
+            let names: Vec<&str> = KINDS.iter().map(|(name, _)| *name).collect();
+            let names = names.join("`, `");
+            let message = format!("a scene can have only one of `{names}` and `picture`");
             let help = "remove one, or move it to a separate slide";
             return reader.error(second, message, help).into_none();
         }
 
-        let kind = if let Some(raw) = &raw.grid {
-            DiagramKind::Grid(Grid::resolve(raw, scene, reader)?)
-        } else if let Some(raw) = &raw.ring {
-            DiagramKind::Ring(Ring::resolve(raw, scene, reader)?)
-        } else if let Some(raw) = &raw.bars {
-            DiagramKind::Bars(Bars::resolve(raw, scene, reader)?)
-        } else if let Some(raw) = &raw.chart {
-            DiagramKind::Chart(Chart::resolve(raw, scene, reader)?)
+        let kind = if has_key {
+            DiagramKind::resolve(raw, scene, reader)?
         } else if raw.picture.is_none() && raw.exercise.is_none() {
-            DiagramKind::Chart(Chart::of_conserved_sum(scene)?)
+            DiagramKind::Chart(chart::Chart::of_conserved_sum(scene)?)
         } else {
             return None;
         };
@@ -74,52 +129,11 @@ impl Diagram {
         })
     }
 
-    /// Returns its key, which is also the name of its script, its style sheet and its class.
-    pub fn name(&self) -> &'static str {
-        let key = match *self.kind {
-            DiagramKind::Grid(_) => SceneKey::Grid,
-            DiagramKind::Ring(_) => SceneKey::Ring,
-            DiagramKind::Bars(_) => SceneKey::Bars,
-            DiagramKind::Chart(_) => SceneKey::Chart,
-        };
-        key.name()
-    }
-
     /// Returns the role whose rows it continues, by its index in the cast.
     pub fn continued_role(&self) -> Option<usize> {
         match &*self.kind {
             DiagramKind::Grid(grid) => Some(grid.role),
             _ => None,
-        }
-    }
-
-    /// Records the story. This happens again after a search has changed it.
-    pub(crate) fn record_story(&mut self, play: &Play, cast: &Cast) {
-        match Arc::make_mut(&mut self.kind) {
-            DiagramKind::Grid(grid) => grid.record_story(play, cast),
-            DiagramKind::Ring(ring) => ring.record_story(play, cast),
-            DiagramKind::Bars(bars) => bars.record_story(play, cast),
-            DiagramKind::Chart(chart) => chart.record_story(play, cast),
-        }
-    }
-
-    /// Translates the texts that its author has written.
-    pub(crate) fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
-        match Arc::make_mut(&mut self.kind) {
-            DiagramKind::Grid(grid) => grid.translate(translate_text),
-            DiagramKind::Ring(ring) => ring.translate(translate_text),
-            DiagramKind::Bars(bars) => bars.translate(translate_text),
-            DiagramKind::Chart(chart) => chart.translate(translate_text),
-        }
-    }
-
-    /// Returns the settings that its script needs.
-    pub fn to_wire(&self) -> serde_json::Value {
-        match &*self.kind {
-            DiagramKind::Grid(grid) => grid.to_wire(),
-            DiagramKind::Ring(ring) => ring.to_wire(),
-            DiagramKind::Bars(bars) => bars.to_wire(),
-            DiagramKind::Chart(chart) => chart.to_wire(),
         }
     }
 
