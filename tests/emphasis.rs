@@ -54,10 +54,10 @@ fn error_for(keys: &str) -> String {
 
 #[test]
 fn a_set_is_outlined_under_the_label_of_its_register() {
-    assert!(!last_frame("").contains("class=\"set\""));
+    assert!(!last_frame("").contains(" set\""));
     for name in ["votes", "chair.votes"] {
         let frame = last_frame(&format!("outline = [\"{name}\"]"));
-        assert_eq!(frame.matches("class=\"set\"").count(), 1, "{frame}");
+        assert_eq!(frame.matches(" set\"").count(), 1, "{frame}");
         let (_, label) = frame.split_once("set-label").expect("it has a label");
         assert!(label.contains("votes"), "{label}");
     }

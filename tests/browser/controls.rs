@@ -28,21 +28,19 @@ pub async fn click_drops_a_message(browser: &mut Browser) {
         .wait_for(&format!("{message}?.dataset.click === 'drop'"))
         .await;
     click_element(browser, message).await;
-    browser
-        .wait_for(&format!("{message}?.dataset.state === 'lost'"))
-        .await;
-    // Its text is marked but still readable.
-    let words = format!("{message}.querySelector('text')");
-    assert_eq!(
-        browser.eval(&format!("{words}.textContent[0]")).await,
-        json!("✕")
+    // Its text is marked but still readable. It soon disappears, so it is read at once.
+    let read = format!(
+        "((it) => it?.dataset.state === 'lost' && !!(window.lost = [
+            it.textContent.trim()[0],
+            getComputedStyle(it.querySelector('text')).textDecorationLine,
+            it.getAttribute('aria-label'),
+        ]))({message})"
     );
-    let line = format!("getComputedStyle({words}).textDecorationLine");
-    assert_eq!(browser.eval(&line).await, json!("none"));
-    let label = browser
-        .eval(&format!("{message}.getAttribute('aria-label')"))
-        .await;
-    assert_eq!(label, json!("add 10 from client 1 to proposer 2, lost"));
+    browser.wait_for(&read).await;
+    assert_eq!(
+        browser.eval("window.lost").await,
+        json!(["✕", "none", "add 10 from client 1 to proposer 2, lost"])
+    );
     seek_to_end(browser).await;
     // Messages that have arrived wait for a click on their receiver.
     for (proposer, click) in [(1, "act"), (2, ""), (3, "act")] {

@@ -1,6 +1,7 @@
-//! Tests what the player lets stand out in the Paxos deck: rows, outlines, refusals, and the moment
-//! on the cover.
+//! Tests what the player lets stand out in the Paxos decks: rows, outlines, refusals, and the
+//! moment on the cover.
 
+use crate::deck::lesson_output_dir;
 use crate::engine::Browser;
 use crate::shapes::{map_elements, open_at_beat};
 use serde_json::json;
@@ -16,6 +17,52 @@ pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
     assert_eq!(browser.text_content("main > .stage .replaced").await, "50");
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
     assert_eq!(arrived, json!(["client 2, replica 1"]));
+}
+
+/// The cast of this scene has the learners first, and its protocol has them last.
+pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
+    let deck = lesson_output_dir("paxos-without", browser.needs_error_listener());
+    open_at_beat(browser, &deck, 9, 1).await;
+    let is_raised = "{
+      const { x, y, width, height } = it.querySelector('.shape').getBoundingClientRect();
+      const [middleX, middleY] = [x + width / 2, y + height / 2];
+      return [...document.querySelectorAll('.lift.on')].map((lift) => lift.getBoundingClientRect())
+        .some((row) => row.left < middleX && middleX < row.right &&
+          row.top < middleY && middleY < row.bottom) ? it.dataset.actor : '';
+    }";
+    let mut raised = map_elements(browser, "main > .stage [data-actor]", is_raised).await;
+    raised
+        .as_array_mut()
+        .expect("it is a list")
+        .retain(|it| it != "");
+    assert_eq!(raised, json!(["proposer 1", "proposer 2"]));
+}
+
+/// Heartbeats and their replies both arrive during this sentence, but it only names the first.
+pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    open_at_beat(browser, &deck, 2, 1).await;
+    let arrived = map_elements(browser, "[data-state=arrived]", "it.textContent").await;
+    assert_eq!(arrived, json!(["heartbeat 1"]));
+}
+
+/// Short answers stand beside the text, and the picture stays where it is from the question to the
+/// marked answer.
+pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    let places = "(() => {
+      const [text, answers, picture] = ['[role=status]', '.guess', 'main > .stage']
+        .map((it) => document.querySelector(it).getBoundingClientRect());
+      return [text.right < answers.left, Math.round(picture.top), Math.round(picture.bottom)];
+    })()";
+    let mut seen = Vec::new();
+    for beat in [0, 2, 4] {
+        open_at_beat(browser, browser.shipped_deck_dir(), 6, beat).await;
+        seen.push(browser.eval(places).await);
+    }
+    let [top, bottom] = [1, 2].map(|it| &seen[0][it]);
+    let expected = [true, false, true].map(|is_beside| json!([is_beside, top, bottom]));
+    assert_eq!(seen, expected);
 }
 
 /// Two majorities are drawn around their acceptors, and the one that is in both refuses in red.

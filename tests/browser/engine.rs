@@ -459,6 +459,8 @@ impl Browser {
             .set_window_size(width, height)
             .await
             .expect("a window can be sized");
+        // A page redraws its picture after the frame in which it learns of its new size.
+        self.wait_for_animation_frame().await;
         self.wait_for_animation_frame().await;
     }
 

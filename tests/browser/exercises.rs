@@ -37,7 +37,7 @@ pub async fn exercise_is_answered_in_the_picture(browser: &mut Browser) {
     browser.click(".actions .main:not([hidden])").await;
     wait_for_status(browser, "Not quite. server 1: No. Server 1 is behind.").await;
 
-    browser.click(".exercise .guess button:nth-child(2)").await;
+    browser.click(".overlay .sign:nth-child(2)").await;
     browser.click(".actions button:nth-of-type(2)").await;
     wait_for_status(browser, "Server 2 has a majority.").await;
 

@@ -79,7 +79,7 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
         // With several proposers, an outline has the current count.
         if n_actors > 1 {
             let label = browser.text_content(".set-label").await;
-            assert_eq!(label, format!("P1’s votes {majority}/{majority}"));
+            assert_eq!(label, format!("P1’s votes: {majority}/{majority}"));
             continue;
         }
         for count in ["prepared", "votes"] {

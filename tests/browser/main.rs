@@ -218,6 +218,9 @@ in_every_engine! {
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_slide_plays_and_resets,
     emphasis::sentence_leaves_its_cause_and_its_change,
+    emphasis::raised_rows_follow_the_cast,
+    emphasis::sentence_keeps_the_message_that_it_names,
+    emphasis::answers_stand_beside_the_text,
     emphasis::majorities_are_outlined_and_overlap,
     emphasis::cover_shows_a_moment_and_plays,
     shapes::colours_and_marks_equal_those_on_paper,

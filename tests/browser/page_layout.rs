@@ -65,6 +65,11 @@ const EXPLORED: LayoutRequirements = LayoutRequirements {
     min_font_px: [7.0, 3.5],
     ..SLIDE
 };
+/// In a low window, ten columns of values would be illegible, so the roles are in narrow bands.
+const CROWDED: LayoutRequirements = LayoutRequirements {
+    min_fill: [EXPLORED.min_fill[0], (0.28, 0.2)],
+    ..EXPLORED
+};
 const EMBEDDED: LayoutRequirements = LayoutRequirements {
     min_fill: [(0.9, 0.44), (0.5, 0.3)],
     ..SLIDE
@@ -155,7 +160,7 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
     }
     open_large_slide(browser, 22, "").await;
     select_tab(browser, "endings").await;
-    assert_layout(browser, "22.html with its endings", EXPLORED).await;
+    assert_layout(browser, "22.html with its endings", CROWDED).await;
     open_large_slide(browser, 23, "#run=1/0a0.400a1/900").await;
     click_element(browser, "document.querySelector('[data-do=explore]')").await;
     browser

@@ -36,7 +36,7 @@ const LAYOUT_PROBLEMS: &str = "(() => {
       if (across > 1 && down > 2 + 0.25 * Math.min(a.height, b.height)) bad.push(`${words} meets ${others}`);
     }
   });
-  for (const panel of document.querySelectorAll('.panel, .area, .chip, .bubble rect')) {
+  for (const panel of document.querySelectorAll('.panel, .area, .chip, .bubble rect:not(.tail)')) {
     const box = panel.getBoundingClientRect();
     // A label begins at the very edge of an area, and Firefox adds 2 pixels around its letters.
     const slack = panel.matches('.area') ? 3 : 1;

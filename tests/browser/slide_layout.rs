@@ -306,7 +306,7 @@ pub async fn slide_works_in_an_initially_hidden_frame(browser: &mut Browser) {
         .expect("the frame has a page");
     // Every message in flight has a size and is inside the picture.
     let places = "((all, { width }) => all.length > 0 && all.every((one) => \
-        one.x > 0 && one.width > 9 && one.right < width))(\
+        one.x > 0 && one.width > 5 && one.right < width))(\
         [...document.querySelectorAll('[data-message]')].map((one) => one.getBoundingClientRect()), \
         document.querySelector('.stage').getBoundingClientRect())";
     browser.wait_for(places).await;

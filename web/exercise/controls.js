@@ -35,6 +35,18 @@ function markButton(button, isPicked, isTrue) {
 const makeButton = (label) =>
   make("button", {}, make("span", {}, ...label), make("small", { class: "unseen" }));
 
+/** @param {Element} element */
+function middleOf(element) {
+  const { x, width } = element.getBoundingClientRect();
+  return x + width / 2;
+}
+
+/** The panel behind an actor, in each arrangement that has one. @param {Element} actor */
+function rowsOf(actor) {
+  const nth = findAll("main > .stage [data-actor]:not(.offstage)").indexOf(actor);
+  return findAll("main > .stage .lifts").flatMap(({ children }) => children[nth] ?? []);
+}
+
 /** @type {(variant: Variant, answers: Answers, overlay: Overlay) => Controls} */
 function makeOptions({ parts }, answers, overlay) {
   const options = parts.map((part, nth) => {
@@ -48,7 +60,19 @@ function makeOptions({ parts }, answers, overlay) {
     const sign = make("span", { class: "sign", "aria-hidden": "true" });
     if (actor) {
       actor.onclick = sign.onclick = button.onclick;
-      overlay.pin(sign, () => find(".badge .shape", actor) ?? actor);
+      button.onfocus = button.onblur = ({ type }) =>
+        sign.classList.toggle("focused", type === "focus");
+      button.dataset.pinned = "";
+      for (const row of rowsOf(actor)) row.classList.add("option");
+      overlay.pin(sign, () => {
+        // Where the style sheet hides the buttons, there is room beside the actor's row.
+        const row = button.getBoundingClientRect().width <= 1 &&
+          rowsOf(actor).find((it) => it.getBoundingClientRect().width);
+        const shape = find(".badge .shape", actor) ?? actor;
+        // It is at the end that is far from the shape, where no messages arrive.
+        sign.dataset.side = row ? (middleOf(row) < middleOf(shape) - 2 ? "left" : "right") : "";
+        return row || shape;
+      });
     }
 
     const update = () => {

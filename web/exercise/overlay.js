@@ -42,6 +42,7 @@ export class Overlay {
       const box = target.getBoundingClientRect();
       style.left = `${box.x + box.width / 2 - origin.x}px`;
       style.top = `${box.y + box.height / 2 - origin.y}px`;
+      style.setProperty("--width", `${box.width}px`);
       style.setProperty("--height", `${box.height}px`);
     }
   }

@@ -117,8 +117,10 @@ export function sizesOf({ main, text }, hasImages) {
   const isShown = !!text.querySelector(".caption > :is(table, pre, blockquote):only-child");
   const isAlone = !hasImages && !text.querySelector(".sized, .columns");
   const isLarge = isAlone && !text.querySelector("h2, small") && (words <= FEW_WORDS || isShown);
+  // Many words in large type would compete with the headline.
+  const large = words <= FEW_WORDS ? few : (few + 3 * normal) / 4;
   const sizes = [];
-  for (let size = isLarge ? few : normal; size > least; size *= STEP) sizes.push(size);
+  for (let size = isLarge ? large : normal; size > least; size *= STEP) sizes.push(size);
   return [...sizes, least];
 }
 

@@ -30,6 +30,8 @@
 const VACANT = { kind: "vacant", text: "" };
 /** The longest step of a run that counts as playing, not as a jump, in milliseconds. */
 const STEP_MS_MAX = 500;
+/** The gap between the last entry and its note, in units. */
+const NOTE_GAP = 9;
 
 /** @type {(parent: Element, selector: string) => Element[]} */
 const all = (parent, selector) => [...parent.querySelectorAll(selector)];
@@ -166,16 +168,23 @@ function drawCells(element, { entries, pointedAt }, first, swells) {
   });
 }
 
-/** Shows the note below a row that ends in a provisional entry. @param {Element} row */
+/**
+ * Shows the note after a row that ends in a provisional entry, or else below its end.
+ * @param {Element} row
+ */
 function drawNote(row) {
   const [note] = all(row, ".note");
   if (!note) return;
-  const isShown = all(row, ".final, .provisional").at(-1)?.matches(".provisional");
-  setAttribute(note, "display", isShown ? undefined : "none");
-  // It is wider than the last cell.
-  const cells = all(row, ".entry").slice(0, -1);
-  const start = cells.find((it) => it.matches(".provisional")) ?? cells[cells.length - 1];
-  setAttribute(note, "x", `${start.children[0].getAttribute("x")}`);
+  const end = all(row, ".final, .provisional").at(-1);
+  setAttribute(note, "display", end?.matches(".provisional") ? undefined : "none");
+  if (!end) return;
+  const [last, below] = `${note.getAttribute("data-places")}`.split(" ").map(Number);
+  const [left, width] = ["x", "width"].map((it) => Number(end.children[0].getAttribute(it)));
+  const x = left + width + NOTE_GAP;
+  // A lost entry may stand in the next cell.
+  const isBeside = x <= last && !all(row, ".was:not([data-above])").length;
+  setAttribute(note, "x", `${isBeside ? x : Math.min(left, last)}`);
+  setAttribute(note, "y", `${isBeside ? 0 : below}`);
 }
 
 /**
@@ -242,7 +251,7 @@ const start = (scene, tools) => {
     const indices = all(group, ".index");
     const first = firstIndex(rows, indices.length);
     indices.forEach((label, position) => {
-      label.textContent = !position && first > 1 ? "…" : `${first + position}`;
+      label.textContent = !position && first > 1 ? "…" : `#${first + position}`;
     });
     // When the lists move on by one cell, every text changes, but nothing has arrived there.
     const swells = isPlaying && first === drawnFirst;

@@ -24,6 +24,7 @@
  * @property {Box[]} badges the square around the circle of each shape, whatever its form
  * @property {boolean[]} areSolid whether each actor has the colour of its role
  * @property {boolean[]} areHidden whether each actor is only a point at the edge
+ * @property {boolean[]} havePeers whether the role of each actor has others
  * @property {Box[][]} values the values of each actor
  * @property {Box[]} labels the labels beside these values
  * @property {SVGGElement | undefined} diagram the diagram in this arrangement
@@ -138,6 +139,8 @@ export function measure(svg, figures, layer) {
     }),
     areSolid: figures.map((figure) => figure.matches(".solid")),
     areHidden: figures.map((figure) => figure.matches(".offstage")),
+    havePeers: figures.map((figure) =>
+      figures.some((it) => it !== figure && it.dataset.role === figure.dataset.role)),
     values: figures.map((figure) => findAll(".value", figure).map(boxOf)),
     labels: findAll(".label", svg).filter(isDrawn).map(boxOf),
     diagram,
@@ -173,7 +176,11 @@ export function lineBetween(picture, from, to, width) {
   const centres = [from, to].map(({ id }) => /** @type {Point} */ ([cards[id].x, cards[id].y]));
   let corners = there?.corners ?? back?.corners.toReversed() ?? centres;
   if (from === to) corners = cutCorners(routeSelfLoop(picture, cards[from.id], width));
-  else if ((there ?? back)?.isExtra) corners = bow(corners, picture.letter);
+  else if ((there ?? back)?.isExtra) {
+    // If a message may be part of a broadcast, only the way back gives way.
+    const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
+    if (!fansOut || back) corners = bow(corners, picture.letter * (fansOut ? 1.4 : 1));
+  }
 
   const line = { between, corners: cutCorners(corners), isExtra: true, path: pathOf(corners) };
   courses.set(between, line);

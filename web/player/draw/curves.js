@@ -8,7 +8,7 @@
 /** How far a message keeps to the left of its route, at its ends and in its middle. */
 const [BOW, BOW_IN_MIDDLE] = [0.28, 1];
 /** A route with this many pieces winds past other actors, and has no room to bow. */
-const WINDING = 10;
+const WINDING = 9;
 
 /** @type {(from: Point, to: Point, part: number) => Point} */
 export const partWay = ([x, y], [toX, toY], part) => [x + (toX - x) * part, y + (toY - y) * part];
@@ -27,18 +27,18 @@ export function cutCorners(corners) {
 }
 
 /**
- * Moves a route to the left of its direction, so that a request and its reply bow apart.
- * @type {(route: Point[], letter: number) => Point[]}
+ * Moves a route to the left of its direction, by `depth` in its middle.
+ * @type {(route: Point[], depth: number) => Point[]}
  */
-export function bow(route, letter) {
+export function bow(route, depth) {
   const isStraight = route.length === 2;
   const corners = isStraight ? [0, 1, 2, 3].map((n) => partWay(route[0], route[1], n / 3)) : route;
   return corners.map(([x, y], nth) => {
     const [from, to] = [corners[nth - 1] ?? [x, y], corners[nth + 1] ?? [x, y]];
     const [right, down] = [to[0] - from[0], to[1] - from[1]];
     const last = corners.length - 1;
-    const inwards = isStraight ? 1.6 * Math.sign(nth % 3) : (Math.min(nth, last - nth) * 2) / last;
-    const offset = letter * (BOW + (BOW_IN_MIDDLE - BOW) * (last < WINDING ? inwards : 0));
+    const inwards = isStraight ? 1.6 * Math.sign(nth % 3) : (4 * nth * (last - nth)) / last ** 2;
+    const offset = depth * (BOW + (BOW_IN_MIDDLE - BOW) * (last < WINDING ? inwards : 0));
     const scale = offset / (Math.hypot(right, down) || 1);
     return [x + down * scale, y - right * scale];
   });

@@ -15,6 +15,8 @@ import { shape } from "./shape.js";
 const CHANGED_ROWS_MAX = 3;
 /** How far a replaced value may reach beyond its actor, and still be on the panel behind that. */
 const OVERHANG = 6;
+/** The texts that stand for no value, which are not worth striking out. */
+const EMPTY = /^(nothing|nobody|empty|–|-|)$/;
 
 /**
  * Lifts the actors that a beat is about, or else those that it has changed. If there are any, all
@@ -35,11 +37,14 @@ export function emphasize(svg, figures, beat, arrivals) {
     classList.toggle("look", named.includes(id));
     classList.toggle("recedes", subjects.length > 0 && !involved.includes(id));
   }
+  // The panels are in the order of the cast, which may differ from that of the protocol.
+  const rows = findAll("[data-actor]:not(.offstage)", svg)
+    .map((element) => figures.findIndex((it) => it.element === element));
   for (const { children } of findAll(".lifts", svg)) {
     // If all rows were lifted, none would stand out.
     const isLifted = (/** @type {number} */ id) =>
       subjects.includes(id) && subjects.length < Math.max(2, ids.length);
-    [...children].forEach((lift, nth) => lift.classList.toggle("on", isLifted(ids[nth])));
+    [...children].forEach((lift, nth) => lift.classList.toggle("on", isLifted(rows[nth])));
     svg.classList.add("lifting");
   }
 }
@@ -59,26 +64,33 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
       if (!first || !label.matches(".fresh:not(.cells, .dots)")) return [];
       const { registers } = first.before.actors[me.id];
       const text = withDashes(pictured(scene, me, registers, register));
-      const wasEmpty = registers[register] === null || text === "–";
+      const wasEmpty = registers[register] === null || EMPTY.test(text);
       if (wasEmpty || text === label.textContent?.trim()) return [];
-      const value = picture.values[me.id][slot];
-      return [{ text: shape("text", { dy: ".35em" }, text), value, row: picture.cards[me.id] }];
+      const [value, row] = [picture.values[me.id][slot], picture.cards[me.id]];
+      return [{ text: shape("text", { dy: ".35em" }, text), label, value, row }];
     }));
   layer.replaceChildren(...replaced.map(({ text }) => text));
 
   // Outlines need room around the shapes.
   const shapes = picture.shapes
     .map((it) => ({ ...it, width: it.width * (scene.outlines ? 1.7 : 1) }));
-  const taken = [...picture.names, ...shapes, ...picture.values.flat(), ...picture.labels];
+  // A value must not seem to be part of a label.
+  const labels = picture.labels.map((it) => ({ ...it, width: it.width + 20 }));
+  const taken = [...picture.names, ...shapes, ...picture.values.flat(), ...labels];
   const height = picture.letter;
   const widths = replaced.map(({ text }) => text.getBBox().width);
-  replaced.forEach(({ text, row, value: { x, y, ...size } }, nth) => {
-    const width = widths[nth];
+  // A value without a colour may be much narrower than its place.
+  const sizes = replaced.map(({ label, value }) =>
+    (label.matches("[data-fill], .blamed")
+      ? value : { ...value, width: find("text", label).getBBox().width + 10 }));
+  replaced.forEach(({ text, row, value }, nth) => {
+    const [width, { x, y, ...size }] = [widths[nth], sizes[nth]];
     const place = [
-      { x: x - (size.width + width) / 2 - 5, y, width, height },
-      { x: x + (size.width + width) / 2 + 5, y, width, height },
+      { x: x - (size.width + width) / 2 - 8, y, width, height },
+      { x: x + (size.width + width) / 2 + 8, y, width, height },
       { x, y: y - (size.height + height) / 2 - 3, width, height },
-    ].find((box) => isInside(row, box) && !taken.some((it) => overlaps(it, box, -1)));
+    ].find((box) =>
+      isInside(row, box) && !taken.some((it) => it !== value && overlaps(it, box, -1)));
     if (!place) return text.remove();
     taken.push(place);
     text.setAttribute("transform", `translate(${place.x} ${place.y})`);

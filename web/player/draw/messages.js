@@ -84,12 +84,13 @@ export class Messages {
   draw(moment, ended, now, goesOn, context) {
     const { picture } = context;
     const moves = goesOn && !still.matches;
-    // A trail to the edge would say little once its message has arrived.
+    const isTold = !moves && context.focusAt !== undefined && this.#scene.drive !== "network";
+    // A trail to the edge says little once its message has arrived, or beside a sentence.
     const inPicture = seenIn(this.#scene, moment, ended, moves ? now : undefined).filter((it) => {
       const hidden = [it.envelope.from, it.envelope.to].filter(({ id }) => picture.areHidden[id]);
-      return hidden.length < (it.state === "arrived" ? 1 : 2);
+      const isPast = it.state === "arrived" || (isTold && hidden.includes(it.envelope.to));
+      return hidden.length < (isPast ? 1 : 2);
     });
-    const isTold = !moves && context.focusAt !== undefined && this.#scene.drive !== "network";
     const all = isTold ? quieten(this.#scene, inPicture) : inPicture;
     const isQuiet = !moves || now - (ended.at(-1)?.at ?? 0) >= LABEL_DELAY_MS;
     const seen = all.filter((it) => it.state !== "arrived" || (isQuiet && !it.isRepeated));

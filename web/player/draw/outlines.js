@@ -9,7 +9,8 @@
  * @typedef {{ members: Actor[], label: string, fill: string | undefined }} Outline
  */
 import { fill as fillIn, word } from "../../words.js";
-import { isUnobstructed } from "./connections.js";
+import { isUnobstructed, overlaps } from "./connections.js";
+import { partWay } from "./curves.js";
 import { pictured } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { setData } from "./palette.js";
@@ -43,7 +44,7 @@ function findOutlines(scene, world, owners, figures) {
       // A label such as "votes {count(votes)}/2" keeps its count.
       const { registers } = world.actors[me.id];
       const count = shown?.value.length ? pictured(scene, me, registers, register) : "";
-      const name = `${shown?.name || written} ${count}`.trim();
+      const name = [shown?.name || written, count].filter(Boolean).join(": ");
       const fresh = members.find((one) => outlines.every((it) => !it.members.includes(one)));
       const [fill] = [me, isAlone && fresh].flatMap((it) =>
         (it && figures[it.id].element.dataset.fill) || []);
@@ -73,6 +74,8 @@ function traceMembers(members, all, side, radius) {
   // In a circle, the last actor stands next to the first.
   let maySkipNeck = !isLine && !places[0] && places.at(-1) === all.length - 1;
   if (maySkipNeck) body += `M${write(all.length - 1)}L${write(0)}`;
+  // Around a whole circle, the middle is filled.
+  if (places.length === all.length) body += `M${places.map(write).join("L")}`;
   places.slice(1).forEach((place, nth) => {
     const [a, b] = [all[places[nth]], all[place]];
     if (place === places[nth] + 1) body += `M${write(places[nth])}L${write(place)}`;
@@ -88,22 +91,35 @@ function traceMembers(members, all, side, radius) {
   return [body, necks];
 }
 
+/** Points on the way from each shape to the next. @type {(centres: Box[]) => Box[]} */
+const jointsOf = (centres) => [0.5, 0.25, 0.75].flatMap((part) =>
+  centres.slice(1).map((to, nth) => {
+    const [x, y] = partWay([centres[nth].x, centres[nth].y], [to.x, to.y], part);
+    return { x, y, width: 0, height: 0 };
+  }));
+
 /**
  * Moves a label beside some shapes, to the first place that is free. Returns that place.
- * @type {(label: SVGGraphicsElement, centres: Box[], radius: number, picture: Picture) => Box[]}
+ * It covers none of the `joints`, at which outlines lead from one member to the next.
+ * @type {(label: SVGGraphicsElement, centres: Box[], joints: Box[], picture: Picture) => Box[]}
  */
-function placeLabel(label, centres, radius, picture) {
+function placeLabel(label, centres, joints, picture) {
+  const radius = centres[0].width / 2;
   const [width, height] = [label.getBBox().width, picture.letter];
   const reach = radius * RADIUS + picture.letter / 2;
   // Between two members, no route ends.
-  const between = centres.slice(1).map(({ x, y }, nth) =>
-    ({ x: (x + centres[nth].x) / 2, y: (y + centres[nth].y) / 2 }));
-  const place = [...between, ...centres].flatMap(({ x, y }) => {
-    // The middle of the picture is where the members look.
-    const inwards = x < picture.frame.x ? 1 : -1;
-    return [[inwards, 0], [-inwards, 0], [0, 1], [0, -1]].map(([right, down]) =>
-      ({ x: x + right * (reach + width / 2), y: y + down * (reach + height / 2), width, height }));
-  }).find((box) => isUnobstructed(picture, box));
+  const origins = [...jointsOf(centres), ...centres];
+  /** @type {(sidesAt: (inwards: number) => number[][]) => Box[]} */
+  const placesAt = (sidesAt) => origins.flatMap(({ x, y }) =>
+    sidesAt(x < picture.frame.x ? 1 : -1).map(([right, down]) =>
+      ({ x: x + right * (reach + width / 2), y: y + down * (reach + height / 2), width, height })));
+  // Messages come from the sides, so below or above it is less in their way.
+  const place = [
+    ...placesAt(() => [[0, 1], [0, -1]]),
+    ...placesAt((inwards) => [[inwards, 0], [-inwards, 0]]),
+    ...placesAt((inwards) => [[-inwards, -1], [inwards, -1]]),
+  ].find((box) =>
+    isUnobstructed(picture, box) && !joints.some((it) => overlaps(it, box, reach - 1)));
   if (place) move(label, place.x, place.y);
   else label.remove();
   return place ? [place] : [];
@@ -124,14 +140,16 @@ export function outlinesOf([bands, labels], scene, figures) {
     const result = { ...picture, names: [...picture.names] };
     bands.replaceChildren();
     labels.replaceChildren();
-    /** @type {(text: string, members: Actor[], fill?: string) => void} */
-    const addLabel = (text, members, fill) => {
-      const label = shape("g", { class: "set-label" });
+    const joints = outlines.flatMap(({ members }) =>
+      jointsOf(members.map(({ id }) => picture.badges[id])));
+    /** @type {(text: string, members: Actor[], role?: string, fill?: string) => void} */
+    const addLabel = (text, members, role = "", fill = undefined) => {
+      const label = shape("g", { class: `${role} set-label` });
       label.append(shape("text", { dy: ".35em" }, text));
       setData(label, "fill", fill);
       labels.append(label);
       const centres = members.map(({ id }) => picture.badges[id]);
-      result.names.push(...placeLabel(label, centres, centres[0].width / 2, result));
+      result.names.push(...placeLabel(label, centres, joints, result));
     };
 
     const shared = scene.actors.filter((me) =>
@@ -142,7 +160,9 @@ export function outlinesOf([bands, labels], scene, figures) {
       const radius = picture.badges[id].width / 2;
       const side = picture.cards[id].x < picture.badges[id].x - 2 ? 1 : -1;
       const [body, necks] = traceMembers(members, all, side, radius);
-      const band = shape("g", { class: "set" });
+      // Without a colour of its own, it has that of its members' role.
+      const [colour] = figures[id].element.classList;
+      const band = shape("g", { class: `${colour} set` });
       for (const [name, edge] of Object.entries({ edge: 2 * EDGE, tint: 0 })) {
         band.append(...[[necks, NECK], [body, 2 * RADIUS]].map(([d, width]) =>
           shape("path", { class: name, d, "stroke-width": radius * Number(width) + edge })));
@@ -150,7 +170,7 @@ export function outlinesOf([bands, labels], scene, figures) {
       setData(band, "fill", fill);
       bands.append(band);
       // The label keeps away from where outlines overlap.
-      addLabel(label, shared.includes(members[0]) ? members.toReversed() : members, fill);
+      addLabel(label, shared.includes(members[0]) ? members.toReversed() : members, colour, fill);
     }
 
     for (const { x, y, width } of shared.map(({ id }) => picture.badges[id])) {

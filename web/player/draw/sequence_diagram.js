@@ -230,8 +230,12 @@ class DiagramPainter {
    * @param {number[]} moments those up to the arrival of every message on its way
    * @param {(me: Actor) => string} colourOf
    * @param {(at: number) => boolean} isAhead
+   * @param {number} [since] the time after which events stand out
    */
-  draw(scene, events, moments, colourOf, isAhead) {
+  draw(scene, events, moments, colourOf, isAhead, since) {
+    /** @type {(me: Actor, at?: number) => string} */
+    const classOf = (me, at = Infinity) =>
+      colourOf(me) + (since === undefined ? "" : at > since ? " new" : " recedes");
     const hidden = this.#group.dataset.hide?.split(" ") ?? [];
     const { marks, letters } = historyOf(scene, events, hidden);
     this.#arrange(moments, marks);
@@ -242,9 +246,9 @@ class DiagramPainter {
     const lines = scene.actors.map((me) => this.#line(scene, me, events));
     const drawn = marks
       .filter(({ at, holds }) => this.#hasRoom(at) && (at >= 0 || holds))
-      .map((mark) => this.#mark(mark, letters, colourOf(mark.actor)));
+      .map((mark) => this.#mark(mark, letters, classOf(mark.actor, mark.at)));
     const arrows = letters.flatMap((letter) =>
-      this.#letter(scene, letter, colourOf(letter.envelope.from), words, isAhead));
+      this.#letter(scene, letter, classOf(letter.envelope.from, letter.end?.at), words, isAhead));
 
     this.#group.replaceChildren(...lines, ...arrows, ...drawn, ...words);
   }
@@ -437,9 +441,10 @@ export class History {
    * @param {(me: Actor) => string} colourOf
    * @param {boolean} goesOn whether the run goes on
    * @param {Actor} [knower]
+   * @param {number} [since] the beginning of the sentence, if its events stand out
    */
-  draw(run, { past, flying }, now, colourOf, goesOn, knower) {
-    const key = [run, past.length, knower];
+  draw(run, { past, flying }, now, colourOf, goesOn, knower, since) {
+    const key = [run, past.length, knower, since];
     if (!same(key, this.#drawn)) {
       this.#drawn = key;
       const arrivals = [...flying].map(({ arrives }) => arrives).filter(Number.isFinite);
@@ -448,7 +453,9 @@ export class History {
       const moments = [...new Set(known.map(({ at }) => at))];
       const isAhead = (/** @type {number} */ at) => moments.includes(at);
       const events = knower ? past.filter(({ me }) => me === knower) : past;
-      for (const one of this.#lines) one.draw(this.#scene, events, moments, colourOf, isAhead);
+      for (const one of this.#lines) {
+        one.draw(this.#scene, events, moments, colourOf, isAhead, since);
+      }
     }
 
     for (const { envelope, path: way, words, points } of this.#lines.flatMap(({ ways }) => ways)) {

@@ -17,7 +17,7 @@ import { Messages } from "./messages.js";
 import { doable } from "../simulation/offers.js";
 import { Palette } from "./palette.js";
 import { move, shape } from "./shape.js";
-import { lastWave, sinceLastPause, still } from "./visible_messages.js";
+import { isNamedIn, lastWave, sinceLastPause, still } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
@@ -171,12 +171,13 @@ export class Stage {
 
     // No actor knows that a message was lost.
     const seen = knower ? seenBy(moment, knower) : moment;
-    const ended = knower ? [] : recent.filter((it) => this.#staysVisible(it, now));
+    const ended = knower ? [] : recent.filter((it) => this.#staysVisible(it, recent, now));
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
     const context = { picture: withSign, colourOf, side, focusAt };
-    if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower);
+    const newSince = beat && recent.length ? since : undefined;
+    if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower, newSince);
     else this.#messages.draw(seen, ended, now, moves, context);
     return moment;
   }
@@ -184,26 +185,29 @@ export class Stage {
   /**
    * Whether the message of a recent event is still drawn. A loss soon makes way for arrivals of
    * another kind, unless somebody has caused it.
-   * @type {(event: Happening, now: number) => boolean}
+   * @type {(event: Happening, recent: Happening[], now: number) => boolean}
    */
-  #staysVisible(event, now) {
+  #staysVisible(event, recent, now) {
     if (!event.lost) return this.#arrivals.includes(event);
-    const { envelope = event.envelope } = this.#arrivals[0] ?? {};
+    const arrival = this.#arrivals[0] ?? recent.findLast((it) => it.envelope && !it.lost);
+    const { envelope } = arrival ?? event;
     const isOfSameKind = envelope?.name === event.envelope?.name;
     return event.what === "drop" || now - event.at < FRESH_MS || isOfSameKind;
   }
 
   /**
-   * How much the arrival of a message has to do with a beat. It counts most if the beat waits for
-   * it, then if the beat is about its receiver, and then if its effect can be seen.
-   * @type {(event: Happening, beat?: Beat) => number}
+   * How much the arrival of a message has to do with a beat. It counts most if the sentence names
+   * it, then if the beat waits for it or is about its receiver, and then if its effect can be seen.
+   * @type {(event: Happening, sentence: string, beat?: Beat) => number}
    */
-  #weigh({ me, envelope, before, world }, [, look, until] = [0, [], []]) {
+  #weigh({ me, envelope, before, world }, sentence, [, look, until] = [0, [], []]) {
+    const isNamed = !!envelope && isNamedIn(sentence, this.#scene, envelope);
     const isAwaited = until.some(([what, , about]) => what === "gets" && about === envelope?.name);
     const [old, now] = [before, world].map(({ actors }) => actors[me.id].registers);
     const isVisible = [...this.#figures[me.id].labels.keys(), this.#palette.sourceOf(me) ?? -1]
       .some((register) => !same(old[register], now[register]));
-    return 4 * Number(isAwaited) + 2 * Number(look.includes(me.id)) + Number(isVisible);
+    const reasons = [isNamed, isAwaited, look.includes(me.id), isVisible];
+    return reasons.reduce((weight, holds) => 2 * weight + Number(holds), 0);
   }
 
   /**
@@ -251,10 +255,13 @@ export class Stage {
     });
 
     // In free play, they would be a trace of everything, unless nothing moves.
-    const weigh = (/** @type {Happening} */ event) => this.#weigh(event, beat);
+    const nth = this.#scene.stories[0]?.[2].findIndex((it) => it === beat) ?? -1;
+    const sentence = find("#told")?.children[nth]?.textContent ?? "";
+    const weigh = (/** @type {Happening} */ event) => this.#weigh(event, sentence, beat);
     const { travelMs } = this.#scene.constants;
     const causes = beat || still.matches ? sinceLastPause(recent, travelMs) : [];
-    this.#arrivals = lastWave(causes, weigh, Number(!!beat?.[1].length));
+    const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));
+    this.#arrivals = lastWave(causes, weigh, Number(hasSubject));
     emphasize(this.#svg, this.#figures, beat, this.#arrivals);
 
     for (const line of this.#lines) {
@@ -276,8 +283,8 @@ export class Stage {
 
     const picture = measure(this.#svg, this.#elements(), this.#messages.group);
     for (const figure of this.#figures) figure.rearrange();
-    // The corner of a shape's box is further from its outline than that of a card.
-    const [boxes, part] = picture.hasShapes ? [picture.shapes, 0.42] : [picture.cards, 0.5];
+    // Below a shape is its tag, and at its upper right the cross of a crash.
+    const [boxes, part] = picture.hasShapes ? [picture.shapes, -0.52] : [picture.cards, 0.5];
     boxes.forEach(({ x, y, width, height }, id) =>
       move(this.#figures[id].button, x + width * part, y + height * part));
     return picture;

@@ -1,7 +1,7 @@
 /**
  * Chooses the messages that the picture shows at a moment, and those that have a label.
  *
- * @import { Envelope, Happening, Moment, Scene } from "../types.js"
+ * @import { Actor, Envelope, Happening, Moment, Scene } from "../types.js"
  * @import { State } from "./pill.js"
  *
  * @typedef {object} Seen a message that is visible
@@ -16,8 +16,8 @@ import { textOf } from "../simulation/story.js";
 
 /** The maximum number of messages in the picture. With more, it would be unreadable and slow. */
 export const MESSAGES_MAX = 150;
-/** The part of its way at which a message that has arrived has its label. */
-const NEAR_RECEIVER = 0.62;
+/** The part of its way at which a message has its label if it is to be near its receiver. */
+const NEAR_RECEIVER = 0.68;
 
 /** Matches if the reader prefers reduced motion. */
 export const still = matchMedia("(prefers-reduced-motion: reduce)");
@@ -45,6 +45,18 @@ export function sinceLastPause(recent, travelMs) {
 }
 
 /**
+ * Whether a sentence has the name of a message as a word, or the first word of its text. One more
+ * letter may be an ending, but "acceptor" is not "accept".
+ * @type {(sentence: string, scene: Scene, envelope: Envelope) => boolean}
+ */
+export function isNamedIn(sentence, scene, envelope) {
+  const names = [scene.program.messages[envelope.name], textOf(scene, envelope)]
+    .flatMap((it) => /^\p{L}{4,}/u.exec(it.toLowerCase()) ?? []);
+  return sentence.toLowerCase().split(/\P{L}+/u).some((word) =>
+    names.some((name) => word.startsWith(name) && word.length <= name.length + 1));
+}
+
+/**
  * Chooses the arrivals that stay visible: the last kind of message among those that matter most.
  * All of them together would hide what has come of them.
  * @type {(recent: Happening[], weigh: (event: Happening) => number, leastWeight: number)
@@ -63,6 +75,31 @@ export function lastWave(recent, weigh, leastWeight) {
   const isExchange = request && reply && !more && request.from.role !== request.to.role &&
     request.from === reply.to && request.to === reply.from;
   return isExchange && wave.length ? arrivals : wave;
+}
+
+/** The number of actors in the role of an actor. @type {(scene: Scene, me: Actor) => number} */
+const countPeers = ({ actors }, me) => actors.filter(({ role }) => role === me.role).length;
+
+/**
+ * Whether the middle of a message's route is crowded: routes between two roles cross there, and
+ * the arc over a peer has the shorter ones beside it.
+ * @type {(scene: Scene, envelope: Envelope) => boolean}
+ */
+const isCrowded = (scene, envelope) => !isBetweenNeighbours(envelope) &&
+  [envelope.from, envelope.to].every((it) => countPeers(scene, it) > 1);
+
+/** @param {Envelope} envelope */
+const isBetweenNeighbours = ({ from, to }) =>
+  from.role === to.role && Math.abs(from.number - to.number) <= 1;
+
+/**
+ * How much a message is among others of its broadcast, from 0 to 1.
+ * @type {(scene: Scene, envelope: Envelope) => number}
+ */
+function crowdingOf(scene, { from, to }) {
+  const [start, end] = [from, to].map((it) => (it.number - 0.5) / countPeers(scene, it));
+  // Of the arcs between peers, the longest is on the outside.
+  return from.role === to.role ? 1 - Math.abs(end - start) : Math.abs(end - start);
 }
 
 /**
@@ -85,7 +122,7 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
   for (const one of flying) {
     const part = now === undefined ? 0.5 : gone(one, now, travelMs);
     if (held.has(one)) see(one, "held", 0.5, Math.min(0.5, part));
-    else see(one, "moves", 0.5, part);
+    else see(one, "moves", isCrowded(scene, one) ? NEAR_RECEIVER : 0.5, part);
   }
 
   // Of the messages that have ended on one line, only the last stays.
@@ -95,7 +132,7 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
     if (!envelope || lines.has(line) || seen.some((it) => it.envelope === envelope)) continue;
     lines.add(line);
     if (lost) see(envelope, "lost", still.matches ? 0.5 : gone(envelope, at, travelMs));
-    else see(envelope, "arrived", NEAR_RECEIVER);
+    else see(envelope, "arrived", isBetweenNeighbours(envelope) ? 0.5 : NEAR_RECEIVER);
   }
 
   const sorted = seen
@@ -108,7 +145,7 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
 /**
  * Lets the messages stand out that have arrived by the end of a sentence. Losses need no label
  * beside them. Replies belong to the next sentence, and are not drawn yet where they would be in
- * the way: among several messages, and between peers, whose lines are close together.
+ * the way: among several messages, and after one between peers, whose arcs they would cross.
  * @type {(scene: Scene, seen: Seen[]) => Seen[]}
  */
 export function quieten({ refusals }, seen) {
@@ -117,8 +154,8 @@ export function quieten({ refusals }, seen) {
 
   /** @type {(reply: Envelope, request: Envelope) => boolean} */
   const isInTheWay = ({ from, to, left }, request) =>
-    request.to === from && request.arrives <= left && request.from.role === to.role &&
-    (seen.length > 2 || from.role === to.role);
+    request.to === from && request.arrives <= left &&
+    (request.from.role === from.role || (request.from.role === to.role && seen.length > 2));
   return seen.filter(({ envelope, state }) => state !== "moves" ||
     refusals?.includes(envelope.name) || !arrived.some((it) => isInTheWay(envelope, it)));
 }
@@ -129,19 +166,21 @@ export function quieten({ refusals }, seen) {
  * @type {(scene: Scene, seen: Seen[], moves: boolean) => void}
  */
 function markRepeated(scene, seen, moves) {
-  /** The first message with each text, by its sender and by its receiver. */
+  /** The first message with each text, by its sender and by receiver. @type {Map<string, Seen>} */
   const first = new Map();
-  // The copy that has come furthest has the label.
-  const rank = (/** @type {Seen} */ { state }) =>
-    Number(state === "lost") - Number(state === "arrived");
+  // The copy that has come furthest has the label, and then the one that crosses the fewest others.
+  const rank = (/** @type {Seen} */ { state, envelope }) =>
+    Number(state === "lost") - Number(state === "arrived") + crowdingOf(scene, envelope);
   for (const one of seen.toSorted((a, b) => rank(a) - rank(b))) {
     const { envelope, state } = one;
     const isPicked = state === "held" || (scene.drive === "network" && state !== "arrived");
     const text = `${moves || state === "waits" ? state : ""} ${textOf(scene, envelope)}`;
     const [from, to] = [`from ${envelope.from.id} ${text}`, `to ${envelope.to.id} ${text}`];
-    const isCopy = first.has(from) && first.get(from) !== envelope.to;
-    const isEqual = first.has(to) && first.get(to) !== envelope.from;
-    one.isRepeated = !isPicked && (isCopy || isEqual);
-    if (!one.isRepeated) first.set(from, envelope.to).set(to, envelope.from);
+    const [copy, equal] = [first.get(from), first.get(to)];
+    const isEqual = !!equal && equal.envelope.from !== envelope.from;
+    one.isRepeated = !isPicked && (isEqual || (!!copy && copy.envelope.to !== envelope.to));
+    if (!one.isRepeated) first.set(from, one).set(to, one);
+    // Near their receiver, a label would cover them all.
+    if (isEqual && equal.state === "arrived" && equal.wish > 0.5) equal.wish = 1 - NEAR_RECEIVER;
   }
 }

@@ -98,8 +98,14 @@ export function wallOf(layer, actors) {
     const { pieces, side } = wallBetween(some, others, routes, picture);
     const d = pieces.map((piece) => `M${piece.map((it) => it.map((n) => n.toFixed(1))).join("L")}`);
     layer.append(shape("path", { d: d.join("") }));
-    const [x, y] = pieces[0]?.[0] ?? [];
-    if (pieces.length) layer.append(shape("text", { x, y, dy: ".35em" }, word("partition")));
+    // The label is at the end that fewer messages pass.
+    const boxes = routes.map(([x, y]) => ({ x, y, width: 0, height: 0 }));
+    const [first, last] = [pieces[0]?.[0], pieces.at(-1)?.[0]];
+    const [x, y] = last && distanceTo(boxes, last) > distanceTo(boxes, first) ? last : first ?? [];
+    const reach = picture.frame.width / 2 - 2.5 * picture.letter;
+    const within = Math.max(picture.frame.x - reach, Math.min(x, picture.frame.x + reach));
+    const label = shape("text", { x: within, y, dy: ".35em" }, word("partition"));
+    if (pieces.length) layer.append(label);
     return (drawn.side = side);
   };
 }

@@ -307,7 +307,12 @@ impl<'a> AnimatedStory<'a> {
             .into_iter()
             .filter(|(_, it)| !it.outlines.is_empty());
         let outlines = outlines
-            .map(|(time, it)| (time, draw_outlines(scene, &it.outlines, &mut space.clone())))
+            .map(|(time, it)| {
+                (
+                    time,
+                    draw_outlines(scene, looks, &it.outlines, &mut space.clone()),
+                )
+            })
             .collect();
         let mut bounds = space.bounds;
         let mut blames = Vec::new();

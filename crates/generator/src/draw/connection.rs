@@ -15,10 +15,10 @@ pub const CLEARANCE: i32 = RING_GAP + 2;
 /// The minimum number of characters in a text that is broken into two lines.
 const WRAP_CHARS_MIN: usize = 12;
 /// How far a message keeps to the left of its route, at its ends and in its middle, in percent of
-/// its font size.
+/// the depth of its bow.
 const BOW: [i32; 2] = [28, 100];
 /// A route with this many pieces winds past other actors, and has no room to bow.
-const WINDING: i32 = 10;
+const WINDING: i32 = 9;
 
 /// Returns the corners of the same curve that are twice as many, and closer to it.
 pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
@@ -36,9 +36,9 @@ pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
     cut
 }
 
-/// Moves a route to the left of its direction, so that a request and its reply bow apart.
-pub fn bow(corners: &[Point], font_size: i32) -> Vec<Point> {
-    let [end, middle] = BOW.map(|it| it * font_size / 100);
+/// Moves a route to the left of its direction, by `depth` in its middle.
+pub fn bow(corners: &[Point], depth: i32) -> Vec<Point> {
+    let [end, middle] = BOW.map(|it| it * depth / 100);
     let offsets: Vec<(Point, i32)> = match *corners {
         [from, to] => {
             let [first, second] = [1, 2].map(|it| from.part_way(to, it, 3));
@@ -46,10 +46,11 @@ pub fn bow(corners: &[Point], font_size: i32) -> Vec<Point> {
             vec![(from, end), (first, middle), (second, middle), (to, end)]
         }
         _ => {
-            // The offset grows evenly towards the middle.
+            // The offsets lie on a parabola.
             let last = i32::try_from(corners.len() - 1).expect("a route has few corners");
             let middle = if last < WINDING { middle } else { end };
-            let offset = |index: i32| end + (middle - end) * index.min(last - index) * 2 / last;
+            let offset =
+                |index: i32| end + (middle - end) * 4 * index * (last - index) / (last * last);
             (0..)
                 .zip(corners)
                 .map(|(index, it)| (*it, offset(index)))

@@ -10,8 +10,8 @@ use crate::draw::measure;
 use crate::draw::message_placement::PlacementArea;
 use crate::draw::value_size::value_width_percent;
 use crate::frame::key_frames::ReplacedValue;
-use crate::scene::Scene;
 use crate::scene::cast::Actor;
+use crate::scene::{Scene, ValueForm};
 use svg::node::element::{Group, Rectangle, Text};
 
 /// Draws the panel that lifts the row of an actor off the page, if it has one.
@@ -62,8 +62,16 @@ pub(super) fn draw_replaced_values(
         let shape = Size::square(card.radius * 2);
         taken.push(Rect::from_centre(arrangement.shape_centre(actor), shape));
         for (slot, (index, register)) in card.slots.iter().zip(scene.visible_registers(actor)) {
+            // A value without a colour may be much narrower than its place.
+            let is_bare = matches!(register.form, ValueForm::Text(_))
+                && scene
+                    .palette
+                    .fill_of_register(scene, actor, index)
+                    .is_none();
+            let place = value_width_percent(register);
+            let text = measure::bold_text_width(&register.value, 120) + 30;
             let size = Size {
-                width: font.percent_of_value_size(value_width_percent(register)),
+                width: font.percent_of_value_size(if is_bare { text.min(place) } else { place }),
                 height: font.percent_of_value_size(136),
             };
             values.push((
@@ -84,8 +92,8 @@ pub(super) fn draw_replaced_values(
             height: font.value_size * 4 / 5,
         };
         let places = [
-            point(value.left() - size.width / 2 - 5, value.y),
-            point(value.right() + size.width / 2 + 5, value.y),
+            point(value.left() - size.width / 2 - 8, value.y),
+            point(value.right() + size.width / 2 + 8, value.y),
             point(value.x, value.top() - size.height / 2 - 3),
         ];
         let mut places = places.into_iter().map(|it| Rect::from_centre(it, size));

@@ -82,7 +82,7 @@ pub fn draw_actor_without_registers(
     }
 
     // A scene that plays needs the ring even while it is hidden, because the player may show it.
-    if scene.play.is_some() || scene.isolated.contains(&actor) || card.is_shape && is_lit {
+    if scene.play.is_some() || scene.isolated.contains(&actor) {
         group = group.add(draw_ring("ring", card, RING_GAP, font));
     }
 
@@ -183,7 +183,8 @@ fn draw_badge(
         // Short names need no abbreviation, which readers would have to look up.
         let names = custom_names?;
         let is_large = card.is_shape && card.radius > BADGE_RADIUS;
-        let are_short = is_large && names.names.iter().all(|it| it.chars().count() <= 3);
+        let mut in_cast = names.names.iter().take(usize::from(*n_actors));
+        let are_short = is_large && in_cast.all(|it| it.chars().count() <= 3);
         let whole = names.actor_name(actor.number).filter(|_| are_short);
         whole
             .map(str::to_string)
@@ -396,9 +397,13 @@ fn draw_speech_bubble(message: &str, card: &Card, font: FontMetrics) -> Group {
         .set("height", format_percent_as_em(145))
         .set("rx", format_percent_as_em(50));
 
-    let tail = Line::new()
-        .set("y1", format_percent_as_em(145))
-        .set("y2", format_percent_as_em(175));
+    // The style sheet turns this square onto its corner.
+    let tail = Rectangle::new()
+        .set("class", "tail")
+        .set("x", format_percent_as_em(-30))
+        .set("y", format_percent_as_em(110))
+        .set("width", format_percent_as_em(60))
+        .set("height", format_percent_as_em(60));
 
     // This is the middle of the panel.
     let text = Text::new(message)

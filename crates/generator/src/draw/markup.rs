@@ -36,6 +36,11 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         ],
     ),
     ("", "title", &[("fill", "--ink"), ("stroke", "none")]),
+    (
+        "",
+        "behind-title",
+        &[("fill", "--paper"), ("stroke", "none")],
+    ),
     // The arrangements for other screens, and the rings around actors that can be clicked.
     ("", "beside", &[("display", "none")]),
     ("", "tall", &[("display", "none")]),
@@ -87,12 +92,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ),
     ("dots", "line", &[("stroke", "--muted")]),
     ("dots", "filled", &[("fill", "--accent")]),
-    (
-        "bubble",
-        "rect",
-        &[("fill", "--surface"), ("stroke", "--accent")],
-    ),
-    ("bubble", "line", &[("stroke", "--accent")]),
+    ("bubble", "rect", &[("fill", "--quiet")]),
     ("pill", "rect", &[("fill", "--accent")]),
     (
         "pill",
@@ -109,7 +109,15 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "replaced",
         &[("fill", "--muted"), ("text-decoration", "line-through")],
     ),
-    ("", "set", &[("fill", "none"), ("stroke-linecap", "round")]),
+    (
+        "",
+        "set",
+        &[
+            ("fill", "none"),
+            ("stroke-linecap", "round"),
+            ("stroke-linejoin", "round"),
+        ],
+    ),
     ("set", "edge", &[("stroke", "--tone")]),
     ("set", "tint", &[("stroke", "--tint")]),
     (

@@ -304,7 +304,18 @@ impl PlacementArea<'_> {
         if from == to {
             corners = cut_corners(&self.route_self_loop(a, message_width));
         } else if route.is_some_and(|it| !it.is_drawn) {
-            corners = bow(&corners, arrangement.font.label_font_size());
+            // A request and its reply bow apart. If one may be part of a broadcast, only the way
+            // back gives way, so that the copies fan out evenly.
+            let has_peer = |it: Actor| {
+                arrangement
+                    .actor_rects
+                    .contains_key(&Actor { number: 2, ..it })
+            };
+            let fans_out = from.role != to.role && (has_peer(from) || has_peer(to));
+            if !fans_out || from > to {
+                let tenths = if fans_out { 14 } else { 10 };
+                corners = bow(&corners, arrangement.font.label_font_size() * tenths / 10);
+            }
         }
         cut_corners(&corners)
     }

@@ -5,6 +5,7 @@
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::look::RoleLooks;
 use crate::draw::measure;
 use crate::draw::message_placement::PlacementArea;
 use crate::draw::shape_parts::with_fill;
@@ -23,6 +24,7 @@ const EDGE: i32 = 3;
 /// Draws outlines, and adds their labels to the obstacles in `space`.
 pub(super) fn draw_outlines(
     scene: &Scene,
+    looks: &RoleLooks,
     outlines: &[Outline],
     space: &mut PlacementArea<'_>,
 ) -> Group {
@@ -37,10 +39,16 @@ pub(super) fn draw_outlines(
             > 1
     };
     let shared: Vec<Actor> = scene.cast.actors().filter(is_shared).collect();
+    let joints: Vec<Point> = outlines
+        .iter()
+        .flat_map(|it| list_joints(&it.members, arrangement))
+        .collect();
     for outline in outlines {
         let radius = arrangement.card(outline.members[0]).radius;
         let (body, necks) = trace_members(scene, &outline.members, arrangement);
-        let mut band = Group::new().set("class", "set");
+        // Without a colour of its own, it has that of its members' role.
+        let role = looks.look_of_actor(&scene.cast, outline.members[0]).class;
+        let mut band = Group::new().set("class", format!("{role} set"));
         for (class, edge) in [("edge", 2 * EDGE), ("tint", 0)] {
             for (data, percent) in [(&necks, NECK), (&body, 2 * RADIUS)] {
                 let path = Path::new().set("class", class).set("d", data.as_str());
@@ -55,7 +63,8 @@ pub(super) fn draw_outlines(
         if shared.contains(&members[0]) {
             members.reverse();
         }
-        let label = place_label(&outline.label, &members, space);
+        let label = place_label(&outline.label, &members, &joints, space);
+        let label = label.map(|it| it.set("class", format!("{role} set-label")));
         labels.extend(label.map(|it| with_fill(it, outline.fill)));
     }
 
@@ -66,7 +75,12 @@ pub(super) fn draw_outlines(
         group = group.add(ring.set("cx", x).set("cy", y));
     }
     if let [actor] = shared[..] {
-        labels.extend(place_label(scene.words.text("in_both"), &[actor], space));
+        labels.extend(place_label(
+            scene.words.text("in_both"),
+            &[actor],
+            &joints,
+            space,
+        ));
     }
     labels.into_iter().fold(group, Group::add)
 }
@@ -85,6 +99,11 @@ fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) ->
     let (mut body, mut necks) = (String::new(), String::new());
     for Point { x, y } in members.iter().map(centre) {
         let _ = write!(body, "M{x} {y}h.1");
+    }
+    // Around a whole circle, the middle is filled.
+    if members.len() == all.len() {
+        let corners: Vec<String> = all.iter().map(|it| format!("{} {}", it.x, it.y)).collect();
+        let _ = write!(body, "M{}", corners.join("L"));
     }
     let (first, last) = (members[0], members[members.len() - 1]);
     // In a circle, the last actor stands next to the first.
@@ -117,8 +136,25 @@ fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) ->
     (body, necks)
 }
 
-/// Writes a text beside some members, at the first place that is free.
-fn place_label(text: &str, members: &[Actor], space: &mut PlacementArea<'_>) -> Option<Group> {
+/// Returns points on the way from each member to the next.
+fn list_joints(members: &[Actor], arrangement: &Arrangement) -> Vec<Point> {
+    let centre = |it| arrangement.shape_centre(it);
+    let at = |quarters| {
+        members
+            .windows(2)
+            .map(move |it| centre(it[0]).part_way(centre(it[1]), quarters, 4))
+    };
+    [2, 1, 3].into_iter().flat_map(at).collect()
+}
+
+/// Writes a text beside some members, at the first place that is free, and not on the `joints` of
+/// any outline.
+fn place_label(
+    text: &str,
+    members: &[Actor],
+    joints: &[Point],
+    space: &mut PlacementArea<'_>,
+) -> Option<Group> {
     let arrangement = space.arrangement;
     let font_size = arrangement.font.label_font_size();
     let size = Size {
@@ -126,24 +162,30 @@ fn place_label(text: &str, members: &[Actor], space: &mut PlacementArea<'_>) -> 
         height: font_size,
     };
     let reach = arrangement.card(members[0]).radius * RADIUS / 100 + font_size / 2;
-    let centres: Vec<Point> = members
-        .iter()
-        .map(|it| arrangement.shape_centre(*it))
-        .collect();
     // Between two members, no route ends.
-    let between = centres.windows(2).map(|it| it[0].part_way(it[1], 1, 2));
-    let mut places = between.chain(centres.iter().copied()).flat_map(|from| {
-        let mut sides = [(-1, 0), (1, 0), (0, 1), (0, -1)].map(|(x, y)| {
-            from.plus(point(
-                x * (reach + size.width / 2),
-                y * (reach + size.height / 2),
-            ))
-        });
-        // The middle of the picture is where the members look.
-        sides[..2].sort_by_key(|it| it.x.abs());
-        sides.map(|it| Rect::from_centre(it, size))
-    });
-    let place = places.find(|it| space.is_unobstructed(*it))?;
+    let mut origins = list_joints(members, arrangement);
+    origins.extend(members.iter().map(|it| arrangement.shape_centre(*it)));
+    let origins = || origins.iter().copied();
+    let beside = |from: Point, (x, y): (i32, i32)| {
+        let offset = point(x * (reach + size.width / 2), y * (reach + size.height / 2));
+        Rect::from_centre(from.plus(offset), size)
+    };
+    // Messages come from the sides, so below or above it is less in their way.
+    let vertical = origins().flat_map(|from| [(0, 1), (0, -1)].map(|it| beside(from, it)));
+    let at_sides = |sides: [(i32, i32); 2]| {
+        origins().flat_map(move |from| {
+            let inwards = if from.x < 0 { 1 } else { -1 };
+            sides.map(|(x, y)| beside(from, (x * inwards, y)))
+        })
+    };
+    let is_on_outline = |place: Rect| {
+        let mut points = joints.iter().map(|it| Rect::from_centre(*it, Size::ZERO));
+        points.any(|it| it.overlaps(place, reach - 2))
+    };
+    let mut places = vertical
+        .chain(at_sides([(1, 0), (-1, 0)]))
+        .chain(at_sides([(-1, -1), (1, -1)]));
+    let place = places.find(|it| space.is_unobstructed(*it) && !is_on_outline(*it))?;
     space.names.push(place);
     let text = Text::new(text).set("dy", ".35em");
     let group = Group::new().set("class", "set-label").add(text);

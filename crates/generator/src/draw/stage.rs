@@ -29,6 +29,7 @@ use crate::frame::key_frames::{self, KeyFrame, ReplacedValue};
 use crate::frame::outlines::{Outline, find_outlines};
 use crate::frame::overlay::Overlay;
 use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
 use crate::scene::picture::flight::Flight;
 use crate::scene::picture::palette::Fill;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
@@ -47,6 +48,9 @@ const FALLBACK_HEIGHT: &str = "33vw";
 /// The widths of thumbnails, and of all other pictures, if the CSS is blocked.
 const FALLBACK_THUMBNAIL_WIDTH: i32 = 320;
 pub(super) const FALLBACK_WIDTH: &str = "80vmin";
+
+/// The most routes that are shown while no message is, and the most of them that pass a lane.
+const OPEN_ROUTES_MAX: (usize, usize) = (10, 2);
 
 /// The picture of a slide.
 #[derive(Debug)]
@@ -155,7 +159,12 @@ fn draw_layers(
                 .add(lift),
         )
     });
-    let mut layers = Vec::from_iter(lifts);
+    let lit = scene
+        .highlighted
+        .iter()
+        .filter(|_| arrangement.shapes.is_some());
+    let lit = lit.map(|it| draw_highlight(scene, looks, arrangement, *it));
+    let mut layers: Vec<Group> = lit.chain(lifts).collect();
     layers.push(background.set("data-lines", arrangement.message_lines_max));
 
     if let Some(history) = &scene.sequence_diagram {
@@ -168,7 +177,7 @@ fn draw_layers(
     if !outlines.is_empty() {
         // The player draws its own.
         let group = Group::new().set("class", "opening");
-        layers.push(group.add(draw_outlines(scene, outlines, &mut space)));
+        layers.push(group.add(draw_outlines(scene, looks, outlines, &mut space)));
     }
     if !scene.still.flights.is_empty() {
         let messages = draw_messages(scene, looks, &scene.still.flights, &space);
@@ -417,11 +426,9 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
     let Moment { scene, flights, .. } = moment;
     let arrangement = backdrop.arrangement;
     let mut space = message_placement_area(scene, arrangement);
-    let highlights = (moment
-        .subjects
-        .iter()
-        .filter(|_| arrangement.shapes.is_some()))
-    .map(|actor| draw_highlight(scene, looks, arrangement, *actor));
+    let highlights = (moment.subjects.iter().chain(&scene.highlighted))
+        .filter(|_| arrangement.shapes.is_some())
+        .map(|actor| draw_highlight(scene, looks, arrangement, *actor));
     let mut world = highlights.fold(root_group(arrangement), Group::add);
     world = world.add(draw_cluster_box_and_connections(scene, arrangement, false));
 
@@ -429,7 +436,7 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
         world = world.add(diagram);
     }
     if let Some(overlay) = moment.overlay.filter(|it| !it.outlines.is_empty()) {
-        world = world.add(draw_outlines(scene, &overlay.outlines, &mut space));
+        world = world.add(draw_outlines(scene, looks, &overlay.outlines, &mut space));
     }
     if let Some(partition) = moment.overlay.and_then(|it| it.partition.as_ref()) {
         world = world.add(draw_wall(partition, scene.words.text("partition"), &space));
@@ -487,6 +494,7 @@ pub(super) fn content_bounds(arrangement: &Arrangement) -> Rect {
     let all = actors
         .chain(corners)
         .chain(arrangement.cluster)
+        .chain((arrangement.cluster).map(|it| Rect::from_centre(point(it.x, it.top()), size)))
         .chain(arrangement.diagram_area)
         .chain(
             arrangement
@@ -552,6 +560,7 @@ pub(super) fn draw_cluster_box_and_connections(
         group = group.add(boundary);
     }
 
+    let open = routes_shown_at_rest(scene, arrangement);
     for Connection {
         from,
         to,
@@ -564,7 +573,9 @@ pub(super) fn draw_cluster_box_and_connections(
             continue;
         }
         let is_cut = scene.blocked_connections.contains(&(*from, *to));
-        let class = if !is_drawn {
+        let class = if !is_drawn && open.contains(&(*from, *to)) {
+            "route open"
+        } else if !is_drawn {
             "route"
         } else if is_cut {
             "connection cut"
@@ -590,17 +601,56 @@ pub(super) fn draw_cluster_box_and_connections(
 
     // The title comes last so that no line crosses it.
     if let Some((area, cluster)) = cluster {
-        let title = Text::new(cluster.title.as_str())
-            .set("class", "title")
-            .set("x", area.x)
-            // The baseline, within the 2em that the layout reserves for the title.
-            .set(
-                "y",
-                area.top() + arrangement.font.percent_of_value_size(140),
-            );
-        group = group.add(title);
+        let (title, place) = (
+            cluster.title.as_str(),
+            title_rect(&cluster.title, area, arrangement.font),
+        );
+        let title = Text::new(title).set("class", "title").set("dy", ".35em");
+        group = group.add(figure::draw_rounded_rect("behind-title", place, 0));
+        group = group.add(title.set("x", place.x).set("y", place.y));
     }
     group
+}
+
+/// Returns the routes that show who talks to whom while no message is seen, unless they are a
+/// tangle.
+fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor, Actor)> {
+    let hidden = &scene.options.hidden_roles;
+    let mut ends: Vec<_> = arrangement
+        .connections
+        .iter()
+        .map(|it| (it.from, it.to))
+        .collect();
+    ends.retain(|(a, b)| !hidden.contains(&a.role) && !hidden.contains(&b.role));
+    let has_lanes = ends.iter().any(|(a, b)| a.role != b.role);
+    ends.retain(|(a, b)| !has_lanes || a.role != b.role);
+
+    let n_passing = ends.iter().filter(|(a, b)| b.role > a.role + 1).count();
+    let has_arcs = !has_lanes
+        && arrangement
+            .connections
+            .iter()
+            .any(|it| it.corners.len() > 2);
+    let has_axis = scene
+        .diagram
+        .as_ref()
+        .is_some_and(|it| matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_)));
+    // On a phone, the values of peers are inside their circle.
+    let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
+    let (n_max, n_passing_max) = OPEN_ROUTES_MAX;
+    if has_arcs || crosses_values || has_axis || ends.len() > n_max || n_passing > n_passing_max {
+        ends.clear();
+    }
+    ends
+}
+
+/// Returns the gap for a title in the upper edge of a box. In the middle, it would seem to belong
+/// to the role there.
+fn title_rect(title: &str, area: Rect, font: FontMetrics) -> Rect {
+    let em = font.value_size;
+    let width = measure::bold_text_width(title, em) + em * 2 / 3;
+    let x = (area.left() + em + width / 2).min(area.x);
+    Rect::from_centre(point(x, area.top()), Size { width, height: em })
 }
 
 /// Lists the name of each role. That of a hidden one is empty, and so is that of the only one left.

@@ -18,8 +18,10 @@ pub struct Viewport {
     /// Whether roles are arranged in bands rather than lanes.
     pub is_tall: bool,
     /// The scale of sizes for actors, in the order of preference: the font size of values, and the
-    /// radius of shapes. The first is only for small casts.
+    /// radius of shapes.
     pub sizes: &'static [(i32, i32)],
+    /// The sizes that small casts try first.
+    pub large_sizes: &'static [(i32, i32)],
     /// The heights that diagrams try, in percent of `height`, with their costs. A cost of 1 is
     /// about as bad as text that is 1 % smaller.
     pub heights: &'static [(i32, i32)],
@@ -45,8 +47,8 @@ pub const WIDE: Viewport = Viewport {
     height: 456,
     control_row_height: 60,
     is_tall: false,
+    large_sizes: &[(34, 60), (30, 52)],
     sizes: &[
-        (34, 60),
         (30, 42),
         (30, 34),
         (26, 42),
@@ -76,7 +78,8 @@ pub const BESIDE_PANEL: Viewport = Viewport {
     height: 500,
     control_row_height: 66,
     is_tall: false,
-    sizes: &[(28, 54), (26, 50), (24, 40), (22, 34), (18, 28), (18, 22)],
+    large_sizes: &[(28, 54)],
+    sizes: &[(26, 50), (24, 40), (22, 34), (18, 28), (18, 22)],
     heights: &[(100, 0)],
     fonts: &[
         (26, 24),
@@ -97,7 +100,8 @@ pub const TALL: Viewport = Viewport {
     height: 370,
     control_row_height: 0,
     is_tall: true,
-    sizes: &[(20, 38), (19, 32), (17, 27), (15, 23), (14, 20)],
+    large_sizes: &[(20, 38)],
+    sizes: &[(19, 32), (17, 27), (15, 23), (14, 20)],
     heights: &[
         (100, 0),
         (110, 5),
@@ -132,7 +136,8 @@ pub const PRINT_FRAME: Viewport = Viewport {
     height: 320,
     control_row_height: 0,
     is_tall: false,
-    sizes: &[(18, 34), (17, 30), (15, 25), (14, 20)],
+    large_sizes: &[(18, 34)],
+    sizes: &[(17, 30), (15, 25), (14, 20)],
     heights: &[(100, 0)],
     fonts: &[
         (18, 0),

@@ -52,8 +52,8 @@ pub(super) fn cut_at_wall(
     })
 }
 
-/// Draws the wall, with a label where it begins. It leaves a gap for texts, and for actors that can
-/// reach both sides.
+/// Draws the wall, with a label at the end that fewer messages pass. It leaves a gap for texts, and
+/// for actors that can reach both sides.
 pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementArea<'_>) -> Group {
     let arrangement = space.arrangement;
     let (inside, outside): (Vec<_>, Vec<_>) = (arrangement.actor_rects.iter())
@@ -70,7 +70,7 @@ pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementAre
     let corners = routes
         .flat_map(|it| &it.corners)
         .map(|it| Rect::from_corners(*it, *it));
-    let area = (inside.iter().map(|(_, rect)| **rect).chain(corners))
+    let area = (inside.iter().map(|(_, rect)| **rect).chain(corners.clone()))
         .reduce(Rect::union)
         .expect("each side has an actor");
     let (overhang, frame) = (arrangement.font.label_font_size() * 3 / 2, space.bounds);
@@ -88,13 +88,13 @@ pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementAre
     let row = |y: &i32| xs.iter().map(|x| sample(*x, *y)).collect::<Vec<_>>();
     let grid: Vec<_> = ys.iter().map(row).collect();
 
-    let (mut path, mut start) = (String::new(), None);
+    let (mut path, mut points) = (String::new(), Vec::new());
     for rows in grid.windows(2) {
         for (above, below) in rows[0].windows(2).zip(rows[1].windows(2)) {
             let crossings = find_crossings([above[0], above[1], below[1], below[0]]);
             let is_free = |it: &Point| distance_to_nearest(obstacles.clone(), *it) > GRID;
             if crossings.first().is_some_and(is_free) {
-                start = start.or(Some(crossings[0]));
+                points.push(crossings[0]);
                 for (index, Point { x, y }) in crossings.into_iter().enumerate() {
                     let _ = write!(path, "{}{x} {y}", if index == 0 { 'M' } else { 'L' });
                 }
@@ -104,7 +104,9 @@ pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementAre
     let wall = Group::new()
         .set("class", "wall")
         .add(Path::new().set("d", path));
-    let label = start.map(|it| {
+    let ends = points.last().into_iter().chain(points.first());
+    let end = ends.max_by_key(|it| distance_to_nearest(corners.clone(), **it));
+    let label = end.map(|it| {
         Text::new(label)
             .set("x", it.x)
             .set("y", it.y)

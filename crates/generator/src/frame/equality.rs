@@ -49,6 +49,7 @@ pub fn add_fills(scene: &Scene, palette: &mut Palette) {
         let mut of_role = candidates.iter().filter(|it| it.role == role);
         sources.extend(match scene.chosen_fills.get(&role) {
             Some(chosen) => of_role.find(|it| Some(it.index) == *chosen),
+            None if scene.options.hidden_roles.contains(&role) => None,
             None => choose_main_register(of_role, *count > 1),
         });
     }

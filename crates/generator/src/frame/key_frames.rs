@@ -1,6 +1,7 @@
 //! Turns the beats of a scene into key frames for paper: the state of the scene at the end of each
 //! sentence, and the messages that travelled during it.
 
+use crate::frame::equality::EMPTY_VALUES;
 use crate::frame::overlay::{Overlay, OverlayFinder, find_partition};
 use crate::protocol::format::replace_none_with_dash;
 use crate::scene::cast::Actor;
@@ -156,7 +157,7 @@ fn play_beat(
     (snapshot, travelled.into_values().flatten().collect())
 }
 
-/// Returns the values of one picture that differ in the next. A dash is not worth striking out.
+/// Returns the values of one picture that differ in the next, unless they were empty.
 fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
     let mut replaced = Vec::new();
     for actor in after.cast.actors() {
@@ -165,7 +166,8 @@ fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
             .zip(after.visible_registers(actor));
         for ((index, old), _) in pairs.filter(|((_, old), (_, new))| old.value != new.value) {
             let text = replace_none_with_dash(&old.value);
-            if matches!(old.form, ValueForm::Text(_)) && text != "–" && old.raw != "none" {
+            let is_empty = EMPTY_VALUES.contains(&text.as_str()) || old.raw == "none";
+            if matches!(old.form, ValueForm::Text(_)) && !is_empty {
                 replaced.push(ReplacedValue { actor, index, text });
             }
         }

@@ -102,8 +102,8 @@ fn name_with_count(scene: &Scene, owner: Option<Actor>, register: &Register) -> 
         .and_then(|it| scene.registers.get(&it))
         .into_iter()
         .flatten();
-    match shown.find(|it| has_text && it.register == register.name) {
-        Some(shown) => format!("{name} {}", shown.value).trim().to_string(),
+    match shown.find(|it| has_text && it.register == register.name && !it.value.is_empty()) {
+        Some(shown) => format!("{name}: {}", shown.value),
         None => name.to_string(),
     }
 }

@@ -52,9 +52,10 @@ pub fn assumes_numbered_pages(files: &TemplateFiles) -> bool {
     })
 }
 
-/// The style sheets that were split off `style/slide.css`.
-pub const SPLIT_OFF_STYLES: [&str; 6] =
-    ["cover", "explore", "footer", "parts", "pictured", "playing"];
+/// The style sheets that were split off `style/slide.css`, or build on those.
+pub const SPLIT_OFF_STYLES: [&str; 7] = [
+    "answers", "cover", "explore", "footer", "parts", "pictured", "playing",
+];
 
 /// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
 /// sheets itself. The current file names them in a comment, which its copies are recognized by.

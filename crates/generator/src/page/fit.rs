@@ -120,6 +120,31 @@ pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
     (smallest..=largest).rev().find(fits).unwrap_or(smallest)
 }
 
+/// The most answers that stand below each other, their font size, and the height of their band.
+const STACKED_ANSWERS: (usize, i32, i32) = (3, 26, 144);
+
+/// Returns the largest font size at which texts fit beside a stack of answers, if there is one.
+pub fn largest_size_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<i32> {
+    let (n_max, size, height_max) = STACKED_ANSWERS;
+    let widths = answers
+        .iter()
+        .map(|it| TextWidth::measure(it).bold_at_size(size));
+    // An answer's letter and padding take 3em, and the gap before it 3 units.
+    let width = CAPTION_BOX.0 - widths.max()? - 3 * size - 3 * UNIT_PX;
+    let texts: Vec<Vec<Block>> = texts.iter().map(|it| measure_blocks(it)).collect();
+    let fits = |size: &i32| {
+        texts.iter().all(|blocks| {
+            let blocks = blocks.iter().filter(|it| **it != Block::Gap);
+            total_height_if_width_fits(blocks, width, *size).is_some_and(|it| it <= height_max)
+        })
+    };
+    let normal = SENTENCE_FONT_SIZES.0;
+    (normal - 4..=normal)
+        .rev()
+        .find(fits)
+        .filter(|_| answers.len() <= n_max)
+}
+
 /// Whether a caption of this length class fits below a picture without scrolling.
 pub fn fits_below_picture(text: &[Node], length_class: usize) -> bool {
     // As `[data-length]` in `slide.css`.

@@ -358,6 +358,12 @@ impl<'a> PageRenderer<'a> {
 
         let [rich_text, blocks] = TextStyles::of_slide(slide, scene).names();
 
+        let size_beside_answers = scene.and_then(|it| font_size_beside_answers(slide, it));
+        if let Some(size) = size_beside_answers {
+            let units = format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
+            text_css += &format!(".said{{--fits-beside:{units}}}");
+        }
+
         // The sheets are concatenated in this order, so later ones win ties in the cascade.
         let parts: Vec<&str> = [
             ("logo", !self.deck.logo.is_empty()),
@@ -368,6 +374,7 @@ impl<'a> PageRenderer<'a> {
             ("pictured", is_drawn || is_cover),
             ("parts", scene.is_some_and(player_parts::has_extra_controls)),
             ("playing", plays),
+            ("answers", size_beside_answers.is_some()),
             ("plain", !is_drawn),
             (rich_text, true),
             (blocks, true),
@@ -615,6 +622,32 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
         css += &format!(".guess{{--answers-fit:{size}}}");
     }
     css
+}
+
+/// Returns the font size of the text beside the answers of a slide, if they have room there. They
+/// are seen with the caption, and with the last sentence.
+fn font_size_beside_answers(slide: &Slide, scene: &Scene) -> Option<i32> {
+    let play = scene.play.as_ref()?;
+    let is_place_taken = play.displayed_judge_claims().next().is_some()
+        || play.findings.dare.is_some()
+        || !play.numbers.is_empty()
+        || !play.controls.buttons.is_empty();
+    if is_place_taken {
+        return None;
+    }
+    let last = play
+        .story
+        .beats
+        .last()
+        .and_then(|it| play.sentences.get(&it.say.as_ref()?.value));
+    let last = last.map(|it| it.tree.0.as_slice());
+    let texts: Vec<_> = [text::visible_blocks(slide)]
+        .into_iter()
+        .chain(last)
+        .collect();
+    let answers = scene.answers_on(slide).iter();
+    let answers: Vec<String> = answers.map(|it| html_to_plain_text(&it.html)).collect();
+    fit::largest_size_beside_answers(&texts, &answers)
 }
 
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.

@@ -34,7 +34,7 @@ pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement 
         let em = |percent| font.percent_of_value_size(percent);
         let words = chart.title.split_whitespace();
         let longest = words.map(|word| measure::bold_text_width(word, font.label_font_size()));
-        let width = em(1100).max(longest.max().unwrap_or(0) + number_width(font));
+        let width = em(950).max(longest.max().unwrap_or(0) + number_width(font));
         let header = header_height(chart, font, width);
         let [lowest, highest] = if viewport.is_tall {
             [260, 450]

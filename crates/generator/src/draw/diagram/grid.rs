@@ -34,9 +34,11 @@ const TEXT_WIDTH_MAX: i32 = 600;
 /// The height of the line with the legend.
 const LINE_HEIGHT: i32 = 120;
 /// The distance from the end of the title to the middle of the first index.
-const INDEX_ROOM: i32 = 70;
+const INDEX_ROOM: i32 = 90;
 /// The width of a sign in the legend with its gap, and the gap between two items.
 const LEGEND_SPACING: [i32; 2] = [100, 70];
+/// The gap between a cell and the note beside it, in units.
+const NOTE_GAP: i32 = 4;
 /// The most cells that a row insists on, and that it has unless the author asks for more.
 const CELLS_MAX: [usize; 2] = [6, 12];
 
@@ -143,7 +145,7 @@ struct Contents<'a> {
     n_cells: usize,
     /// Whether it is a table below the actors.
     is_table: bool,
-    /// The text below a list that has provisional entries, unless the legend explains these.
+    /// The text after a list that has provisional entries, unless the legend explains these.
     note: Option<String>,
 }
 
@@ -212,7 +214,14 @@ impl<'a> Contents<'a> {
         } else {
             0
         };
-        (title - before_index - free).max(0)
+        // The title must not read as one phrase with the header before it.
+        (title + font.percent_of_value_size(2 * GAP) - before_index - free).max(0)
+    }
+
+    /// Returns the width of the note with the gap before it, in units.
+    fn note_width(&self, font: FontMetrics) -> i32 {
+        let width = |it: &String| measure::regular_text_width(it, font.tag_font_size());
+        self.note.as_ref().map_or(0, |it| width(it) + 2 * NOTE_GAP)
     }
 
     /// Returns the room for the legend below the cells.
@@ -262,11 +271,13 @@ impl<'a> Contents<'a> {
         // Centring the area may cost it a unit.
         let width = |n_cells: usize, pitch: i32| leading + to_i32(n_cells) * pitch + 2;
         let min = Size {
-            width: width(n_cells_min, narrow).max(self.legend(font).1),
+            // A note has room beside a single entry.
+            width: (width(n_cells_min, narrow).max(self.legend(font).1))
+                .max(width(1, narrow) + self.note_width(font)),
             height: font.heading_height() + rows + footer,
         };
         let max = Size {
-            width: width(self.n_cells, wide).max(min.width),
+            width: (width(self.n_cells, wide) + self.note_width(font)).max(min.width),
             // Beside the actors, the rows have to reach as far as these do.
             height: if self.is_table {
                 min.height + rows / 3
@@ -342,7 +353,14 @@ impl Layout {
         let [narrow, wide] = contents.cell_pitches(font);
         let fitting = usize::try_from(room / narrow.max(1)).unwrap_or(0);
         let n_cells = fitting.min(contents.n_cells).max(CELLS_MIN);
+        // If there is room, a note fits in the place of the last cell.
+        let with_note = (room - contents.note_width(font)) / to_i32(n_cells - 1);
         let cell_pitch = (room / to_i32(n_cells)).min(wide);
+        let cell_pitch = if with_note < narrow {
+            cell_pitch
+        } else {
+            cell_pitch.min(with_note)
+        };
 
         // Rounding must not make the bounds smaller than what they contain.
         let top = heading_y - head / 2;
@@ -461,7 +479,8 @@ impl Painter<'_> {
         for position in 0..layout.n_cells {
             let index = match self.is_overflow_sign(position) {
                 true => "…".to_string(),
-                false => (self.first_index + position).to_string(),
+                // A bare number would look like an entry, or like a part of the title.
+                false => format!("#{}", self.first_index + position),
             };
             let text = text_at(&index, point(layout.cell_x(position), index_y));
             head = head.add(text.set("class", "index"));
@@ -523,25 +542,26 @@ impl Painter<'_> {
         self.draw_note(row).into_iter().fold(group, Group::add)
     }
 
-    /// Draws the note below a list that ends in a provisional entry. The player needs it anyway.
+    /// Draws the note after a list that ends in a provisional entry, or else below its end. The
+    /// player needs it anyway.
     fn draw_note(&self, row: &Row) -> Option<Text> {
         let is_shown = matches!(row.entries.last(), Some(Some(it)) if !it.is_solid);
         let note = self.contents.note.as_ref();
         let note = note.filter(|_| is_shown || self.canvas.scene.play.is_some())?;
-        // It begins at the first provisional entry, but is wider than the last cell.
-        let is_provisional = |it: &Option<Entry>| it.as_ref().is_some_and(|it| !it.is_solid);
-        let first = row.entries.iter().position(is_provisional).unwrap_or(0);
-        let position = (first + 1).saturating_sub(self.first_index);
-        let position = position.min(self.layout.n_cells - 2);
-        let font = self.canvas.arrangement.font;
-        let x = self.layout.cell_x(position) - self.layout.cell.width / 2;
+        let (layout, font) = (&self.layout, self.canvas.arrangement.font);
+        let n_filled = (row.entries.len() + 1).saturating_sub(self.first_index);
+        let x = layout.cell_x(n_filled) - layout.cell.width / 2 + NOTE_GAP;
+        let last = layout.bounds.right() - self.contents.note_width(font) + 4 * NOTE_GAP;
+        let below = layout.cell.height / 2 + font.tag_font_size() * 3 / 5;
         let text = text_at(
             note,
-            point(
-                x,
-                self.layout.cell.height / 2 + font.tag_font_size() * 3 / 5,
-            ),
+            if x <= last {
+                point(x, 0)
+            } else {
+                point(last.min(x - layout.cell_pitch), below)
+            },
         )
+        .set("data-places", format!("{last} {below}"))
         .set("class", "note")
         .set("text-anchor", "start")
         .set("font-weight", 400)

@@ -31,6 +31,43 @@ const HOLE: i32 = 58;
 const NUMBERS: i32 = 79;
 const CENTRE: Point = point(0, 0);
 
+/// By how much a ring may be wider than high, in percent of its radius. A slide is low and wide.
+const STRETCHES: [i32; 3] = [70, 35, 0];
+
+/// The size of a ring, which is an ellipse.
+#[derive(Clone, Copy)]
+struct Oval {
+    /// Half its height.
+    radius: i32,
+    /// What half its width has more than that.
+    stretch: i32,
+}
+
+impl Oval {
+    /// Returns the point at an angle, on the ellipse that is `distance` high.
+    fn at(self, angle: i32, distance: i32) -> Point {
+        // Equal angles would give longer arcs at the top than at the sides, so they are evened out.
+        let unevenness = TURN * self.stretch / (13 * (self.stretch + self.radius * 8 / 5));
+        let angle = angle - polar(2 * angle, unevenness).x;
+        point(
+            polar(angle, distance + self.stretch).x,
+            polar(angle, distance).y,
+        )
+    }
+
+    /// Returns the bounding box of that ellipse.
+    fn bounds(self, distance: i32) -> Rect {
+        let corner = point(distance + self.stretch, distance);
+        Rect::from_corners(CENTRE.minus(corner), corner)
+    }
+
+    /// Returns whether a rectangle reaches into the ring.
+    fn overlaps(self, rect: Rect) -> bool {
+        let x = 0.clamp(rect.left(), rect.right()) * self.radius / (self.radius + self.stretch);
+        CENTRE.distance_to(point(x, 0.clamp(rect.top(), rect.bottom()))) < self.radius
+    }
+}
+
 /// Returns the point at this angle and distance from the centre. The last digits of a sine differ
 /// between machines, and rounding removes them.
 fn polar(angle: i32, distance: i32) -> Point {
@@ -154,14 +191,21 @@ impl Planner<'_> {
             // The angle that the diagonal of a shape's square takes up.
             let shape = TURN * self.shape_extent() * 47 / (100 * self.orbit(radius));
             let mut gaps = [shape, shape * 3 / 2, TURN / 9].into_iter();
-            gaps.find_map(|gap| self.arrange_with_radius(radius, gap.max(shape)))
+            gaps.find_map(|gap| {
+                let stretches = STRETCHES.iter().filter(|it| !self.is_tall || **it == 0);
+                let mut ovals = stretches.map(|it| Oval {
+                    radius,
+                    stretch: radius * it / 100,
+                });
+                ovals.find_map(|oval| self.arrange_around(oval, gap.max(shape)))
+            })
         })
     }
 
     /// `gap` is the smallest angle between two actors.
-    fn arrange_with_radius(&self, radius: i32, gap: i32) -> Option<Arrangement> {
-        let mut actors = self.place_members(radius, gap);
-        let around = square(CENTRE, 2 * (self.orbit(radius) + self.shape_radius()));
+    fn arrange_around(&self, oval: Oval, gap: i32) -> Option<Arrangement> {
+        let mut actors = self.place_members(oval, gap);
+        let around = oval.bounds(self.orbit(oval.radius) + self.shape_radius());
         let rects = actors.values().map(Placed::rect);
         let (names, bounds) = self.place_other_roles(rects.fold(around, Rect::union), &mut actors);
 
@@ -186,13 +230,13 @@ impl Planner<'_> {
             .map(|(actor, it)| (*actor, it.card.clone()))
             .collect();
         let shapes = ShapeLayout {
-            obstacles: self.number_rects(radius).map(shift_rect).collect(),
+            obstacles: self.number_rects(oval).map(shift_rect).collect(),
             // `draw` expects the ring first.
-            used_areas: vec![shift_rect(square(CENTRE, 2 * radius)), shift_rect(bounds)],
+            used_areas: vec![shift_rect(oval.bounds(oval.radius)), shift_rect(bounds)],
             ..ShapeLayout::default()
         };
         let connections = self.scene.connections.iter().map(|&(from, to)| {
-            let corners = self.route(&actors, [from, to], radius);
+            let corners = self.route(&actors, [from, to], oval);
             Connection {
                 from,
                 to,
@@ -222,15 +266,18 @@ impl Planner<'_> {
 
     /// Returns the bounding boxes of the numbers of the places. Messages keep away from them, but
     /// may still rest in the hole, and around the ring.
-    fn number_rects(&self, radius: i32) -> impl Iterator<Item = Rect> {
+    fn number_rects(&self, oval: Oval) -> impl Iterator<Item = Rect> {
         (0..self.ring.size).map(move |place| {
-            let centre = polar(angle_of_place(self.ring, place), radius * NUMBERS / 100);
+            let centre = oval.at(
+                angle_of_place(self.ring, place),
+                oval.radius * NUMBERS / 100,
+            );
             square(centre, self.font.value_size)
         })
     }
 
-    fn place_members(&self, radius: i32, gap: i32) -> BTreeMap<Actor, Placed> {
-        let orbit = self.orbit(radius);
+    fn place_members(&self, oval: Oval, gap: i32) -> BTreeMap<Actor, Placed> {
+        let orbit = self.orbit(oval.radius);
         let angles = spread_angles(self.ring, gap);
 
         let place = |angle: i32| {
@@ -239,14 +286,14 @@ impl Planner<'_> {
             let card = self.card(self.ring.role, !(self.is_tall && is_at_side), side);
             let mut placed = Placed {
                 card,
-                shape: polar(angle, orbit),
+                shape: oval.at(angle, orbit),
                 angle: Some(angle),
             };
             // Values must not reach into the ring.
             let mut distance = orbit;
-            while !placed.card.slots.is_empty() && distance_to_centre(placed.rect()) < radius {
+            while !placed.card.slots.is_empty() && oval.overlaps(placed.rect()) {
                 distance += GAP;
-                placed.shape = polar(angle, distance);
+                placed.shape = oval.at(angle, distance);
             }
             placed
         };
@@ -298,7 +345,7 @@ impl Planner<'_> {
         (names, bounds)
     }
 
-    fn route(&self, actors: &BTreeMap<Actor, Placed>, ends: [Actor; 2], radius: i32) -> Vec<Point> {
+    fn route(&self, actors: &BTreeMap<Actor, Placed>, ends: [Actor; 2], oval: Oval) -> Vec<Point> {
         let [a, b] = ends.map(|it| &actors[&it]);
         let mut corners = Vec::new();
         if let Some((from, to)) = a.angle.zip(b.angle) {
@@ -306,8 +353,12 @@ impl Planner<'_> {
             let way = |to: i32| (to - from + TURN / 2).rem_euclid(TURN) - TURN / 2;
             let is_passed = |it: i32| way(it) * way(to) > 0 && way(it).abs() < way(to).abs();
             let is_blocked = actors.values().filter_map(|it| it.angle).any(is_passed);
-            if is_blocked || way(to).abs() < TURN / 6 {
+            let middle = from + way(to) / 2;
+            let has_room_outside = oval.stretch > 0 && polar(middle, 100).x.abs() > 70;
+            if is_blocked || way(to).abs() < TURN / 6 && !has_room_outside {
                 corners.push(CENTRE);
+            } else if way(to).abs() < TURN / 6 {
+                corners.push(oval.at(middle, self.orbit(oval.radius) + 4 * self.font.value_size));
             } else {
                 let n_steps = way(to).abs() / (TURN / 40);
                 corners.extend((1..n_steps).map(|step| {
@@ -315,7 +366,7 @@ impl Planner<'_> {
                     let angle = from + way(to) * step / n_steps;
                     let Point { x, y } = polar(angle, 100);
                     let bulge = (x * y / 50).pow(2) * self.font.value_size / 20_000;
-                    polar(angle, self.orbit(radius) + bulge)
+                    oval.at(angle, self.orbit(oval.radius) + bulge)
                 }));
             }
         }
@@ -324,11 +375,6 @@ impl Planner<'_> {
         let end = (b.shape).towards(corners.last().copied().unwrap_or(a.shape), reach);
         [&[start], &corners[..], &[end]].concat()
     }
-}
-
-fn distance_to_centre(rect: Rect) -> i32 {
-    let x = 0.clamp(rect.left(), rect.right());
-    CENTRE.distance_to(point(x, 0.clamp(rect.top(), rect.bottom())))
 }
 
 /// Returns the angle of each actor: that of its place, unless it has to make room for a neighbour.
@@ -368,7 +414,8 @@ pub fn draw(ring: &Ring, canvas: Canvas<'_>) -> Group {
         canvas,
         state: ring.state_at(canvas.now_ms),
         centre: area.centre(),
-        radius: area.width / 2,
+        radius: area.height / 2,
+        stretch: (area.width - area.height) / 2,
     };
 
     let mut group = Group::new()
@@ -402,9 +449,15 @@ struct Painter<'a> {
     state: &'a RingState,
     centre: Point,
     radius: i32,
+    stretch: i32,
 }
 
 impl Painter<'_> {
+    fn at(&self, angle: i32, distance: i32) -> Point {
+        let (radius, stretch) = (self.radius, self.stretch);
+        Oval { radius, stretch }.at(angle, distance)
+    }
+
     fn colour(&self, name: &str) -> &str {
         (self.canvas.looks.light_mode_colour(name)).unwrap_or("gray")
     }
@@ -453,9 +506,10 @@ impl Painter<'_> {
         let (outer, inner) = (self.radius, self.radius * HOLE / 100);
         let [start, end] = [place + size - 1, place].map(|it| self.end_of_place(it % size));
         let [a, b, c, d] = [(start, outer), (end, outer), (end, inner), (start, inner)]
-            .map(|(angle, distance)| coordinates(polar(angle, distance)));
+            .map(|(angle, distance)| coordinates(self.at(angle, distance)));
+        let [wide, narrow] = [outer, inner].map(|it| it + self.stretch);
         let (group, fill) = self.group_of("ring-place", &self.state.owners[place]);
-        let data = format!("M{a}A{outer} {outer} 0 0 1 {b}L{c}A{inner} {inner} 0 0 0 {d}z");
+        let data = format!("M{a}A{wide} {outer} 0 0 1 {b}L{c}A{narrow} {inner} 0 0 0 {d}z");
         let path = Path::new().set("d", data).set("fill", fill);
         group.add(path.set("stroke", self.colour("line")))
     }
@@ -473,7 +527,7 @@ impl Painter<'_> {
         if !place.is_multiple_of(step) || place + step > size {
             return None;
         }
-        let at = polar(angle_of_place(self.ring, place), distance);
+        let at = self.at(angle_of_place(self.ring, place), distance);
         let number = Text::new(self.ring.number_of_place(place).to_string());
         let number = number.set("data-obstacle", "").set("dy", ".35em");
         let (group, _) = self.group_of("ring-number", &self.state.owners[place]);
@@ -484,7 +538,7 @@ impl Painter<'_> {
     /// Draws the gap after a place, which shows if the next one has another owner.
     fn draw_edge(&self, place: usize) -> Path {
         let [from, to] = [self.radius * HOLE / 100 - 2, self.radius + 2]
-            .map(|distance| coordinates(polar(self.end_of_place(place), distance)));
+            .map(|distance| coordinates(self.at(self.end_of_place(place), distance)));
         let edge = self.stroke("ring-edge", format!("M{from}L{to}"), "paper", 6);
         let owners = &self.state.owners;
         match owners[place] == owners[(place + 1) % self.ring.size] {
@@ -500,7 +554,7 @@ impl Painter<'_> {
         let x = rect.x + card.badge.x - self.centre.x;
         let shape = point(x, rect.y + card.badge.y - self.centre.y);
         let home = self.ring.members[member].home;
-        let foot = polar(angle_of_place(self.ring, home.unwrap_or(0)), self.radius);
+        let foot = self.at(angle_of_place(self.ring, home.unwrap_or(0)), self.radius);
         let [from, to] = [foot, shape.towards(foot, card.radius * 3 / 4)].map(coordinates);
         let stem = self.stroke("ring-stem", format!("M{from}L{to}"), "muted", 4);
         match home.is_some_and(|home| self.state.places[member].contains(&home)) {
@@ -522,7 +576,7 @@ impl Painter<'_> {
         }
 
         let radius = self.canvas.arrangement.font.label_font_size() * 105 / 100;
-        let at = polar(angle_of_place(self.ring, place), self.radius + radius);
+        let at = self.at(angle_of_place(self.ring, place), self.radius + radius);
         let (group, fill) = self.group_of("ring-pin", &holders);
         let circle = Circle::new().set("r", radius).set("fill", fill);
         let initials = holders.first().map_or("", |it| &members[*it].initials);
@@ -540,16 +594,20 @@ impl Painter<'_> {
     fn draw_direction(&self) -> Path {
         let radius = self.radius * HOLE * 72 / 10_000;
         // It stays above the middle, where the name of the role may be.
-        let (start, end) = (-TURN / 6, TURN / 6);
-        let barb = |percent| polar(end - TURN / 22, radius * percent / 100);
+        let (start, end) = (-TURN / 10, TURN / 10);
+        let back = self
+            .at(end, radius)
+            .towards(self.at(end - TURN / 22, radius), 14);
+        let barb = |side: i32| back.plus(point(2 * side, -7 * side));
         let [from, tip, outer, inner] = [
-            polar(start, radius),
-            polar(end, radius),
-            barb(116),
-            barb(82),
+            self.at(start, radius),
+            self.at(end, radius),
+            barb(1),
+            barb(-1),
         ]
         .map(coordinates);
-        let data = format!("M{from}A{radius} {radius} 0 0 1 {tip}M{outer}L{tip}L{inner}");
+        let wide = radius + self.stretch;
+        let data = format!("M{from}A{wide} {radius} 0 0 1 {tip}M{outer}L{tip}L{inner}");
         self.stroke("ring-direction", data, "line", 4)
     }
 }

@@ -151,6 +151,12 @@ impl<'a> Problem<'a> {
         gaps.max_by_key(rank).unwrap_or(0)
     }
 
+    /// Returns whether messages move between several actors on each side of the busiest gap.
+    pub fn has_crossing_routes(&self) -> bool {
+        let gap = self.busiest_gap();
+        self.plays() && gap > 0 && self.roles[gap - 1..=gap].iter().all(|it| it.count > 1)
+    }
+
     /// Returns whether messages move, so that they need the widest gap.
     pub fn plays(&self) -> bool {
         self.scene.play.is_some()
@@ -159,10 +165,12 @@ impl<'a> Problem<'a> {
     /// Returns whether the actors are peers that stand in a circle. With other roles, or with
     /// many lists or values to compare, they stand in a line.
     pub fn is_circle(&self) -> bool {
-        let has_rows = self.diagram.is_some_and(|it| it.role.is_some()) && !self.is_tall;
         let [role] = self.visible_roles()[..] else {
             return false;
         };
+        // On a phone, their lists are in a table, and many have no room for messages in a line.
+        let is_crowded = self.is_tall && role.count > 4 && !self.scene.options.is_exercise;
+        let has_rows = self.diagram.is_some_and(|it| it.role.is_some()) && !is_crowded;
         let values = &role.contents.values;
         let has_room_for_lists = role.count == 3 && !self.is_tall;
         role.has_peers
@@ -212,7 +220,9 @@ impl<'a> Attempt<'a> {
         });
         // Readers who choose among messages have to read them.
         let is_chosen = (scene.play.iter()).any(|it| it.drive.has_manual_delivery());
-        match self.spacing == Tight && !is_chosen {
+        // The table of an exercise matters more than the runs that explain it.
+        let is_aside = scene.options.is_exercise && self.problem.diagram.is_some();
+        match self.spacing == Tight && !is_chosen || is_aside {
             true => Size {
                 width: size.width * 2 / 3,
                 ..size
@@ -256,7 +266,8 @@ impl<'a> Attempt<'a> {
             return (0, Size::ZERO);
         };
         let title = Size {
-            width: measure::bold_text_width(&cluster.title, self.font.value_size),
+            width: measure::bold_text_width(&cluster.title, self.font.value_size)
+                + self.font.value_size,
             height: self.font.percent_of_value_size(190),
         };
         (self.font.percent_of_value_size(70), title)

@@ -224,7 +224,12 @@ impl BlockBuilder<'_> {
                 .collect(),
             name: Rect::from_centre(point(0, heading_y), self.name_size()),
             free_side,
-            gutter: self.gutter(self.message.width),
+            // The longest label of all is rare, and can be set a little smaller.
+            gutter: self.gutter(
+                self.message
+                    .width
+                    .min((self.message.width * 4 / 5).max(9 * self.font.value_size)),
+            ),
         }
     }
 
@@ -287,6 +292,14 @@ impl BlockBuilder<'_> {
     /// Returns whether no actors overlap, and a message can be seen between any two of them.
     fn has_room_in_circle(self, block: &Block) -> bool {
         let distance_min = 2 * shape_extent(self.radius) + self.message.height * 3 / 2 + CLEARANCE;
+        // Three have their values at the sides, which would push the lower two together.
+        let is_wide = self.role.count == 3 && self.spacing < Spacing::Tight;
+        let for_label = self
+            .message
+            .width
+            .clamp(4 * self.font.value_size, 6 * self.font.value_size);
+        let distance_min =
+            distance_min.max(i32::from(is_wide) * (self.radius * 7 / 2 + for_label * 2 / 3));
         block.actors.iter().enumerate().all(|(index, one)| {
             block.actors[..index].iter().all(|other| {
                 !one.rect().overlaps(other.rect(), ACTOR_GAP)

@@ -15,6 +15,8 @@ use crate::draw::layout::figure::{Figure, Placement, count_to_i32};
 const SPANS: [i32; 3] = [58, 76, 84];
 /// The weights with which the busiest gap and the others share that distance.
 const GAP_WEIGHTS: [i32; 2] = [5, 3];
+/// The narrowest gap in which routes that cross can be followed, in percent of the font size.
+const CROSSING_GAP: i32 = 1000;
 
 /// Returns the blocks and the area of the diagram, or `None` if they do not fit.
 pub(super) fn place(attempt: Attempt<'_>) -> Option<Placed> {
@@ -177,6 +179,10 @@ fn measure_widths(attempt: Attempt<'_>, blocks: &[Block]) -> (Vec<(i32, i32)>, V
         gaps[lane] = (gaps[lane] - (actors.left() - all.left())).max(0);
         gaps[lane + 1] = (gaps[lane + 1] - (all.right() - actors.right())).max(0);
     }
+    if attempt.spacing < Spacing::Tight && attempt.problem.has_crossing_routes() {
+        let gap = &mut gaps[attempt.problem.busiest_gap()];
+        *gap = attempt.font.percent_of_value_size(CROSSING_GAP).max(*gap);
+    }
     // The values of one lane must not seem to belong to the next.
     let roles = &attempt.problem.roles;
     for lane in (1..roles.len()).filter(|it| !roles[it - 1].is_hidden && !roles[*it].is_hidden) {
@@ -214,7 +220,8 @@ fn spread_horizontally(
     if spare < 0 {
         return None;
     }
-    let share = if gaps.iter().any(|it| *it > 0) {
+    // Arcs need no more than their gutter, but routes between lanes look better for being long.
+    let share = if problem.visible_roles().len() > 1 {
         spare * 3 / 5
     } else {
         spare
@@ -285,6 +292,12 @@ fn wish_for_wider_gaps(
     let busiest = usize::from(attempt.problem.plays()) * attempt.problem.busiest_gap();
     let n_gaps = count_to_i32(attempt.problem.visible_roles().len()) - 1;
     let span = SPANS[usize::try_from(n_gaps - 1).unwrap_or(0).min(2)] * attempt.frame.width / 100;
+    // Without routes, a wide gap would only be empty.
+    let span = if attempt.problem.pairs.is_empty() && n_gaps == 1 {
+        span * 2 / 3
+    } else {
+        span
+    };
     let total_weight =
         GAP_WEIGHTS[usize::from(busiest == 0)] + GAP_WEIGHTS[1] * (n_gaps - 1).max(0);
 

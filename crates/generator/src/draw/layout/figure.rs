@@ -171,7 +171,7 @@ impl FigureBuilder<'_> {
         let tag = state_tag::tag_rect(self.contents.tag_width, self.radius, self.font);
         match placement {
             _ if tag.width == 0 => (shape, None),
-            Placement::Row(side) if self.spacing == Spacing::Roomy => {
+            Placement::Row(side) if self.spacing <= Spacing::Roomy => {
                 let x = side * (extent + tag.width / 2 + self.radius / 8);
                 (shape.union(Rect { x, y: 0, ..tag }), Some(x))
             }
@@ -202,7 +202,7 @@ impl FigureBuilder<'_> {
         }
 
         // A header may reach over the edge of a shape, and a value under that of the role's name.
-        let is_roomy = self.spacing == Spacing::Roomy;
+        let is_roomy = self.spacing <= Spacing::Roomy;
         let [gap, header_gap] = self.spacing.column_gaps().map(em);
         let mut edge = tagged.map_or(self.extent(), |it| it.width - self.extent()) - gap / 2;
         let mut header_edge = self.name_width / 2;
@@ -248,10 +248,15 @@ impl FigureBuilder<'_> {
         let label_width = label_width.max().unwrap_or(0);
         // A number has room beside it for the one that it has replaced.
         let has_labels = label_width > 0 && placement != Placement::ListBeside(-1);
-        let room =
-            |it: &ValueSize| em(it.value) * if it.is_number && has_labels { 17 } else { 10 } / 10;
+        // Values share their middle. Rows of cells would push that far from the labels.
+        let shares_middle = |it: &&ValueSize| !it.is_list || label_width == 0;
+        let column = values.iter().filter(shares_middle).map(|it| it.value).max();
+        let indent =
+            |it: &ValueSize| em(column.filter(|_| shares_middle(&it)).unwrap_or(it.value)) / 2;
+        let room = |it: &ValueSize| {
+            indent(it) + em(it.value) * if it.is_number && has_labels { 12 } else { 5 } / 10
+        };
         let value_width = values.iter().map(room).max().unwrap_or(0);
-        let indent = |it: &ValueSize| if label_width > 0 { em(it.value) } else { value_width } / 2;
 
         let pitch = em(ROW_PITCH);
         let size = Size {

@@ -7,7 +7,7 @@ use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::layout::attempt::{Attempt, DiagramRequest, Placed, Problem};
 use crate::draw::layout::block::{Block, Formation, Role};
 use crate::draw::layout::route::Router;
-use crate::draw::layout::spacing::Spacing::{self, Normal, Roomy, Tight, Wrapped};
+use crate::draw::layout::spacing::Spacing::{self, Normal, Roomy, Spread, Tight, Wrapped};
 use crate::draw::layout::{bands, columns};
 use crate::draw::viewport::Viewport;
 use crate::scene::cast::Actor;
@@ -29,12 +29,14 @@ pub fn arrange(
     // with the room that the text leaves.
     let visible = problem.visible_roles();
     let is_small = visible.len() == 1 || visible.iter().all(|it| it.count < 3);
-    let sizes = &viewport.sizes[usize::from(!is_small)..];
-    let smallest = sizes[sizes.len() - 1];
-    let mut sizes: Vec<_> = (sizes.iter())
-        .flat_map(|size| [Roomy, Normal, Wrapped, Tight].map(|it| (*size, it)))
+    let may_spread = visible.len() == 1 && diagram.is_none();
+    let large = viewport.large_sizes.iter().filter(|_| is_small);
+    let smallest = viewport.sizes[viewport.sizes.len() - 1];
+    let mut sizes: Vec<_> = (large.chain(viewport.sizes))
+        .flat_map(|size| [Spread, Roomy, Normal, Wrapped, Tight].map(|it| (*size, it)))
+        .filter(|(_, spacing)| *spacing != Spread || may_spread)
         .filter(|(size, spacing)| match viewport.is_tall {
-            true => *spacing != Roomy,
+            true => *spacing > Roomy,
             false => {
                 *spacing < Wrapped
                     || size.0 <= WRAP_FONT_MAX && *spacing < Tight
@@ -201,11 +203,19 @@ impl Attempt<'_> {
         let bounds = blocks[first..=last].iter().map(Block::bounds_with_gutter);
         let inner = bounds.reduce(Rect::union)?;
         let (padding, title) = self.box_padding();
+        // The title is on the upper edge.
+        let above = title.height - self.font.value_size * 6 / 10;
+        // A box around everything lines up with the margins of the slide.
+        let across = if last - first + 1 == blocks.len() {
+            self.frame
+        } else {
+            inner
+        };
         Some(Rect {
-            y: inner.y + (padding - title.height) / 2,
-            width: inner.width.max(title.width) + 2 * padding,
-            height: inner.height + padding + title.height,
-            ..inner
+            x: across.x,
+            y: inner.y + (padding - above) / 2,
+            width: across.width.max(title.width) + 2 * padding,
+            height: inner.height + padding + above,
         })
     }
 }

@@ -57,6 +57,9 @@ impl Router<'_> {
 
     /// Each end is a lane, and the index of an actor in it.
     fn route_between_lanes(&self, from: (usize, usize), to: (usize, usize)) -> Vec<Point> {
+        if let Some(arch) = self.arch(&self.blocks[from.0..=to.0]) {
+            return arch;
+        }
         let anchor =
             |(lane, index): (usize, usize)| self.swap(self.blocks[lane].actors[index].anchor);
         let mut corners = self.way_out(from, 1, anchor(to));
@@ -83,6 +86,28 @@ impl Router<'_> {
         all.map(|it| self.swap(it)).collect()
     }
 
+    /// Returns the route from the first of some single actors to the last, above the others.
+    fn arch(&self, blocks: &[Block]) -> Option<Vec<Point>> {
+        let actors: Vec<&PlacedActor> = blocks.iter().flat_map(|it| &it.actors).collect();
+        let [first, second, .., last] = actors[..] else {
+            return None;
+        };
+        let is_level = |it: &&PlacedActor| it.card.is_shape && it.anchor.y == first.anchor.y;
+        if self.is_in_bands || actors.len() > blocks.len() || !actors.iter().all(is_level) {
+            return None;
+        }
+        let y = second.rect().top() - second.card.radius * 2 / 5;
+        let [start, end] = [(first, 10), (last, -10)].map(|(it, x)| port(it, point(x, -8)));
+        let [left, right] = [second, actors[actors.len() - 2]].map(|it| it.anchor.x);
+        let xs = [
+            (2 * start.x + left) / 3,
+            left,
+            right,
+            (2 * end.x + right) / 3,
+        ];
+        Some([&[start], &xs.map(|x| point(x, y))[..], &[end]].concat())
+    }
+
     /// Returns the points that lead from an actor past its own values, towards later lanes if
     /// `direction` is 1, or else towards earlier ones.
     fn way_out(&self, (lane, index): (usize, usize), direction: i32, target: Point) -> Vec<Point> {
@@ -107,8 +132,8 @@ impl Router<'_> {
             true => edge,
             false => self.swap(port(actor, towards)).x,
         };
-        // Routes to different actors end side by side, so that their arrowheads can be told apart.
-        let spread = actor.card.radius / 2;
+        // Routes fan out from one point, and end side by side, where arrowheads can be told apart.
+        let spread = i32::from(direction < 0) * actor.card.radius / 2;
         let y = anchor.y + ((target.y - anchor.y) / 7).clamp(-spread, spread);
         // A route that turns towards a list of values first gets past it.
         let reaches_list = !self.is_in_bands && target.y > anchor.y + actor.card.radius;
@@ -186,7 +211,7 @@ fn route_between_peers(block: &Block, first: usize, last: usize) -> Vec<Point> {
     let bounds = block.actor_bounds();
     let [(start, out), (end, back)] = [(a, b), (b, a)].map(|(own, other)| {
         // Shorter arcs leave more steeply, so that they stay inside the longer ones.
-        let steepness = 8 * (n_arcs - distance) / (n_arcs - 1).max(1) - 2;
+        let steepness = 6 * (n_arcs - distance) / (n_arcs - 1).max(1) - 4;
         let along = other.anchor.minus(own.anchor);
         let (x, y) = (along.x.signum() * steepness, along.y.signum() * steepness);
         let is_row = block.formation == Formation::Row;

@@ -3,6 +3,8 @@
 /// How much room the parts of a picture get, from the most to the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Spacing {
+    /// A single role spreads its columns across the picture.
+    Spread,
     /// Columns are far apart, with room for tags and replaced numbers between them.
     Roomy,
     /// Tags are below their shapes.
@@ -18,6 +20,7 @@ impl Spacing {
     /// which must not read as one phrase. Both are in percent of the font size.
     pub fn column_gaps(self) -> [i32; 2] {
         match self {
+            Spacing::Spread => [290, 290],
             Spacing::Roomy => [130, 130],
             Spacing::Normal | Spacing::Wrapped => [60, 85],
             Spacing::Tight => [40, 55],
@@ -27,7 +30,7 @@ impl Spacing {
     /// Returns the least distance between two lanes, in the same unit.
     pub fn lane_gap(self) -> i32 {
         match self {
-            Spacing::Roomy => 260,
+            Spacing::Spread | Spacing::Roomy => 260,
             Spacing::Normal | Spacing::Wrapped => 130,
             Spacing::Tight => 100,
         }

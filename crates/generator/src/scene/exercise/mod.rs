@@ -142,6 +142,13 @@ impl Problem {
         }
     }
 
+    /// Returns whether readers answer in the picture: in fields, or by picking actors.
+    pub fn is_answered_in_picture(&self, play: &Play) -> bool {
+        let members = self.members_in(play, &play.opening).unwrap_or_default();
+        matches!(self.question, Question::Value { .. })
+            || matches!(members.first(), Some(Some(Value::Actor(_))))
+    }
+
     /// Returns the member that each part of the question is about in a state. Without `for`, there
     /// is one part without a member. Returns `None` if they cannot be computed.
     pub fn members_in(&self, play: &Play, world: &World) -> Option<Vec<Option<Value>>> {

@@ -56,16 +56,7 @@ pub(crate) fn apply_emphasis_keys(scene: &mut Scene, raw: &RawScene, reader: &Re
         }
     }
 
-    let n_rows = [
-        !raw.guess.is_empty() || !raw.buttons.is_empty(),
-        !raw.numbers.is_empty(),
-    ];
     options.is_exercise = raw.exercise.is_some();
-    options.n_control_rows = match &raw.exercise {
-        // The fields for values are in the picture.
-        Some(exercise) => 1 + i32::from(exercise.value.is_none()),
-        None => n_rows.into_iter().map(i32::from).sum(),
-    };
     options.hidden_clicks = find_hidden_clicks(scene, raw, &options.hidden_roles);
     scene.options = options;
 

@@ -160,7 +160,20 @@ fn resolve_and_attach_play(
     }
     apply_emphasis_keys(scene, raw, reader);
     scene.exercise = (raw.exercise.as_ref()).and_then(|it| resolve_exercise(it, scene, reader));
+    scene.options.n_control_rows = count_control_rows(scene, raw);
     Some(())
+}
+
+/// Returns how many rows the answers and other controls of a scene take from its picture.
+fn count_control_rows(scene: &Scene, raw: &RawScene) -> i32 {
+    let Some(play) = &scene.play else { return 0 };
+    match &scene.exercise {
+        Some(exercise) => 2 - i32::from(exercise.problem.is_answered_in_picture(play)),
+        None => {
+            i32::from(!raw.guess.is_empty() || !raw.buttons.is_empty())
+                + i32::from(!raw.numbers.is_empty())
+        }
+    }
 }
 
 /// A sequence diagram shows values at its events, so none stand beside its actors. They are hidden
