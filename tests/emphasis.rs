@@ -87,7 +87,6 @@ fn a_hidden_role_has_neither_a_name_nor_values() {
 #[test]
 fn wrong_keys_say_what_to_do() {
     for (keys, message, remedy) in [
-        ("hide = [\"chair\"]", "readers must click", "`start`"),
         ("hide = [\"membr\"]", "no role `membr`", "`member`"),
         ("hide = [\"member\", \"chair\"]", "every role", "remove"),
         ("outline = [\"round\"]", "holds a set", "chair.votes"),
@@ -101,6 +100,51 @@ fn wrong_keys_say_what_to_do() {
         let error = error_for(keys);
         assert!(error.contains(message) && error.contains(remedy), "{error}");
     }
+}
+
+#[test]
+fn a_role_that_must_be_clicked_can_only_be_hidden_if_a_story_does_that() {
+    let scene = committee("hide = [\"chair\"]");
+    build_or_panic(&make_deck(COMMITTEE, &scene, ""));
+
+    let (without_story, _) = scene.split_once("story").expect("it has one");
+    let (site, messages) = try_build(&make_deck(COMMITTEE, without_story, ""));
+    assert!(
+        site.is_none() && messages.contains("readers must click"),
+        "{messages}"
+    );
+    assert!(messages.contains("`start`"), "{messages}");
+}
+
+/// Member 2 refuses here, and stands between the two that agree.
+#[test]
+fn the_label_of_an_outline_is_not_beside_an_outsider() {
+    let protocol = COMMITTEE.replace("member(3)", "member(2)");
+    let site = build_or_panic(&make_deck(
+        &protocol,
+        &committee("outline = [\"votes\"]"),
+        "",
+    ));
+    let html = page_html(&site, "print.html");
+    let (_, frame) = html
+        .rsplit_once("class=\"stage\"")
+        .expect("it has pictures");
+    let height_after = |mark: &str, nth: usize| -> i32 {
+        let rest = frame.split(mark).nth(nth).expect("it is drawn");
+        let place = rest.split("translate(").nth(1).expect("it has a place");
+        let y = place
+            .split([' ', ',', ')'])
+            .nth(1)
+            .expect("it has two numbers");
+        y.parse().expect("it is a whole number")
+    };
+    let label = height_after("set-label", 1);
+    // The first figure is the chair.
+    let distances = [2, 3, 4].map(|it| (height_after(" figure", it) - label).abs());
+    assert!(
+        distances[0].min(distances[2]) < distances[1],
+        "{distances:?}"
+    );
 }
 
 #[test]

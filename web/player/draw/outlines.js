@@ -20,6 +20,8 @@ import { move, shape } from "./shape.js";
 const [RADIUS, NECK] = [1.34, 0.3];
 /** The width of the edge of an outline. */
 const EDGE = 3;
+/** The room that the layout leaves around a member, in its radii, and the gap before a label. */
+const [EXTENT, LABEL_GAP] = [1.42, 8];
 
 /**
  * The outlines in a world: the sets of actors that are up, unless they are empty. If a role has
@@ -46,7 +48,9 @@ function findOutlines(scene, world, owners, figures) {
       const count = shown?.value.length ? pictured(scene, me, registers, register) : "";
       const name = [shown?.name || written, count].filter(Boolean).join(": ");
       const fresh = members.find((one) => outlines.every((it) => !it.members.includes(one)));
-      const [fill] = [me, isAlone && fresh].flatMap((it) =>
+      // Several sets of one owner cannot all have its colour.
+      const sources = isAlone && own.length > 1 ? [fresh, me] : [me, isAlone && fresh];
+      const [fill] = sources.flatMap((it) =>
         (it && figures[it.id].element.dataset.fill) || []);
       outlines.push({
         members,
@@ -91,24 +95,29 @@ function traceMembers(members, all, side, radius) {
   return [body, necks];
 }
 
-/** Points on the way from each shape to the next. @type {(centres: Box[]) => Box[]} */
-const jointsOf = (centres) => [0.5, 0.25, 0.75].flatMap((part) =>
-  centres.slice(1).map((to, nth) => {
-    const [x, y] = partWay([centres[nth].x, centres[nth].y], [to.x, to.y], part);
-    return { x, y, width: 0, height: 0 };
+/**
+ * Points on the way from each member to the next, if they are neighbours. Between others stands an
+ * actor that a label must not seem to be about.
+ * @type {(members: Actor[], picture: Picture) => Box[]}
+ */
+const jointsOf = (members, { badges }) => [0.5, 0.25, 0.75].flatMap((part) =>
+  members.slice(1).flatMap((me, nth) => {
+    const [from, to] = [members[nth], me].map(({ id }) => badges[id]);
+    const [x, y] = partWay([from.x, from.y], [to.x, to.y], part);
+    return Math.abs(me.number - members[nth].number) > 1 ? [] : { x, y, width: 0, height: 0 };
   }));
 
 /**
  * Moves a label beside some shapes, to the first place that is free. Returns that place.
  * It covers none of the `joints`, at which outlines lead from one member to the next.
- * @type {(label: SVGGraphicsElement, centres: Box[], joints: Box[], picture: Picture) => Box[]}
+ * @type {(label: SVGGraphicsElement, members: Actor[], joints: Box[], picture: Picture) => Box[]}
  */
-function placeLabel(label, centres, joints, picture) {
-  const radius = centres[0].width / 2;
+function placeLabel(label, members, joints, picture) {
+  const centres = members.map(({ id }) => picture.badges[id]);
   const [width, height] = [label.getBBox().width, picture.letter];
-  const reach = radius * RADIUS + picture.letter / 2;
+  const reach = (centres[0].width / 2) * EXTENT + LABEL_GAP;
   // Between two members, no route ends.
-  const origins = [...jointsOf(centres), ...centres];
+  const origins = [...jointsOf(members, picture), ...centres];
   /** @type {(sidesAt: (inwards: number) => number[][]) => Box[]} */
   const placesAt = (sidesAt) => origins.flatMap(({ x, y }) =>
     sidesAt(x < picture.frame.x ? 1 : -1).map(([right, down]) =>
@@ -140,16 +149,14 @@ export function outlinesOf([bands, labels], scene, figures) {
     const result = { ...picture, names: [...picture.names] };
     bands.replaceChildren();
     labels.replaceChildren();
-    const joints = outlines.flatMap(({ members }) =>
-      jointsOf(members.map(({ id }) => picture.badges[id])));
+    const joints = outlines.flatMap(({ members }) => jointsOf(members, picture));
     /** @type {(text: string, members: Actor[], role?: string, fill?: string) => void} */
     const addLabel = (text, members, role = "", fill = undefined) => {
       const label = shape("g", { class: `${role} set-label` });
       label.append(shape("text", { dy: ".35em" }, text));
       setData(label, "fill", fill);
       labels.append(label);
-      const centres = members.map(({ id }) => picture.badges[id]);
-      result.names.push(...placeLabel(label, centres, joints, result));
+      result.names.push(...placeLabel(label, members, joints, result));
     };
 
     const shared = scene.actors.filter((me) =>

@@ -261,7 +261,9 @@ export class Stage {
     const { travelMs } = this.#scene.constants;
     const causes = beat || still.matches ? sinceLastPause(recent, travelMs) : [];
     const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));
-    this.#arrivals = lastWave(causes, weigh, Number(hasSubject));
+    const isSeen = (/** @type {Happening} */ { envelope }) => [envelope?.from, envelope?.to]
+      .every((it) => !it || !this.#figures[it.id].element.matches(".offstage"));
+    this.#arrivals = lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
     emphasize(this.#svg, this.#figures, beat, this.#arrivals);
 
     for (const line of this.#lines) {

@@ -62,6 +62,12 @@ pub(super) fn draw_replaced_values(
         let shape = Size::square(card.radius * 2);
         taken.push(Rect::from_centre(arrangement.shape_centre(actor), shape));
         for (slot, (index, register)) in card.slots.iter().zip(scene.visible_registers(actor)) {
+            taken.extend(slot.name.map(|start| {
+                let height = font.label_font_size();
+                let width = measure::regular_text_width(&register.name, height);
+                let middle = centre.plus(start).plus(point(width / 2, 0));
+                Rect::from_centre(middle, Size { width, height })
+            }));
             // A value without a colour may be much narrower than its place.
             let is_bare = matches!(register.form, ValueForm::Text(_))
                 && scene

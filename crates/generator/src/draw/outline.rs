@@ -4,7 +4,9 @@
 //! its edge. Members that are not neighbours are joined by a thin neck.
 
 use crate::draw::arrangement::Arrangement;
+use crate::draw::connection::CLEARANCE;
 use crate::draw::geometry::{Point, Rect, Size, point};
+use crate::draw::layout::figure::OUTLINE_EXTENT;
 use crate::draw::look::RoleLooks;
 use crate::draw::measure;
 use crate::draw::message_placement::PlacementArea;
@@ -136,13 +138,15 @@ fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) ->
     (body, necks)
 }
 
-/// Returns points on the way from each member to the next.
+/// Returns points on the way from each member to the next, if they are neighbours.
 fn list_joints(members: &[Actor], arrangement: &Arrangement) -> Vec<Point> {
     let centre = |it| arrangement.shape_centre(it);
     let at = |quarters| {
-        members
+        // Between other members stands an actor that a label must not seem to be about.
+        let neighbours = members
             .windows(2)
-            .map(move |it| centre(it[0]).part_way(centre(it[1]), quarters, 4))
+            .filter(|it| it[0].number.abs_diff(it[1].number) == 1);
+        neighbours.map(move |it| centre(it[0]).part_way(centre(it[1]), quarters, 4))
     };
     [2, 1, 3].into_iter().flat_map(at).collect()
 }
@@ -161,7 +165,7 @@ fn place_label(
         width: measure::bold_text_width(text, font_size),
         height: font_size,
     };
-    let reach = arrangement.card(members[0]).radius * RADIUS / 100 + font_size / 2;
+    let reach = arrangement.card(members[0]).radius * OUTLINE_EXTENT / 100 + CLEARANCE + 1;
     // Between two members, no route ends.
     let mut origins = list_joints(members, arrangement);
     origins.extend(members.iter().map(|it| arrangement.shape_centre(*it)));

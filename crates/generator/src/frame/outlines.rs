@@ -18,7 +18,7 @@ pub struct Outline {
     pub members: Vec<Actor>,
     /// Whose set it is, and what it is called.
     pub label: String,
-    /// The colour of its owner, or else of the members of a single owner, unless an earlier outline
+    /// The colour of its owner, or that of the members of a single owner, unless an earlier outline
     /// has that.
     pub fill: Option<Fill>,
 }
@@ -32,6 +32,7 @@ pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> 
     for owner in play.cluster.actors().filter(|it| world.actors[*it].alive) {
         let role = play.cluster.role_of(owner);
         let own = scene.options.outlines.iter().filter(|it| it.0 == role);
+        let has_several = own.clone().count() > 1;
         let mut sets: Vec<_> = own
             .map(|(_, id)| {
                 (
@@ -61,10 +62,17 @@ pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> 
                 false => (scene.words).format_text("set_of", &[("who", &who), ("name", name)]),
             };
             let is_new = |actor: &&Actor| outlines.iter().all(|it| !it.members.contains(actor));
-            let fill = (play
+            let of_owner = play
                 .actor_id_to_cast_actor(&scene.cast, owner)
-                .and_then(fill_of))
-            .or_else(|| fill_of(*members.iter().find(is_new).filter(|_| is_alone)?));
+                .and_then(fill_of);
+            let member = members.iter().find(is_new).filter(|_| is_alone);
+            let of_members = member.and_then(|it| fill_of(*it));
+            // Several sets of one owner cannot all have its colour.
+            let fill = if has_several {
+                of_members.or(of_owner)
+            } else {
+                of_owner.or(of_members)
+            };
             let fill = fill.filter(|it| outlines.iter().all(|other| other.fill != Some(*it)));
             outlines.push(Outline {
                 members,

@@ -85,7 +85,7 @@ pub fn check_hidden_roles(
     for scene in scenes.filter(|it| reported.insert(&it.name)) {
         for span in &scene.options.hidden_clicks {
             let message = "readers must click this role, so it cannot be hidden";
-            let help = "remove it from `hide`, or let it act in `start`";
+            let help = "remove it from `hide`, or let it act in a `story` or in `start`";
             diagnostics.push(Diagnostic::error(span.clone(), message).help(help));
         }
     }

@@ -12,7 +12,7 @@ const ROW_PITCH: i32 = 152;
 /// The space around the centre of a shape, in percent of its radius. It includes its timer.
 const SHAPE_EXTENT: i32 = 114;
 /// The space around the centre of a shape that outlines may enclose, in the same unit.
-const OUTLINE_EXTENT: i32 = 142;
+pub const OUTLINE_EXTENT: i32 = 142;
 
 /// The measurements of what the actors of a role show, independent of the font size.
 #[derive(Clone, Debug)]

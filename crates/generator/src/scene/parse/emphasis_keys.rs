@@ -108,7 +108,9 @@ fn find_hidden_clicks(scene: &Scene, raw: &RawScene, hidden: &BTreeSet<usize>) -
     let able = play.cluster.actors().filter(|id| can_act(*id));
     let able = able.filter_map(|id| play.actor_id_to_cast_actor(&scene.cast, id));
     let able: BTreeSet<usize> = able.map(|it| it.role).collect();
-    let is_needed = raw.dare.is_some() || play.opening.flying.is_empty() && able.is_subset(hidden);
+    // A story makes the clicks for its readers.
+    let can_begin = !raw.story.is_empty() || !play.opening.flying.is_empty();
+    let is_needed = raw.dare.is_some() || !can_begin && able.is_subset(hidden);
 
     let is_able = |name: &&Spanned<String>| {
         (scene.cast.role_index(&name.value)).is_some_and(|role| able.contains(&role))
