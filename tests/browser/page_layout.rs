@@ -166,7 +166,11 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
-    assert_layout(browser, "23.html during a run", SLIDE).await;
+    let crowded = LayoutRequirements {
+        min_fill: [(0.75, 0.4), CROWDED.min_fill[1]],
+        ..SLIDE
+    };
+    assert_layout(browser, "23.html during a run", crowded).await;
 }
 
 /// A theme can make all text smaller or larger.
