@@ -199,9 +199,11 @@ pub async fn clicks_do_what_they_do_in_other_programs(browser: &mut Browser) {
     let talk = file_url(&watched.folder.path().join("dist"), "present.html");
     browser.open(&format!("{talk}#2.html")).await;
     let beat = "JSON.parse(sessionStorage['synod-shown'])['2.html']";
-    browser
-        .wait_for("document.activeElement.id === 'slide'")
-        .await;
+    let frame = browser.find_element("#slide").await;
+    frame.enter_frame().await.expect("the frame has a page");
+    browser.wait_for_slide(2).await;
+    let left = browser.client.enter_parent_frame().await;
+    left.expect("there is a page around it");
     browser.click("#slide").await;
     browser.wait_for(&format!("{beat} === '#beat=1'")).await;
 }
