@@ -33,8 +33,7 @@ const SLIDES = [
 
 /** @param {Page} page */
 async function answerWrongly(page) {
-  const options = page.locator(".guess");
-  for (const name of ["server 1", "server 3", "server 5"]) await options.getByText(name).click();
+  for (const nth of [0, 2, 4]) await page.locator(".overlay .sign").nth(nth).click();
   await page.getByRole("button", { name: "Check" }).click();
 }
 
