@@ -158,6 +158,24 @@ pub async fn long_caption_never_covers_the_picture(browser: &mut Browser) {
     }
 }
 
+/// On a tablet, the only free place for the label is above the next acceptor, so it is left out.
+pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browser) {
+    let are_in_line = "[...document.querySelectorAll('.set-label')]
+        .filter((it) => it.textContent === 'in both')
+        .map((it) => [it, document.querySelector('.overlap')].map((it) => it.getBoundingClientRect()))
+        .map(([a, b]) => (a.left < b.right && b.left < a.right) || (a.top < b.bottom && b.top < a.bottom))";
+    for (width, height, expected) in [(1280, 720, json!([true])), (820, 1180, json!([]))] {
+        browser.set_viewport(width, height).await;
+        browser.open("about:blank").await;
+        let slide = slide_url(browser.shipped_deck_dir(), 22);
+        browser.open(&format!("{slide}#beat=3")).await;
+        browser
+            .wait_for("!!document.querySelector('.overlap')")
+            .await;
+        assert_eq!(browser.eval(are_in_line).await, expected, "at {width}");
+    }
+}
+
 async fn open(browser: &Browser, state: u32) {
     open_slide(browser, state, "").await;
     browser.stop_clock().await;

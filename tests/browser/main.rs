@@ -367,6 +367,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     changes::step_list_warns_about_a_changed_rule,
     changes::dare_offers_to_remove_only_lines,
     free_play::long_caption_never_covers_the_picture,
+    free_play::label_of_an_overlap_is_never_above_a_neighbour,
     keys::swipes_go_forward_and_back,
     pointer::finger_draws_and_does_not_swipe,
     imported::room_is_shared_as_the_author_asks,

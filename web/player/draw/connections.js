@@ -177,7 +177,7 @@ export function lineBetween(picture, from, to, width) {
   let corners = there?.corners ?? back?.corners.toReversed() ?? centres;
   if (from === to) corners = cutCorners(routeSelfLoop(picture, cards[from.id], width));
   else if ((there ?? back)?.isExtra) {
-    // If a message may be part of a broadcast, only the way back gives way.
+    // If a message may be part of a broadcast, only the way back bends.
     const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
     if (!fansOut || back) corners = bow(corners, picture.letter * (fansOut ? 1.4 : 1));
   }

@@ -126,7 +126,8 @@ function placeLabel(label, members, joints, picture) {
   const place = [
     ...placesAt(() => [[0, 1], [0, -1]]),
     ...placesAt((inwards) => [[inwards, 0], [-inwards, 0]]),
-    ...placesAt((inwards) => [[-inwards, -1], [inwards, -1]]),
+    // Diagonally from a single shape, a label would seem to be about its neighbour.
+    ...placesAt((inwards) => (members.length > 1 ? [[-inwards, -1], [inwards, -1]] : [])),
   ].find((box) =>
     isUnobstructed(picture, box) && !joints.some((it) => overlaps(it, box, reach - 1)));
   if (place) move(label, place.x, place.y);

@@ -254,11 +254,11 @@ export class Stage {
       return isNew ? [...figure.labels.values()] : [];
     });
 
-    // In free play, they would be a trace of everything, unless nothing moves.
     const nth = this.#scene.stories[0]?.[2].findIndex((it) => it === beat) ?? -1;
     const sentence = find("#told")?.children[nth]?.textContent ?? "";
     const weigh = (/** @type {Happening} */ event) => this.#weigh(event, sentence, beat);
     const { travelMs } = this.#scene.constants;
+    // In free play, arrows would be a trace of everything, unless nothing moves.
     const causes = beat || still.matches ? sinceLastPause(recent, travelMs) : [];
     const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));
     const isSeen = (/** @type {Happening} */ { envelope }) => [envelope?.from, envelope?.to]

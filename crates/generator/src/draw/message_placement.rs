@@ -305,7 +305,7 @@ impl PlacementArea<'_> {
             corners = cut_corners(&self.route_self_loop(a, message_width));
         } else if route.is_some_and(|it| !it.is_drawn) {
             // A request and its reply bow apart. If one may be part of a broadcast, only the way
-            // back gives way, so that the copies fan out evenly.
+            // back bends, so that the copies fan out evenly.
             let has_peer = |it: Actor| {
                 arrangement
                     .actor_rects

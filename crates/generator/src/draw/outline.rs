@@ -186,9 +186,9 @@ fn place_label(
         let mut points = joints.iter().map(|it| Rect::from_centre(*it, Size::ZERO));
         points.any(|it| it.overlaps(place, reach - 2))
     };
-    let mut places = vertical
-        .chain(at_sides([(1, 0), (-1, 0)]))
-        .chain(at_sides([(-1, -1), (1, -1)]));
+    // Diagonally from a single shape, a label would seem to be about its neighbour.
+    let diagonal = at_sides([(-1, -1), (1, -1)]).filter(|_| members.len() > 1);
+    let mut places = vertical.chain(at_sides([(1, 0), (-1, 0)])).chain(diagonal);
     let place = places.find(|it| space.is_unobstructed(*it) && !is_on_outline(*it))?;
     space.names.push(place);
     let text = Text::new(text).set("dy", ".35em");

@@ -631,14 +631,19 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
             .connections
             .iter()
             .any(|it| it.corners.len() > 2);
-    let has_axis = scene
+    let has_own_layout = scene
         .diagram
         .as_ref()
         .is_some_and(|it| matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_)));
     // On a phone, the values of peers are inside their circle.
     let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
     let (n_max, n_passing_max) = OPEN_ROUTES_MAX;
-    if has_arcs || crosses_values || has_axis || ends.len() > n_max || n_passing > n_passing_max {
+    if has_arcs
+        || crosses_values
+        || has_own_layout
+        || ends.len() > n_max
+        || n_passing > n_passing_max
+    {
         ends.clear();
     }
     ends
