@@ -31,6 +31,8 @@ export class Exercise {
   #playback;
   #updateControls = () => {};
   #options = make("div", { class: "guess", role: "group", "aria-labelledby": "ask" });
+  /** A wide slide has the question in the place of its headline. */
+  #headline = make("p", { class: "question", "aria-hidden": "true" });
   #count = make("span", { class: "count" });
   #buttons = {
     check: this.#makeButton(() => this.#submit()),
@@ -44,6 +46,7 @@ export class Exercise {
     const actions = make("div", { class: "actions" }, this.#count, ...Object.values(this.#buttons));
     find(".exercise").append(make("div", { class: "row" }, this.#options, actions));
     find(".exercise > .ask").id = "ask";
+    find("main > h1")?.after(this.#headline);
     this.#buttons.another.textContent = word("exercise_another");
 
     Object.assign(WITHIN, { next: () => this.#move(1), prev: () => this.#move(-1) });
@@ -80,6 +83,7 @@ export class Exercise {
     this.focus = Math.min(Math.max(Number(focus), 1), parts.length) - 1;
     this.#options.dataset.kind = this.#variant().kind;
     find("#ask").replaceChildren(...copyOf(this.#variant().ask));
+    this.#headline.replaceChildren(...copyOf(this.#variant().ask));
     find("#picture").textContent = this.#variant().described;
     this.#watch(this.isChecked && rest.includes("/watch"), isShared);
   }

@@ -329,7 +329,14 @@ impl Names {
             Registers => entries(actor, lines("log empty")),
             Messages => lines(&format!("{actor} > server 1: hello")),
             Channels => lines("client server"),
-            Cluster => fields([("title", text("")), ("roles", toggles(&self.cast))]),
+            Cluster if has_protocol => {
+                fields([("title", text("")), ("roles", toggles(&self.cast))])
+            }
+            Cluster => fields([
+                ("title", text("")),
+                ("roles", toggles(&self.cast)),
+                ("actors", toggles(&self.actors)),
+            ]),
             Picture => choice(["lines", "cards", "shapes"]),
             Show | Values if has_protocol => toggles(registers()),
             Fill if has_protocol => {

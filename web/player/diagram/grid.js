@@ -14,11 +14,13 @@
  * @property {number | null} coloured the column that has the colours of the entries
  * @property {[register: number, name: string][]} pointers
  * @property {string} title
+ * @property {string | null} numberName that of the first field, if entries may be pairs
  * @property {string[]} fills the colours of the numbers from 1 on
  *
  * @typedef {object} Cell
  * @property {"final" | "provisional" | "vacant" | "earlier"} kind
  * @property {string} text
+ * @property {string[]} [lines] the same for a cell that has two
  * @property {string} [fill]
  *
  * @typedef {object} Row
@@ -31,7 +33,7 @@ const VACANT = { kind: "vacant", text: "" };
 /** The longest step of a run that counts as playing, not as a jump, in milliseconds. */
 const STEP_MS_MAX = 500;
 /** The gap between the last entry and its note, in units. */
-const NOTE_GAP = 9;
+const NOTE_GAP = 12;
 
 /** @type {(parent: Element, selector: string) => Element[]} */
 const all = (parent, selector) => [...parent.querySelectorAll(selector)];
@@ -70,13 +72,15 @@ function readEntries(settings, tools, me, { alive, registers }) {
     const value = replacement ?? list[at] ?? null;
     if (value === null) return undefined;
 
-    const { field } = settings;
+    const { field, numberName } = settings;
     const key = value.isRecord && field !== null && field < value.length ? value[field] : value;
     const number = key?.number ?? key;
     const wordFill = tools.palette.fillOfText(textOf(tools, key));
     return {
       kind: replacement !== null || at < nSolid ? "final" : "provisional",
       text: textOf(tools, value),
+      lines: value.isRecord && numberName && typeof value[0] === "number"
+        ? [textOf(tools, value[1]), `${numberName} ${value[0]}`] : undefined,
       fill: typeof number === "number" ? fillOfNumber(settings, number) : wordFill,
     };
   });
@@ -152,11 +156,13 @@ function drawCells(element, { entries, pointedAt }, first, swells) {
     const isSign = !position && first > 1;
     const nHidden = Math.min(entries.length, index);
     /** @type {Cell} */
-    const { kind, text, fill } = isSign
+    const { kind, text, lines = [text, ""], fill } = isSign
       ? { kind: "earlier", text: nHidden ? `+${nHidden}` : "" }
       : entries[index - 1] ?? VACANT;
 
-    const isNew = write(box, text, fill);
+    const [detail] = all(box, ".detail");
+    const isNew = write(box, detail ? lines[0] : text, fill);
+    if (detail && detail.textContent !== lines[1]) detail.textContent = lines[1];
     if (isNew || !box.classList.contains(kind)) {
       box.setAttribute("class", `entry ${kind}${swells && isNew && text ? " arriving" : ""}`);
     }
@@ -197,12 +203,20 @@ function drawLostEntries(row, now, before, first) {
     const [old, entry] = [before, now].map((it) => it[first + position - 1]);
     // An entry that has become final may be written in another way.
     if (!old || old.text === entry?.text || (old.fill && old.fill === entry?.fill)) return;
-    const copy = /** @type {Element} */ (text.cloneNode());
+    const [x, top] = [text.getAttribute("x"), rect.getAttribute("y")].map(Number);
+    const [group, chip, copy] = ["g", "rect", "text"]
+      .map((name) => document.createElementNS(`${rect.namespaceURI}`, name));
+    const width = 14 * (old.text.length + 1);
+    const place = { x: -width / 2, y: -14, width, height: 28, rx: 8 };
+    for (const [name, value] of Object.entries(place)) chip.setAttribute(name, `${value}`);
     copy.textContent = old.text;
-    copy.setAttribute("class", "was");
-    if (entry) copy.setAttribute("y", `${Number(rect.getAttribute("y")) - 14}`);
-    copy.toggleAttribute("data-above", !!entry);
-    row.append(copy);
+    copy.setAttribute("dy", ".35em");
+    group.setAttribute("class", "was");
+    group.setAttribute("transform", `translate(${x} ${entry ? top - 11 : 0})`);
+    group.toggleAttribute("data-above", !!entry);
+    setAttribute(group, "data-fill", old.fill);
+    group.append(chip, copy);
+    row.append(group);
   });
 }
 

@@ -100,7 +100,10 @@ function bracketsBeside(ends, across, letter) {
   /** @type {(out: number, at: number) => Point} */
   const point = (out, at) => (across === "x" ? [out, at] : [at, out]);
 
-  return [1, -1].flatMap((sign) => [1, 0.5].map((depth) => {
+  // Beside other values, a bracket would seem to blame those.
+  const isAtShapes = ends.every(({ shape, value }) => value === shape);
+  const side = isAtShapes && ends[0].area[across] > ends[0].shape[across] + 1 ? -1 : 1;
+  return [side, -side].flatMap((sign) => [1, 0.5].map((depth) => {
     /** @param {Box} box */
     const edgeOf = (box) => sign * box[across] + box[size] / 2 + 4;
     const edge = Math.max(...ends.map(({ area }) => edgeOf(area)));
@@ -167,7 +170,9 @@ export function chooseJoint(ends, { shapes, values, names, frame, letter }) {
 
   const costs = joints.map((joint) => {
     const sign = boxOfSign(joint, letter);
-    const isInside = Math.abs(sign.x - frame.x) <= (frame.width - sign.width) / 2 + 2 &&
+    // A slide has a wide margin, but a phone has not.
+    const margin = frame.width > 2 * frame.height ? sign.width : 2;
+    const isInside = Math.abs(sign.x - frame.x) <= (frame.width - sign.width) / 2 + margin &&
       Math.abs(sign.y - frame.y) <= (frame.height - sign.height) / 2 + 2;
     const points = joint.lines.flatMap(pointsOn);
     const crossed = obstacles.filter((box) => points.some((point) => overlaps(box, point, -3)));
@@ -208,7 +213,9 @@ export function jointOf(layer, figures) {
         blame.read.some(([actor, at]) => actor === me && at === register));
       return { area, shape, value: picture.values[me.id][slot] ?? shape };
     });
-    const joint = ends.length > 1
+    // Lines to many actors of several roles would cross everything. Their values are marked anyway.
+    const isScattered = ends.length > 2 && blame.who.some(({ role }) => role !== blame.who[0].role);
+    const joint = ends.length > 1 && !isScattered
       ? chooseJoint(ends, picture) : signOn(ends[0].shape, picture.letter);
 
     const sign = shape("g", {});

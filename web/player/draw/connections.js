@@ -19,6 +19,7 @@
  *
  * @typedef {object} Picture
  * @property {Box[]} cards the card of each actor
+ * @property {Box[]} [occupied] the parts of them that messages must not cover, if not all
  * @property {boolean} hasShapes whether actors are drawn as shapes
  * @property {Box[]} shapes the shape of each actor
  * @property {Box[]} badges the square around the circle of each shape, whatever its form
@@ -61,10 +62,10 @@ export const overlaps = (a, b, air) =>
  * and from the names of roles.
  * @type {(picture: Picture, box: Box) => boolean}
  */
-export const isUnobstructed = ({ cards, names, frame }, box) =>
+export const isUnobstructed = ({ cards, occupied = cards, names, frame }, box) =>
   Math.abs(box.x - frame.x) <= (frame.width - box.width) / 2 + 1 &&
   Math.abs(box.y - frame.y) <= (frame.height - box.height) / 2 + 1 &&
-  !cards.some((card) => overlaps(card, box, CLEARANCE)) &&
+  !occupied.some((card) => overlaps(card, box, CLEARANCE)) &&
   !names.some((name) => overlaps(name, box, 2));
 
 /**
@@ -98,6 +99,20 @@ function spaceAround({ parentElement }, own, scale) {
 }
 
 /**
+ * The parts of an actor that messages must not cover. Above a list, they may come up to the shape.
+ * @type {(card: Box, badge: Box, values: Box[]) => Box[]}
+ */
+function occupiedParts(card, badge, values) {
+  const edge = badge.y + badge.height / 2;
+  if (!values.length || values.some(({ y }) => y <= edge)) return [card];
+  const [top, bottom] = [card.y - card.height / 2, card.y + card.height / 2];
+  return [
+    { ...badge, y: (top + edge) / 2, height: edge - top },
+    { ...card, y: (edge + bottom) / 2, height: bottom - edge },
+  ];
+}
+
+/**
  * Measures the picture, which is arranged differently on a phone and beside an open panel.
  * @param {SVGSVGElement} svg
  * @param {SVGGraphicsElement[]} figures
@@ -128,20 +143,26 @@ export function measure(svg, figures, layer) {
   const diagram = findAll("[data-diagram]", svg).find(({ parentNode }) => isDrawn(parentNode));
 
   const size = parseFloat(getComputedStyle(layer).fontSize);
+  const cards = figures.map((figure) => boxOf(figure.querySelector(".panel, .area, .badge")));
+  const values = figures.map((figure) => findAll(".value", figure).map(boxOf));
+  const badges = figures.map((figure) => {
+    const badge = /** @type {SVGGraphicsElement} */ (figure.querySelector(".badge"));
+    const { a, e, f } = home.multiply(/** @type {DOMMatrix} */ (badge.getScreenCTM()));
+    return { x: e, y: f, width: 2 * BADGE_RADIUS * a, height: 2 * BADGE_RADIUS * a };
+  });
+  const hasShapes = !!svg.querySelector(".shapes");
+  const isSplit = hasShapes && !background.matches(".tall");
   return {
-    cards: figures.map((figure) => boxOf(figure.querySelector(".panel, .area, .badge"))),
-    hasShapes: !!svg.querySelector(".shapes"),
+    cards,
+    occupied: cards.flatMap((it, id) => (isSplit ? occupiedParts(it, badges[id], values[id]) : it)),
+    hasShapes,
     shapes: figures.map((figure) => boxOf(figure.querySelector(".shape"))),
-    badges: figures.map((figure) => {
-      const badge = /** @type {SVGGraphicsElement} */ (figure.querySelector(".badge"));
-      const { a, e, f } = home.multiply(/** @type {DOMMatrix} */ (badge.getScreenCTM()));
-      return { x: e, y: f, width: 2 * BADGE_RADIUS * a, height: 2 * BADGE_RADIUS * a };
-    }),
+    badges,
     areSolid: figures.map((figure) => figure.matches(".solid")),
     areHidden: figures.map((figure) => figure.matches(".offstage")),
     havePeers: figures.map((figure) =>
       figures.some((it) => it !== figure && it.dataset.role === figure.dataset.role)),
-    values: figures.map((figure) => findAll(".value", figure).map(boxOf)),
+    values,
     labels: findAll(".label", svg).filter(isDrawn).map(boxOf),
     diagram,
     // A fifth of a text's box is empty space above the letters, and another fifth is below them.

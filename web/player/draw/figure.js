@@ -70,6 +70,11 @@ export class Figure {
       this.labels.set(me.registers.findIndex(({ name }) => name === label.dataset.register), label);
     }
 
+    // A ring alone does not say that it is for clicking. A badge has the radius 30.
+    const sign = shape("g", { class: "go", transform: "translate(24 23)" });
+    sign.append(shape("circle", { r: 10.5 }), shape("path", { d: "M-3-5v10l8.5-5z" }));
+    find(".badge", this.element).append(sign);
+
     const touch = shape("circle", { r: 22, class: "touch" });
     const panel = shape("circle", { r: 13, class: "panel" });
     this.button.append(touch, panel, shape("text", { dy: ".35em" }, "⋯"));

@@ -103,8 +103,12 @@ function traceMembers(members, all, side, radius) {
 const jointsOf = (members, { badges }) => [0.5, 0.25, 0.75].flatMap((part) =>
   members.slice(1).flatMap((me, nth) => {
     const [from, to] = [members[nth], me].map(({ id }) => badges[id]);
-    const [x, y] = partWay([from.x, from.y], [to.x, to.y], part);
-    return Math.abs(me.number - members[nth].number) > 1 ? [] : { x, y, width: 0, height: 0 };
+    const at = (/** @type {number} */ share) => partWay([from.x, from.y], [to.x, to.y], share);
+    const distanceOf = (/** @type {Box} */ it) => Math.hypot(it.x - at(0.5)[0], it.y - at(0.5)[1]);
+    const [x, y] = at(part);
+    const others = badges.slice(...[members[nth].id, me.id].sort((a, b) => a - b));
+    const areApart = others.some((it) => distanceOf(it) + 2 < distanceOf(from));
+    return areApart ? [] : { x, y, width: 0, height: 0 };
   }));
 
 /**
@@ -122,8 +126,12 @@ function placeLabel(label, members, joints, picture) {
   const placesAt = (sidesAt) => origins.flatMap(({ x, y }) =>
     sidesAt(x < picture.frame.x ? 1 : -1).map(([right, down]) =>
       ({ x: x + right * (reach + width / 2), y: y + down * (reach + height / 2), width, height })));
-  // Messages come from the sides, so below or above it is less in their way.
+  const side = Math.sign(Math.round(picture.cards[members[0].id].x - centres[0].x));
   const place = [
+    // Between the rows of a lane, no message is in the way.
+    ...jointsOf(side ? members : [], picture)
+      .map(({ x, y }) => ({ x: x + side * (reach + width / 2), y, width, height })),
+    // Messages come from the sides, so below or above it is less in their way.
     ...placesAt(() => [[0, 1], [0, -1]]),
     ...placesAt((inwards) => [[inwards, 0], [-inwards, 0]]),
     // Diagonally from a single shape, a label would seem to be about its neighbour.
@@ -160,8 +168,10 @@ export function outlinesOf([bands, labels], scene, figures) {
       result.names.push(...placeLabel(label, members, joints, result));
     };
 
-    const shared = scene.actors.filter((me) =>
-      outlines.filter(({ members }) => members.includes(me)).length > 1);
+    // Equal sets have one outline, and so no overlap to point out.
+    const shared = scene.actors.filter((me) => new Set(outlines
+      .filter(({ members }) => members.includes(me))
+      .map(({ members }) => members.map(({ id }) => id).join())).size > 1);
     for (const { members, label, fill } of outlines) {
       const { id, role } = members[0];
       const all = scene.actors.filter((it) => it.role === role).map((it) => picture.badges[it.id]);

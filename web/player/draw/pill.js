@@ -19,19 +19,23 @@ const WRAP_CHARS_MIN = 12;
 const SQUARE = /[\u3041-\u9fff]/g;
 
 /**
- * Splits a text into lines, which are written in the same direction: near its middle if it may have
- * two.
+ * Splits a text into lines, which are written in the same direction. If it may have two, it breaks
+ * after a colon, or else near its middle.
  * @type {(text: string, count: number) => string[]}
  */
 function wrapMessageText(text, count) {
   /** @param {string} part */
   const length = (part) => [...part.replace(SQUARE, "##")].length;
-  const breaks = [...text.matchAll(/ |(?!^)[\u3041-\u9fff]/g)].map(({ index }) => index);
+  const breaks = [...text.matchAll(/ |(?!^)[\u3041-\u9fff]/g)].map(({ index }) => index)
+    // A number alone on its line would lose its meaning.
+    .filter((at) => length(text.slice(at).trimStart()) > 2);
+  const afterColons = breaks.filter((at) => text[at - 1] === ":");
   if (count < 2 || length(text) < WRAP_CHARS_MIN || !breaks.length) return [text];
 
   /** @param {number} at */
   const longest = (at) => Math.max(length(text.slice(0, at)), length(text.slice(at).trimStart()));
-  const at = breaks.reduce((best, other) => (longest(other) < longest(best) ? other : best));
+  const at = (afterColons.length ? afterColons : breaks)
+    .reduce((best, other) => (longest(other) < longest(best) ? other : best));
   // The second line may begin with a foreign word.
   const mark = /^\P{L}*[\u0590-\u08ff]/u.test(text) ? "\u200f" : "";
   // A space without width keeps the words apart for whatever reads the text, and moves nothing.

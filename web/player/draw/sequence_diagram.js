@@ -20,8 +20,8 @@ const JITTER_PERCENT = [0, 20, 5, 25];
 const LABEL_POSITIONS = [35, 45, 27, 55, 65, 20, 75];
 const VALUE_SEPARATOR = " · ";
 const LABEL_MARGIN_DIVISOR = 5;
-const EVENT_RADIUS = 7;
-const ARROWHEAD_SIZE = [18, 7];
+const EVENT_RADIUS = 9;
+const ARROWHEAD_SIZE = [22, 9];
 const CROSS_ARM = 9;
 
 /**

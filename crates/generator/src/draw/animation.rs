@@ -350,7 +350,8 @@ impl<'a> AnimatedStory<'a> {
             ..
         } = self;
 
-        let mut world = stage::root_group(arrangement).add(
+        let panels = emphasis::draw_panels(arrangement).into_iter();
+        let mut world = panels.fold(stage::root_group(arrangement), Group::add).add(
             stage::draw_cluster_box_and_connections(&snapshots[0].1, arrangement, false),
         );
 

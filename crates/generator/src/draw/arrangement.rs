@@ -1,7 +1,7 @@
 //! The result of the layout: the position of everything in a picture, which all drawing uses.
 
 use crate::draw::card::{self, Card, FontMetrics};
-use crate::draw::geometry::{Point, Rect, Size};
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 
@@ -37,6 +37,8 @@ pub struct Arrangement {
 /// The positions of the parts that only shapes have.
 #[derive(Clone, Debug, Default)]
 pub struct ShapeLayout {
+    /// The quiet panels behind lanes, or else behind actors that have values.
+    pub panels: Vec<Rect>,
     /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
     pub rows: BTreeMap<Actor, Rect>,
     /// The bounding boxes of the headers, by role and by position among its visible registers.
@@ -58,6 +60,24 @@ impl Arrangement {
         self.actor_rects[&actor]
             .centre()
             .plus(self.card(actor).badge)
+    }
+
+    /// Returns the areas of an actor that messages must not cover. Above a list, they may come up to
+    /// the shape.
+    pub fn occupied_rects(&self, actor: Actor) -> Vec<Rect> {
+        let (all, card) = (self.actor_rects[&actor], self.card(actor));
+        let shape = self.shape_centre(actor);
+        if !card.has_list_below() || self.is_tall {
+            return vec![all];
+        }
+        let corner = point(shape.x + card.radius, shape.y + card.radius);
+        vec![
+            Rect::from_corners(point(shape.x - card.radius, all.top()), corner),
+            Rect::from_corners(
+                point(all.left(), corner.y),
+                point(all.right(), all.bottom()),
+            ),
+        ]
     }
 
     /// Returns the bounding box of an actor without its speech bubble.

@@ -33,6 +33,15 @@ pub(super) fn draw_blame(scene: &Scene, blame: &Blame, space: &PlacementArea<'_>
 
     let joint = match rings[..] {
         [ring] => place_sign_on_ring(ring, arrangement),
+        // Lines to many actors of several roles would cross everything.
+        [ring, _, _, ..]
+            if blame
+                .actors
+                .iter()
+                .any(|it| it.role != blame.actors[0].role) =>
+        {
+            place_sign_on_ring(ring, arrangement)
+        }
         _ => choose_joint(scene, blame, &rings, space),
     };
     let lines = joint.lines.iter();
@@ -120,7 +129,7 @@ fn choose_joint(scene: &Scene, blame: &Blame, rings: &[Rect], space: &PlacementA
 
     // In a circle there is room towards its centre. Elsewhere it may be on any side.
     let middle = mean_centre(rings);
-    let centre = mean_centre(&space.actors);
+    let centre = mean_centre(&Vec::from_iter(arrangement.actor_rects.values().copied()));
     let inwards = (0..4).map(|it| middle.towards(centre, middle.distance_to(centre) * it / 3));
     let around = [2 * gap, 4 * gap].into_iter().flat_map(|far| {
         [(0, far), (0, -far), (far, 0), (-far, 0)].map(|(x, y)| point(middle.x + x, middle.y + y))

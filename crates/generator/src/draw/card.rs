@@ -114,6 +114,12 @@ pub struct RegisterSlot {
 }
 
 impl Card {
+    /// Returns whether it is a shape whose values are all below it.
+    pub fn has_list_below(&self) -> bool {
+        let is_below = |it: &RegisterSlot| it.value.y > self.badge.y + self.radius;
+        self.is_shape && !self.slots.is_empty() && self.slots.iter().all(is_below)
+    }
+
     /// The full size.
     #[inline]
     pub fn size(&self) -> Size {

@@ -85,7 +85,7 @@ pub fn curve_path_data(corners: &[Point]) -> String {
     path
 }
 
-/// Breaks the text of a message into at most two lines, as near to its middle as it can: at a
+/// Breaks the text of a message into at most two lines, after a colon or else near its middle: at a
 /// space, or before a Chinese or Japanese letter. `web/player/draw/pill.js` does the same.
 pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
     let is_square = |it: char| ('\u{3041}'..='\u{9FFF}').contains(&it);
@@ -93,7 +93,13 @@ pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
     let breaks = (text.char_indices().skip(1)).filter(|(_, it)| *it == ' ' || is_square(*it));
     let halves =
         breaks.map(|(offset, _)| (&text[..offset], text[offset..].trim_start_matches(' ')));
-    match halves.min_by_key(|(first, second)| usize::max(length(first), length(second))) {
+    // A number alone on its line would lose its meaning.
+    let halves = halves.filter(|(_, second)| length(second) > 2);
+    let cost = |(first, second): &(&str, &str)| {
+        let longest = usize::max(length(first), length(second));
+        (!first.ends_with(':'), longest)
+    };
+    match halves.min_by_key(cost) {
         Some((first, second)) if lines_max > 1 && length(text) >= WRAP_CHARS_MIN => {
             // The second line may begin with a foreign word. If the text is in a right-to-left
             // script (U+0590 to U+08FF), a right-to-left mark keeps its direction.
@@ -140,8 +146,8 @@ mod tests {
 
     #[test]
     fn a_message_wraps_in_any_script() {
-        assert_eq!(wrap_message_text("accept 1: add", 2), ["accept", "1: add"]);
+        assert_eq!(wrap_message_text("accept 1: add", 2), ["accept 1:", "add"]);
         assert_eq!(wrap_message_text("请求投票任期", 2), ["请求投", "票任期"]);
-        assert_eq!(wrap_message_text("vote 1", 2), ["vote 1"]);
+        assert_eq!(wrap_message_text("RequestVote 1", 2), ["RequestVote 1"]);
     }
 }

@@ -14,10 +14,18 @@ use crate::scene::cast::Actor;
 use crate::scene::{Scene, ValueForm};
 use svg::node::element::{Group, Rectangle, Text};
 
+/// Draws the quiet panels behind lanes and actors, if there are any.
+pub(super) fn draw_panels(arrangement: &Arrangement) -> Option<Group> {
+    let panels = &arrangement.shapes.as_ref()?.panels;
+    let radius = arrangement.font.percent_of_value_size(75);
+    let rects = (panels.iter()).map(|it| figure::draw_rounded_rect("ground", *it, radius));
+    (!panels.is_empty()).then(|| rects.fold(Group::new(), Group::add))
+}
+
 /// Draws the panel that lifts the row of an actor off the page, if it has one.
 pub(super) fn draw_lift(arrangement: &Arrangement, actor: Actor) -> Option<Rectangle> {
     let row = *arrangement.shapes.as_ref()?.rows.get(&actor)?;
-    let radius = arrangement.card(actor).radius / 2;
+    let radius = arrangement.font.percent_of_value_size(62);
     Some(figure::draw_rounded_rect("lift", row, radius))
 }
 

@@ -303,14 +303,14 @@ fn draw_list_cells(
 
     for index in 0..n_cells {
         let left = right + (count_to_i32(index) - count_to_i32(n_cells)) * cell_width;
-        // In percent of the font size: a cell is inset by 4 on each side, which separates it from
+        // In percent of the font size: a cell is inset by 6 on each side, which separates it from
         // its neighbours, and is 136 high, centred on the line of text.
         let mut cell = Rectangle::new()
-            .set("x", format_percent_as_em(left + 4))
+            .set("x", format_percent_as_em(left + 6))
             .set("y", format_percent_as_em(-68))
-            .set("width", format_percent_as_em(cell_width - 8))
+            .set("width", format_percent_as_em(cell_width - 12))
             .set("height", format_percent_as_em(136))
-            .set("rx", format_percent_as_em(18));
+            .set("rx", format_percent_as_em(30));
 
         // The marker takes the place of the first cell, which stays in the markup but is hidden.
         let item = if index < marker_cells {

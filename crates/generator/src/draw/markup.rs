@@ -100,6 +100,15 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         &[("fill", "--on-accent"), ("font-size", ".8em")],
     ),
     ("", "offstage", &[("visibility", "hidden")]),
+    (
+        "",
+        "ground",
+        &[
+            ("fill", "--quiet"),
+            ("fill-opacity", ".6"),
+            ("stroke", "none"),
+        ],
+    ),
     ("", "lifts", &[("visibility", "hidden")]),
     ("", "lift", &[("fill", "--surface"), ("stroke", "--line")]),
     ("tag", "rect", &[("fill", "--ink")]),

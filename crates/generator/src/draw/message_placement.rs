@@ -54,7 +54,7 @@ pub struct MessageToPlace {
 pub struct PlacementArea<'a> {
     /// Where the actors and the lines between them are.
     pub arrangement: &'a Arrangement,
-    /// The bounding boxes of the actors.
+    /// The areas that actors occupy.
     pub actors: Vec<Rect>,
     /// The bounding boxes of the names of the roles.
     pub names: Vec<Rect>,

@@ -33,12 +33,13 @@ pub(super) fn draw_outlines(
     let arrangement = space.arrangement;
     let mut group = Group::new().set("class", "sets");
     let mut labels = Vec::new();
+    // Equal sets have one outline, and so no overlap to point out.
     let is_shared = |actor: &Actor| {
-        outlines
+        let mut sets = outlines
             .iter()
-            .filter(|it| it.members.contains(actor))
-            .count()
-            > 1
+            .map(|it| &it.members)
+            .filter(|it| it.contains(actor));
+        sets.next().is_some_and(|first| sets.any(|it| it != first))
     };
     let shared: Vec<Actor> = scene.cast.actors().filter(is_shared).collect();
     let joints: Vec<Point> = outlines
@@ -141,12 +142,21 @@ fn trace_members(scene: &Scene, members: &[Actor], arrangement: &Arrangement) ->
 /// Returns points on the way from each member to the next, if they are neighbours.
 fn list_joints(members: &[Actor], arrangement: &Arrangement) -> Vec<Point> {
     let centre = |it| arrangement.shape_centre(it);
+    // Between other members stands an actor that a label must not seem to be about.
+    let peers = arrangement
+        .actor_rects
+        .keys()
+        .filter(|it| it.role == members[0].role);
+    let is_between = |a: Point, b: Point| {
+        let middle = a.part_way(b, 1, 2);
+        (peers.clone()).any(|it| centre(*it).distance_to(middle) + 2 < a.distance_to(middle))
+    };
+    let pairs = members.windows(2).map(|it| (centre(it[0]), centre(it[1])));
+    let neighbours: Vec<_> = pairs.filter(|(a, b)| !is_between(*a, *b)).collect();
     let at = |quarters| {
-        // Between other members stands an actor that a label must not seem to be about.
-        let neighbours = members
-            .windows(2)
-            .filter(|it| it[0].number.abs_diff(it[1].number) == 1);
-        neighbours.map(move |it| centre(it[0]).part_way(centre(it[1]), quarters, 4))
+        neighbours
+            .iter()
+            .map(move |(a, b)| a.part_way(*b, quarters, 4))
     };
     [2, 1, 3].into_iter().flat_map(at).collect()
 }
@@ -188,7 +198,16 @@ fn place_label(
     };
     // Diagonally from a single shape, a label would seem to be about its neighbour.
     let diagonal = at_sides([(-1, -1), (1, -1)]).filter(|_| members.len() > 1);
-    let mut places = vertical.chain(at_sides([(1, 0), (-1, 0)])).chain(diagonal);
+    // Between the rows of a lane, no message is in the way.
+    let side = -arrangement.card(members[0]).badge.x.signum();
+    let between_rows = list_joints(members, arrangement)
+        .into_iter()
+        .filter(|_| side != 0);
+    let between_rows = between_rows.map(|from| beside(from, (side, 0)));
+    let places = between_rows
+        .chain(vertical)
+        .chain(at_sides([(1, 0), (-1, 0)]));
+    let mut places = places.chain(diagonal);
     let place = places.find(|it| space.is_unobstructed(*it) && !is_on_outline(*it))?;
     space.names.push(place);
     let text = Text::new(text).set("dy", ".35em");

@@ -35,9 +35,9 @@ const VALUE_SEPARATOR: &str = " · ";
 /// The labels of messages keep the font size divided by this from other texts.
 const LABEL_MARGIN_DIVISOR: i32 = 5;
 /// The radius of an event.
-const EVENT_RADIUS: i32 = 7;
+const EVENT_RADIUS: i32 = 9;
 /// The length of an arrowhead, and half its width.
-const ARROWHEAD_SIZE: (f64, f64) = (18.0, 7.0);
+const ARROWHEAD_SIZE: (f64, f64) = (22.0, 9.0);
 /// The length of an arm of the cross that marks a crash or a lost message.
 const CROSS_ARM: i32 = 9;
 /// The margin at the edges.
@@ -132,13 +132,23 @@ fn arrange_lifelines_and_check_fit(
         height: 2 * radius,
     };
 
-    let at = (0..).zip(scene.cast.actors()).map(|(index, actor)| {
+    let inset = MARGIN * if is_tall { 1 } else { 2 };
+    let actors: Vec<Actor> = scene.cast.actors().collect();
+    let at = (0..).zip(actors).map(|(index, actor)| {
         // The lifelines are centred on the middle of the picture.
         let offset = (2 * index + 1 - count) * pitch / 2;
-        let (x, y) = swap_if_vertical(is_tall, radius + MARGIN - along / 2, offset);
+        let (x, y) = swap_if_vertical(is_tall, radius + inset - along / 2, offset);
         (actor, Rect::from_centre(point(x, y), badge))
     });
     let used = (2 * edge + (count - 1) * pitch).min(height);
+
+    // Each lifeline runs on a quiet panel, which has room for the values on both sides of it.
+    let tracks = at.clone().filter(|_| !is_tall).map(|(_, it)| Rect {
+        x: 0,
+        y: it.y,
+        width,
+        height: (2 * edge - MARGIN).min(pitch - MARGIN).max(badge.height),
+    });
 
     let is_shape = scene.view == View::Shapes;
     let card = Card {
@@ -149,10 +159,13 @@ fn arrange_lifelines_and_check_fit(
         font,
         cards: vec![card; scene.cast.roles.len()],
         own_cards: BTreeMap::new(),
-        actor_rects: at.collect(),
+        actor_rects: at.clone().collect(),
         connections: Vec::new(),
         name_positions: Vec::new(),
-        shapes: is_shape.then(ShapeLayout::default),
+        shapes: is_shape.then(|| ShapeLayout {
+            panels: tracks.collect(),
+            ..ShapeLayout::default()
+        }),
         diagram_area: None,
         // No box is drawn for this. It makes `content_bounds` include the whole diagram, and not
         // only the badges.

@@ -8,7 +8,7 @@ use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::blame::draw_blame;
 use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::connection;
-use crate::draw::emphasis::{draw_highlight, draw_lift, draw_replaced_values};
+use crate::draw::emphasis::{draw_highlight, draw_lift, draw_panels, draw_replaced_values};
 use crate::draw::figure;
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout;
@@ -26,7 +26,7 @@ use crate::draw::{diagram, to_inline_svg};
 use crate::draw::{shape_parts, state_tag};
 use crate::frame::describe;
 use crate::frame::key_frames::{self, KeyFrame, ReplacedValue};
-use crate::frame::outlines::{Outline, find_outlines};
+use crate::frame::outlines::{Outline, find_opening_outlines};
 use crate::frame::overlay::Overlay;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
@@ -49,8 +49,8 @@ const FALLBACK_HEIGHT: &str = "33vw";
 const FALLBACK_THUMBNAIL_WIDTH: i32 = 320;
 pub(super) const FALLBACK_WIDTH: &str = "80vmin";
 
-/// The most routes that are shown while no message is, and the most of them that pass a lane.
-const OPEN_ROUTES_MAX: (usize, usize) = (10, 2);
+/// The most routes that are shown while no message is.
+const IDLE_ROUTES_MAX: usize = 10;
 
 /// The picture of a slide.
 #[derive(Debug)]
@@ -164,7 +164,8 @@ fn draw_layers(
         .iter()
         .filter(|_| arrangement.shapes.is_some());
     let lit = lit.map(|it| draw_highlight(scene, looks, arrangement, *it));
-    let mut layers: Vec<Group> = lit.chain(lifts).collect();
+    let panels = draw_panels(arrangement).into_iter();
+    let mut layers: Vec<Group> = panels.chain(lit).chain(lifts).collect();
     layers.push(background.set("data-lines", arrangement.message_lines_max));
 
     if let Some(history) = &scene.sequence_diagram {
@@ -305,9 +306,8 @@ fn history_before_story(scene: &Scene) -> Option<SequenceDiagram> {
 
 /// Returns what is drawn across the actors before anything has happened.
 fn overlay_at_opening(scene: &Scene) -> Overlay {
-    let outlines = (scene.play.iter()).flat_map(|it| find_outlines(scene, it, &it.opening));
     Overlay {
-        outlines: outlines.collect(),
+        outlines: find_opening_outlines(scene),
         ..Overlay::default()
     }
 }
@@ -429,7 +429,8 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
     let highlights = (moment.subjects.iter().chain(&scene.highlighted))
         .filter(|_| arrangement.shapes.is_some())
         .map(|actor| draw_highlight(scene, looks, arrangement, *actor));
-    let mut world = highlights.fold(root_group(arrangement), Group::add);
+    let behind = draw_panels(arrangement).into_iter().chain(highlights);
+    let mut world = behind.fold(root_group(arrangement), Group::add);
     world = world.add(draw_cluster_box_and_connections(scene, arrangement, false));
 
     if let Some(diagram) = diagram::draw(scene, looks, arrangement) {
@@ -560,7 +561,7 @@ pub(super) fn draw_cluster_box_and_connections(
         group = group.add(boundary);
     }
 
-    let open = routes_shown_at_rest(scene, arrangement);
+    let idle = routes_shown_at_rest(scene, arrangement);
     for Connection {
         from,
         to,
@@ -573,8 +574,8 @@ pub(super) fn draw_cluster_box_and_connections(
             continue;
         }
         let is_cut = scene.blocked_connections.contains(&(*from, *to));
-        let class = if !is_drawn && open.contains(&(*from, *to)) {
-            "route open"
+        let class = if !is_drawn && idle.contains(&(*from, *to)) {
+            "route idle"
         } else if !is_drawn {
             "route"
         } else if is_cut {
@@ -623,9 +624,9 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
         .collect();
     ends.retain(|(a, b)| !hidden.contains(&a.role) && !hidden.contains(&b.role));
     let has_lanes = ends.iter().any(|(a, b)| a.role != b.role);
-    ends.retain(|(a, b)| !has_lanes || a.role != b.role);
+    // Those that pass a lane would cross the others.
+    ends.retain(|(a, b)| !has_lanes || b.role == a.role + 1);
 
-    let n_passing = ends.iter().filter(|(a, b)| b.role > a.role + 1).count();
     let has_arcs = !has_lanes
         && arrangement
             .connections
@@ -637,13 +638,7 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
         .is_some_and(|it| matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_)));
     // On a phone, the values of peers are inside their circle.
     let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
-    let (n_max, n_passing_max) = OPEN_ROUTES_MAX;
-    if has_arcs
-        || crosses_values
-        || has_own_layout
-        || ends.len() > n_max
-        || n_passing > n_passing_max
-    {
+    if has_arcs || crosses_values || has_own_layout || ends.len() > IDLE_ROUTES_MAX {
         ends.clear();
     }
     ends
@@ -747,7 +742,9 @@ pub(super) fn message_placement_area<'a>(
     names.extend(headers.chain(&arrangement.diagram_area));
     PlacementArea {
         arrangement,
-        actors: arrangement.actor_rects.values().copied().collect(),
+        actors: (arrangement.actor_rects.keys())
+            .flat_map(|it| arrangement.occupied_rects(*it))
+            .collect(),
         names,
         bounds: content_bounds(arrangement),
     }

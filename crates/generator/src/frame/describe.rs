@@ -27,7 +27,10 @@ pub fn scene_alt_text(scene: &Scene) -> String {
             .iter()
             .map(|role| &scene.cast.roles[*role])
             .map(|(role, number)| count_with_role_name(scene, role, *number));
-        let roles = join_with_and(words, &roles.collect::<Vec<_>>());
+        let roles = match &cluster.actors[..] {
+            [] => join_with_and(words, &roles.collect::<Vec<_>>()),
+            actors => list_actor_names(scene, actors),
+        };
         let parts = [("roles", roles.as_str()), ("title", &cluster.title)];
         sentences.push(words.format_text("box_around", &parts));
     }

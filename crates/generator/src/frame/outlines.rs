@@ -84,6 +84,21 @@ pub fn find_outlines(scene: &Scene, play: &Play, world: &World) -> Vec<Outline> 
     outlines
 }
 
+/// Returns the outlines before anything has happened, which is all that a still picture has.
+pub fn find_opening_outlines(scene: &Scene) -> Vec<Outline> {
+    if let Some(play) = &scene.play {
+        return find_outlines(scene, play, &play.opening);
+    }
+    let outline = scene.cluster.as_ref().and_then(|cluster| {
+        Some(Outline {
+            fill: scene.palette.fill_of_actor(scene, *cluster.actors.first()?),
+            members: cluster.actors.clone(),
+            label: cluster.title.clone(),
+        })
+    });
+    Vec::from_iter(outline)
+}
+
 /// Returns the members of a set that can be outlined together.
 fn list_members(scene: &Scene, play: &Play, value: &Value) -> Vec<Actor> {
     let Value::Set(bits) = value else {

@@ -615,6 +615,11 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
     let short = is_short.then(|| text::visible_blocks(slide)).into_iter();
     let size = units(fit::largest_fitting_sentence_size(short.chain(sentences)));
     let mut css = format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}");
+    let variants = scene.exercise.iter().flat_map(|it| &it.variants);
+    let sizes = variants.map(|it| fit::largest_fitting_headline_size(&html_to_plain_text(&it.ask)));
+    if let Some(size) = sizes.min() {
+        css += &format!(".question{{--fits:{}}}", units(size));
+    }
     let answers = scene.answers_on(slide);
     if !answers.is_empty() {
         let texts = answers.iter().map(|it| html_to_plain_text(&it.html));

@@ -244,11 +244,13 @@ pub enum ValueForm {
     },
 }
 
-/// A box around some roles.
+/// A box around some roles, or an outline around some actors.
 #[derive(Clone, Debug)]
 pub struct ClusterBox {
     /// The title of the box.
     pub title: String,
     /// The indices of the roles in the cast.
     pub roles: BTreeSet<usize>,
+    /// The actors, if it is an outline. They have the same role, and `roles` is empty.
+    pub actors: Vec<Actor>,
 }

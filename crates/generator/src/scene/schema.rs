@@ -347,6 +347,8 @@ pub(crate) struct RawCluster {
     pub title: Text,
     /// The roles in the box; empty for all.
     pub roles: Strings,
+    /// The actors to outline instead.
+    pub actors: Strings,
 }
 
 /// An item of `buttons`.
@@ -475,8 +477,13 @@ fn parse_cast(keys: &mut TableReader<'_>, name: &'static str) -> RawCast {
 fn parse_cluster(mut keys: TableReader<'_>) -> RawCluster {
     let title = keys.take_string("title");
     let roles = keys.take_strings("roles");
+    let actors = keys.take_strings("actors");
     keys.report_unknown_keys();
-    RawCluster { title, roles }
+    RawCluster {
+        title,
+        roles,
+        actors,
+    }
 }
 
 fn parse_switches(keys: &mut TableReader<'_>, name: &'static str) -> RawSwitches {

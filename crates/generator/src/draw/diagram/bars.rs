@@ -95,7 +95,7 @@ fn arrange_lanes(
     let x = left + gutter + extent;
     let top = -(n_lanes * pitch + em(AXIS_HEIGHT)) / 2;
     // The last number is centred on the end of the axis, so half of it needs room beyond that.
-    let right_margin = bars.subdivisions().map_or(MARGIN, |_| em(80));
+    let right_margin = bars.subdivisions().map_or(2 * MARGIN, |_| em(80));
     let area = Rect::from_corners(
         point(x + extent + em(40), top),
         point(viewport.width / 2 - right_margin, -top),
@@ -112,6 +112,13 @@ fn arrange_lanes(
     let actor_rects: BTreeMap<Actor, Rect> = (scene.cast.actors().zip(centres))
         .map(|(actor, centre)| (actor, Rect::from_centre(centre, card.size())))
         .collect();
+    let track = |actor: &Rect| {
+        let half = pitch / 2 - MARGIN / 2;
+        let corners = [(x - extent - MARGIN / 2, -half), (viewport.width / 2, half)];
+        let [first, last] = corners.map(|(x, y)| point(x, actor.y + y));
+        Rect::from_corners(first, last)
+    };
+    let panels = actor_rects.values().map(track).collect();
     let routes = scene.connections.iter().filter(|_| gutter > 0);
     let connections = routes.map(|&(from, to)| {
         let [a, b] = [from, to].map(|actor| point(x - extent, actor_rects[&actor].y));
@@ -135,7 +142,11 @@ fn arrange_lanes(
         size: viewport.size(),
         is_tall: viewport.is_tall,
         shapes: Some(ShapeLayout {
-            used_areas: vec![Rect::from_corners(point(left, top), point(x, -top))],
+            used_areas: vec![Rect::from_corners(
+                point(left, top),
+                point(viewport.width / 2, -top),
+            )],
+            panels,
             ..ShapeLayout::default()
         }),
         diagram_area: Some(area),

@@ -23,6 +23,8 @@ const NUMBER_SIZE: i32 = 210;
 const NUMBER_CHARS: i32 = 2;
 /// The part of the plot's width by which the current value reaches beyond the present, in percent.
 const LEAD: i32 = 14;
+/// The space between the chart and the edge of its panel, in percent of the font size.
+const PADDING: i32 = 60;
 /// The maximum number of earlier values that are written above the curve.
 const STEP_LABELS: usize = 6;
 /// The maximum number of values that screen readers get.
@@ -39,16 +41,17 @@ pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement 
         let [lowest, highest] = if viewport.is_tall {
             [260, 450]
         } else {
-            [450, 950]
+            [450, 1200]
         };
+        let padding = em(2 * PADDING);
         DiagramSize {
             min: Size {
-                width,
-                height: header + em(lowest),
+                width: width + padding,
+                height: header + em(lowest) + padding,
             },
             max: Size {
-                width: width.max(em(1500)),
-                height: header + em(highest),
+                width: width.max(em(1400)) + padding,
+                height: header + em(highest) + padding,
             },
             footer: 0,
         }
@@ -57,7 +60,24 @@ pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement 
         measure: &measure,
         role: None,
     };
-    lanes::arrange(scene, viewport, Some(request))
+    let mut arrangement = lanes::arrange(scene, viewport, Some(request));
+    let padding = arrangement.font.percent_of_value_size(2 * PADDING);
+    if let Some((area, shapes)) =
+        (arrangement.diagram_area.as_mut()).zip(arrangement.shapes.as_mut())
+    {
+        // Beside a lane, it is as high as that.
+        let lowest = measure(arrangement.font).min.height;
+        if let [lane] = shapes.panels[..]
+            && lane.height >= lowest
+            && !arrangement.is_tall
+        {
+            (area.y, area.height) = (lane.y, lane.height);
+        }
+        shapes.panels.push(*area);
+        shapes.used_areas.push(*area);
+        (area.width, area.height) = (area.width - padding, area.height - padding);
+    }
+    arrangement
 }
 
 fn number_width(font: FontMetrics) -> i32 {

@@ -35,10 +35,14 @@ const TEXT_WIDTH_MAX: i32 = 600;
 const LINE_HEIGHT: i32 = 120;
 /// The distance from the end of the title to the middle of the first index.
 const INDEX_ROOM: i32 = 90;
+/// The room for a title above shapes that have no heading.
+const FREE_HEADING: i32 = 350;
 /// The width of a sign in the legend with its gap, and the gap between two items.
 const LEGEND_SPACING: [i32; 2] = [100, 70];
 /// The gap between a cell and the note beside it, in units.
-const NOTE_GAP: i32 = 4;
+const NOTE_GAP: i32 = 12;
+/// The most rows, and the most cells in each, that leave room for entries of two lines.
+const TWO_LINES_MAX: usize = 4;
 /// The most cells that a row insists on, and that it has unless the author asks for more.
 const CELLS_MAX: [usize; 2] = [6, 12];
 
@@ -61,7 +65,7 @@ pub fn arrange(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
 }
 
 fn arrange_as(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
-    let contents = Contents::measure(scene, grid, viewport.is_tall);
+    let contents = Contents::measure(scene, grid, viewport.size(), viewport.is_tall);
     let needed = match grid.cells {
         Some(cells) if viewport.width == WIDE.width => cells,
         Some(cells) => cells.min(CELLS_MAX[0]),
@@ -74,21 +78,13 @@ fn arrange_as(scene: &Scene, grid: &Grid, viewport: Viewport) -> Arrangement {
     };
     let mut arrangement = lanes::arrange(scene, viewport, Some(request));
     arrangement.diagram_area = Layout::new(scene, &contents, &arrangement).map(|it| it.bounds);
-
-    // The panel behind an actor's row reaches to the end of its list.
-    let area = arrangement.diagram_area.filter(|_| !viewport.is_tall);
-    if let Some((shapes, area)) = arrangement.shapes.as_mut().zip(area) {
-        let end = area.right() + arrangement.cards[grid.role].radius / 3;
-        for (_, row) in (shapes.rows.iter_mut()).filter(|(it, _)| it.role == grid.role) {
-            *row = row.union(Rect::from_centre(point(end, row.y), Size::ZERO));
-        }
-    }
     arrangement
 }
 
 /// Draws the grid at one time of its story.
 pub fn draw(grid: &Grid, canvas: Canvas<'_>) -> Group {
-    let contents = Contents::measure(canvas.scene, grid, canvas.arrangement.is_tall);
+    let Arrangement { size, is_tall, .. } = *canvas.arrangement;
+    let contents = Contents::measure(canvas.scene, grid, size, is_tall);
     let Some(layout) = Layout::new(canvas.scene, &contents, canvas.arrangement) else {
         return Group::new();
     };
@@ -145,12 +141,16 @@ struct Contents<'a> {
     n_cells: usize,
     /// Whether it is a table below the actors.
     is_table: bool,
+    /// Whether no other heading stands before its title, which may then begin above the shapes.
+    is_first_heading: bool,
+    /// The width of the second line of an entry, such as "term 1", if cells have one.
+    detail_width: Option<i32>,
     /// The text after a list that has provisional entries, unless the legend explains these.
     note: Option<String>,
 }
 
 impl<'a> Contents<'a> {
-    fn measure(scene: &Scene, grid: &'a Grid, is_table: bool) -> Contents<'a> {
+    fn measure(scene: &Scene, grid: &'a Grid, picture: Size, is_table: bool) -> Contents<'a> {
         let register = |index: usize| {
             let first = scene.cast.actors_of_role(grid.role).next()?;
             scene.registers.get(&first)?.get(index)
@@ -184,14 +184,27 @@ impl<'a> Contents<'a> {
             [solid] => Some(scene.words.format_text("not_yet", &[("state", solid)])),
             texts => texts.get(1).cloned(),
         };
+        let n_cells = grid.cells.unwrap_or(longest.clamp(CELLS_MIN, CELLS_MAX[1]));
+        let has_room = picture.width >= WIDE.width
+            && !is_table
+            && grid.names.len().max(n_cells) <= TWO_LINES_MAX;
+        let details = grid.entries_in_story().filter_map(|it| it.lines.as_ref());
+        let details = details.map(|[_, detail]| measure::regular_text_width(detail, 100));
         Contents {
             grid,
             is_table,
+            is_first_heading: !is_table
+                && scene.cast.roles.len() == 1
+                && scene
+                    .cast
+                    .actors()
+                    .all(|it| scene.visible_registers(it).next().is_none()),
+            detail_width: details.max().filter(|_| has_room),
             note,
             name_width: names.max().unwrap_or(0) + 2 * GAP,
             columns: columns.map(column_widths).collect(),
             text_width: text_width.min(TEXT_WIDTH_MAX),
-            n_cells: grid.cells.unwrap_or(longest.clamp(CELLS_MIN, CELLS_MAX[1])),
+            n_cells,
         }
     }
 
@@ -209,10 +222,10 @@ impl<'a> Contents<'a> {
     fn title_overhang(&self, font: FontMetrics) -> i32 {
         let title = measure::regular_text_width(&self.grid.title, font.label_font_size());
         let before_index = self.cell_pitches(font)[0] / 2 - font.percent_of_value_size(INDEX_ROOM);
-        let free = if self.columns.is_empty() {
-            self.leading_widths(font)[0]
-        } else {
-            0
+        let free = match self.columns.is_empty() {
+            true if self.is_first_heading => font.percent_of_value_size(FREE_HEADING),
+            true => self.leading_widths(font)[0],
+            false => 0,
         };
         // The title must not read as one phrase with the header before it.
         (title + font.percent_of_value_size(2 * GAP) - before_index - free).max(0)
@@ -224,15 +237,22 @@ impl<'a> Contents<'a> {
         self.note.as_ref().map_or(0, |it| width(it) + 2 * NOTE_GAP)
     }
 
-    /// Returns the room for the legend below the cells.
+    /// Returns the room for the legend or a note below the cells.
     fn legend_height(&self, font: FontMetrics) -> i32 {
-        i32::from(self.legend(font).1 > 0) * font.percent_of_value_size(LINE_HEIGHT)
+        // Below high cells, a note would stick out of its lane.
+        let has_low_note = self.note.is_some() && self.detail_width.is_some();
+        match self.legend(font).1 {
+            0 => i32::from(has_low_note) * font.tag_font_size() / 2,
+            _ => font.percent_of_value_size(LINE_HEIGHT),
+        }
     }
 
     /// Returns the smallest and the largest distance from one cell to the next, in units.
     fn cell_pitches(&self, font: FontMetrics) -> [i32; 2] {
         let for_text = [1, 4].map(|it| self.text_width + it * PADDING + GAP);
-        [0, 1].map(|it| font.percent_of_value_size(CELL_PITCH[it].max(for_text[it])))
+        let detail = self.detail_width.unwrap_or(0) * font.tag_font_size() / 100;
+        let least = detail + font.percent_of_value_size(PADDING + 2 * GAP);
+        [0, 1].map(|it| (font.percent_of_value_size(CELL_PITCH[it].max(for_text[it]))).max(least))
     }
 
     /// Returns the smallest and the largest distance from one row of a table to the next, in units.
@@ -335,10 +355,13 @@ impl Layout {
             // A note needs room below the cells.
             let tenths = if contents.note.is_some() { 14 } else { 17 };
             let height = (arrangement.cards[contents.grid.role].radius * tenths / 10).max(em(180));
-            let shape = height + contents.row_gap(font);
+            let for_two_lines = contents
+                .detail_width
+                .map_or(0, |_| em(170) + font.tag_font_size());
+            let shape = height.max(for_two_lines) + contents.row_gap(font);
             let pitch = ys.get(1).map_or(highest, |second| second - ys[0]);
             let heading_y = arrangement.name_positions[contents.grid.role].y;
-            (ys, pitch.min(highest).min(shape), heading_y)
+            (ys, pitch.min(shape), heading_y)
         };
 
         let leading = contents.leading_widths(font);
@@ -551,7 +574,7 @@ impl Painter<'_> {
         let (layout, font) = (&self.layout, self.canvas.arrangement.font);
         let n_filled = (row.entries.len() + 1).saturating_sub(self.first_index);
         let x = layout.cell_x(n_filled) - layout.cell.width / 2 + NOTE_GAP;
-        let last = layout.bounds.right() - self.contents.note_width(font) + 4 * NOTE_GAP;
+        let last = layout.bounds.right() - self.contents.note_width(font) + 5 * NOTE_GAP / 2;
         let below = layout.cell.height / 2 + font.tag_font_size() * 3 / 5;
         let text = text_at(
             note,
@@ -612,7 +635,17 @@ impl Painter<'_> {
             .add(self.draw_box(point(x, 0), size, kind, fill));
         // Only the player needs the parts that are empty at the moment.
         let plays = self.canvas.scene.play.is_some();
-        if plays || !text.is_empty() {
+        if self.contents.detail_width.is_some() {
+            let lines = entry
+                .filter(|_| kind != "earlier")
+                .and_then(|it| it.lines.clone());
+            let [first, second] = lines.unwrap_or([text, String::new()]);
+            let letter = self.canvas.arrangement.font.tag_font_size();
+            let first = self.fitted_text(&first, x, size.width);
+            let second = text_at(&second, point(x, self.em(50))).set("class", "detail");
+            cell = cell.add(first.set("y", -letter * 2 / 3));
+            cell = cell.add(second.set("font-size", letter).set("font-weight", 400));
+        } else if plays || !text.is_empty() {
             cell = cell.add(self.fitted_text(&text, x, size.width));
         }
         for (nth, indices) in row.pointed_at.iter().enumerate() {
@@ -652,7 +685,7 @@ impl Painter<'_> {
 
     /// Draws a dot for the first pointer, and an arrowhead for the second.
     fn draw_pointer(&self, index: usize, centre: Point) -> Path {
-        let (Point { x, y }, r) = (centre, self.em(25));
+        let (Point { x, y }, r) = (centre, self.em(29));
         let data = match index {
             0 => format!("M{} {y}a{r} {r} 0 1 0 0-.1z", x - r),
             _ => format!("M{x} {}l{r} {}h-{}z", y - r - 2, 2 * r + 2, 2 * r),

@@ -129,6 +129,17 @@ impl<'a> Problem<'a> {
         (a.min(b), a.max(b))
     }
 
+    /// Returns the role whose rows go on in the diagram.
+    pub fn continued_role(&self) -> Option<usize> {
+        self.diagram.and_then(|it| it.role)
+    }
+
+    /// Returns whether the gap before a lane has a visible role on both sides.
+    pub fn is_between_visible(&self, gap: usize) -> bool {
+        let is_visible = |lane: usize| self.roles.get(lane).is_some_and(|it| !it.is_hidden);
+        gap > 0 && is_visible(gap - 1) && is_visible(gap)
+    }
+
     /// Returns the lane before which the most routes pass. Of equals, it is the nearest to the
     /// middle. Values stand on the sides that face away from there.
     pub fn busiest_gap(&self) -> usize {
@@ -137,8 +148,6 @@ impl<'a> Problem<'a> {
             .iter()
             .map(|(a, b)| self.lanes_of(a.role, b.role));
         let lanes: Vec<_> = lanes.collect();
-        let is_between_visible =
-            |gap: &usize| !self.roles[gap - 1].is_hidden && !self.roles[*gap].is_hidden;
         let rank = |gap: &usize| {
             let count = lanes.iter().filter(|(a, b)| a < gap && gap <= b).count();
             (
@@ -146,15 +155,20 @@ impl<'a> Problem<'a> {
                 std::cmp::Reverse((2 * gap).abs_diff(self.roles.len())),
             )
         };
-        let gaps = (1..self.roles.len()).filter(is_between_visible);
+        let gaps = (1..self.roles.len()).filter(|it| self.is_between_visible(*it));
         let gaps = gaps.filter(|_| !lanes.is_empty());
         gaps.max_by_key(rank).unwrap_or(0)
     }
 
-    /// Returns whether messages move between several actors on each side of the busiest gap.
-    pub fn has_crossing_routes(&self) -> bool {
-        let gap = self.busiest_gap();
-        self.plays() && gap > 0 && self.roles[gap - 1..=gap].iter().all(|it| it.count > 1)
+    /// Returns whether messages get little room, because the table of an exercise matters more than
+    /// the runs that explain it.
+    pub fn is_aside(&self) -> bool {
+        self.scene.options.is_exercise && self.diagram.is_some()
+    }
+
+    /// Returns whether every role has just one actor.
+    pub fn has_only_singles(&self) -> bool {
+        self.visible_roles().iter().all(|it| it.count == 1)
     }
 
     /// Returns whether messages move, so that they need the widest gap.
@@ -170,7 +184,7 @@ impl<'a> Problem<'a> {
         };
         // On a phone, their lists are in a table, and many have no room for messages in a line.
         let is_crowded = self.is_tall && role.count > 4 && !self.scene.options.is_exercise;
-        let has_rows = self.diagram.is_some_and(|it| it.role.is_some()) && !is_crowded;
+        let has_rows = self.continued_role().is_some() && !is_crowded;
         let values = &role.contents.values;
         let has_room_for_lists = role.count == 3 && !self.is_tall;
         role.has_peers
@@ -220,15 +234,12 @@ impl<'a> Attempt<'a> {
         });
         // Readers who choose among messages have to read them.
         let is_chosen = (scene.play.iter()).any(|it| it.drive.has_manual_delivery());
-        // The table of an exercise matters more than the runs that explain it.
-        let is_aside = scene.options.is_exercise && self.problem.diagram.is_some();
-        match self.spacing == Tight && !is_chosen || is_aside {
-            true => Size {
-                width: size.width * 2 / 3,
-                ..size
-            },
-            false => size,
-        }
+        let width = match self.spacing {
+            _ if self.problem.is_aside() => size.width / 2,
+            Tight if !is_chosen => size.width * 2 / 3,
+            _ => size.width,
+        };
+        Size { width, ..size }
     }
 
     /// Returns the space that messages need before each lane; 0 if none pass there. `length` is how
@@ -262,7 +273,8 @@ impl<'a> Attempt<'a> {
 
     /// Returns the padding inside the box around some roles, and the size of its title.
     pub fn box_padding(self) -> (i32, Size) {
-        let Some(cluster) = &self.problem.scene.cluster else {
+        let cluster = self.problem.scene.cluster.as_ref();
+        let Some(cluster) = cluster.filter(|it| it.actors.is_empty()) else {
             return (0, Size::ZERO);
         };
         let title = Size {

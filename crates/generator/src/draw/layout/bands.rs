@@ -67,6 +67,8 @@ fn measure_gaps(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<i32> {
     let (padding, title) = attempt.box_padding();
     for (lane, (gap, block)) in gaps.iter_mut().zip(blocks).enumerate() {
         let arcs = block.bounds().top() - block.bounds_with_gutter().top();
+        // Messages cannot rest where the labels of outlines are.
+        *gap += i32::from(*gap > 0 && !attempt.problem.roles[lane].has_peers) * arcs;
         let least = i32::from(lane > 0) * attempt.font.percent_of_value_size(70);
         *gap = least.max(arcs).max(*gap);
         *gap += match attempt.problem.boxed_lanes() {
@@ -127,7 +129,14 @@ fn build_row(
         return None;
     }
     // However much room there is, actors stay close enough to be seen as a group.
-    let wanted = least + attempt.radius * if is_pair { 4 } else { 2 };
+    let wanted = match is_pair {
+        false if !attempt.problem.is_tall => least.max(frame.width / (role.count + 1) * 11 / 10),
+        true if !attempt.problem.is_tall => (room - attempt.radius)
+            .min(frame.width * 72 / 100)
+            .max(least),
+        true => least + 4 * attempt.radius,
+        false => least + 2 * attempt.radius,
+    };
     let mut block = builder.row(&figure, wanted.min(room / (role.count - 1).max(1)));
 
     let actors = block.actor_bounds();

@@ -70,12 +70,7 @@ impl PlacedActor {
     pub fn symmetric_body(&self) -> Rect {
         let body = self.body();
         let below = body.bottom() - self.anchor.y;
-        let has_list = self
-            .card
-            .slots
-            .iter()
-            .any(|it| it.value.y > self.card.badge.y + self.card.radius);
-        let below = if has_list { 0 } else { below };
+        let below = if self.card.has_list_below() { 0 } else { below };
         body.union(Rect::from_centre(
             point(body.x, self.anchor.y - below),
             Size::ZERO,
@@ -96,8 +91,10 @@ pub struct Block {
     pub name: Rect,
     /// The side of a column that has no values: -1 is left, and 1 is right.
     pub free_side: i32,
-    /// The depth of the space for arcs and passing routes, on that side or above a row.
+    /// The depth of the space for arcs, passing routes and the labels of outlines, on that side or above a row.
     pub gutter: i32,
+    /// The left and the right edge of its lane, once it has one.
+    pub lane: Option<(i32, i32)>,
 }
 
 impl Block {
@@ -224,11 +221,12 @@ impl BlockBuilder<'_> {
                 .collect(),
             name: Rect::from_centre(point(0, heading_y), self.name_size()),
             free_side,
+            lane: None,
             // The longest label of all is rare, and can be set a little smaller.
             gutter: self.gutter(
                 self.message
                     .width
-                    .min((self.message.width * 4 / 5).max(9 * self.font.value_size)),
+                    .min((self.message.width * 3 / 4).max(6 * self.font.value_size)),
             ),
         }
     }
@@ -247,8 +245,12 @@ impl BlockBuilder<'_> {
             actors,
             name: Rect::from_centre(point(0, 0), Size::ZERO),
             free_side: -1,
-            // Two peers send straight across the gap between them.
-            gutter: i32::from(self.role.count > 2) * self.gutter(self.message.height),
+            lane: None,
+            gutter: match self.role.has_peers {
+                // Two peers send straight across the gap between them.
+                true => i32::from(self.role.count > 2) * self.gutter(self.message.height),
+                false => i32::from(self.role.contents.is_outlined) * self.font.heading_height(),
+            },
         }
     }
 
@@ -273,6 +275,7 @@ impl BlockBuilder<'_> {
                 name: Rect::from_centre(point(0, 0), Size::ZERO),
                 free_side: -1,
                 gutter: 0,
+                lane: None,
             }
         };
 

@@ -26,7 +26,8 @@ pub struct Contents {
     pub is_uniform: bool,
     /// The width of the widest tag that names a state, in percent of its font size; 0 for none.
     tag_width: i32,
-    is_outlined: bool,
+    /// Whether outlines may enclose its shapes.
+    pub is_outlined: bool,
     /// The width of the widest speech bubble, in percent of the font size.
     bubble_width: i32,
 }

@@ -5,7 +5,8 @@ use crate::draw::arrangement::{Arrangement, ShapeLayout};
 use crate::draw::card::FontMetrics;
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::layout::attempt::{Attempt, DiagramRequest, Placed, Problem};
-use crate::draw::layout::block::{Block, Formation, Role};
+use crate::draw::layout::block::{Block, Role};
+use crate::draw::layout::panels::{self, Panels};
 use crate::draw::layout::route::Router;
 use crate::draw::layout::spacing::Spacing::{self, Normal, Roomy, Spread, Tight, Wrapped};
 use crate::draw::layout::{bands, columns};
@@ -16,8 +17,11 @@ use std::collections::BTreeMap;
 
 /// The margin at the edges of a picture, in units.
 const MARGIN: i32 = 5;
+/// The width of a checkbox with its gap, in units.
+const CHECKBOX_ROOM: i32 = 52;
 /// The largest font size at which messages take two lines. Above it, smaller type looks better.
 const WRAP_FONT_MAX: i32 = 26;
+
 /// Arranges the actors of a scene, and leaves room for a diagram if there is one.
 pub fn arrange(
     scene: &Scene,
@@ -29,7 +33,7 @@ pub fn arrange(
     // with the room that the text leaves.
     let visible = problem.visible_roles();
     let is_small = visible.len() == 1 || visible.iter().all(|it| it.count < 3);
-    let may_spread = visible.len() == 1 && diagram.is_none();
+    let may_spread = (visible.len() == 1 || problem.pairs.is_empty()) && diagram.is_none();
     let large = viewport.large_sizes.iter().filter(|_| is_small);
     let smallest = viewport.sizes[viewport.sizes.len() - 1];
     let mut sizes: Vec<_> = (large.chain(viewport.sizes))
@@ -44,8 +48,8 @@ pub fn arrange(
             }
         })
         .collect();
-    // On a phone, small actors in a band are better than large ones below each other.
-    sizes.sort_by_key(|(_, spacing)| *spacing == Tight && viewport.is_tall);
+    // Small actors with room around them are better than large ones without.
+    sizes.sort_by_key(|(_, spacing)| *spacing == Tight);
 
     let height = viewport.height;
     loop {
@@ -90,6 +94,11 @@ impl Problem<'_> {
         attempt.frame.height -= 2 * MARGIN + padding + title.height;
         // The panels behind large shapes reach further.
         attempt.frame.height -= (radius - 42).max(0);
+        // The checkboxes of an exercise stand beside its rows.
+        if self.scene.options.has_checkboxes && !viewport.is_tall {
+            attempt.frame.x -= CHECKBOX_ROOM / 2;
+            attempt.frame.width -= CHECKBOX_ROOM;
+        }
         if title.width > attempt.frame.width {
             return None;
         }
@@ -120,6 +129,7 @@ impl Attempt<'_> {
         let Problem { scene, roles, .. } = self.problem;
         let in_cast_order = || (0..roles.len()).map(|role| &blocks[self.problem.lane_of(role)]);
 
+        let panels = panels::place(self, blocks);
         let mut shapes = ShapeLayout::default();
         let (mut actor_rects, mut own_cards) = (BTreeMap::new(), BTreeMap::new());
         for (role, block) in in_cast_order().enumerate() {
@@ -131,14 +141,13 @@ impl Attempt<'_> {
             }
             let headers = block.headers.iter().enumerate();
             (shapes.headers).extend(headers.map(|(index, rect)| ((role, index), *rect)));
-            // In a circle, panels would be in the way of outlines.
-            let is_outlined = scene.options.outlined_roles.contains(&role);
-            let has_rows = !(is_outlined && block.formation == Formation::Circle);
-            let rows = (1..).zip(self.row_rects(block)).filter(|_| has_rows);
-            (shapes.rows).extend(rows.map(|(number, rect)| (Actor { role, number }, rect)));
+            let Panels { quiet, rows } = &panels[self.problem.lane_of(role)];
+            let rows = (1..).zip(rows);
+            (shapes.rows).extend(rows.map(|(number, rect)| (Actor { role, number }, *rect)));
+            shapes.panels.extend(quiet);
             shapes.used_areas.push(block.bounds_with_gutter());
         }
-        shapes.used_areas.extend(shapes.rows.values());
+        (shapes.used_areas).extend(shapes.rows.values().chain(&shapes.panels));
 
         let router = Router {
             blocks,
@@ -160,7 +169,7 @@ impl Attempt<'_> {
             actor_rects,
             connections: connections.collect(),
             name_positions: in_cast_order().map(|it| it.name.centre()).collect(),
-            cluster: self.box_around(blocks),
+            cluster: self.box_around(blocks, &panels),
             message_lines_max: self.message_lines(),
             size,
             is_tall: is_in_bands,
@@ -169,39 +178,13 @@ impl Attempt<'_> {
         }
     }
 
-    /// Returns the panels that lift the actors of a block off the page while a sentence is about
-    /// them. Neighbours do not touch.
-    fn row_rects(self, block: &Block) -> Vec<Rect> {
-        let pitch = match &block.actors[..] {
-            [first, second, ..] => second.anchor.minus(first.anchor),
-            _ => point(i32::MAX, i32::MAX),
-        };
-        let padding = self.radius
-            / if block.formation == Formation::Row {
-                8
-            } else {
-                3
-            };
-        let shapes = block.actors.iter().filter(|it| it.card.is_shape);
-        let rects = shapes.map(|actor| {
-            let mut rect = actor.symmetric_body();
-            (rect.width, rect.height) = (rect.width + 2 * padding, rect.height + self.radius / 3);
-            match block.formation {
-                Formation::Column => rect.height = rect.height.min(pitch.y - 4),
-                Formation::Row => rect.width = rect.width.min(pitch.x - 4),
-                Formation::Circle => {}
-            }
-            // A tag needs more air below it than a shape does above.
-            rect.y += (actor.body().top() - rect.top() - padding).max(0) / 2;
-            rect
-        });
-        rects.collect()
-    }
-
-    fn box_around(self, blocks: &[Block]) -> Option<Rect> {
+    fn box_around(self, blocks: &[Block], panels: &[Panels]) -> Option<Rect> {
         let (first, last) = self.problem.boxed_lanes()?;
         let bounds = blocks[first..=last].iter().map(Block::bounds_with_gutter);
-        let inner = bounds.reduce(Rect::union)?;
+        let quiet = panels[first..=last]
+            .iter()
+            .flat_map(|it| it.quiet.iter().copied());
+        let inner = bounds.chain(quiet).reduce(Rect::union)?;
         let (padding, title) = self.box_padding();
         // The title is on the upper edge.
         let above = title.height - self.font.value_size * 6 / 10;

@@ -2,7 +2,7 @@
 //!
 //! Rules decide what stands where, and only the size is searched for. [`figure`] places the values
 //! around one shape, `block` the actors of one role, and [`lanes`] the roles, with `columns` or
-//! `bands`. `route` then finds the way for messages.
+//! `bands`. `panels` puts surfaces behind them, and `route` finds the way for messages.
 
 pub mod attempt;
 mod bands;
@@ -10,8 +10,10 @@ mod block;
 mod columns;
 pub mod figure;
 pub mod lanes;
+mod panels;
 mod route;
 pub mod spacing;
+mod widths;
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::viewport::Viewport;

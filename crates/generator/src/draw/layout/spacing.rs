@@ -3,7 +3,7 @@
 /// How much room the parts of a picture get, from the most to the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Spacing {
-    /// A single role spreads its columns across the picture.
+    /// Columns spread across the picture, which needs no room for routes between lanes.
     Spread,
     /// Columns are far apart, with room for tags and replaced numbers between them.
     Roomy,
@@ -24,15 +24,6 @@ impl Spacing {
             Spacing::Roomy => [130, 130],
             Spacing::Normal | Spacing::Wrapped => [60, 85],
             Spacing::Tight => [40, 55],
-        }
-    }
-
-    /// Returns the least distance between two lanes, in the same unit.
-    pub fn lane_gap(self) -> i32 {
-        match self {
-            Spacing::Spread | Spacing::Roomy => 260,
-            Spacing::Normal | Spacing::Wrapped => 130,
-            Spacing::Tight => 100,
         }
     }
 }

@@ -41,6 +41,8 @@ pub struct Grid {
     pub title: String,
     /// What solid entries are, and what the others are.
     pub legend: Vec<String>,
+    /// The name of the first field, if entries are pairs of a number and something else.
+    pub number_name: Option<String>,
     /// The short name of each actor.
     pub names: Vec<String>,
     /// The short name of every actor in the scene, by its full name.
@@ -79,6 +81,8 @@ pub struct Row {
 pub struct Entry {
     /// What its cell says.
     pub text: String,
+    /// If it is such a pair, the other part and the named number: "x" and "term 1".
+    pub lines: Option<[String; 2]>,
     /// What its colour depends on.
     pub colour: EntryColour,
     /// Whether it is final.
@@ -145,6 +149,10 @@ impl Grid {
             cells: raw.cells.as_ref().map(|it| it.value as usize),
             title: title.or(label).unwrap_or_default().to_string(),
             legend: raw.legend.iter().map(|it| it.value.clone()).collect(),
+            number_name: match &program.records[..] {
+                [record] if record.fields.len() == 2 => Some(record.fields[0].replace('_', " ")),
+                _ => None,
+            },
             names: Vec::new(),
             short_names: BTreeMap::new(),
             role_id,
@@ -184,6 +192,12 @@ impl Grid {
     pub fn shorten(&self, text: &str) -> String {
         let short = self.short_names.get(text).cloned();
         short.unwrap_or_else(|| format::replace_none_with_dash(text))
+    }
+
+    /// Returns the entries that occur in the story.
+    pub fn entries_in_story(&self) -> impl Iterator<Item = &Entry> {
+        let rows = self.history.iter().flat_map(|(_, rows)| rows);
+        rows.flat_map(|row| row.entries.iter().flatten())
     }
 
     /// Returns the length of the longest list in the story.
@@ -270,8 +284,18 @@ impl Grid {
             (Value::Record(fields), Some(field)) => fields.get(field).unwrap_or(value),
             _ => value,
         };
+        let lines = match (value, &self.number_name) {
+            (Value::Record(fields), Some(name)) => match &fields[..] {
+                [Value::Number(number), other] => {
+                    Some([text_of(other), format!("{name} {number}")])
+                }
+                _ => None,
+            },
+            _ => None,
+        };
         Entry {
             text: text_of(value),
+            lines,
             colour: match key {
                 Value::Number(number) => EntryColour::Number(*number),
                 Value::Actor(id) => EntryColour::Number(cluster.number_in_role(*id).into()),
@@ -297,6 +321,7 @@ impl Grid {
             "coloured": self.coloured_column,
             "pointers": self.pointers,
             "title": self.title,
+            "numberName": self.number_name,
             "fills": Fill::ALL.map(Fill::name),
         })
     }

@@ -187,8 +187,16 @@ impl ActorResolver<'_> {
             .as_ref()
             .map(|title| validate_label(self.reader, title));
 
+        let actors = Vec::from_iter(self.resolve_actor_list(&raw.actors));
+        let is_mixed = !raw.roles.is_empty() || actors.iter().any(|it| it.role != actors[0].role);
+        if let Some(first) = raw.actors.first().filter(|_| is_mixed) {
+            let message = "an outline can only be around actors of one role";
+            let help = "list either whole roles in `roles`, or actors of one role in `actors`";
+            self.reader.error(&first.span, message, help);
+        }
+
         // A box without roles is around everyone.
-        let roles = if raw.roles.is_empty() {
+        let roles = if raw.roles.is_empty() && actors.is_empty() {
             (0..self.cast.roles.len()).collect()
         } else {
             raw.roles
@@ -200,6 +208,7 @@ impl ActorResolver<'_> {
         ClusterBox {
             title: title.unwrap_or_default(),
             roles,
+            actors,
         }
     }
 

@@ -132,6 +132,15 @@ fn resolve_and_attach_play(
     let picture = (raw.picture.as_ref()).filter(|it| !["cards", "shapes"].contains(&&*it.value));
     let has_lines =
         picture.is_some_and(|picture| validate_sequence_diagram_key(reader, picture, scene, raw));
+    let outlined = scene.cluster.iter().flat_map(|it| &it.actors);
+    (scene.options.outlined_roles).extend(outlined.map(|it| it.role));
+    if let Some(actor) = raw.cluster.iter().flat_map(|it| &it.actors).next()
+        && (raw.protocol.is_some() || scene.view == View::Cards)
+    {
+        let message = "only a static picture of shapes can have a `cluster` of actors";
+        let help = "use `roles`, or `outline` in a scene with a protocol";
+        reader.error(&actor.span, message, help);
+    }
     let Some(protocol) = &raw.protocol else {
         view_keys::apply_view_keys(scene, raw, reader);
         return Some(());
@@ -160,15 +169,16 @@ fn resolve_and_attach_play(
     }
     apply_emphasis_keys(scene, raw, reader);
     scene.exercise = (raw.exercise.as_ref()).and_then(|it| resolve_exercise(it, scene, reader));
+    scene.options.has_checkboxes = (scene.exercise.iter().zip(&scene.play))
+        .any(|(it, play)| it.problem.is_answered_in_picture(play));
     scene.options.n_control_rows = count_control_rows(scene, raw);
     Some(())
 }
 
 /// Returns how many rows the answers and other controls of a scene take from its picture.
 fn count_control_rows(scene: &Scene, raw: &RawScene) -> i32 {
-    let Some(play) = &scene.play else { return 0 };
     match &scene.exercise {
-        Some(exercise) => 2 - i32::from(exercise.problem.is_answered_in_picture(play)),
+        Some(_) => i32::from(!scene.options.has_checkboxes),
         None => {
             i32::from(!raw.guess.is_empty() || !raw.buttons.is_empty())
                 + i32::from(!raw.numbers.is_empty())

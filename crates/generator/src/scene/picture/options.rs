@@ -25,4 +25,6 @@ pub struct PictureOptions {
     pub is_exercise: bool,
     /// The number of rows that answers, buttons and other controls take from the picture.
     pub n_control_rows: i32,
+    /// Whether readers answer an exercise by ticking actors in the picture.
+    pub has_checkboxes: bool,
 }
