@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use synod::checker::finding::Violation;
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::value::ActorId;
-use synod::scene::authoring::transcript;
+use synod::authoring::transcript;
 use synod::scene::play::Play;
-use synod::scene::run::link;
+use synod::run::link;
 use synod::simulation::timeline::{ClickAction, Until, play_run};
 
 #[test]

@@ -5,9 +5,9 @@ use crate::reference_runs::{self, INITIAL_VALUES};
 use std::collections::BTreeSet;
 use synod::protocol::format;
 use synod::protocol::value::ActorId;
-use synod::scene::authoring::transcript;
+use synod::authoring::transcript;
 use synod::scene::play::Play;
-use synod::scene::run::link;
+use synod::run::link;
 use synod::simulation::moves::Move;
 use synod::simulation::timeline::{Until, play_run};
 

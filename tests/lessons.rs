@@ -12,7 +12,7 @@ use synod::diagnostic::{Diagnostics, report};
 use synod::page::series::Series;
 use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
-use synod::scene::authoring::accept::find_outdated_sentences;
+use synod::authoring::accept::find_outdated_sentences;
 use synod::scene::play::Play;
 use synod::simulation::claims;
 use synod::site::content::Content;

@@ -8,7 +8,7 @@ use crate::suite::quick_or_full;
 use synod::diagnostic::reader::Reader;
 use synod::protocol::value::Value;
 use synod::scene::Scene;
-use synod::scene::authoring::story_source::{
+use synod::authoring::story_source::{
     Sentence, edit_to_set_labels, edit_to_set_story, story_sentences_from_source,
 };
 use synod::scene::play::Play;

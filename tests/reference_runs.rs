@@ -20,8 +20,8 @@ use synod::protocol::value::ActorId;
 use synod::scene::Scene;
 use synod::scene::cast::RoleNames;
 use synod::scene::play::{Play, Protocols};
-use synod::scene::run::link;
-use synod::scene::run::verdict;
+use synod::run::link;
+use synod::run::verdict;
 use synod::simulation::fault::Fault;
 use synod::simulation::rng::SeededRng;
 use synod::simulation::settle::ACTS_MAX;
@@ -344,7 +344,7 @@ pub fn parse_scenes(
         Arc::new(built_in_words(language)),
         role_display_names(language),
     );
-    let scenes = synod::scene::parse::scenes::parse_scenes(
+    let scenes = synod::assemble::parse_scenes(
         &source,
         &protocols,
         &words,
@@ -497,7 +497,7 @@ fn verified_switch_scenes() -> BTreeMap<String, Scene> {
     let protocols = parse_protocols(&texts, &mut found);
     let source = Source::from_bytes("scenes.toml", SWITCH_SCENES.as_bytes(), &mut found);
     let words = Arc::new(built_in_words("en"));
-    let mut scenes = synod::scene::parse::scenes::parse_scenes(
+    let mut scenes = synod::assemble::parse_scenes(
         &source,
         &protocols,
         &words,

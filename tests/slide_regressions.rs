@@ -10,7 +10,7 @@ use synod::frame::describe;
 use synod::protocol::format;
 use synod::scene::Scene;
 use synod::scene::play::Play;
-use synod::scene::run::link;
+use synod::run::link;
 use synod::simulation::claims;
 use synod::simulation::fault::Fault;
 use synod::simulation::timeline::{self, Click, ClickAction, Timeline, Until};

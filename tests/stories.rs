@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use synod::protocol::format;
 use synod::protocol::program::RoleId;
 use synod::scene::Scene;
-use synod::scene::authoring::transcript;
+use synod::authoring::transcript;
 use synod::scene::play::Play;
 use synod::simulation::timeline::{RunConfig, Until, play_run};
 use synod::story;

@@ -7,10 +7,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The modules of the generator. Each may use the layers before its own, and other packages.
-const LAYERS: [&[&str]; 6] = [
+const LAYERS: [&[&str]; 8] = [
     &["deck"],
     &["scene"],
+    &["run"],
     &["frame"],
+    &["assemble", "authoring"],
     &["draw", "verify"],
     &["page"],
     &["archive", "site"],

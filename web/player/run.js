@@ -18,7 +18,7 @@ export const SPEEDS = [1, 2, 4, 0.5];
 const BRANCHES_MAX = 8;
 /**
  * The time between two moves where readers deliver messages; the same as in
- * crates/generator/src/scene/run/dare.rs.
+ * crates/generator/src/run/dare.rs.
  */
 const MOVE_MS = 1000;
 

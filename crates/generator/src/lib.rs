@@ -7,10 +7,13 @@
 //! [`diagnostic::Diagnostic`], never a panic.
 
 pub mod archive;
+pub mod assemble;
+pub mod authoring;
 pub mod deck;
 pub mod draw;
 pub mod frame;
 pub mod page;
+pub mod run;
 pub mod scene;
 pub mod site;
 pub mod verify;

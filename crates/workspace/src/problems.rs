@@ -9,7 +9,7 @@ use anstream::adapter::strip_str;
 use diagnostic::report::{self, RENDERED_MAX};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
 use generator::deck::columns::COLUMNS;
-use generator::scene::authoring::story_source::CHANGES;
+use generator::authoring::story_source::CHANGES;
 use generator::site::Folder;
 use table::toml_patch::{find_keys_at, find_toml_strings};
 use table::tsv;

@@ -14,7 +14,7 @@ use crate::frame::overlay::Partition;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::{Flight, FlightStatus};
-use crate::scene::picture::sequence_diagram::{self, MessageOutcomes};
+use crate::frame::sequence_diagram::{self, MessageOutcomes};
 use crate::scene::play::Play;
 use crate::simulation::timeline::TRAVEL_MS;
 use crate::simulation::world::Envelope;

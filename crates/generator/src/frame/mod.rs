@@ -7,5 +7,7 @@ pub(crate) mod equality;
 pub mod exercise;
 mod fill_source;
 pub mod key_frames;
+pub(crate) mod opening;
 pub mod outlines;
 pub mod overlay;
+pub mod sequence_diagram;

@@ -9,7 +9,7 @@ use crate::protocol::program::{Claim, Condition, Expr, RegisterId};
 use crate::protocol::value::{ActorId, Value};
 use crate::scene::cast::Actor;
 use crate::scene::play::Play;
-use crate::scene::run::verdict::{self, Reads};
+use crate::run::verdict::{self, Reads};
 use crate::scene::{Scene, View};
 use crate::simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
 use crate::simulation::world::{Connectivity, Rules, World};

@@ -32,7 +32,7 @@ use crate::protocol::format;
 use crate::protocol::program::{Claim, LabelId};
 use crate::scene::Scene;
 use crate::scene::play::{DareSolution, Play};
-use crate::scene::run::link;
+use crate::run::link;
 use crate::simulation::claims;
 use crate::story::{Beat, Story};
 use crate::words::Words;

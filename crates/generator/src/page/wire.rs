@@ -17,7 +17,7 @@ use crate::protocol::value::LIST_MAX;
 use crate::scene::controls::{Button, Controls};
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::{DareSolution, Play};
-use crate::scene::run::verdict;
+use crate::run::verdict;
 use crate::scene::{Scene, View};
 use crate::simulation::claims;
 use crate::simulation::fault::{FAULTS, FaultTarget};

@@ -1,11 +1,10 @@
-//! Turns `scenes.toml` into scenes. A [`Scene`] is the picture of a slide: the cast, and what its
+//! Parses the keys of `scenes.toml`. A [`Scene`] is the picture of a slide: the cast, and what its
 //! actors hold and say. If it has a protocol, its [`Play`] has the opening state and the story.
 //!
-//! [`schema`] lists the keys. Nothing here knows about SVG or HTML. Invalid scenes become
+//! [`schema`] lists the keys. `run` plays a scene, and `frame` colours it. Invalid scenes become
 //! diagnostics, never panics.
 
 pub mod answer;
-pub mod authoring;
 pub mod cast;
 pub mod controls;
 pub mod diagram;
@@ -13,7 +12,6 @@ pub mod exercise;
 pub mod parse;
 pub mod picture;
 pub mod play;
-pub mod run;
 pub mod schema;
 
 use crate::deck::caption::Caption;

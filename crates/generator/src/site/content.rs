@@ -17,8 +17,9 @@ use crate::protocol::analysis::names::legacy_plural;
 use crate::protocol::program::{Program, RoleName};
 use crate::scene::cast::RoleNames;
 use crate::scene::play::{Play, Protocols};
-use crate::scene::run::guess;
-use crate::scene::{self, Scene};
+use crate::run::guess;
+use crate::assemble;
+use crate::scene::Scene;
 use crate::site::inputs::{Folder, Inputs, Progress, ProgressCallback};
 use crate::table::sheet;
 use crate::table::toml_reader::Spanned;
@@ -350,7 +351,7 @@ fn load_scenes(
         return Vec::new();
     };
     let source = Source::from_bytes(&format!("{}/scenes.toml", content.name), bytes, diagnostics);
-    scene::parse::scenes::parse_scenes(&source, protocols, words, role_names, diagnostics)
+    assemble::parse_scenes(&source, protocols, words, role_names, diagnostics)
 }
 
 /// Adds the translations of the protocols' symbolic values to `words`.

@@ -6,7 +6,7 @@ use crate::page::links;
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
-use crate::scene::exercise::variant::VariantBuilder;
+use crate::run::variants::VariantBuilder;
 use crate::site::{Inputs, content, scenes_by_slide};
 use crate::verify::exercise::{Request, generate_variants};
 use std::collections::BTreeSet;

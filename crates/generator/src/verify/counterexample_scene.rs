@@ -3,7 +3,7 @@
 use crate::checker::finding::{Counterexample, Violation};
 use crate::checker::spec::SearchSpec;
 use crate::protocol::claim::ClaimKind;
-use crate::scene::authoring::story_source::{self, Sentence};
+use crate::authoring::story_source::{self, Sentence};
 use crate::simulation::moves;
 use crate::simulation::timeline::{Event, RunConfig};
 use crate::simulation::timing::Timing;

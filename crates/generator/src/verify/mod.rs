@@ -15,7 +15,7 @@ use crate::protocol::program::ClaimId;
 use crate::scene::Scene;
 use crate::scene::answer::Answer;
 use crate::scene::play::Protocols;
-use crate::scene::run::search_results::SceneSearchResults;
+use crate::run::search_results::SceneSearchResults;
 use crate::verify::cache::ResultCache;
 use crate::verify::protocols::SearchJob;
 use crate::verify::session::{SearchCallback, Session, Verdict};

@@ -12,7 +12,7 @@ use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{ClaimId, Program};
 use crate::scene::answer::Answer;
 use crate::scene::play::Play;
-use crate::scene::run::endings;
+use crate::run::endings;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{self, Move};
 use crate::simulation::settle::Drive;

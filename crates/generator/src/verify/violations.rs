@@ -14,7 +14,7 @@ use crate::protocol::format;
 use crate::protocol::program::{Claim, ClaimId, Program, Search, Trigger};
 use crate::protocol::value::{ActorId, Value};
 use crate::protocol::visit;
-use crate::scene::run::verdict;
+use crate::run::verdict;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{Move, replay_moves};
 use crate::simulation::settle::Drive;

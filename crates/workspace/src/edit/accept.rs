@@ -6,7 +6,7 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::SCENES_FILE;
 use crate::transaction::Transaction;
-use generator::scene::authoring::accept::find_outdated_sentences;
+use generator::authoring::accept::find_outdated_sentences;
 use serde::Deserialize;
 
 /// A request to write down what each sentence of a story changes.

@@ -9,7 +9,7 @@ use crate::parsed::{ParsedDeck, path_in_deck};
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source, Span};
 use generator::scene::Scene;
-use generator::scene::authoring::record;
+use generator::authoring::record;
 use generator::scene::play::Play;
 use generator::scene::schema::SceneKey;
 use protocol::format;

@@ -8,7 +8,7 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use generator::deck::columns::SlideColumn;
-use generator::scene::authoring::record::run_from_url_or_opening;
+use generator::authoring::record::run_from_url_or_opening;
 use generator::scene::schema::SceneKey;
 use serde::Deserialize;
 use table::toml_patch::KeyValue;

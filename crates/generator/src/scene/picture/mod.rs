@@ -3,11 +3,9 @@
 
 pub mod channels;
 pub mod flight;
-pub(crate) mod initial_picture;
 pub mod labels;
 pub mod options;
 pub mod palette;
-pub mod random_runs;
 pub(crate) mod reserved_space;
 pub mod sequence_diagram;
 pub mod still;

@@ -10,7 +10,7 @@ use crate::checker::result::{SearchResult, SolvedState};
 use crate::diagnostic::{Diagnostic, Diagnostics, format_count_with_noun};
 use crate::protocol::value::Value;
 use crate::scene::Scene;
-use crate::scene::exercise::variant::VariantBuilder;
+use crate::run::variants::VariantBuilder;
 use crate::scene::exercise::{Exercise, MEMBERS_MAX, Question};
 use crate::scene::play::Play;
 use crate::simulation::moves;

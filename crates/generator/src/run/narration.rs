@@ -8,7 +8,7 @@ use crate::protocol::evaluate::{EvalResult, RuntimeError};
 use crate::protocol::program::ClaimId;
 use crate::protocol::value::ActorId;
 use crate::scene::play::Play;
-use crate::scene::run::verdict;
+use crate::run::verdict;
 use crate::simulation::fault::Fault;
 use crate::simulation::moves::{self, Move};
 use crate::simulation::story_timing::{self, UnscheduledBeat};

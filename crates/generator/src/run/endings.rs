@@ -3,7 +3,7 @@
 use crate::protocol::evaluate::ActionChoice;
 use crate::protocol::value::ActorId;
 use crate::scene::play::Play;
-use crate::scene::run::link;
+use crate::run::link;
 use crate::simulation::claims;
 use crate::simulation::fault::Fault;
 use crate::simulation::rng::SeededRng;

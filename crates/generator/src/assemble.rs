@@ -1,4 +1,5 @@
-//! Turns the tables of `scenes.toml` into scenes.
+//! Turns the tables of `scenes.toml` into complete scenes: `scene` parses the keys of each, `run`
+//! plays its story, and `frame` builds its opening picture.
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
@@ -10,9 +11,9 @@ use crate::scene::parse::emphasis_keys::apply_emphasis_keys;
 use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
-use crate::scene::parse::resolve::{DeckContext, PlayResolver};
+use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::parse::view_keys;
-use crate::scene::picture::initial_picture;
+use crate::frame::opening;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still;
 use crate::scene::play::Protocols;
@@ -160,7 +161,7 @@ fn resolve_and_attach_play(
         play.story_states().check(&raw.story, &scene.name, reader);
     }
     warn_about_ignored_keys(raw, &play.program, reader);
-    initial_picture::attach_play_and_opening_state(scene, play, &protocol.span, reader);
+    opening::attach_play_and_opening_state(scene, play, &protocol.span, reader);
     view_keys::apply_view_keys(scene, raw, reader);
     scene.diagram = Diagram::resolve(raw, scene, reader);
 

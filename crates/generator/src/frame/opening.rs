@@ -12,7 +12,7 @@ use crate::scene::picture::channels;
 use crate::scene::picture::labels::{
     displayed_registers_of_actor, find_blocked_connections, format_register_values, message_label,
 };
-use crate::scene::picture::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
+use crate::run::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
 use crate::scene::picture::reserved_space::{ReservedSpace, ValueKind};
 use crate::scene::play::Play;
 use crate::simulation::fault::Fault;

@@ -3,7 +3,7 @@
 
 use crate::protocol::format;
 use crate::scene::Scene;
-use crate::scene::authoring::story_source::{self, Sentence};
+use crate::authoring::story_source::{self, Sentence};
 use crate::scene::exercise::variant::Solution;
 use crate::scene::picture::labels::message_label;
 use crate::scene::play::Play;

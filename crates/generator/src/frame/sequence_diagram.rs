@@ -1,0 +1,193 @@
+//! Turns a run into a sequence diagram (`picture = "lines"`): the values of each actor after each
+//! of its events, and the messages between these events.
+
+use crate::protocol::format::replace_none_with_dash;
+use crate::protocol::value::ActorId;
+use crate::scene::Scene;
+use crate::scene::cast::Cast;
+use crate::scene::picture::labels::{displayed_registers_of_actor, message_label};
+use crate::scene::picture::sequence_diagram::{EventMark, MessageArrow, SequenceDiagram};
+use crate::scene::play::Play;
+use crate::simulation::fault::Fault;
+use crate::simulation::world::{Envelope, EnvelopeId, Step, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+impl SequenceDiagram {
+    /// Builds the diagram of the whole story.
+    pub fn from_story(scene: &Scene, play: &Play) -> SequenceDiagram {
+        SequenceDiagram::hiding(hidden_registers(scene), &scene.cast, play)
+    }
+
+    /// Builds the diagram of the whole story without these registers.
+    pub(crate) fn hiding(hidden: BTreeSet<String>, cast: &Cast, play: &Play) -> SequenceDiagram {
+        let moments: BTreeSet<u32> = play
+            .story
+            .events()
+            .iter()
+            .map(|event| event.time_ms)
+            .collect();
+        let mut diagram = SequenceDiagram {
+            moments: moments.into_iter().collect(),
+            // Later than every event, but before `u32::MAX`, which the drawing uses for "never".
+            now: u32::MAX - 1,
+            hidden,
+            ..SequenceDiagram::default()
+        };
+
+        let mut world = play.opening.clone();
+        let mut last_values: Vec<Vec<String>> = vec![Vec::new(); world.actors.len()];
+        for id in play.cluster.actors() {
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
+                continue;
+            };
+
+            let holds =
+                diagram.format_changes(&mut last_values[usize::from(id.0)], play, &world, id);
+            diagram.marks.push(EventMark {
+                actor,
+                at: None,
+                changed_values: holds,
+            });
+
+            // Time 0 marks an actor that is down from the start, whose lifeline gets no cross.
+            if !world.actors[id].alive {
+                diagram.crashes_and_restarts.push((actor, 0, false));
+            }
+        }
+
+        let ends = message_arrivals_and_losses(play);
+        for envelope in &world.flying {
+            diagram
+                .arrows
+                .extend(message_arrow(cast, play, &ends, envelope, None));
+        }
+
+        for event in play.story.events() {
+            let _ = world.apply(play.rules(), event.step);
+
+            for envelope in &world.flying {
+                if event.outcome.sent.contains(&envelope.id) {
+                    let letter = message_arrow(cast, play, &ends, envelope, Some(event.time_ms));
+                    diagram.arrows.extend(letter);
+                }
+            }
+
+            let id = event.outcome.actor;
+            let Some(actor) = play.actor_id_to_cast_actor(cast, id) else {
+                continue;
+            };
+
+            match event.step {
+                Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), _) => {
+                    let is_up = fault == Fault::Restart;
+                    diagram
+                        .crashes_and_restarts
+                        .push((actor, event.time_ms, is_up));
+                }
+                Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.outcome.lost => {
+                    let holds = diagram.format_changes(
+                        &mut last_values[usize::from(id.0)],
+                        play,
+                        &world,
+                        id,
+                    );
+                    diagram.add_or_merge_mark(EventMark {
+                        actor,
+                        at: Some(event.time_ms),
+                        changed_values: holds,
+                    });
+                }
+                _ => {}
+            }
+        }
+        diagram
+    }
+
+    /// Lists the values of an actor that differ from `last_values`, except empty and hidden ones,
+    /// and updates `last_values`.
+    fn format_changes(
+        &self,
+        last_values: &mut Vec<String>,
+        play: &Play,
+        world: &World,
+        id: ActorId,
+    ) -> String {
+        let role = &play.rules().role(id).name;
+        let mut registers = displayed_registers_of_actor(play, world, id);
+        registers.retain(|it| !self.hidden.contains(&format!("{role}.{}", it.register)));
+
+        let mut now = Vec::new();
+        let mut new = Vec::new();
+        for (index, register) in registers.iter().enumerate() {
+            let value = replace_none_with_dash(&register.value);
+            if value != "–" && last_values.get(index) != Some(&value) {
+                new.push(value.clone());
+            }
+            now.push(value);
+        }
+
+        *last_values = now;
+        // The drawing splits the text at this separator to stack the values.
+        new.join(" · ")
+    }
+
+    /// Adds a mark. The events of an actor at the same time share one, with the last values that
+    /// changed.
+    fn add_or_merge_mark(&mut self, mark: EventMark) {
+        let mut before = self.marks.iter_mut().rev();
+        match before.find(|it| it.actor == mark.actor && it.at == mark.at) {
+            Some(known) if !mark.changed_values.is_empty() => *known = mark,
+            Some(_) => {}
+            None => self.marks.push(mark),
+        }
+    }
+}
+
+/// Returns the arrow of a message, if both its sender and its receiver are in the picture.
+fn message_arrow(
+    cast: &Cast,
+    play: &Play,
+    outcomes: &MessageOutcomes,
+    envelope: &Envelope,
+    sent_at: Option<u32>,
+) -> Option<MessageArrow> {
+    let end = outcomes.get(&envelope.id);
+    Some(MessageArrow {
+        from: play.actor_id_to_cast_actor(cast, envelope.from)?,
+        to: play.actor_id_to_cast_actor(cast, envelope.to)?,
+        label: message_label(&play.program, &play.cluster, envelope),
+        sent_at,
+        arrives_at: end.map(|(at, _)| *at),
+        is_lost: end.is_some_and(|(_, is_lost)| *is_lost),
+    })
+}
+
+/// When each message arrives or gets lost, and whether it gets lost.
+pub type MessageOutcomes = BTreeMap<EnvelopeId, (u32, bool)>;
+
+/// Returns the outcome of each message that arrives or gets lost during the story.
+pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
+    let mut ends = BTreeMap::new();
+
+    for event in play.story.events() {
+        let is_end = matches!(
+            event.step,
+            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
+        );
+        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| is_end) {
+            let end = (event.time_ms, event.outcome.lost);
+            ends.entry(envelope.id).or_insert(end);
+        }
+    }
+
+    ends
+}
+
+fn hidden_registers(scene: &Scene) -> BTreeSet<String> {
+    let hidden = scene.registers.iter().flat_map(|(actor, registers)| {
+        let role = scene.cast.role_name(*actor);
+        let hidden = registers.iter().filter(|it| it.is_hidden);
+        hidden.map(move |it| format!("{role}.{}", it.register))
+    });
+    hidden.collect()
+}
