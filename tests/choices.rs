@@ -4,10 +4,10 @@
 use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
 use crate::reference_runs::{self, CHOICES, RANKS};
 use std::collections::BTreeSet;
+use synod::authoring::transcript;
 use synod::checker::finding::Finding;
 use synod::protocol::program::ClaimId;
 use synod::protocol::value::ActorId;
-use synod::authoring::transcript;
 use synod::scene::play::Play;
 use synod::simulation::timeline::{ClickAction, Timeline, Until, play_run};
 use synod::simulation::timing::Timing;

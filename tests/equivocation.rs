@@ -3,12 +3,12 @@
 use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
 use crate::reference_runs::{self, GENERALS};
 use std::collections::BTreeSet;
+use synod::authoring::transcript;
 use synod::checker::finding::Violation;
 use synod::diagnostic::{Diagnostics, Source, report};
 use synod::protocol::value::ActorId;
-use synod::authoring::transcript;
-use synod::scene::play::Play;
 use synod::run::link;
+use synod::scene::play::Play;
 use synod::simulation::timeline::{ClickAction, Until, play_run};
 
 #[test]

@@ -3,11 +3,11 @@
 use crate::protocols::{LOSSES, parse_protocol, search_exhaustively};
 use crate::reference_runs::{self, INITIAL_VALUES};
 use std::collections::BTreeSet;
+use synod::authoring::transcript;
 use synod::protocol::format;
 use synod::protocol::value::ActorId;
-use synod::authoring::transcript;
-use synod::scene::play::Play;
 use synod::run::link;
+use synod::scene::play::Play;
 use synod::simulation::moves::Move;
 use synod::simulation::timeline::{Until, play_run};
 

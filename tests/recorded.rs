@@ -5,12 +5,12 @@ use crate::lessons::{lesson_folders, read_clean_content};
 use crate::page::read_deck;
 use crate::reference_runs;
 use crate::suite::quick_or_full;
-use synod::diagnostic::reader::Reader;
-use synod::protocol::value::Value;
-use synod::scene::Scene;
 use synod::authoring::story_source::{
     Sentence, edit_to_set_labels, edit_to_set_story, story_sentences_from_source,
 };
+use synod::diagnostic::reader::Reader;
+use synod::protocol::value::Value;
+use synod::scene::Scene;
 use synod::scene::play::Play;
 use synod::simulation::timeline::{self, Click, ClickAction, Event, Until};
 use synod::simulation::world::Step;

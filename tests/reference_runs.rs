@@ -17,11 +17,11 @@ use synod::protocol::evaluate::{ActionChoice, RuntimeError};
 use synod::protocol::format;
 use synod::protocol::program::RoleName;
 use synod::protocol::value::ActorId;
+use synod::run::link;
+use synod::run::verdict;
 use synod::scene::Scene;
 use synod::scene::cast::RoleNames;
 use synod::scene::play::{Play, Protocols};
-use synod::run::link;
-use synod::run::verdict;
 use synod::simulation::fault::Fault;
 use synod::simulation::rng::SeededRng;
 use synod::simulation::settle::ACTS_MAX;
@@ -344,13 +344,8 @@ pub fn parse_scenes(
         Arc::new(built_in_words(language)),
         role_display_names(language),
     );
-    let scenes = synod::assemble::parse_scenes(
-        &source,
-        &protocols,
-        &words,
-        &called,
-        &mut diagnostics,
-    );
+    let scenes =
+        synod::assemble::parse_scenes(&source, &protocols, &words, &called, &mut diagnostics);
     // Warnings do not matter here, such as the advice to replace a demo with a story.
     assert!(
         !has_errors(&diagnostics),
@@ -497,13 +492,8 @@ fn verified_switch_scenes() -> BTreeMap<String, Scene> {
     let protocols = parse_protocols(&texts, &mut found);
     let source = Source::from_bytes("scenes.toml", SWITCH_SCENES.as_bytes(), &mut found);
     let words = Arc::new(built_in_words("en"));
-    let mut scenes = synod::assemble::parse_scenes(
-        &source,
-        &protocols,
-        &words,
-        &RoleNames::new(),
-        &mut found,
-    );
+    let mut scenes =
+        synod::assemble::parse_scenes(&source, &protocols, &words, &RoleNames::new(), &mut found);
     let verified = verify::verify(
         &Protocols::new(),
         &scenes,

@@ -4,10 +4,10 @@
 use crate::reference_runs::{self, built_in_words, read_content_file, read_repository_file};
 use expect_test::expect_file;
 use std::collections::BTreeMap;
+use synod::authoring::transcript;
 use synod::protocol::format;
 use synod::protocol::program::RoleId;
 use synod::scene::Scene;
-use synod::authoring::transcript;
 use synod::scene::play::Play;
 use synod::simulation::timeline::{RunConfig, Until, play_run};
 use synod::story;

@@ -4,6 +4,8 @@
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
+use crate::frame::opening;
+use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::resolve::{report_conflicting_keys, resolve_exercise};
@@ -11,9 +13,7 @@ use crate::scene::parse::emphasis_keys::apply_emphasis_keys;
 use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
-use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::parse::view_keys;
-use crate::frame::opening;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still;
 use crate::scene::play::Protocols;

@@ -200,7 +200,7 @@ export function lineBetween(picture, from, to, width) {
   else if ((there ?? back)?.isExtra) {
     // If a message may be part of a broadcast, only the way back bends.
     const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
-    if (!fansOut || back) corners = bow(corners, picture.letter * (fansOut ? 1.4 : 1));
+    if (!fansOut || back) corners = bow(corners, picture.letter * (fansOut ? 1.7 : 1.2));
   }
 
   const line = { between, corners: cutCorners(corners), isExtra: true, path: pathOf(corners) };

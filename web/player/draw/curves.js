@@ -6,7 +6,7 @@
  */
 
 /** How far a message keeps to the left of its route, at its ends and in its middle. */
-const [BOW, BOW_IN_MIDDLE] = [0.28, 1];
+const [BOW, BOW_IN_MIDDLE] = [0.5, 1];
 /** A route with this many pieces winds past other actors, and has no room to bow. */
 const WINDING = 9;
 

@@ -15,8 +15,8 @@ import { shape } from "./shape.js";
 const CHANGED_ROWS_MAX = 3;
 /** How far a replaced value may reach beyond its actor, and still be on the panel behind that. */
 const OVERHANG = 6;
-/** The texts that stand for no value, which are not worth striking out. */
-const EMPTY = /^(nothing|nobody|empty|–|-|)$/;
+/** The texts that stand for no value, which are not worth striking out. A 0 would look like θ. */
+const EMPTY = /^(nothing|nobody|empty|0|–|-|)$/;
 
 /**
  * Lifts the actors that a beat is about, or else those that it has changed. If there are any, all

@@ -1,7 +1,7 @@
 //! Turns the run of a story into edits that bring the `changes` of its sentences up to date.
 
-use crate::scene::Scene;
 use crate::authoring::story_source::{self, TextEdit};
+use crate::scene::Scene;
 use crate::story::changes::named_registers;
 
 /// A sentence whose `changes` differ from what happens during it.

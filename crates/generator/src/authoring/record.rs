@@ -1,13 +1,13 @@
 //! Turns a run that somebody has played on a page into the sentences of a story.
 
+use crate::authoring::story_source::{self, Sentence};
 use crate::diagnostic::reader::Reader;
 use crate::protocol::ablation;
 use crate::protocol::program::Program;
+use crate::run::link::{self, RunLink};
 use crate::scene::Scene;
-use crate::authoring::story_source::{self, Sentence};
 use crate::scene::parse::options::RunQuery;
 use crate::scene::play::Play;
-use crate::run::link::{self, RunLink};
 use crate::simulation::timeline::{
     self, Click, ClickAction, Event, RUN_MS_MAX, RunConfig, Timeline, Until,
 };

@@ -1,9 +1,9 @@
 //! Turns the story of a scene into a transcript for its author: each sentence, with what really
 //! happens during it.
 
+use crate::authoring::story_source::{self, Sentence};
 use crate::protocol::format;
 use crate::scene::Scene;
-use crate::authoring::story_source::{self, Sentence};
 use crate::scene::exercise::variant::Solution;
 use crate::scene::picture::labels::message_label;
 use crate::scene::play::Play;

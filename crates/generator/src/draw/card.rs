@@ -54,7 +54,7 @@ impl FontMetrics {
 
     /// Returns the font size of tags and of replaced values, which is the smallest.
     pub fn tag_font_size(self) -> i32 {
-        self.value_size.min(LABEL_SIZE_MIN)
+        (self.value_size.min(LABEL_SIZE_MIN)).max(self.value_size * 3 / 4)
     }
 
     /// Returns the height of the row with names and headers, and of the gap below it.

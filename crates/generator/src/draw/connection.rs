@@ -16,7 +16,7 @@ pub const CLEARANCE: i32 = RING_GAP + 2;
 const WRAP_CHARS_MIN: usize = 12;
 /// How far a message keeps to the left of its route, at its ends and in its middle, in percent of
 /// the depth of its bow.
-const BOW: [i32; 2] = [28, 100];
+const BOW: [i32; 2] = [50, 100];
 /// A route with this many pieces winds past other actors, and has no room to bow.
 const WINDING: i32 = 9;
 

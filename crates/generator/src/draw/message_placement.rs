@@ -313,7 +313,7 @@ impl PlacementArea<'_> {
             };
             let fans_out = from.role != to.role && (has_peer(from) || has_peer(to));
             if !fans_out || from > to {
-                let tenths = if fans_out { 14 } else { 10 };
+                let tenths = if fans_out { 17 } else { 12 };
                 corners = bow(&corners, arrangement.font.label_font_size() * tenths / 10);
             }
         }

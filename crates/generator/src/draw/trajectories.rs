@@ -11,10 +11,10 @@ use crate::draw::message_placement::{
 use crate::draw::wall::cut_at_wall;
 use crate::frame::key_frames::envelope_to_flight;
 use crate::frame::overlay::Partition;
+use crate::frame::sequence_diagram::{self, MessageOutcomes};
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::picture::flight::{Flight, FlightStatus};
-use crate::frame::sequence_diagram::{self, MessageOutcomes};
 use crate::scene::play::Play;
 use crate::simulation::timeline::TRAVEL_MS;
 use crate::simulation::world::Envelope;

@@ -166,7 +166,9 @@ fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
             .zip(after.visible_registers(actor));
         for ((index, old), _) in pairs.filter(|((_, old), (_, new))| old.value != new.value) {
             let text = replace_none_with_dash(&old.value);
-            let is_empty = EMPTY_VALUES.contains(&text.as_str()) || old.raw == "none";
+            // Struck out, a 0 would look like θ.
+            let is_empty =
+                EMPTY_VALUES.contains(&text.as_str()) || old.raw == "none" || text == "0";
             if matches!(old.form, ValueForm::Text(_)) && !is_empty {
                 replaced.push(ReplacedValue { actor, index, text });
             }

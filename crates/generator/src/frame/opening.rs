@@ -6,13 +6,13 @@ use crate::diagnostic::reader::Reader;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::Registers;
 use crate::protocol::program::{Program, RoleId};
+use crate::run::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
 use crate::scene::Scene;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::picture::channels;
 use crate::scene::picture::labels::{
     displayed_registers_of_actor, find_blocked_connections, format_register_values, message_label,
 };
-use crate::run::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
 use crate::scene::picture::reserved_space::{ReservedSpace, ValueKind};
 use crate::scene::play::Play;
 use crate::simulation::fault::Fault;

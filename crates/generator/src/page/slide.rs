@@ -30,9 +30,9 @@ use crate::page::{
 };
 use crate::protocol::format;
 use crate::protocol::program::{Claim, LabelId};
+use crate::run::link;
 use crate::scene::Scene;
 use crate::scene::play::{DareSolution, Play};
-use crate::run::link;
 use crate::simulation::claims;
 use crate::story::{Beat, Story};
 use crate::words::Words;

@@ -2,8 +2,8 @@
 
 use crate::protocol::evaluate::ActionChoice;
 use crate::protocol::value::ActorId;
-use crate::scene::play::Play;
 use crate::run::link;
+use crate::scene::play::Play;
 use crate::simulation::claims;
 use crate::simulation::fault::Fault;
 use crate::simulation::rng::SeededRng;

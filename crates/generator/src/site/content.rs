@@ -1,6 +1,7 @@
 //! Parses the files of a deck into slides, scenes and words, searches its protocols, and merges its
 //! templates with the built-in ones.
 
+use crate::assemble;
 use crate::deck::caption::tree::Kind;
 use crate::deck::caption::{self, Caption, CaptionContext, CaptionRoles};
 use crate::deck::macros::Macros;
@@ -15,11 +16,10 @@ use crate::page::{built_in, templates};
 use crate::protocol;
 use crate::protocol::analysis::names::legacy_plural;
 use crate::protocol::program::{Program, RoleName};
+use crate::run::guess;
+use crate::scene::Scene;
 use crate::scene::cast::RoleNames;
 use crate::scene::play::{Play, Protocols};
-use crate::run::guess;
-use crate::assemble;
-use crate::scene::Scene;
 use crate::site::inputs::{Folder, Inputs, Progress, ProgressCallback};
 use crate::table::sheet;
 use crate::table::toml_reader::Spanned;

@@ -1,9 +1,9 @@
 //! Turns a counterexample to an invariant into a scene that narrates it as a story.
 
+use crate::authoring::story_source::{self, Sentence};
 use crate::checker::finding::{Counterexample, Violation};
 use crate::checker::spec::SearchSpec;
 use crate::protocol::claim::ClaimKind;
-use crate::authoring::story_source::{self, Sentence};
 use crate::simulation::moves;
 use crate::simulation::timeline::{Event, RunConfig};
 use crate::simulation::timing::Timing;

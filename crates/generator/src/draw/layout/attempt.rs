@@ -171,6 +171,14 @@ impl<'a> Problem<'a> {
         self.visible_roles().iter().all(|it| it.count == 1)
     }
 
+    /// Returns whether a lane has a single shape, while others have several. Its name and its panel
+    /// then stay close to that.
+    pub fn stands_apart(&self, lane: usize) -> bool {
+        let role = &self.roles[lane];
+        let is_single = role.count == 1 && self.continued_role() != Some(role.index);
+        is_single && role.cards.is_none() && !self.has_only_singles()
+    }
+
     /// Returns whether messages move, so that they need the widest gap.
     pub fn plays(&self) -> bool {
         self.scene.play.is_some()

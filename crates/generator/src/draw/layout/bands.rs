@@ -124,7 +124,15 @@ fn build_row(
 
     let is_pair = role.count == 2 && role.has_peers;
     let between = i32::from(is_pair) * (builder.message.width + 2 * CLEARANCE);
-    let least = figure.card.width + between + ACTOR_GAP + CLEARANCE;
+    // On a slide, that may be above the lists.
+    let is_above = figure.card.has_list_below() && !attempt.problem.is_tall;
+    let beside = if is_above {
+        3 * attempt.radius
+    } else {
+        figure.card.width
+    };
+    let least = (beside + between).max(figure.card.width + i32::from(is_above) * attempt.radius);
+    let least = least + ACTOR_GAP + CLEARANCE;
     if room < least * (role.count - 1) || name.width > frame.width {
         return None;
     }

@@ -111,7 +111,10 @@ fn build_columns(attempt: Attempt<'_>, footer: i32) -> Option<Vec<Block>> {
         let (up, down) = extents[lane];
         let y = middle.min(last - down).max(first + up);
         let builder = attempt.block_builder(lane);
-        let heading_y = top + builder.name_size().height / 2 - y;
+        let mut heading_y = top + builder.name_size().height / 2 - y;
+        if problem.stands_apart(lane) {
+            heading_y = heading_y.max(-up - attempt.radius / 6 - heading * 3 / 4);
+        }
         let mut block = builder.column(&figures[lane], pitches[lane], heading_y, -value_side(lane));
         block.shift(point(0, y));
         block

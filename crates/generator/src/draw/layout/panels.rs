@@ -32,7 +32,8 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         .copied()
         .reduce(Rect::union);
     let heights = all.map(|all| {
-        let name = blocks[lanes().next().unwrap_or(0)].name;
+        let first = lanes().find(|it| !attempt.problem.stands_apart(*it));
+        let name = blocks[first.unwrap_or(0)].name;
         let below_headings = name.bottom() + attempt.font.percent_of_value_size(25);
         let top = below_headings.min(all.top() - LANE_INSET);
         let bottom = all.bottom() + (all.top() - top).min(attempt.radius / 2);
@@ -63,6 +64,15 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
                 ..whole
             },
             false => whole,
+        };
+        // Beside columns, a single actor would be lost in a lane of their height.
+        let whole = match rows[..] {
+            [row] if attempt.problem.stands_apart(lane) => Rect {
+                y: row.y,
+                height: row.height + 2 * LANE_INSET,
+                ..whole
+            },
+            _ => whole,
         };
         let across = |row: &Rect| match role.count == 1 {
             true => whole,
