@@ -1,37 +1,16 @@
 /**
  * The picture of a cover: it shows a telling moment of a run, and plays that run when it is
- * clicked.
+ * clicked. crates/generator/src/frame/poster.rs picks the moment.
  *
- * @import { Actor, Click, Moment, Run, Scene, Timeline } from "./types.js"
+ * @import { Click, Run, Scene, Timeline } from "./types.js"
  */
 import { find, make } from "../make.js";
 import { word } from "../words.js";
-import { Palette } from "./draw/palette.js";
 import { doable } from "./simulation/offers.js";
-import { textOf } from "./simulation/story.js";
 import { playRun } from "./simulation/timeline.js";
 
-/** How much of the run is looked at, in milliseconds. */
+/** The part of the run that holds the moment, in milliseconds. */
 const RUN_MS = 15_000;
-/** The most labels of messages that can be taken in at a glance. */
-const LABELS_MAX = 2;
-
-/** @param {Actor} me */
-const isHidden = (me) => !!find(`.offstage[data-actor="${me.written}"]`);
-
-/**
- * How much a moment tells. Colours tell the most: on actors, and on a few messages.
- * @type {(scene: Scene, palette: Palette, moment: Moment) => number}
- */
-function score(scene, palette, { world, flying }) {
-  const visible = [...flying].filter(({ from, to }) => !isHidden(from) && !isHidden(to));
-  const labels = new Map(visible.map((it) => [textOf(scene, it), it]));
-  if (!labels.size || labels.size > LABELS_MAX) return 0;
-  const sent = [...labels].map(([text, envelope]) => palette.fillOfMessage(envelope, text));
-  const held = palette.fillsOfActors(world).filter((it, id) => it && !isHidden(scene.actors[id]));
-  const nColours = (/** @type {(string | undefined)[]} */ all) => new Set(all.filter(Boolean)).size;
-  return (visible.length + 2 * held.length) * (1 + nColours(held)) * (1 + 2 * nColours(sent));
-}
 
 /**
  * Returns a function that gives the run and the time that the cover shows, until something happens.
@@ -44,10 +23,7 @@ export function posterOf(scene, run) {
   if (!find("body.cover") || !able.length) return undefined;
   const clicks = able.map(({ id }) => /** @type {Click} */ ([0, "act", id]));
   const played = playRun(scene, 0, clicks, RUN_MS);
-
-  const palette = new Palette(scene);
-  const scores = played.events.map(({ at }) => score(scene, palette, played.at(at)));
-  const time = played.events[scores.indexOf(Math.max(...scores))]?.at ?? 0;
+  const time = Number(find("[data-poster]")?.dataset.poster ?? 0);
 
   const isShown = () => !run.clicks.length && !run.beat();
   /** @param {Event} event */

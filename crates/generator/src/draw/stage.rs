@@ -235,6 +235,17 @@ pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
     to_inline_svg(svg.set("width", FALLBACK_WIDTH).into(), looks)
 }
 
+/// Draws the moment that a cover shows, for where no script does.
+pub fn draw_poster(frame: &KeyFrame, looks: &RoleLooks) -> String {
+    let mut arrangement = layout::arrange_scene(&frame.scene, BESIDE_PANEL);
+    // As on the page, where `cover.css` hides them.
+    (arrangement.shapes.iter_mut()).for_each(|it| it.panels.clear());
+    let view = content_bounds(&arrangement);
+    let backdrop = &mut Backdrop::new(&frame.scene, looks, &arrangement, view);
+    let svg = draw_still_picture(Moment::from_key_frame(frame), looks, backdrop);
+    to_inline_svg(svg.set("width", FALLBACK_WIDTH).into(), looks)
+}
+
 /// Draws the beats of a scene for print, each with the messages that travelled in it.
 pub fn draw_key_frames_for_print(
     scene: &Scene,

@@ -10,4 +10,5 @@ pub mod key_frames;
 pub(crate) mod opening;
 pub mod outlines;
 pub mod overlay;
+pub mod poster;
 pub mod sequence_diagram;

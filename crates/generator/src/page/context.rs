@@ -236,6 +236,15 @@ pub struct Sheet<'a> {
     pub play: Option<PrintedStory>,
 }
 
+/// The moment that a cover shows.
+#[derive(Debug, Serialize)]
+pub struct PosterContext {
+    /// Its time in the run, in milliseconds.
+    pub time_ms: u32,
+    /// Its picture as SVG, for readers without scripts.
+    pub picture: String,
+}
+
 /// The print version of a scene, cached for all pages that contain it.
 #[derive(Clone, Default)]
 pub struct PrintedScene {
@@ -388,6 +397,8 @@ pub struct SlideContext<'a> {
     pub score: bool,
     /// Whether it is the first slide and has no title.
     pub cover: bool,
+    /// The moment of its run that a cover shows, if it has one.
+    pub poster: Option<PosterContext>,
     /// Sanitized HTML, or empty.
     pub caption: Cow<'a, str>,
     /// The number of steps in which the caption appears; 0 if all of it is visible at once.

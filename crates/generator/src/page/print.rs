@@ -10,6 +10,7 @@ use crate::draw::space_time_diagram::{self, DiagramSlice};
 use crate::draw::stage;
 use crate::frame::describe;
 use crate::frame::key_frames;
+use crate::frame::poster::find_poster;
 use crate::page::context::{
     DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
 };
@@ -149,7 +150,7 @@ impl PageRenderer<'_> {
         // The page of a slide and the printable document show the same pictures.
         let printed = scene.map(|scene| {
             self.print_cache[index]
-                .get_or_init(|| draw_printed_scene(scene, self.looks))
+                .get_or_init(|| draw_printed_scene(scene, self.looks, self.is_cover(index)))
                 .clone()
         });
         let PrintedScene {
@@ -219,13 +220,15 @@ fn strip_redundant_attributes(svg: &str) -> String {
 }
 
 /// Draws the print version of a scene.
-fn draw_printed_scene(scene: &Scene, looks: &RoleLooks) -> PrintedScene {
+fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> PrintedScene {
     let still = scene.first_variant_as_still_picture();
     let shown = still.as_ref().unwrap_or(scene);
     let variant = scene.exercise.as_ref().and_then(|it| it.variants.first());
+    let poster = is_cover.then(|| find_poster(scene)).flatten();
+    let poster = poster.map(|it| stage::draw_poster(&it.frame, looks));
     PrintedScene {
         exercise: variant.map(|it| build_variant_context(scene, it, shown, String::new()).into()),
-        picture: Some(stage::draw_print_picture(shown, looks)),
+        picture: poster.or_else(|| Some(stage::draw_print_picture(shown, looks))),
         description: describe::scene_alt_text(shown),
         play: play_if_it_has_story(scene).map(|play| draw_story_frames(scene, play, looks)),
     }

@@ -7,6 +7,7 @@ use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
 use crate::draw::viewport::{BESIDE_PANEL, WIDE};
+use crate::frame::poster::find_poster;
 use crate::frame::{describe, key_frames};
 use crate::page::context::{HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp};
@@ -197,6 +198,10 @@ impl PageRenderer<'_> {
         let frames = play.map_or(Vec::new(), |it| key_frames::build_key_frames(scene, it));
         let viewport = if is_cover { BESIDE_PANEL } else { WIDE };
         let mut pictures = stage::draw_frames_for_screen(scene, self.looks, &frames, viewport);
+
+        if let Some(poster) = is_cover.then(|| find_poster(scene)).flatten() {
+            pictures[0] = stage::draw_poster(&poster.frame, self.looks);
+        }
 
         let mut sheets = vec![ScreenSheet {
             picture: pictures.remove(0),

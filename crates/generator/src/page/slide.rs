@@ -10,6 +10,8 @@ use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, Picture};
 use crate::frame::describe;
+use crate::frame::poster::find_poster;
+use crate::page::context::PosterContext;
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, DeckContext, EndingContext, ExitLink, HeadingContext,
     NumberContext, OtherLanguage, PageHead, PlayContext, PrintedScene, RedirectPage, SlideContext,
@@ -224,6 +226,12 @@ impl<'a> PageRenderer<'a> {
                 headings: self.build_heading_context(index, scene),
                 score: is_last && has_guesses(slides, scenes),
                 cover: is_cover,
+                poster: (scene.filter(|_| is_cover).and_then(find_poster)).map(|it| {
+                    PosterContext {
+                        time_ms: it.time_ms,
+                        picture: stage::draw_poster(&it.frame, self.looks),
+                    }
+                }),
                 caption,
                 points: count_text_steps(slide, scene),
                 length: word_count_class(&slide.caption.text),

@@ -376,14 +376,11 @@ impl Layout {
         let [narrow, wide] = contents.cell_pitches(font);
         let fitting = usize::try_from(room / narrow.max(1)).unwrap_or(0);
         let n_cells = fitting.min(contents.n_cells).max(CELLS_MIN);
-        // If there is room, a note fits in the place of the last cell.
-        let with_note = (room - contents.note_width(font)) / to_i32(n_cells - 1);
-        let cell_pitch = (room / to_i32(n_cells)).min(wide);
-        let cell_pitch = if with_note < narrow {
-            cell_pitch
-        } else {
-            cell_pitch.min(with_note)
-        };
+        // If there is room, a note fits after the last cell, or else in its place.
+        let pitches =
+            [n_cells, n_cells - 1].map(|it| (room - contents.note_width(font)) / to_i32(it));
+        let with_note = pitches.into_iter().find(|it| *it >= narrow);
+        let cell_pitch = (room / to_i32(n_cells)).min(with_note.unwrap_or(wide).min(wide));
 
         // Rounding must not make the bounds smaller than what they contain.
         let top = heading_y - head / 2;
