@@ -163,3 +163,49 @@ fn a_letter_that_touches_a_value_stays_with_it() {
     let texts: Vec<&str> = texts.collect();
     assert!(texts.contains(&"holds") && texts.contains(&"v2"), "{frame}");
 }
+
+const VOTERS: &str = "[scene.a]\ncast = { voter = 3, clerk = 1 }\n";
+
+#[test]
+fn a_static_scene_outlines_the_actors_of_its_cluster() {
+    let cluster = "cluster = { title = \"most\", actors = [\"voter 1\", \"voter 2\"] }";
+    let site = build_or_panic(&make_deck(COMMITTEE, &format!("{VOTERS}{cluster}"), ""));
+    let html = page_html(&site, "print.html");
+    assert_eq!(html.matches(" set\"").count(), 1);
+    assert!(html.contains(">most</text>") && !html.contains("class=\"cluster\""));
+    assert!(html.contains("and voter 2 says: “most”"), "it is described");
+}
+
+#[test]
+fn a_cluster_of_actors_needs_one_role_and_no_protocol() {
+    let mixed = format!("{VOTERS}cluster = {{ actors = [\"voter 1\", \"clerk 1\"] }}");
+    let (site, messages) = try_build(&make_deck(COMMITTEE, &mixed, ""));
+    assert!(
+        site.is_none() && messages.contains("of one role"),
+        "{messages}"
+    );
+
+    let error = error_for("cluster = { actors = [\"member 1\"] }");
+    assert!(
+        error.contains("static") && error.contains("`outline`"),
+        "{error}"
+    );
+}
+
+/// The chair's request is on its way, although nobody has clicked.
+#[test]
+fn a_cover_shows_a_moment_of_its_run_without_scripts() {
+    let mut deck = make_deck(COMMITTEE, &committee(""), "");
+    let table = "title\tsubtitle\tscene\n\t\ta\n";
+    (deck.content.files).insert("slides.tsv".into(), table.into());
+    let site = build_or_panic(&deck);
+    let page = page_html(&site, "index.html");
+    let (_, without_scripts) = page
+        .split_once("<noscript data-poster")
+        .expect("it has one");
+    let (without_scripts, _) = without_scripts.split_once("</noscript>").expect("it ends");
+    assert!(without_scripts.contains("pill"), "{without_scripts}");
+    let handout = page_html(&site, "print.html");
+    let first = handout.split("class=\"stage\"").nth(1);
+    assert!(first.is_some_and(|it| it.contains("pill")));
+}

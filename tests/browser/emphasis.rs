@@ -100,3 +100,56 @@ pub async fn cover_shows_a_moment_and_plays(browser: &mut Browser) {
         .play_until("!!document.querySelector('[data-message=prepare]')")
         .await;
 }
+
+/// The outer lanes end where the headline does, and the walkthrough keeps its lanes.
+pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
+    browser.resize_window(1400, 900).await;
+    let edges = "(() => {
+      const margin = document.querySelector('h1').getBoundingClientRect();
+      const lanes = [...document.querySelectorAll('main > .stage .wide .ground')]
+        .map((it) => it.getBoundingClientRect());
+      const gaps = [lanes[0].left - margin.left, lanes.at(-1).right - margin.right];
+      return [gaps.every((it) => Math.abs(it) < 8), lanes.map((it) => Math.round(it.left))];
+    })()";
+    let mut seen = Vec::new();
+    for slide in [5, 14, 17, 20] {
+        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
+        seen.push(browser.eval(edges).await);
+    }
+    assert!(seen.iter().all(|it| it[0] == true), "{seen:?}");
+    assert!(seen[1] == seen[2] && seen[2] == seen[3], "{seen:?}");
+}
+
+/// In a circle, the last actor stands next to the first, and an outline leads from one to the other.
+pub async fn label_of_an_outline_is_not_on_its_band(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.resize_window(1400, 900).await;
+    open_at_beat(browser, &deck, 4, 2).await;
+    let is_clear = "{
+      const label = it.getBoundingClientRect();
+      return [...document.querySelectorAll('main > .stage .set .tint')].every((band) => {
+        const { left, right } = band.getBoundingClientRect();
+        return !band.getAttribute('d') || label.right < left || label.left > right;
+      });
+    }";
+    let are_clear = map_elements(browser, "main > .stage .set-label", is_clear).await;
+    assert_eq!(are_clear, json!([true, true]));
+}
+
+/// A wide slide spells out the term of an entry, and an exercise asks in its headline.
+pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    browser.resize_window(1400, 900).await;
+    open_at_beat(browser, &deck, 7, 3).await;
+    let lines = "[...it.querySelectorAll('text')].map((line) => line.textContent).join(', ')";
+    let entries = map_elements(browser, "main > .stage .wide .entry.provisional", lines).await;
+    assert_eq!(entries, json!(["y, term 2"]));
+
+    open_at_beat(browser, &deck, 11, 0).await;
+    let question = "it.checkVisibility() && it.textContent";
+    let question = map_elements(browser, "main > .question", question).await;
+    assert_eq!(
+        question,
+        json!(["Which servers could win the next election?"])
+    );
+}

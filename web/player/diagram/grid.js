@@ -34,6 +34,8 @@ const VACANT = { kind: "vacant", text: "" };
 const STEP_MS_MAX = 500;
 /** The gap between the last entry and its note, in units. */
 const NOTE_GAP = 12;
+/** The largest font size of an entry that has been lost, as in `grid.css`. */
+const LOST_FONT_MAX = 22;
 
 /** @type {(parent: Element, selector: string) => Element[]} */
 const all = (parent, selector) => [...parent.querySelectorAll(selector)];
@@ -206,13 +208,14 @@ function drawLostEntries(row, now, before, first) {
     const [x, top] = [text.getAttribute("x"), rect.getAttribute("y")].map(Number);
     const [group, chip, copy] = ["g", "rect", "text"]
       .map((name) => document.createElementNS(`${rect.namespaceURI}`, name));
-    const width = 14 * (old.text.length + 1);
-    const place = { x: -width / 2, y: -14, width, height: 28, rx: 8 };
+    const letter = Math.min(LOST_FONT_MAX, parseFloat(getComputedStyle(row).fontSize));
+    const [width, height] = [0.64 * (old.text.length + 1) * letter, 1.3 * letter];
+    const place = { x: -width / 2, y: -height / 2, width, height, rx: letter / 3 };
     for (const [name, value] of Object.entries(place)) chip.setAttribute(name, `${value}`);
     copy.textContent = old.text;
     copy.setAttribute("dy", ".35em");
     group.setAttribute("class", "was");
-    group.setAttribute("transform", `translate(${x} ${entry ? top - 11 : 0})`);
+    group.setAttribute("transform", `translate(${x} ${entry ? top - letter / 2 : 0})`);
     group.toggleAttribute("data-above", !!entry);
     setAttribute(group, "data-fill", old.fill);
     group.append(chip, copy);

@@ -76,8 +76,11 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
     .map((it) => ({ ...it, width: it.width * (scene.outlines ? 1.7 : 1) }));
   // A value must not seem to be part of a label.
   const labels = picture.labels.map((it) => ({ ...it, width: it.width + 20 }));
-  const taken = [...picture.names, ...shapes, ...picture.values.flat(), ...labels];
   const height = picture.letter;
+  // Between a shape and the values below it stand its tags.
+  const tags = picture.badges.filter((_, id) => find(".tags", figures[id].element))
+    .map((it) => ({ ...it, y: it.y + (it.height + height) / 2, height }));
+  const taken = [...picture.names, ...shapes, ...tags, ...picture.values.flat(), ...labels];
   const widths = replaced.map(({ text }) => text.getBBox().width);
   // A value without a colour may be much narrower than its place.
   const sizes = replaced.map(({ label, value }) =>

@@ -136,6 +136,8 @@ function placeLabel(label, members, joints, picture) {
     ...placesAt((inwards) => [[inwards, 0], [-inwards, 0]]),
     // Diagonally from a single shape, a label would seem to be about its neighbour.
     ...placesAt((inwards) => (members.length > 1 ? [[-inwards, -1], [inwards, -1]] : [])),
+    // On a phone, two labels may only fit above each other.
+    ...placesAt(() => [[0, -1]]).map((it) => ({ ...it, y: it.y - height - LABEL_GAP / 2 })),
   ].find((box) =>
     isUnobstructed(picture, box) && !joints.some((it) => overlaps(it, box, reach - 1)));
   if (place) move(label, place.x, place.y);

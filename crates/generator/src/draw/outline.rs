@@ -207,7 +207,9 @@ fn place_label(
     let places = between_rows
         .chain(vertical)
         .chain(at_sides([(1, 0), (-1, 0)]));
-    let mut places = places.chain(diagonal);
+    // On a phone, two labels may only fit above each other.
+    let higher = origins().map(|from| beside(from, (0, -1)).shifted(point(0, -size.height - 4)));
+    let mut places = places.chain(diagonal).chain(higher);
     let place = places.find(|it| space.is_unobstructed(*it) && !is_on_outline(*it))?;
     space.names.push(place);
     let text = Text::new(text).set("dy", ".35em");

@@ -46,7 +46,9 @@ struct Oval {
 impl Oval {
     /// Returns the point at an angle, on the ellipse that is `distance` high.
     fn at(self, angle: i32, distance: i32) -> Point {
-        // Equal angles would give longer arcs at the top than at the sides, so they are evened out.
+        // Equal angles would give longer arcs at the top than at the sides. A wave with two periods
+        // evens them out. Its height is the first term of the series for the arc length of an
+        // ellipse: the stretch over 4π times the sum of the axes, at the middle of the band.
         let unevenness = TURN * self.stretch / (13 * (self.stretch + self.radius * 8 / 5));
         let angle = angle - polar(2 * angle, unevenness).x;
         point(
@@ -118,14 +120,14 @@ pub fn arrange(scene: &Scene, ring: &Ring, viewport: Viewport) -> Arrangement {
 }
 
 /// An actor at its position, relative to the centre of the ring.
-struct Placed {
+struct RingActor {
     card: Card,
     shape: Point,
     /// Its angle, if it stands at the ring.
     angle: Option<i32>,
 }
 
-impl Placed {
+impl RingActor {
     fn rect(&self) -> Rect {
         let Point { x, y } = self.card.badge;
         Rect::from_centre(point(self.shape.x - x, self.shape.y - y), self.card.size())
@@ -206,7 +208,7 @@ impl Planner<'_> {
     fn arrange_around(&self, oval: Oval, gap: i32) -> Option<Arrangement> {
         let mut actors = self.place_members(oval, gap);
         let around = oval.bounds(self.orbit(oval.radius) + self.shape_radius());
-        let rects = actors.values().map(Placed::rect);
+        let rects = actors.values().map(RingActor::rect);
         let (names, bounds) = self.place_other_roles(rects.fold(around, Rect::union), &mut actors);
 
         // A phone scrolls, so its picture is as high as necessary.
@@ -214,7 +216,7 @@ impl Planner<'_> {
         if self.is_tall {
             size.height = size.height.max(bounds.height + 2 * GAP);
         }
-        let rects: Vec<Rect> = actors.values().map(Placed::rect).collect();
+        let rects: Vec<Rect> = actors.values().map(RingActor::rect).collect();
         let are_apart = (rects.iter().enumerate())
             .all(|(index, a)| rects[..index].iter().all(|b| !a.overlaps(*b, 0)));
         if !are_apart || bounds.width + GAP > size.width || bounds.height + GAP > size.height {
@@ -276,7 +278,7 @@ impl Planner<'_> {
         })
     }
 
-    fn place_members(&self, oval: Oval, gap: i32) -> BTreeMap<Actor, Placed> {
+    fn place_members(&self, oval: Oval, gap: i32) -> BTreeMap<Actor, RingActor> {
         let orbit = self.orbit(oval.radius);
         let angles = spread_angles(self.ring, gap);
 
@@ -284,7 +286,7 @@ impl Planner<'_> {
             let side = if polar(angle, orbit).x < 0 { -1 } else { 1 };
             let is_at_side = polar(angle, 100).x.abs() > 60;
             let card = self.card(self.ring.role, !(self.is_tall && is_at_side), side);
-            let mut placed = Placed {
+            let mut placed = RingActor {
                 card,
                 shape: oval.at(angle, orbit),
                 angle: Some(angle),
@@ -306,7 +308,7 @@ impl Planner<'_> {
     fn place_other_roles(
         &self,
         mut bounds: Rect,
-        actors: &mut BTreeMap<Actor, Placed>,
+        actors: &mut BTreeMap<Actor, RingActor>,
     ) -> (Vec<Point>, Rect) {
         let em = |percent| self.font.percent_of_value_size(percent);
         let mut names = Vec::new();
@@ -325,7 +327,7 @@ impl Planner<'_> {
                             point(bounds.left() - em(500) - step.width / 2, along(step.height))
                         }
                     };
-                    let placed = Placed {
+                    let placed = RingActor {
                         card: card.clone(),
                         shape: point(at.x + card.badge.x, at.y + card.badge.y),
                         angle: None,
@@ -345,7 +347,12 @@ impl Planner<'_> {
         (names, bounds)
     }
 
-    fn route(&self, actors: &BTreeMap<Actor, Placed>, ends: [Actor; 2], oval: Oval) -> Vec<Point> {
+    fn route(
+        &self,
+        actors: &BTreeMap<Actor, RingActor>,
+        ends: [Actor; 2],
+        oval: Oval,
+    ) -> Vec<Point> {
         let [a, b] = ends.map(|it| &actors[&it]);
         let mut corners = Vec::new();
         if let Some((from, to)) = a.angle.zip(b.angle) {

@@ -63,7 +63,7 @@ pub(super) struct Attempt<'a> {
 }
 
 /// The blocks in the order of their lanes, and the area of the diagram.
-pub(super) type Placed = (Vec<Block>, Option<Rect>);
+pub(super) type BlockLayout = (Vec<Block>, Option<Rect>);
 
 impl<'a> Problem<'a> {
     pub fn new(

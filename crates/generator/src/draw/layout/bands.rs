@@ -2,7 +2,7 @@
 
 use crate::draw::connection::CLEARANCE;
 use crate::draw::geometry::{Rect, point};
-use crate::draw::layout::attempt::{Attempt, Placed};
+use crate::draw::layout::attempt::{Attempt, BlockLayout};
 use crate::draw::layout::spacing::Spacing;
 
 use crate::draw::layout::block::{ACTOR_GAP, Block, BlockBuilder, Formation};
@@ -10,7 +10,7 @@ use crate::draw::layout::figure::{Placement, count_to_i32};
 
 /// Returns the blocks and the area of the diagram, and the height that they need. Returns `None` if
 /// they are too wide.
-pub(super) fn place(attempt: Attempt<'_>) -> Option<(Placed, i32)> {
+pub(super) fn place(attempt: Attempt<'_>) -> Option<(BlockLayout, i32)> {
     let Attempt { problem, frame, .. } = attempt;
     let diagram = problem.diagram.map(|it| (it.measure)(attempt.font));
     if diagram.is_some_and(|it| it.min.width > frame.width) {

@@ -94,7 +94,7 @@ pub struct Block {
     /// The depth of the space for arcs, passing routes and the labels of outlines, on that side or above a row.
     pub gutter: i32,
     /// The left and the right edge of its lane, once it has one.
-    pub lane: Option<(i32, i32)>,
+    pub lane_edges: Option<(i32, i32)>,
 }
 
 impl Block {
@@ -221,7 +221,7 @@ impl BlockBuilder<'_> {
                 .collect(),
             name: Rect::from_centre(point(0, heading_y), self.name_size()),
             free_side,
-            lane: None,
+            lane_edges: None,
             // The longest label of all is rare, and can be set a little smaller.
             gutter: self.gutter(
                 self.message
@@ -245,7 +245,7 @@ impl BlockBuilder<'_> {
             actors,
             name: Rect::from_centre(point(0, 0), Size::ZERO),
             free_side: -1,
-            lane: None,
+            lane_edges: None,
             gutter: match self.role.has_peers {
                 // Two peers send straight across the gap between them.
                 true => i32::from(self.role.count > 2) * self.gutter(self.message.height),
@@ -275,7 +275,7 @@ impl BlockBuilder<'_> {
                 name: Rect::from_centre(point(0, 0), Size::ZERO),
                 free_side: -1,
                 gutter: 0,
-                lane: None,
+                lane_edges: None,
             }
         };
 

@@ -1,14 +1,14 @@
 //! Places the roles side by side, under one row of headings.
 
 use crate::draw::geometry::point;
-use crate::draw::layout::attempt::{Attempt, DiagramSize, Placed};
+use crate::draw::layout::attempt::{Attempt, BlockLayout, DiagramSize};
 use crate::draw::layout::block::{ACTOR_GAP, Block, PlacedActor};
 use crate::draw::layout::figure::{Figure, Placement};
 use crate::draw::layout::spacing::Spacing;
 use crate::draw::layout::widths::{self, diagram_gap};
 
 /// Returns the blocks and the area of the diagram, or `None` if they do not fit.
-pub(super) fn place(attempt: Attempt<'_>) -> Option<Placed> {
+pub(super) fn place(attempt: Attempt<'_>) -> Option<BlockLayout> {
     let diagram = (attempt.problem.diagram).map(|it| (it.measure)(attempt.font));
     let continues_rows = attempt.problem.continued_role().is_some();
     if diagram.is_some_and(|it| !continues_rows && it.min.height > attempt.frame.height) {

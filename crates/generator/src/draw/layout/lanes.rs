@@ -4,7 +4,7 @@
 use crate::draw::arrangement::{Arrangement, ShapeLayout};
 use crate::draw::card::FontMetrics;
 use crate::draw::geometry::{Rect, Size, point};
-use crate::draw::layout::attempt::{Attempt, DiagramRequest, Placed, Problem};
+use crate::draw::layout::attempt::{Attempt, BlockLayout, DiagramRequest, Problem};
 use crate::draw::layout::block::{Block, Role};
 use crate::draw::layout::panels::{self, Panels};
 use crate::draw::layout::route::Router;
@@ -122,7 +122,7 @@ impl Problem<'_> {
 impl Attempt<'_> {
     fn assemble(
         self,
-        (blocks, diagram_area): &Placed,
+        (blocks, diagram_area): &BlockLayout,
         size: Size,
         is_in_bands: bool,
     ) -> Arrangement {

@@ -20,18 +20,15 @@ pub struct Panels {
 pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
     let roles = &attempt.problem.roles;
     let rows: Vec<Vec<Rect>> = blocks.iter().map(|it| row_rects(attempt, it)).collect();
-    let lane_of = |lane: usize| {
+    let edges_of = |lane: usize| {
         let is_column = blocks[lane].formation == Formation::Column && !roles[lane].is_hidden;
-        blocks[lane].lane.filter(|_| is_column)
+        blocks[lane].lane_edges.filter(|_| is_column)
     };
 
     // All lanes are equally high, and begin below their headings.
-    let lanes = || (0..blocks.len()).filter(|it| lane_of(*it).is_some());
-    let all = lanes()
-        .flat_map(|it| &rows[it])
-        .copied()
-        .reduce(Rect::union);
-    let heights = all.map(|all| {
+    let lanes = || (0..blocks.len()).filter(|it| edges_of(*it).is_some());
+    let all = lanes().flat_map(|it| &rows[it]).copied();
+    let heights = all.reduce(Rect::union).map(|all| {
         let first = lanes().find(|it| !attempt.problem.stands_apart(*it));
         let name = blocks[first.unwrap_or(0)].name;
         let below_headings = name.bottom() + attempt.font.percent_of_value_size(25);
@@ -41,68 +38,66 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         (top, bottom.max(all.bottom() + LANE_INSET))
     });
 
-    let panels = rows.iter().enumerate().map(|(lane, rows)| {
-        let role = &roles[lane];
-        let Some(((left, right), (top, bottom))) = lane_of(lane).zip(heights) else {
-            return place_without_lane(attempt, role, &blocks[lane], rows);
-        };
-        let [left, right] = [left - LANE_INSET, right + LANE_INSET];
-        let whole = Rect::from_corners(point(left, top), point(right, bottom));
-        // A single lane has the whole width, so that an empty gutter does not push it off centre.
-        let is_alone = lanes().count() == 1
-            && attempt.problem.diagram.is_none_or(|it| it.role.is_some())
-            && attempt
-                .problem
-                .scene
-                .cluster
-                .as_ref()
-                .is_none_or(|it| it.roles.is_empty());
-        let whole = match is_alone {
-            true => Rect {
-                x: attempt.frame.x,
-                width: attempt.frame.width + 2 * LANE_INSET,
-                ..whole
-            },
-            false => whole,
-        };
-        // Beside columns, a single actor would be lost in a lane of their height.
-        let whole = match rows[..] {
-            [row] if attempt.problem.stands_apart(lane) => Rect {
-                y: row.y,
-                height: row.height + 2 * LANE_INSET,
-                ..whole
-            },
-            _ => whole,
-        };
-        let across = |row: &Rect| match role.count == 1 {
-            true => whole,
-            false => {
-                let room = 2 * (row.y - top).min(bottom - row.y) - 2 * LANE_INSET;
-                let room = rows
-                    .get(1)
-                    .map_or(room, |it| room.min(it.y - rows[0].y - 8));
-                // A row begins after the arcs, unless it is one of an exercise's options.
-                let start = if attempt.problem.is_aside() {
-                    whole.left()
-                } else {
-                    left
-                };
-                Rect {
-                    x: (start + whole.right()) / 2,
-                    y: row.y,
-                    width: whole.right() - start - 2 * LANE_INSET,
-                    height: row
-                        .height
-                        .max(room.min(row.height + attempt.radius * 2 / 3)),
-                }
-            }
-        };
-        Panels {
-            quiet: vec![whole],
-            rows: rows.iter().map(across).collect(),
+    let place = |(lane, rows): (usize, &Vec<Rect>)| match edges_of(lane).zip(heights) {
+        Some(((left, right), (top, bottom))) => {
+            let [left, right] = [left - LANE_INSET, right + LANE_INSET];
+            let area = Rect::from_corners(point(left, top), point(right, bottom));
+            place_in_lane(attempt, lane, area, rows)
         }
-    });
-    panels.collect()
+        None => place_without_lane(attempt, &roles[lane], &blocks[lane], rows),
+    };
+    rows.iter().enumerate().map(place).collect()
+}
+
+/// Returns a rectangle of the same height that has the whole width of the picture.
+fn with_full_width(attempt: Attempt<'_>, rect: Rect) -> Rect {
+    Rect {
+        x: attempt.frame.x,
+        width: attempt.frame.width + 2 * LANE_INSET,
+        ..rect
+    }
+}
+
+/// Returns the panel of a lane that has this area, and its rows, which reach across it.
+fn place_in_lane(attempt: Attempt<'_>, lane: usize, area: Rect, rows: &[Rect]) -> Panels {
+    let problem = attempt.problem;
+    // An empty gutter would push the only lane off centre.
+    let is_alone = problem.visible_roles().len() == 1
+        && problem.diagram.is_none_or(|it| it.role.is_some())
+        && problem.boxed_lanes().is_none();
+    let mut quiet = if is_alone {
+        with_full_width(attempt, area)
+    } else {
+        area
+    };
+
+    let [first, second, ..] = rows[..] else {
+        // Beside columns, a single actor would be lost in a lane of their height.
+        if let Some(row) = rows.first().filter(|_| problem.stands_apart(lane)) {
+            (quiet.y, quiet.height) = (row.y, row.height + 2 * LANE_INSET);
+        }
+        return Panels {
+            quiet: vec![quiet],
+            rows: vec![quiet],
+        };
+    };
+    // A row begins after the arcs, unless an exercise shows all rows as a table.
+    let left = if problem.is_aside() { quiet } else { area }.left() + LANE_INSET;
+    let right = quiet.right() - LANE_INSET;
+    let widen = |row: &Rect| {
+        let in_lane = 2 * ((row.y - area.top()).min(area.bottom() - row.y) - LANE_INSET);
+        let room = in_lane.min(second.y - first.y - 2 * LANE_INSET);
+        Rect {
+            x: (left + right) / 2,
+            y: row.y,
+            width: right - left,
+            height: (room.min(row.height + attempt.radius * 2 / 3)).max(row.height),
+        }
+    };
+    Panels {
+        quiet: vec![quiet],
+        rows: rows.iter().map(widen).collect(),
+    }
 }
 
 /// Gives each actor that has values a panel of its own, or all of them one if they share headers.
@@ -113,20 +108,17 @@ fn place_without_lane(attempt: Attempt<'_>, role: &Role, block: &Block, rows: &[
     let rows = if is_bare { Vec::new() } else { rows.to_vec() };
 
     let quiet = match rows.iter().copied().reduce(Rect::union) {
-        _ if role.contents.values.is_empty() || role.is_hidden => Vec::new(),
+        // The bands of a phone have no room for panels.
+        _ if role.contents.values.is_empty() || role.is_hidden || attempt.problem.is_tall => {
+            Vec::new()
+        }
         _ if block.headers.is_empty() => rows.clone(),
-        Some(all) if !attempt.problem.is_tall => {
+        Some(all) => {
             let all = all.union(block.bounds_with_gutter());
             let height = (all.height + attempt.radius).min(attempt.frame.height);
-            let width = attempt.frame.width + 2 * LANE_INSET;
-            vec![Rect {
-                x: attempt.frame.x,
-                y: all.y,
-                width,
-                height,
-            }]
+            vec![with_full_width(attempt, Rect { height, ..all })]
         }
-        _ => Vec::new(),
+        None => Vec::new(),
     };
     Panels { quiet, rows }
 }

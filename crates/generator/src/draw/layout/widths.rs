@@ -200,7 +200,7 @@ pub(super) fn spread(
             false => x + gap + padding + left,
         };
         block.shift(point(axis, 0));
-        block.lane = Some((x + gap, x + gap + width));
+        block.lane_edges = Some((x + gap, x + gap + width));
         x += gap + width;
 
         let room = padding + widths[2 * lane + 2 * usize::from(block.free_side > 0)];
@@ -208,15 +208,15 @@ pub(super) fn spread(
         block.gutter = wanted.min(room).max(block.gutter);
     }
 
-    // A diagram that continues the last lane takes over its padding.
-    let inset = i32::from(problem.continued_role().is_some()) * padding;
     let [gap, width] = [0, 1].map(|it| widths[2 * blocks.len() + it]);
-    let (end, width) = (x + gap + width, width - diagram_gap(attempt));
-    if let Some((_, right)) = blocks.last_mut().and_then(|it| it.lane.as_mut()) {
-        *right = if inset > 0 { end } else { *right };
+    let (mut end, width) = (x + gap + width, width - diagram_gap(attempt));
+    // A diagram that continues the last lane stands in it, before its padding.
+    let last = blocks.last_mut().and_then(|it| it.lane_edges.as_mut());
+    if let Some((_, right)) = last.filter(|_| problem.continued_role().is_some()) {
+        (*right, end) = (end, end - padding);
     }
     Some(diagram.map(|it| Rect {
-        x: end - inset - width / 2,
+        x: end - width / 2,
         width,
         height: frame.height.min(it.max.height),
         ..frame
