@@ -65,12 +65,13 @@ fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
     rest.split(after).next().unwrap_or_default()
 }
 
-/// Describes each cell of a row by its kind, its colour and its text.
+/// Describes each cell of a row by its kind, its colour and its lines of text.
 fn cells(row: &str) -> Vec<String> {
     let describe = |cell: &str| {
         let kind = cell.split('"').next().unwrap_or_default();
         let text = between(between(cell, "<text", "\n"), ">", "<");
-        let parts = [kind, between(cell, "data-fill=\"", "\""), text];
+        let detail = between(between(cell, "class=\"detail\"", "\n"), ">", "<");
+        let parts = [kind, between(cell, "data-fill=\"", "\""), text, detail];
         let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
         parts.join(" ")
     };
@@ -85,9 +86,9 @@ fn entries_have_the_colour_of_a_field_and_are_solid_up_to_an_index() {
     let clicks = start(&[WRITE, WRITE, WRITE, "node 1: confirm"]);
     let html = page(grid, &clicks, "index.html");
     let expected = [
-        "final yellow 1:tea",
-        "provisional blue 2:milk",
-        "provisional green 3:milk",
+        "final yellow tea round 1",
+        "provisional blue milk round 2",
+        "provisional green milk round 3",
         "vacant",
     ];
     assert_eq!(cells(rows(&html)[0]), expected);
@@ -99,11 +100,21 @@ fn words_have_the_colours_of_the_deck() {
     let clicks = start(&[WRITE, WRITE, WRITE]);
     let html = page(r#"list = "notes", cells = 3"#, &clicks, "index.html");
     let expected = [
-        "final yellow 1:tea",
-        "final blue 2:milk",
-        "final blue 3:milk",
+        "final yellow tea round 1",
+        "final blue milk round 2",
+        "final blue milk round 3",
     ];
     assert_eq!(cells(rows(&html)[0]), expected);
+}
+
+#[test]
+fn entries_of_a_long_row_have_one_line() {
+    let html = page(
+        r#"list = "notes", cells = 5"#,
+        &start(&[WRITE]),
+        "index.html",
+    );
+    assert_eq!(cells(rows(&html)[0])[0], "final yellow 1:tea");
 }
 
 #[test]
@@ -128,7 +139,7 @@ fn a_long_list_shows_its_newest_entries_under_their_indices() {
 fn a_second_list_says_which_entries_are_solid_and_may_have_gaps() {
     let grid = r#"list = "notes", solid = "fixed", cells = 2"#;
     let html = page(grid, &start(&[WRITE, "node 1: fix"]), "index.html");
-    let expected = ["provisional yellow 1:tea", "final yellow tea"];
+    let expected = ["provisional yellow tea round 1", "final yellow tea"];
     assert_eq!(cells(rows(&html)[0]), expected);
 }
 

@@ -271,9 +271,9 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            45,
+            46,
         ),
-        ("player.js", text("bundles/player.js"), 55),
+        ("player.js", text("bundles/player.js"), 56),
         ("exercise.js", text("bundles/exercise.js"), 42),
         (
             "the styles of a slide that plays",

@@ -1,7 +1,7 @@
 //! Tests what the player lets stand out in the Paxos decks: rows, outlines, refusals, and the
 //! moment on the cover.
 
-use crate::deck::lesson_output_dir;
+use crate::deck::{lesson_output_dir, slide_url};
 use crate::engine::Browser;
 use crate::shapes::{map_elements, open_at_beat};
 use serde_json::json;
@@ -145,7 +145,8 @@ pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
     let entries = map_elements(browser, "main > .stage .wide .entry.provisional", lines).await;
     assert_eq!(entries, json!(["y, term 2"]));
 
-    open_at_beat(browser, &deck, 11, 0).await;
+    browser.open(&slide_url(&deck, 11)).await;
+    browser.wait_for_slide(11).await;
     let question = "it.checkVisibility() && it.textContent";
     let question = map_elements(browser, "main > .question", question).await;
     assert_eq!(

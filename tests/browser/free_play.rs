@@ -60,8 +60,8 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
         open(browser, state).await;
         for role in ELECTION {
             assert_eq!(
-                values(browser, "balance").await,
-                vec!["50"; n_actors].join(" ")
+                colours_of_learners(browser).await,
+                vec!["-"; n_actors].join(" ")
             );
             let n_clicks = if matches!(role, "client" | "proposer") {
                 1
@@ -73,8 +73,8 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
             }
         }
         assert_eq!(
-            values(browser, "balance").await,
-            vec!["60"; n_actors].join(" ")
+            colours_of_learners(browser).await,
+            vec!["yellow"; n_actors].join(" ")
         );
         // With several proposers, an outline has the current count.
         if n_actors > 1 {
@@ -95,15 +95,15 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
 }
 
 pub async fn finale_needs_a_majority(browser: &mut Browser) {
-    for (crashes, balances, expected) in [
+    for (crashes, colours, expected) in [
         (
             &["acceptor 1", "proposer 3", "learner 2"][..],
-            "100 50 100",
+            "blue - blue",
             "double is elected",
         ),
         (
             &["acceptor 1", "acceptor 2"],
-            "50 50 50",
+            "- - -",
             "no majority: too few acceptors",
         ),
     ] {
@@ -111,7 +111,7 @@ pub async fn finale_needs_a_majority(browser: &mut Browser) {
         click_each(browser, &["client 2"], 1_000).await;
         click_each(browser, crashes, 1_000).await;
         browser.advance_clock(16_000).await;
-        assert_eq!(values(browser, "balance").await, balances);
+        assert_eq!(colours_of_learners(browser).await, colours);
         assert_eq!(verdict(browser).await, expected);
     }
 }
@@ -186,6 +186,14 @@ async fn click_each(browser: &Browser, actors: &[&str], pause_ms: u32) {
         click_actor(browser, actor).await;
         browser.advance_clock(pause_ms).await;
     }
+}
+
+/// A learner has the colour of the request that it has applied.
+async fn colours_of_learners(browser: &Browser) -> String {
+    let all = "[...document.querySelectorAll('[data-role=learner]')]";
+    let colours = format!("{all}.map((it) => it.dataset.fill ?? '-').join(' ')");
+    let joined = browser.eval(&colours).await;
+    joined.as_str().expect("it is text").to_string()
 }
 
 /// Returns what all actors show for a register, separated by spaces.

@@ -197,7 +197,7 @@ pub async fn deck_works_without_scripts(browser: &mut Browser) {
             .expect("it can be asked");
         assert_eq!(ready, None, "a script ran on slide {}", row.state);
         assert!(
-            displayed(&format!("{main} svg.stage")).await,
+            displayed(&format!("{main} svg.stage:not(:has(+ noscript))")).await,
             "slide {} has no picture",
             row.state
         );

@@ -8,6 +8,13 @@
   const box = (node) => node.getBoundingClientRect();
   const meet = (a, b) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1.5;
+  // Above the list of an actor, only its shape is in the way.
+  const isAboveList = (pill, actor) => {
+    const values = [...actor.querySelectorAll(".value")].map((it) => box(it));
+    const shape = box(actor.querySelector(".shape"));
+    return !!actor.querySelector(".area") && values.length > 0 && !meet(pill, shape) &&
+      values.every((it) => it.top >= shape.bottom && pill.bottom <= it.top + 1);
+  };
   const middle = ({ left, right, top, bottom }) => [(left + right) / 2, (top + bottom) / 2];
   const lines = () => [...stage.querySelectorAll(".connection, .trail > .behind")].filter((path) => getComputedStyle(path.closest("[data-lines]") ?? path).display !== "none").map((path) => {
     const [home, long] = [path.getScreenCTM(), path.getTotalLength()];
@@ -20,7 +27,7 @@
     // Messages may rest beside a narrow picture.
     const [drawn, frame] = [lines(), { ...box(stage).toJSON(), left: 0, right: innerWidth }];
     const cards = [...stage.querySelectorAll("[data-actor]")].map((actor) =>
-      ({ name: actor.dataset.actor, ...box(actor.querySelector(".panel, .area, .badge")).toJSON() }));
+      ({ actor, name: actor.dataset.actor, ...box(actor.querySelector(".panel, .area, .badge")).toJSON() }));
     const messages = [...stage.querySelectorAll("[data-message]")].map((pill) => {
       const { from, to } = pill.dataset;
       return { pill, from, to, nth: pill.dataset.nth, says: `${beat}. ${pill.textContent} from ${from} to ${to}`, ...box(pill.querySelector("rect")).toJSON() };
@@ -40,7 +47,7 @@
       const near = drawn.filter((line) => !isOwn(line)).sort((a, b) => away(a) - away(b))[0];
       if (!own.points.some((point) => point.x > one.left - 3 && point.x < one.right + 3 && point.y > one.top - 3 && point.y < one.bottom + 3)) wrong("is beside its line");
       if (near && away(own) > away(near) + 10) wrong(`is on the line between ${near.between}`);
-      for (const card of cards) if (meet(one, card)) wrong(`covers ${card.name}`);
+      for (const card of cards) if (meet(one, card) && !isAboveList(one, card.actor)) wrong(`covers ${card.name}`);
       for (const other of messages.slice(place + 1)) if (meet(one, other)) wrong(`covers ${other.says}`);
       // A message that was sent earlier is nearer to its receiver.
       const [a, b] = [from, to].map((name) => middle(cards.find((card) => card.name === name)));

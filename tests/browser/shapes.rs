@@ -260,13 +260,13 @@ pub async fn the_sentence_of_a_violation_stays_with_its_marks(browser: &mut Brow
     let height = "document.querySelector('svg.stage').getBoundingClientRect().height";
     browser.resize_window(1280, 720).await;
     open_at_beat(browser, deck(), DISAGREEMENTS[0], 1).await;
-    assert_eq!(browser.eval(cause).await, "none");
+    assert_eq!(browser.eval(cause).await, r#""✕" / """#);
     let before = browser.eval(height).await;
 
     go_to_beat(browser, 2).await;
     let shown = "document.querySelector('[role=status]').dataset.cause";
     assert_eq!(browser.eval(shown).await, "They disagree.");
-    assert_ne!(browser.eval(cause).await, "none");
+    assert!(browser.eval(cause).await.to_string().contains("They"));
     let has_moved = format!("Math.abs({height} - {before}) >= 1");
     assert_eq!(browser.eval(&has_moved).await, false);
 

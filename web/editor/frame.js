@@ -17,6 +17,10 @@ html { overflow: hidden; }
 .hint, .notice, .score, #menu :is(a, [data-do=presenter], [data-do=fullscreen], [data-do=link],
   [data-do=help], .tools) { display: none !important; }
 [data-points] :is(li, .later) { visibility: visible !important; }
+/* An exercise shows its headline and its question, so that both can be edited. */
+main > .question { display: none !important; }
+main:has(> .question) :is(h1, .exercise > .ask) { position: static !important;
+  width: auto !important; height: auto !important; clip-path: none !important; }
 [data-edits] { cursor: text; }
 [data-edits]:hover { outline: 2px dashed var(--muted); outline-offset: 2px; }
 [data-points-at] .value[data-register] { cursor: crosshair; pointer-events: bounding-box;

@@ -46,6 +46,8 @@ import { bow, cutCorners, pathOf } from "./curves.js";
  * crates/generator/src/draw/connection.rs, which rounds all positions.
  */
 const CLEARANCE = 6;
+/** How far a message keeps to the left of its route, at its ends and in its middle, in letters. */
+const BOWS = { peers: [0.28, 1], singles: [0.6, 1.2], reply: [0.85, 1.7] };
 /** The radius of a badge before it is scaled, as in crates/generator/src/draw/figure.rs. */
 const BADGE_RADIUS = 30;
 
@@ -200,7 +202,9 @@ export function lineBetween(picture, from, to, width) {
   else if ((there ?? back)?.isExtra) {
     // If a message may be part of a broadcast, only the way back bends.
     const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
-    if (!fansOut || back) corners = bow(corners, picture.letter * (fansOut ? 1.7 : 1.2));
+    const kind = fansOut ? "reply" : from.role === to.role ? "peers" : "singles";
+    const [atEnds, inMiddle] = BOWS[kind];
+    if (!fansOut || back) corners = bow(corners, atEnds * picture.letter, inMiddle * picture.letter);
   }
 
   const line = { between, corners: cutCorners(corners), isExtra: true, path: pathOf(corners) };

@@ -5,8 +5,6 @@
  * @import { Point } from "./connections.js"
  */
 
-/** How far a message keeps to the left of its route, at its ends and in its middle. */
-const [BOW, BOW_IN_MIDDLE] = [0.5, 1];
 /** A route with this many pieces winds past other actors, and has no room to bow. */
 const WINDING = 9;
 
@@ -27,10 +25,10 @@ export function cutCorners(corners) {
 }
 
 /**
- * Moves a route to the left of its direction, by `depth` in its middle.
- * @type {(route: Point[], depth: number) => Point[]}
+ * Moves a route to the left of its direction, this far at its ends and in its middle.
+ * @type {(route: Point[], atEnds: number, inMiddle: number) => Point[]}
  */
-export function bow(route, depth) {
+export function bow(route, atEnds, inMiddle) {
   const isStraight = route.length === 2;
   const corners = isStraight ? [0, 1, 2, 3].map((n) => partWay(route[0], route[1], n / 3)) : route;
   return corners.map(([x, y], nth) => {
@@ -38,7 +36,7 @@ export function bow(route, depth) {
     const [right, down] = [to[0] - from[0], to[1] - from[1]];
     const last = corners.length - 1;
     const inwards = isStraight ? 1.6 * Math.sign(nth % 3) : (4 * nth * (last - nth)) / last ** 2;
-    const offset = depth * (BOW + (BOW_IN_MIDDLE - BOW) * (last < WINDING ? inwards : 0));
+    const offset = atEnds + (inMiddle - atEnds) * (last < WINDING ? inwards : 0);
     const scale = offset / (Math.hypot(right, down) || 1);
     return [x + down * scale, y - right * scale];
   });

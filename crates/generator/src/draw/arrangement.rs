@@ -62,8 +62,8 @@ impl Arrangement {
             .plus(self.card(actor).badge)
     }
 
-    /// Returns the areas of an actor that messages must not cover. Above a list, they may come up to
-    /// the shape.
+    /// Returns the areas of an actor that messages must not cover. Above a list, they may come up
+    /// to the shape.
     pub fn occupied_rects(&self, actor: Actor) -> Vec<Rect> {
         let (all, card) = (self.actor_rects[&actor], self.card(actor));
         let shape = self.shape_centre(actor);

@@ -14,9 +14,6 @@ use std::fmt::Write;
 pub const CLEARANCE: i32 = RING_GAP + 2;
 /// The minimum number of characters in a text that is broken into two lines.
 const WRAP_CHARS_MIN: usize = 12;
-/// How far a message keeps to the left of its route, at its ends and in its middle, in percent of
-/// the depth of its bow.
-const BOW: [i32; 2] = [50, 100];
 /// A route with this many pieces winds past other actors, and has no room to bow.
 const WINDING: i32 = 9;
 
@@ -36,9 +33,8 @@ pub fn cut_corners(corners: &[Point]) -> Vec<Point> {
     cut
 }
 
-/// Moves a route to the left of its direction, by `depth` in its middle.
-pub fn bow(corners: &[Point], depth: i32) -> Vec<Point> {
-    let [end, middle] = BOW.map(|it| it * depth / 100);
+/// Moves a route to the left of its direction, this far at its ends and in its middle.
+pub fn bow(corners: &[Point], [end, middle]: [i32; 2]) -> Vec<Point> {
     let offsets: Vec<(Point, i32)> = match *corners {
         [from, to] => {
             let [first, second] = [1, 2].map(|it| from.part_way(to, it, 3));
@@ -140,8 +136,8 @@ mod tests {
     #[test]
     fn a_request_and_its_reply_bow_apart() {
         let [a, b] = [point(0, 0), point(300, 0)];
-        assert!(bow(&[a, b], 20).iter().all(|it| it.y < 0));
-        assert!(bow(&[b, a], 20).iter().all(|it| it.y > 0));
+        assert!(bow(&[a, b], [5, 20]).iter().all(|it| it.y < 0));
+        assert!(bow(&[b, a], [5, 20]).iter().all(|it| it.y > 0));
     }
 
     #[test]

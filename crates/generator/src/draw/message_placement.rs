@@ -49,6 +49,12 @@ pub struct MessageToPlace {
     pub time: Range<u32>,
 }
 
+/// How far a message keeps to the left of its route, at its ends and in its middle, in percent of
+/// its font size.
+const BOW_BETWEEN_PEERS: [i32; 2] = [28, 100];
+const BOW_BETWEEN_SINGLES: [i32; 2] = [60, 120];
+const BOW_OF_REPLY: [i32; 2] = [85, 170];
+
 /// The area in which messages are placed, with its obstacles.
 #[derive(Clone, Debug)]
 pub struct PlacementArea<'a> {
@@ -313,8 +319,13 @@ impl PlacementArea<'_> {
             };
             let fans_out = from.role != to.role && (has_peer(from) || has_peer(to));
             if !fans_out || from > to {
-                let tenths = if fans_out { 17 } else { 12 };
-                corners = bow(&corners, arrangement.font.label_font_size() * tenths / 10);
+                let percents = match fans_out {
+                    true => BOW_OF_REPLY,
+                    false if from.role == to.role => BOW_BETWEEN_PEERS,
+                    false => BOW_BETWEEN_SINGLES,
+                };
+                let letter = arrangement.font.label_font_size();
+                corners = bow(&corners, percents.map(|it| it * letter / 100));
             }
         }
         cut_corners(&corners)

@@ -91,7 +91,8 @@ pub struct Block {
     pub name: Rect,
     /// The side of a column that has no values: -1 is left, and 1 is right.
     pub free_side: i32,
-    /// The depth of the space for arcs, passing routes and the labels of outlines, on that side or above a row.
+    /// The depth of the space for arcs, passing routes and the labels of outlines, on that side or
+    /// above a row.
     pub gutter: i32,
     /// The left and the right edge of its lane, once it has one.
     pub lane_edges: Option<(i32, i32)>,

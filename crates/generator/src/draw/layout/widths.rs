@@ -49,8 +49,11 @@ fn divide(total: i32, spans: &[Span]) -> Option<Vec<i32>> {
         let width = move |it: &Span| (it.weight * eighths / 8).min(it.max).max(it.min);
         spans.iter().map(width)
     };
-    let fitting = (0..2 * total).take_while(|it| widths(*it).sum::<i32>() <= total);
-    fitting.last().map(|it| widths(it).collect())
+    let fits = |eighths: i32| widths(eighths).sum::<i32>() <= total;
+    // A binary search, from the highest bit down.
+    let bits = (0..=(8 * total.max(1)).ilog2()).rev().map(|it| 1 << it);
+    let largest = bits.fold(0, |low, bit| if fits(low + bit) { low + bit } else { low });
+    fits(largest).then(|| widths(largest).collect())
 }
 
 /// Returns the gap between the last lane and the diagram.

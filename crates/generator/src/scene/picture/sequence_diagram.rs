@@ -1,4 +1,4 @@
-//! The contents of a sequence diagram (`picture = "lines"`). `frame::sequence_diagram` records them.
+//! The contents of a sequence diagram (`picture = "lines"`), which `frame` records.
 
 use crate::scene::cast::Actor;
 use std::collections::BTreeSet;
