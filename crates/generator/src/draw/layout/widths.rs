@@ -15,8 +15,8 @@ const DIAGRAM_WEIGHT: i32 = 16;
 const GAP_WEIGHTS: [i32; 3] = [20, 3, 3];
 /// That of every gap in a still picture.
 const STILL_GAP_WEIGHT: i32 = 8;
-/// The widest gap, in percent of the width.
-const GAP_MAX: i32 = 54;
+/// The widest gap between two lanes, and the widest at an edge, in percent of the width.
+const GAPS_MAX: [i32; 2] = [54, 16];
 /// The narrowest gap between two lanes, in percent of the font size.
 const GAP_MIN: i32 = 80;
 /// The narrowest gap in which routes can be followed, in the same unit: between single actors, if
@@ -144,7 +144,7 @@ fn list_spans(
         };
         Span {
             min: least.max(gaps[lane] - padding(lane) - lane.checked_sub(1).map_or(0, padding)),
-            max: frame.width * GAP_MAX / if is_inner { 100 } else { 330 },
+            max: frame.width * GAPS_MAX[usize::from(!is_inner)] / 100,
             weight,
         }
     };
