@@ -204,7 +204,9 @@ export function lineBetween(picture, from, to, width) {
     const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
     const kind = fansOut ? "reply" : from.role === to.role ? "peers" : "singles";
     const [atEnds, inMiddle] = BOWS[kind];
-    if (!fansOut || back) corners = bow(corners, atEnds * picture.letter, inMiddle * picture.letter);
+    if (!fansOut || back) {
+      corners = bow(corners, atEnds * picture.letter, inMiddle * picture.letter);
+    }
   }
 
   const line = { between, corners: cutCorners(corners), isExtra: true, path: pathOf(corners) };
