@@ -10,7 +10,9 @@
   for (const item of all("#told li")) item.append(document.createElement("wbr"));
   const scrubber = find("[data-do=scrubber]");
 
-  const picture = () => all("svg.stage [data-actor]").map((actor) => actor.textContent).join("|");
+  // While a colour rises in a shape, its copy adds white space.
+  const picture = () =>
+    all("svg.stage [data-actor]").map((actor) => actor.textContent.replace(/\s+/g, " ")).join("|");
   const play = async () => {
     const beats = [];
     const hasStory = scrubber.parentNode.matches(".beats");
