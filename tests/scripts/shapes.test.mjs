@@ -12,8 +12,8 @@ const pictureOf = (shapes) => ({ shapes, cards: shapes, values: [], names: [], f
 const endOf = (shape) => ({ area: shape, shape, value: shape });
 
 test("a request and its reply bow apart", () => {
-  assert(bow([[0, 0], [300, 0]], 20).every(([, y]) => y < 0));
-  assert(bow([[300, 0], [0, 0]], 20).every(([, y]) => y > 0));
+  assert(bow([[0, 0], [300, 0]], 5, 20).every(([, y]) => y < 0));
+  assert(bow([[300, 0], [0, 0]], 5, 20).every(([, y]) => y > 0));
 });
 
 test("words that cannot be seen are in parentheses, unless they come last", () => {
