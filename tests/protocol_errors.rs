@@ -592,6 +592,17 @@ const ERROR_CASES: &[(&str, &str, &str)] = &[
     ),
     ("field-of-a-digit", "s.last != none", "s.1 != none"),
     ("claim-unknown-actor", "s.last != none", "q.last != none"),
+    (
+        "claim-role-as-actor",
+        "s.last != none",
+        "server.last != none",
+    ),
+    (
+        "claim-without-name",
+        "search every",
+        "invariant server.last = none\nsearch every",
+    ),
+    ("statement-method", "last = v", "last.add(v)"),
     ("claim-member", "some s in servers", "some 1 in servers"),
     ("claim-members", "some s in servers", "some s, 1 in servers"),
     (

@@ -636,11 +636,13 @@ impl Analyzer {
         actor: &ExprNode,
         scope: &Scope,
     ) -> ErrorReported {
-        let plural = &self.plurals[0];
+        // `storage.last` is about that role.
+        let mut plurals = self.plurals.iter();
+        let plural = (plurals.find(|it| it.starts_with(name))).unwrap_or(&self.plurals[0]);
         let (message, help) = if scope.is_claim {
             (
                 format!("unknown actor `{name}`"),
-                format!("introduce the name first: `all {name} in {plural}: {name}.register = …`"),
+                format!("introduce the name first: `all {name} in {plural}: …`"),
             )
         } else {
             (

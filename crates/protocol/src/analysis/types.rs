@@ -337,7 +337,10 @@ fn help_for_mismatch(expected: Type, actual: Type, names: &TypeNames) -> String 
     let help = match (expected, actual) {
         (Type::Number, Type::Actor) => "use `number(x)` to get the number of actor `x`",
         (Type::Actor, Type::Number) => {
-            return format!("use `{role}(n)` to get the {role} with number `n`");
+            return format!(
+                "use `{role}(n)` to get the {role} with number `n`; a set holds only actors, so \
+                 keep numbers in a list, `[]`"
+            );
         }
         (Type::Record(_), Type::Record(_)) | (Type::Table(..), Type::Table(..)) => {
             "use the same type in both places"

@@ -28,13 +28,9 @@ pub fn parse_claim(
 ) -> ReadResult<()> {
     let mut lasts = false;
     let (kind, name, members) = match keyword {
-        "invariant" => (
-            ClaimKind::Invariant,
-            line.expect_name("a name")?,
-            Vec::new(),
-        ),
-        "goal" => (ClaimKind::Goal, line.expect_name("a name")?, Vec::new()),
-        "possible" => (ClaimKind::Possible, line.expect_name("a name")?, Vec::new()),
+        "invariant" => parse_lone_name(ClaimKind::Invariant, keyword, &mut line)?,
+        "goal" => parse_lone_name(ClaimKind::Goal, keyword, &mut line)?,
+        "possible" => parse_lone_name(ClaimKind::Possible, keyword, &mut line)?,
         "eventually" => {
             lasts = eat_always_keyword(&mut line);
             (
@@ -115,6 +111,27 @@ pub fn parse_claim(
         say,
     });
     Ok(())
+}
+
+/// Parses the name of a claim that has no `for`, so that it ends its line.
+fn parse_lone_name(
+    kind: ClaimKind,
+    keyword: &str,
+    line: &mut Cursor<'_>,
+) -> ReadResult<(ClaimKind, Ident, Bindings)> {
+    let name = line.expect_name("a name")?;
+    // These have errors of their own.
+    if matches!(
+        line.peek(),
+        None | Some(Token::Invalid(_) | Token::Symbol(":"))
+    ) {
+        return Ok((kind, name, Vec::new()));
+    }
+    let message = format!("`{keyword}` must be followed only by a name of one word");
+    let help = format!(
+        "write a name such as `{keyword} my_claim`, and the condition on an indented line below it"
+    );
+    Err(line.report_error(line.next_range(), message, help))
 }
 
 /// Parses a line `when …` below a claim.
@@ -199,7 +216,12 @@ fn parse_for_clause(line: &mut Cursor<'_>) -> ReadResult<Bindings> {
 fn parse_forbidden_change(line: &mut Cursor<'_>) -> ReadResult<Never> {
     let all = [Never::Decreases, Never::Changes, Never::Ends];
     let never = all.into_iter().find(|never| line.eat_word(never.keyword()));
-    never.ok_or_else(|| line.report_expected("`decreases`, `changes` or `ends`"))
+    never.ok_or_else(|| {
+        let message = "`never` must be followed by `decreases`, `changes` or `ends`";
+        let help = "to rule out a state, write `invariant` and a name, and on an indented line \
+                    below it what must always hold";
+        line.report_error(line.next_range(), message, help)
+    })
 }
 
 /// Parses `never decreases acceptor.highest`, from the name of the register on.

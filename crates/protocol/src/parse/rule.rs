@@ -342,6 +342,9 @@ fn report_unknown_statement(line: &Cursor<'_>, name: &Ident) -> ErrorReported {
         remedy
     } else if line.is_at_symbol("(") {
         format!("to send a message, write `send {}(…) to …`", name.text).into()
+    } else if line.is_at_symbol(".") {
+        let name = &name.text;
+        format!("to add to a set or a list, write `add x to {name}` or `append x to {name}`").into()
     } else {
         format!("to set a register, write `{} = …`", name.text).into()
     };
