@@ -314,7 +314,7 @@ fn mistakes_appear_where_they_are_typed_and_go_with_one_click() {
             "sned prepare",
             "did you mean `send`?",
         ),
-        (PAXOS, "highest = -1", "highest == -1", "write `=`"),
+        (PAXOS, "promised  = -1", "promised  == -1", "write `=`"),
         (PAXOS, " != ", " <> ", "write `!=`"),
         (
             "scenes.toml",
@@ -381,9 +381,9 @@ fn names_are_explained_found_and_changed_in_all_files() {
     for (file, place, hover, definition) in [
         (
             PAXOS,
-            "highest = s",
+            "promised = serial  ",
             "A register of `acceptor` that holds a number.",
-            "highest = -1",
+            "promised  = -1",
         ),
         (PAXOS, "prepare(", "A message", "prepare("),
         (PAXOS, "durable", "crash", ""),
@@ -410,7 +410,7 @@ fn names_are_explained_found_and_changed_in_all_files() {
         );
     }
     for name in [
-        "highest = -1",
+        "promised  = -1",
         "to acceptors",
         "prepare(",
         "@adopt",
@@ -450,10 +450,10 @@ fn whatever_fits_is_offered() {
         editor.open(file);
     }
     for (file, old, new, expected) in [
-        (PAXOS, "highest = s", "hi|", "highest"),
-        (PAXOS, "highest = s", "|", "send"),
-        (PAXOS, "highest = s", "highest = vo|", "voted"),
-        (PAXOS, "highest = s", "send pr|", "promise"),
+        (PAXOS, "promised = serial  ", "pr|", "promised"),
+        (PAXOS, "promised = serial  ", "|", "send"),
+        (PAXOS, "promised = serial  ", "promised = vo|", "voted_at"),
+        (PAXOS, "promised = serial  ", "send pr|", "promise"),
         (PAXOS, "\nrole ", "\ninv|\nrole ", "invariant"),
         (PAXOS, "@adopt", "@f|", "fence"),
         ("scenes.toml", "drive", "dr|", "drive"),

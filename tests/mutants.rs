@@ -20,31 +20,34 @@ const MUTANTS: &[Mutant] = &[
     (
         "no adoption",
         &[(
-            "request = v\n            say \"⇐ {self} adopts",
+            "request = voted_for\n            say \"⇐ {self} adopts",
             "say \"⇐ {self} adopts",
         )],
     ),
     (
         "adopt the lowest",
         &[(
-            "if voted > adopted ",
-            "if voted >= 0 and (adopted = -1 or voted < adopted) ",
+            "if voted_at > highest_vote ",
+            "if voted_at >= 0 and (highest_vote = -1 or voted_at < highest_vote) ",
         )],
     ),
-    ("adopt any", &[("if voted > adopted ", "if voted >= 0 ")]),
+    (
+        "adopt any",
+        &[("if voted_at > highest_vote ", "if voted_at >= 0 ")],
+    ),
     (
         "one promise is enough",
         &[(
-            "when count(prepared) >= majority(acceptors)",
-            "when count(prepared) >= 1",
+            "when count(promises) >= majority(acceptors)",
+            "when count(promises) >= 1",
         )],
     ),
     (
         "half is enough",
         &[
             (
-                "when count(prepared) >= majority(acceptors)",
-                "when count(prepared) * 2 >= count(acceptors)",
+                "when count(promises) >= majority(acceptors)",
+                "when count(promises) * 2 >= count(acceptors)",
             ),
             (
                 "when count(votes) >= majority(acceptors)",
@@ -56,35 +59,38 @@ const MUTANTS: &[Mutant] = &[
         "majority of the living, as far as a proposer has heard",
         &[
             (
-                "    adopted  = -1\n",
-                "    adopted  = -1\n    heard    = {}\n",
+                "    highest_vote = -1 ",
+                "    heard = {}\n    highest_vote = -1 ",
             ),
             (
-                "        add a to prepared\n",
-                "        add a to prepared\n        add a to heard\n",
+                "        add acceptor to promises\n",
+                "        add acceptor to promises\n        add acceptor to heard\n",
             ),
             (
-                "when count(prepared) >= majority(acceptors)",
-                "when count(prepared) >= majority(heard) and count(heard) > 0",
+                "when count(promises) >= majority(acceptors)",
+                "when count(promises) >= majority(heard) and count(heard) > 0",
             ),
         ],
     ),
     (
         "acceptor ignores its promise",
-        &[("        when s >= highest ", "        when s >= voted ")],
+        &[(
+            "        when serial >= promised ",
+            "        when serial >= voted_at ",
+        )],
     ),
     (
         "voting does not raise the promise",
         &[(
-            "        highest = s                                      @raise\n",
+            "        promised = serial                                @raise\n",
             "",
         )],
     ),
     (
         "equal serials",
         &[
-            ("serial   = number(self) ", "serial   = 1 "),
-            ("when s > highest ", "when s >= highest "),
+            ("serial       = number(self) ", "serial   = 1 "),
+            ("when serial > promised ", "when serial >= promised "),
             (
                 "invariant own_serials\n    all p, q in proposers: p = q or p.serial != q.serial\n    \
                  say \"{p} and {q} both have serial {p.serial}.\"\n",
@@ -100,8 +106,8 @@ const MUTANTS: &[Mutant] = &[
                 "serial = serial + count(acceptors) * ",
             ),
             (
-                "((h - serial) / count(proposers) + 1)",
-                "((h - serial) / count(acceptors) + 1)",
+                "((promised - serial) / count(proposers) + 1)",
+                "((promised - serial) / count(acceptors) + 1)",
             ),
             (
                 "        serial = serial + count(proposers)\n        phase",
@@ -116,8 +122,8 @@ const MUTANTS: &[Mutant] = &[
     (
         "the next serial is one step short",
         &[(
-            "((h - serial) / count(proposers) + 1)",
-            "((h - serial) / count(proposers))",
+            "((promised - serial) / count(proposers) + 1)",
+            "((promised - serial) / count(proposers))",
         )],
     ),
     (
@@ -130,14 +136,14 @@ const MUTANTS: &[Mutant] = &[
     (
         "votes counted across serials",
         &[(
-            "        when s = serial                                  @same-serial\n",
+            "        when voted_at = serial                           @same-serial\n",
             "",
         )],
     ),
     (
         "promises counted across serials",
         &[(
-            "        when phase = preparing\n        when s = serial\n",
+            "        when phase = preparing\n        when promised = serial\n",
             "        when phase = preparing\n",
         )],
     ),
@@ -162,15 +168,15 @@ const MUTANTS: &[Mutant] = &[
     (
         "a proposer forgets which serial it has used",
         &[(
-            "    used     = -1            durable\n",
-            "    used     = -1\n",
+            "    used         = -1            durable ",
+            "    used         = -1 ",
         )],
     ),
     (
         "a proposer answers the client before an election",
         &[(
             "        say \"{self} takes on",
-            "        send answer(v) to c\n        say \"{self} takes on",
+            "        send answer(wanted) to client\n        say \"{self} takes on",
         )],
     ),
     (
@@ -197,8 +203,8 @@ const MUTANTS: &[Mutant] = &[
     (
         "an acceptor votes only once",
         &[(
-            "        when s >= highest                                @obey\n",
-            "        when s >= highest and voted = -1                 @obey\n",
+            "        when serial >= promised ",
+            "        when serial >= promised and voted_at = -1 ",
         )],
     ),
 ];

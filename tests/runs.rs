@@ -488,7 +488,7 @@ fn search_after_acceptor_crashes(program: &Program, votes_first: bool) -> Findin
         let voted = |timeline: &Timeline| {
             let acceptors = cluster.actors_of_role(RoleId(2));
             let mut voters = acceptors.filter(|acceptor| {
-                *register_value(rules, &timeline.world, *acceptor, "request") != Value::None
+                *register_value(rules, &timeline.world, *acceptor, "voted_for") != Value::None
             });
             voters.next()
         };

@@ -144,7 +144,7 @@ fn raft_commits_what_it_had_committed_after_all_have_crashed() {
     for log in register_values(play, &end.world, "server", "log") {
         assert!(log.contains('x') && log.contains('y'), "{log}");
     }
-    let committed = register_values(play, &end.world, "server", "commit");
+    let committed = register_values(play, &end.world, "server", "commit_index");
     assert!(committed.iter().all(|count| count == "3"), "{committed:?}");
 }
 
@@ -224,7 +224,7 @@ fn a_raft_leader_with_a_full_log_does_not_answer_reads_at_once() {
     let (rules, _) = raft.split_once("\ngoal ").expect("it has goals");
     let protocol = format!(
         "{rules}\ninvariant replies_follow_commits\n    \
-         all c in clients: c.told = [] or some s in servers: s.commit > 0\n\
+         all c in clients: c.told = [] or some s in servers: s.commit_index > 0\n\
          search every order of 1 client, 2 servers, terms 1, entries 0, extras 1, duplicates\n"
     );
     let mut deck = make_inputs(b"title\tsubtitle\nA\tB\n", "");

@@ -165,7 +165,7 @@ const ABLATIONS: &[Ablation] = &[
 ];
 
 /// Returns a claim's name as written in a protocol: `agreement`,
-/// `never decreases acceptor.highest`.
+/// `never decreases acceptor.promised`.
 fn claim_name(claim: &Claim) -> String {
     let Claim { name, .. } = claim;
     claim.forbidden_change().map_or(name.clone(), |never| {

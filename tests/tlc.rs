@@ -240,9 +240,9 @@ fn tlc_finds_as_many_states_of_paxos() {
     // These numbers were counted by an independent interpreter, with clients that forget their
     // answers, and proposers that count beyond a majority.
     let text = include_str!("../content/protocols/paxos.protocol")
-        .replace("        when count(prepared) < majority(acceptors)\n", "")
+        .replace("        when count(promises) < majority(acceptors)\n", "")
         .replace("        when count(votes) < majority(acceptors)\n", "");
-    let forgetful = parse_protocol(&text.replace("        answer = v\n", ""));
+    let forgetful = parse_protocol(&text.replace("        answer = done\n", ""));
     for (case, states) in [
         (with_crashes(&[1, 1, 3, 1], &[1]), 1_082),
         (with_duplicates(&[1, 1, 3, 1], &[1]), 2_527),

@@ -389,7 +389,7 @@ fn verdicts_come_after_the_pages() {
     assert!(fs::read_to_string(watched.content_path(".checks")).is_ok_and(|kept| !kept.is_empty()));
     let broken = (crate::deck::paxos_without_searches() + SEARCH)
         .replace("@obey", "")
-        .replace("when s >= highest ", "when s >= voted ");
+        .replace("when serial >= promised ", "when serial >= voted_at ");
     watched.save_file("protocols/paxos.protocol", &broken);
     watched.wait_until("a verdict", |watched| {
         watched.count_output_lines("decreases") > 0

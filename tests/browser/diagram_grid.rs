@@ -46,7 +46,7 @@ pub async fn grid_follows_the_run(browser: &mut Browser) {
     let expected = json!([["final yellow 1"], ["final yellow 1"]]);
     assert_eq!(first_two_rows(browser).await, expected);
     let name = "document.querySelectorAll('.wide .grid-row')[1].getAttribute('aria-label')";
-    let expected = "S2, log 1; commit 1; match 1; next 2";
+    let expected = "S2, log 1; commit index 1; match index 1; next index 2";
     assert_eq!(browser.eval(name).await, json!(expected));
 
     open_simulator(browser, &["5380a0"; 12].join("."), 5400).await;

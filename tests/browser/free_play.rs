@@ -82,7 +82,7 @@ pub async fn walkthrough_and_demos_wait_for_clicks(browser: &mut Browser) {
             assert_eq!(label, format!("P1’s votes: {majority}/{majority}"));
             continue;
         }
-        for count in ["prepared", "votes"] {
+        for count in ["promises", "votes"] {
             assert_eq!(
                 values(browser, count)
                     .await

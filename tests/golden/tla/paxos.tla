@@ -7,11 +7,13 @@
 \* : **What differs from the paper:**
 \* :
 \* : - An acceptor keeps its last vote rather than its highest, so a vote must also count as a promise
-\* :   (`raise`).
+\* :   (the line `promised = serial` in `accept`).
 \* : - A proposer that adopts a value drops its own for good. In the paper, it may propose its own
 \* :   later, if no vote is reported.
 \* : - Clients send their requests to all proposers.
 \* : - Proposers count the votes and tell the learners, once. The paper uses a “distinguished learner”.
+\* : - There is no distinguished proposer, so proposers can keep interrupting each other.
+\* : - An acceptor also refuses a duplicate of the `prepare` that it has promised.
 \* : - Lost messages are not resent. A proposer times out and tries again with a higher serial.
 \*
 \* Written by `synod export paxos --tla`. To check it:
@@ -56,19 +58,19 @@ ClientFirst(self) ==
      answer   |-> none]
 
 ProposerFirst(self) ==
-    [request  |-> none,
-     serial   |-> Number(self),
-     used     |-> -1,
-     attempts |-> 0,
-     phase    |-> "idle",
-     prepared |-> {},
-     votes    |-> {},
-     adopted  |-> -1]
+    [request      |-> none,
+     serial       |-> Number(self),
+     used         |-> -1,
+     attempts     |-> 0,
+     phase        |-> "idle",
+     promises     |-> {},
+     votes        |-> {},
+     highest_vote |-> -1]
 
 AcceptorFirst(self) ==
-    [highest |-> -1,
-     request |-> none,
-     voted   |-> -1]
+    [promised  |-> -1,
+     voted_for |-> none,
+     voted_at  |-> -1]
 
 LearnerFirst(self) ==
     [request |-> none,
@@ -114,12 +116,12 @@ ClientAsk(self) ==
     LET me == client[self] IN
     /\ me.phase = "idle"
     /\ client' = [client EXCEPT ![self].phase = "waiting"]
-    /\ Send({[type |-> "request", from |-> self, to |-> a, v |-> me.wants] : a \in proposers})
+    /\ Send({[type |-> "request", from |-> self, to |-> a, wanted |-> me.wants] : a \in proposers})
     /\ UNCHANGED <<proposer, acceptor, learner>>
 
-\* on answer(v) from l
+\* on answer(done) from learner
 ClientOnAnswer(self, m) ==
-    /\ client' = [client EXCEPT ![self].answer = m.v]
+    /\ client' = [client EXCEPT ![self].answer = m.done]
     /\ client' # client
     /\ Receive(m)
     /\ UNCHANGED <<proposer, acceptor, learner>>
@@ -127,16 +129,16 @@ ClientOnAnswer(self, m) ==
 -----------------------------------------------------------------------------
 \* role proposer
 
-\* on request(v) from c
+\* on request(wanted) from client
 ProposerOnRequest1(self, m) ==
     LET me == proposer[self] IN
     /\ me.request = none
-    /\ proposer' = [proposer EXCEPT ![self].request = m.v]
+    /\ proposer' = [proposer EXCEPT ![self].request = m.wanted]
     /\ proposer' # proposer
     /\ Receive(m)
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on request(v) from c: no step, as it changes nothing and sends nothing.
+\* on request(wanted) from client: no step, as it changes nothing and sends nothing.
 
 \* action prepare
 ProposerPrepare(self) ==
@@ -148,49 +150,50 @@ ProposerPrepare(self) ==
            ![self].phase    = "preparing",
            ![self].used     = me.serial,
            ![self].attempts = me.attempts + 1]
-    /\ Send({[type |-> "prepare", from |-> self, to |-> a, s |-> me.serial] : a \in acceptors})
+    /\ Send({[type |-> "prepare", from |-> self, to |-> a,
+              serial |-> me.serial] : a \in acceptors})
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on promise(s, voted, v) from a
+\* on promise(promised, voted_at, voted_for) from acceptor
 ProposerOnPromise1(self, m) ==
     LET me == proposer[self]
-        holds == m.voted > me.adopted
+        holds == m.voted_at > me.highest_vote
     IN
     /\ me.phase = "preparing"
-    /\ m.s = me.serial
-    /\ Cardinality(me.prepared) < Majority(acceptors)
+    /\ m.promised = me.serial
+    /\ Cardinality(me.promises) < Majority(acceptors)
     /\ proposer' = [proposer EXCEPT
-           ![self].prepared = me.prepared \cup {m.from},
-           ![self].adopted  = IF holds THEN m.voted ELSE me.adopted,  \* @adopt
-           ![self].request  = IF holds THEN m.v ELSE me.request]  \* @adopt
+           ![self].promises     = me.promises \cup {m.from},
+           ![self].highest_vote = IF holds THEN m.voted_at ELSE me.highest_vote,  \* @adopt
+           ![self].request      = IF holds THEN m.voted_for ELSE me.request]  \* @adopt
     /\ proposer' # proposer
     /\ Receive(m)
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on promise(s, voted, v) from a: no step, as it changes nothing and sends nothing.
+\* on promise(promised, voted_at, voted_for) from acceptor: no step, as it changes nothing and sends nothing.
 
 \* action propose
 ProposerPropose(self) ==
     LET me == proposer[self] IN
     /\ me.phase = "preparing"
-    /\ Cardinality(me.prepared) >= Majority(acceptors)  \* @quorum
+    /\ Cardinality(me.promises) >= Majority(acceptors)  \* @quorum
     /\ proposer' = [proposer EXCEPT ![self].phase = "voting"]
     /\ Send({[type |-> "accept", from |-> self, to |-> a,
-              s |-> me.serial, v |-> me.request] : a \in acceptors})
+              serial |-> me.serial, request |-> me.request] : a \in acceptors})
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on vote(s) from a
+\* on vote(voted_at) from acceptor
 ProposerOnVote1(self, m) ==
     LET me == proposer[self] IN
     /\ me.phase = "voting"
-    /\ m.s = me.serial  \* @same-serial
+    /\ m.voted_at = me.serial  \* @same-serial
     /\ Cardinality(me.votes) < Majority(acceptors)
     /\ proposer' = [proposer EXCEPT ![self].votes = me.votes \cup {m.from}]
     /\ proposer' # proposer
     /\ Receive(m)
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on vote(s) from a: no step, as it changes nothing and sends nothing.
+\* on vote(voted_at) from acceptor: no step, as it changes nothing and sends nothing.
 
 \* action announce
 ProposerAnnounce(self) ==
@@ -198,37 +201,38 @@ ProposerAnnounce(self) ==
     /\ me.phase = "voting"
     /\ Cardinality(me.votes) >= Majority(acceptors)  \* @majority
     /\ proposer' = [proposer EXCEPT ![self].phase = "elected"]
-    /\ Send({[type |-> "elected", from |-> self, to |-> a, v |-> me.request] : a \in learners})
+    /\ Send({[type |-> "elected", from |-> self, to |-> a,
+              winner |-> me.request] : a \in learners})
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on refuse(s, h) from a
+\* on refuse(rejected, promised) from acceptor
 ProposerOnRefuse1(self, m) ==
     LET me == proposer[self] IN
     /\ me.phase = "preparing" \/ me.phase = "voting"
-    /\ m.s = me.serial
+    /\ m.rejected = me.serial
     /\ proposer' = [proposer EXCEPT
-           ![self].serial   =
-               me.serial + Cardinality(proposers) * ((m.h - me.serial) \div Cardinality(proposers) + 1),
-           ![self].phase    = "refused",
-           ![self].prepared = {},
-           ![self].votes    = {},
-           ![self].adopted  = -1]
+           ![self].serial       =
+               me.serial + Cardinality(proposers) * ((m.promised - me.serial) \div Cardinality(proposers) + 1),
+           ![self].phase        = "refused",
+           ![self].promises     = {},
+           ![self].votes        = {},
+           ![self].highest_vote = -1]
     /\ proposer' # proposer
     /\ Receive(m)
     /\ UNCHANGED <<client, acceptor, learner>>
 
-\* on refuse(s, h) from a: no step, as it changes nothing and sends nothing.
+\* on refuse(rejected, promised) from acceptor: no step, as it changes nothing and sends nothing.
 
 \* action give_up after 9000 to 11000
 ProposerGiveUp(self) ==
     LET me == proposer[self] IN
     /\ me.phase = "preparing" \/ me.phase = "voting"
     /\ proposer' = [proposer EXCEPT
-           ![self].serial   = me.serial + Cardinality(proposers),
-           ![self].phase    = "refused",
-           ![self].prepared = {},
-           ![self].votes    = {},
-           ![self].adopted  = -1]
+           ![self].serial       = me.serial + Cardinality(proposers),
+           ![self].phase        = "refused",
+           ![self].promises     = {},
+           ![self].votes        = {},
+           ![self].highest_vote = -1]
     /\ UNCHANGED <<client, acceptor, learner, network>>
 
 \* action retry after 3000 to 7000
@@ -255,38 +259,40 @@ ProposerRestart(self) ==
 -----------------------------------------------------------------------------
 \* role acceptor
 
-\* on prepare(s) from p, queued
+\* on prepare(serial) from proposer, queued
 AcceptorOnPrepare1(self, m) ==
     LET me == acceptor[self] IN
-    /\ m.s > me.highest  \* @fence
-    /\ acceptor' = [acceptor EXCEPT ![self].highest = m.s]  \* @promise
+    /\ m.serial > me.promised  \* @fence
+    /\ acceptor' = [acceptor EXCEPT ![self].promised = m.serial]  \* @promise
     /\ Reply(m, {[type |-> "promise", from |-> self, to |-> m.from,
-                  s |-> m.s, voted |-> me.voted, v |-> me.request]})
+                  promised |-> m.serial, voted_at |-> me.voted_at, voted_for |-> me.voted_for]})
     /\ UNCHANGED <<client, proposer, learner>>
 
-\* on prepare(s) from p, queued
+\* on prepare(serial) from proposer, queued
 AcceptorOnPrepare2(self, m) ==
     LET me == acceptor[self] IN
-    /\ ~(m.s > me.highest)
-    /\ Reply(m, {[type |-> "refuse", from |-> self, to |-> m.from, s |-> m.s, h |-> me.highest]})
+    /\ ~(m.serial > me.promised)
+    /\ Reply(m, {[type |-> "refuse", from |-> self, to |-> m.from,
+                  rejected |-> m.serial, promised |-> me.promised]})
     /\ UNCHANGED <<client, proposer, acceptor, learner>>
 
-\* on accept(s, v) from p, queued
+\* on accept(serial, request) from proposer, queued
 AcceptorOnAccept1(self, m) ==
     LET me == acceptor[self] IN
-    /\ m.s >= me.highest  \* @obey
+    /\ m.serial >= me.promised  \* @obey
     /\ acceptor' = [acceptor EXCEPT
-           ![self].highest = m.s,  \* @raise
-           ![self].voted   = m.s,
-           ![self].request = m.v]
-    /\ Reply(m, {[type |-> "vote", from |-> self, to |-> m.from, s |-> m.s]})
+           ![self].promised  = m.serial,  \* @raise
+           ![self].voted_at  = m.serial,
+           ![self].voted_for = m.request]
+    /\ Reply(m, {[type |-> "vote", from |-> self, to |-> m.from, voted_at |-> m.serial]})
     /\ UNCHANGED <<client, proposer, learner>>
 
-\* on accept(s, v) from p, queued
+\* on accept(serial, request) from proposer, queued
 AcceptorOnAccept2(self, m) ==
     LET me == acceptor[self] IN
-    /\ ~(m.s >= me.highest)
-    /\ Reply(m, {[type |-> "refuse", from |-> self, to |-> m.from, s |-> m.s, h |-> me.highest]})
+    /\ ~(m.serial >= me.promised)
+    /\ Reply(m, {[type |-> "refuse", from |-> self, to |-> m.from,
+                  rejected |-> m.serial, promised |-> me.promised]})
     /\ UNCHANGED <<client, proposer, acceptor, learner>>
 
 \* on restart: no step, as it changes nothing and sends nothing.
@@ -294,18 +300,18 @@ AcceptorOnAccept2(self, m) ==
 -----------------------------------------------------------------------------
 \* role learner
 
-\* on elected(v) from p, queued
+\* on elected(winner) from proposer, queued
 LearnerOnElected1(self, m) ==
     LET me == learner[self] IN
     /\ me.request = none
     /\ learner' = [learner EXCEPT
-           ![self].request = m.v,
-           ![self].balance = IF m.v = "add_10" THEN me.balance + 10 ELSE 2 * me.balance]
-    /\ Reply(m, {[type |-> "answer", from |-> self, to |-> Numbered(IF m.v = "add_10" THEN 1 ELSE 2, clients),
-                  v |-> m.v]})
+           ![self].request = m.winner,
+           ![self].balance = IF m.winner = "add_10" THEN me.balance + 10 ELSE 2 * me.balance]
+    /\ Reply(m, {[type |-> "answer", from |-> self, to |-> Numbered(IF m.winner = "add_10" THEN 1 ELSE 2, clients),
+                  done |-> m.winner]})
     /\ UNCHANGED <<client, proposer, acceptor>>
 
-\* on elected(v) from p, queued: no step, as it changes nothing and sends nothing.
+\* on elected(winner) from proposer, queued: no step, as it changes nothing and sends nothing.
 
 \* on restart: no step, as it changes nothing and sends nothing.
 
@@ -366,43 +372,43 @@ learnt_is_elected ==
 learnt_is_voted_for ==
     \A l \in learners :
         \/ learner[l].request = none
-        \/ Cardinality({a \in acceptors : acceptor[a].request = learner[l].request}) >= Majority(acceptors)
+        \/ Cardinality({a \in acceptors : acceptor[a].voted_for = learner[l].request}) >= Majority(acceptors)
 
 told_is_voted_for ==
     \A c \in clients :
         \/ client[c].answer = none
-        \/ Cardinality({a \in acceptors : acceptor[a].request = client[c].answer}) >= Majority(acceptors)
+        \/ Cardinality({a \in acceptors : acceptor[a].voted_for = client[c].answer}) >= Majority(acceptors)
 
 announced_is_elected ==
     \A p \in proposers :
         \/ proposer[p].phase # "elected"
-        \/ Cardinality({a \in acceptors : acceptor[a].voted >= proposer[p].serial}) >= Majority(acceptors)
+        \/ Cardinality({a \in acceptors : acceptor[a].voted_at >= proposer[p].serial}) >= Majority(acceptors)
 
 own_serials ==
     \A p, q \in proposers : p = q \/ proposer[p].serial # proposer[q].serial
 
 one_request_a_serial ==
     \A a, b \in acceptors :
-        \/ acceptor[a].voted < 0
-        \/ acceptor[a].voted # acceptor[b].voted
-        \/ acceptor[a].request = acceptor[b].request
+        \/ acceptor[a].voted_at < 0
+        \/ acceptor[a].voted_at # acceptor[b].voted_at
+        \/ acceptor[a].voted_for = acceptor[b].voted_for
 
 elected_stays ==
     \A a \in acceptors :
-        \/ acceptor[a].voted < 0
-        \/ Cardinality({b \in acceptors : acceptor[b].voted = acceptor[a].voted}) < Majority(acceptors)
+        \/ acceptor[a].voted_at < 0
+        \/ Cardinality({b \in acceptors : acceptor[b].voted_at = acceptor[a].voted_at}) < Majority(acceptors)
         \/ \A p \in proposers :
                \/ proposer[p].phase # "voting"
-               \/ proposer[p].serial =< acceptor[a].voted
-               \/ proposer[p].request = acceptor[a].request
+               \/ proposer[p].serial =< acceptor[a].voted_at
+               \/ proposer[p].request = acceptor[a].voted_for
 
 \* On every step.
 
-acceptor_highest_never_decreases ==
-    [][\A a \in acceptors : acceptor'[a].highest >= acceptor[a].highest]_vars
+acceptor_promised_never_decreases ==
+    [][\A a \in acceptors : acceptor'[a].promised >= acceptor[a].promised]_vars
 
-acceptor_voted_never_decreases ==
-    [][\A a \in acceptors : acceptor'[a].voted >= acceptor[a].voted]_vars
+acceptor_voted_at_never_decreases ==
+    [][\A a \in acceptors : acceptor'[a].voted_at >= acceptor[a].voted_at]_vars
 
 proposer_serial_never_decreases ==
     [][\A a \in proposers : proposer'[a].serial >= proposer[a].serial]_vars
@@ -418,7 +424,7 @@ election ==
 no_election == ~election
 
 adoption ==
-    \E p \in proposers : proposer[p].phase = "voting" /\ proposer[p].adopted >= 0
+    \E p \in proposers : proposer[p].phase = "voting" /\ proposer[p].highest_vote >= 0
 no_adoption == ~adoption
 
 duel ==
@@ -428,9 +434,9 @@ no_duel == ~duel
 
 different_votes ==
     \E a, b \in acceptors :
-        /\ acceptor[a].voted >= 0
-        /\ acceptor[b].voted >= 0
-        /\ acceptor[a].request # acceptor[b].request
+        /\ acceptor[a].voted_at >= 0
+        /\ acceptor[b].voted_at >= 0
+        /\ acceptor[a].voted_for # acceptor[b].voted_for
 no_different_votes == ~different_votes
 
 \* Not in this module is what must stay possible (another_election): no formula of TLA+ is
