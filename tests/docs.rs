@@ -188,12 +188,21 @@ fn the_reference_of_scenes_lists_exactly_the_keys_of_the_schema() {
             )
     };
 
+    let is_for_figures = |key| matches!(key, SceneKey::Rules | SceneKey::Bookkeeping);
+
     for (heading, mut expected) in [
         (
             "Static scenes",
             SceneKey::names_where(|key| !is_for_plays(key)),
         ),
-        ("Interactive scenes", SceneKey::names_where(is_for_plays)),
+        (
+            "Interactive scenes",
+            SceneKey::names_where(|key| is_for_plays(key) && !is_for_figures(key)),
+        ),
+        (
+            "The algorithm as a figure",
+            SceneKey::names_where(is_for_figures),
+        ),
     ] {
         let rows = reference_table("docs/scenes.md", heading);
         let mut documented: Vec<&str> = rows.iter().flat_map(|row| code_spans(&row[0])).collect();
@@ -212,6 +221,7 @@ fn the_examples_in_the_reference_of_scenes_have_the_types_of_the_schema() {
         };
         let key = code_spans(&row[0]).next().and_then(SceneKey::from_name);
         let prefixes: &[&str] = match key.expect("the row names a key").spec().value_type {
+            ValueType::Flag => &["true"],
             ValueType::String => &["\""],
             ValueType::Strings => &["[\""],
             ValueType::StringsOrTrue => &["[\"", "true"],

@@ -462,6 +462,9 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Outline => json!(["client.known"]),
         Hide => json!(["server"]),
         Refusals => json!(["ask"]),
+        Code => json!(true),
+        Rules => json!(["server.ask"]),
+        Bookkeeping => json!(["place"]),
         Grid => table(json!([["list", "log"], ["cells", 3]])),
         Ring => table(json!([["size", 12], ["at", "place"]])),
         Bars => table(json!([["while", ["state = busy"]]])),
@@ -487,6 +490,8 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Names | Messages | Registers | Protocol => {
             ("still", "cast = { client = 2, server = 1 }\n", value)
         }
+        Rules => ("still", "protocol = \"ask\"\nrules = [\"client\"]\n", value),
+        Bookkeeping => ("still", "protocol = \"ask\"\nrules = [\"server\"]\n", value),
         Dare => ("one", "drive = \"network\"\n", value),
         Waits | Never => ("one", game, value),
         Guess => ("one", STORY, value),

@@ -64,6 +64,7 @@ mod published_protocols;
 mod recorded;
 mod reference_runs;
 mod role_names;
+mod rules;
 mod runs;
 mod scenes;
 mod scripting;

@@ -264,21 +264,21 @@ fn shared_scripts_and_styles_stay_small() {
     let styles = Styles::new(&files, "theme/calm.css");
     let sheets = [
         "slide", "explore", "pictured", "playing", "stage", "player", "values", "shapes",
-        "emphasis", "paper",
+        "emphasis", "rule", "paper",
     ];
     for (name, code, kilobytes_max) in [
         ("text.js", text("bundles/text.js"), 9),
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            46,
+            52,
         ),
-        ("player.js", text("bundles/player.js"), 56),
-        ("exercise.js", text("bundles/exercise.js"), 42),
+        ("player.js", text("bundles/player.js"), 62),
+        ("exercise.js", text("bundles/exercise.js"), 44),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
-            14,
+            15,
         ),
         ("the typeface", styles.get("font").to_string(), 32),
     ] {

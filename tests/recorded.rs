@@ -329,7 +329,8 @@ story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
     let play = scenes["a"].play.as_ref().expect("it plays");
     let got = |event: &Event| event.outcome.sentence.clone();
     let said: Vec<String> = play.story.events_of_beat(1).iter().map(got).collect();
-    assert_eq!(said, ["server 1: got 2.", "server 1: got 1."]);
+    let gets = |change| format!("server 1 gets “request” from client 1 and changes got {change}.");
+    assert_eq!(said, ["from 0 to 2", "from 2 to 1"].map(gets));
 
     let mut parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
     parts[1].events.truncate(1);
@@ -371,7 +372,10 @@ role server
         let play = scenes["a"].play.as_ref().expect("it plays");
         let said = |event: &Event| event.outcome.sentence.clone();
         let said: Vec<String> = play.story.events_of_beat(1).iter().map(said).collect();
-        assert_eq!(said, ["server 2: got 1."]);
+        assert_eq!(
+            said,
+            ["server 2 gets “request” from client 1 and changes got from 0 to 1."]
+        );
 
         let parts = split_into_beats(play.story.events(), &play.story.schedule.beat_ends_ms);
         let again = derive_scripts_from_recording(play.run_config(0), false, &parts)

@@ -946,6 +946,7 @@ fn sample_line(key: SceneKey) -> String {
         (SceneKey::Names, _) => "{ client = \"x\" }",
         (SceneKey::Numbers, _) => "{ x = [1] }",
         (SceneKey::Guess, _) => "[{ say = \"x\" }]",
+        (_, ValueType::Flag) => "true",
         (_, ValueType::String) => "\"x\"",
         (_, ValueType::Strings | ValueType::StringsOrTrue) => "[\"x\"]",
         (_, ValueType::Integers) => "[1]",

@@ -79,8 +79,8 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
             .expect("it is text")
     };
     let scenes = reference_runs::shipped_scenes();
-    let promise = "        send promise(s, voted, request) to p";
-    let takes_up = "        request = v\n        say \"{self} takes on";
+    let promise = "        send promise(serial, voted_at, voted_for) to proposer";
+    let takes_up = "        request = wanted\n        say \"{self} takes on";
     let idle = "role learner\n    request = none  durable  \"request\"\n";
     let yawns = "    yawned = no or yes\n\n    action yawn\n        when yawned = no\n        \
                  yawned = yes\n        say \"{self} yawns.\"\n";
@@ -95,10 +95,13 @@ fn a_small_change_of_a_protocol_leaves_its_stories_true() {
         (
             "one more message",
             vec![
-                (takes_up, format!("        send noted(v) to c\n{takes_up}")),
                 (
-                    "    on answer(v) from l\n",
-                    format!("{notes}    on answer(v) from l\n"),
+                    takes_up,
+                    format!("        send noted(wanted) to client\n{takes_up}"),
+                ),
+                (
+                    "    on answer(done) from learner\n",
+                    format!("{notes}    on answer(done) from learner\n"),
                 ),
             ],
         ),
@@ -308,7 +311,11 @@ fn a_rule_without_a_sentence_is_told_by_what_it_changes() {
     let told = generated_sentences(lamp, "cast = { lamp = 1 }\ndrive = \"auto\"\n");
     assert_eq!(
         told,
-        ["Lamp 1: light 1.", "Lamp 1: light 2.", "Lamp 1: rest."]
+        [
+            "Lamp 1 runs “next” and changes light from 0 to 1.",
+            "Lamp 1 runs “next” and changes light from 1 to 2.",
+            "Lamp 1 runs “rest”."
+        ]
     );
 }
 
@@ -336,7 +343,10 @@ role server
     assert_eq!(told("\"server 1\"")[1..], ["Server 1 takes 1."]);
     // What has arrived is not lost if its receiver is isolated later.
     let isolated = told("\"client 3\", \"isolate server 1\", \"server 1\", \"server 1\"");
-    assert_eq!(isolated[2..], ["Server 1 takes 1.", "Server 1 takes 2."]);
+    assert_eq!(
+        isolated[isolated.len() - 2..],
+        ["Server 1 takes 1.", "Server 1 takes 2."]
+    );
 }
 
 /// With random latencies, the same messages are never in flight twice, although nothing new

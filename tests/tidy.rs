@@ -7,13 +7,14 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The modules of the generator. Each may use the layers before its own, and other packages.
-const LAYERS: [&[&str]; 8] = [
+const LAYERS: [&[&str]; 9] = [
     &["deck"],
     &["scene"],
     &["run"],
     &["frame"],
     &["assemble", "authoring"],
     &["draw", "verify"],
+    &["rules"],
     &["page"],
     &["archive", "site"],
 ];

@@ -75,7 +75,8 @@ pub async fn story_yields_although_its_conditions_hold(browser: &mut Browser) {
     let text = browser.text_content("[role=status]").await;
     assert_eq!(
         text,
-        "From here on, the run differs from the story. Bank 1: balance 20."
+        "From here on, the run differs from the story. Bank 1 gets “money” from client 1 and changes \
+         balance from 0 to 20."
     );
     browser.click("nav a[rel=prev]").await;
     let text = browser.text_content("[role=status]").await;
@@ -103,7 +104,8 @@ pub async fn step_list_warns_about_a_changed_rule(browser: &mut Browser) {
     browser.open(&file_url(&folder, "index.html#beat=2")).await;
     browser.wait_for_slide(0).await;
     browser.press_keys("c").await;
-    browser.click(".listing [role=switch]").await;
+    browser.click("#rule [role=switch]").await;
+    browser.press_keys("x").await;
     browser.click("[data-do=steps]").await;
 
     for place in ["[role=status]", ".story"] {

@@ -98,7 +98,7 @@ pub async fn click_crashes_and_restarts_an_actor(browser: &mut Browser) {
     );
 }
 
-/// "Why?" shows the rule that ran, the values it read, and what had set them.
+/// "Why?" shows the rule that ran, and the comparison that decided.
 pub async fn why_shows_the_rule_that_ran(browser: &mut Browser) {
     open_large_slide(browser, 22, "").await;
     // The second serial comes first, so the first is refused.
@@ -114,11 +114,9 @@ pub async fn why_shows_the_rule_that_ran(browser: &mut Browser) {
     }
     click_menu_item(browser, "back").await;
     click_menu_item(browser, "why").await;
-    browser
-        .wait_for("document.documentElement.dataset.tab === 'code'")
-        .await;
-    let told = browser.text_content(".lit").await;
-    for expected in ["refuse", "from proposer 1", "promises serial 2"] {
+    let told = browser.text_content(".ruled .traced").await;
+    for expected in ["A1 gets prepare", "from P1", "✕ 1 > 2", "send refuse"] {
+        let told = told.replace('\u{a0}', " ");
         assert!(told.contains(expected), "{expected} is not in: {told}");
     }
 }

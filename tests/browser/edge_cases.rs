@@ -63,12 +63,13 @@ pub async fn texts_are_never_parsed_as_markup(browser: &mut Browser) {
         "{says}"
     );
     click_menu_item(browser, "why").await;
+    browser.click("#rule [data-do=code]").await;
     let told = browser.text_content(".lit").await;
     assert!(
         told.contains("<b>3 < 4") && told.contains(refresh),
         "{told}"
     );
-    let strange = "document.querySelectorAll('.lit :is(meta, script)').length";
+    let strange = "document.querySelectorAll(':is(.lit, #rule) :is(meta, script)').length";
     assert_eq!(browser.eval(strange).await, json!(0));
     browser.sleep_in_page(300).await;
     browser.wait_for_slide(1).await;

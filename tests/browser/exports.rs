@@ -92,13 +92,13 @@ pub async fn gif_lasts_as_long_as_the_svg(browser: &mut Browser) {
 }
 
 /// A handout with four slides per sheet has a quarter as many pages as the deck has slides. Each
-/// slide has a bookmark.
+/// slide has a bookmark, and so has each role and rule of the figure.
 pub async fn pdf_has_the_chosen_pages_and_bookmarks(_: &mut Browser) {
     let file = export_file(&["pdf", "-q", "--print", "4"], "handout.pdf");
     let bytes = fs::read(file).expect("it was written");
     let text = String::from_utf8_lossy(&bytes);
     assert!(text.starts_with("%PDF-"));
-    for (part, count) in [("/Type /Page\n", 6), ("/Type /Outlines", 1), ("/Title", 25)] {
+    for (part, count) in [("/Type /Page\n", 7), ("/Type /Outlines", 1), ("/Title", 45)] {
         assert_eq!(text.matches(part).count(), count, "{part}");
     }
 

@@ -58,6 +58,7 @@ mod powerpoint;
 #[allow(dead_code, reason = "the tests of the command use all of it")]
 mod reference_runs;
 mod resting_messages;
+mod rule_view;
 mod screens;
 mod shapes;
 mod slide_layout;
@@ -143,6 +144,13 @@ in_every_engine! {
     faults::isolated_actor_is_marked_until_healed,
     faults::run_pauses_at_a_violated_claim,
     controls::why_shows_the_rule_that_ran,
+    rule_view::view_follows_the_story_as_on_paper,
+    rule_view::refusal_has_its_reason_in_the_picture,
+    rule_view::line_is_struck_out_in_the_view,
+    rule_view::figure_has_a_step_for_each_role,
+    rule_view::saved_links_lead_to_the_same_runs,
+    #[ignore = "slow: tests/run full"]
+    rule_view::no_rule_of_a_lesson_is_clipped,
     controls::actor_view_shows_only_its_knowledge,
     controls::diagram_click_seeks_and_history_restores_runs,
     controls::next_plays_the_missing_step_first,
@@ -385,6 +393,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     powerpoint::texts_stay_text,
     powerpoint::formulas_and_addresses_keep_their_meaning,
     powerpoint::story_has_a_slide_per_sentence,
+    powerpoint::rules_are_exported_as_text,
     powerpoint::files_of_others_are_not_replaced,
     powerpoint::site_offers_downloads_without_notes,
     animated_svg::reduced_motion_shows_all_sentences,

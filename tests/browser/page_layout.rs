@@ -409,17 +409,18 @@ pub async fn pages_are_readable_with_styles_blocked(browser: &mut Browser) {
     browser.take_errors().await;
 }
 
-/// As many slides fit on a sheet of paper as the reader has chosen.
+/// As many slides fit on a sheet of paper as the reader has chosen. The figure of the algorithm
+/// follows the 24 slides.
 pub async fn handout_has_the_chosen_slides_per_sheet(browser: &mut Browser) {
     let (upright, wide) = (PrintOrientation::Portrait, PrintOrientation::Landscape);
     browser
         .open(&file_url(browser.shipped_deck_dir(), "print.html"))
         .await;
     for (choice, orientation, sheets) in [
-        ("slides", wide, 24),
-        ("2", upright, 12),
-        ("4", wide, 6),
-        ("6", upright, 4),
+        ("slides", wide, 25),
+        ("2", upright, 13),
+        ("4", wide, 7),
+        ("6", upright, 5),
     ] {
         browser
             .eval(&format!(

@@ -373,7 +373,7 @@ pub async fn run_works_without_a_mouse(browser: &mut Browser) {
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
     browser.eval("(document.activeElement.blur(), true)").await;
-    for (key, panel) in [("l", "lanes"), ("e", "steps"), ("c", "code")] {
+    for (key, panel) in [("l", "lanes"), ("e", "steps")] {
         browser.press_keys(key).await;
         let seen = "[...document.querySelectorAll('[role=tabpanel]')]\
             .filter((panel) => panel.getClientRects().length).map((panel) => panel.id).join()";
@@ -387,12 +387,14 @@ pub async fn run_works_without_a_mouse(browser: &mut Browser) {
             "the tabs above {panel}"
         );
     }
-    browser
-        .wait_for("!!document.querySelector('#code .lit')")
-        .await;
-    for is_open in [false, true] {
-        browser.press_keys("x").await;
-        let seen = "document.getElementById('code').getClientRects().length > 0";
+    for (key, part, is_open) in [
+        ("x", "steps", false),
+        ("x", "steps", true),
+        ("c", "rule", true),
+        ("c", "rule", false),
+    ] {
+        browser.press_keys(key).await;
+        let seen = format!("document.getElementById('{part}').getClientRects().length > 0");
         browser.wait_for(&format!("{seen} === {is_open}")).await;
     }
     browser.press_keys("z").await;
@@ -491,10 +493,10 @@ const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
       const time = document.querySelector('[data-do=scrubber]');
       time.value = below(Number(time.max) + 1);
       time.dispatchEvent(new Event('input'));
-      let highest = values('[data-role=acceptor] [data-register=highest]').map(Number);
+      let highest = values('[data-role=acceptor] [data-register=promised]').map(Number);
       for (let nth = 0; nth < 20; nth++) {
         document.querySelector('[data-do=forward]').click();
-        const next = values('[data-role=acceptor] [data-register=highest]').map(Number);
+        const next = values('[data-role=acceptor] [data-register=promised]').map(Number);
         if (next.some((value, at) => value < highest[at]) && isWhole()) return `a serial falls: ${location.hash}`;
         highest = next;
       }

@@ -222,7 +222,7 @@ pub async fn formulas_and_addresses_keep_their_meaning(_: &mut Browser) {
         (r"\lfloor\frac{n}{2}\rfloor", "⌊n/2⌋"),
         (r"\sqrt{2n}", "√(2n)"),
         (r"\sqrt{2}n", "(√2)n"),
-        (r"\binom{N-W}{R}", "((N−W)chooseR)"),
+        (r"\binom{N-W}{R}", "C(N−W,R)"),
         (r"2^{n_i}", "2n_i"),
         (r"\overline{AB}", "A\u{305}B\u{305}"),
     ];
@@ -234,4 +234,45 @@ pub async fn formulas_and_addresses_keep_their_meaning(_: &mut Browser) {
     let text = placeholder_text(&slide, "body").replace(char::is_whitespace, "");
     assert_eq!(text, formulas.map(|it| it.1).join(";") + ";a|");
     assert!(slide.contains("https://example.org/1%25#b%23c"));
+}
+
+/// The picture keeps its room beside the rule, and a run that Synod found ends with its verdict.
+pub async fn rules_are_exported_as_text(_: &mut Browser) {
+    let scenes = "[scene.story]\nprotocol = 'store'\ncast = { writer = 1, replica = 1 }\n\
+        code = true\nwithout = ['newer']\nfind = 'replica.held'\n\
+        [scene.figure]\nprotocol = 'store'\nrules = true\n";
+    let project = create_project(&[
+        ("deck.toml", SETTINGS),
+        (
+            "slides.tsv",
+            include_str!("../kept/rules/content/slides.tsv"),
+        ),
+        ("scenes.toml", scenes),
+        (
+            "protocols/store.protocol",
+            include_str!("../kept/rules/content/protocols/store.protocol"),
+        ),
+    ]);
+    run_synod(&project, "pptx deck.pptx");
+    let parts = read_parts(&project.path().join("deck.pptx"));
+    let count = parts["ppt/presentation.xml"].matches("<p:sldId ").count();
+
+    let last = slide(&parts, count - 2);
+    assert!(
+        placeholder_text(&last, "body").contains("now has held 1"),
+        "{last}"
+    );
+    assert!(last.contains(">2 → 1<"), "{last}");
+    let (_, picture) = last
+        .split_once("name=\"Picture\"")
+        .expect("it has a picture");
+    let height = picture
+        .split(" cy=\"")
+        .nth(1)
+        .and_then(|it| it.split('"').next());
+    assert!(
+        height.and_then(|it| it.parse().ok()) > Some(1_000_000),
+        "{height:?}"
+    );
+    assert!(slide(&parts, count).contains("An older version must not replace"));
 }

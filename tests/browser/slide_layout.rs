@@ -184,7 +184,7 @@ pub async fn selected_tab_persists_across_slides(browser: &mut Browser) {
     browser.wait_for_slide(23).await;
     open_slide(browser, 22, "#beat=99").await;
     select_tab(browser, "more").await;
-    browser.press_keys("c").await;
+    select_tab(browser, "code").await;
     browser.wait_for(&format!("{PANELS} === 'code'")).await;
     browser.click("nav a[rel=next]").await;
     browser.wait_for_slide(23).await;

@@ -53,7 +53,7 @@ pub async fn line_can_be_struck_out_and_restored(browser: &mut Browser) {
     );
     assert_eq!(accessibility::load_and_run_axe(browser).await, json!([]));
 
-    browser.click(".found button").await;
+    browser.click(".listing .found button").await;
     browser
         .wait_for("document.querySelector('[data-do=scrubber]').max > 0")
         .await;

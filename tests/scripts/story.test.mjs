@@ -9,7 +9,6 @@ import { fragment, fromFragment, isAsLinked } from "../../web/player/simulation/
 import { lastOf, storyOf, unticked } from "../../web/player/simulation/story.js";
 import { playRun } from "../../web/player/simulation/timeline.js";
 import { isTold } from "../../web/player/simulation/story_timing.js";
-import { readBy } from "../../web/player/simulation/causes.js";
 import {
   action, binary, call, everyone, register, role, set, truth,
 } from "./program.mjs";
@@ -48,7 +47,9 @@ test("a rule without a sentence is told by what it changes, and nothing else by 
   const lamp = role("lamp", [["light", 0, false]], mute);
   const clicks = [[0, "do", 0, 0], [10, "do", 0, 0], [20, "do", 0, 1]];
   assert.deepEqual(told(played(clicks, { program: { roles: [lamp] }, cast: [1] })),
-    ["0: Lamp 1: light 1.", "10: Lamp 1: light 2.", "20: Lamp 1: rest."]);
+    ["0: Lamp 1 runs “count” and changes light from 0 to 1.", 
+    "10: Lamp 1 runs “count” and changes light from 1 to 2.", 
+    "20: Lamp 1 runs “rest”."]);
 });
 
 test("once a claim does not hold, nothing gets a ✓", () => {
@@ -189,15 +190,4 @@ test("a reader chooses among all actions by hand, and then among actors", () => 
     { words: "give up", what: ["do", 0] }, helps]]);
   assert.deepEqual(itemsFor(named("pay", numbers)), ["menu", [
     { words: "pay 2", what: ["do", 0] }, { words: "pay 3", what: ["do", 0, 1] }]]);
-});
-
-test("the cause of an event is the values that its rule read, and what had set them", () => {
-  const run = played([[0, "act", 0], [600, "act", 0]]);
-  const { events } = run;
-  const last = events.findLast(({ me }) => me.name === "server 1");
-  const rule = "on request(n) from c\n  heard = heard + n";
-  assert.deepEqual(readBy(run.scene, events.slice(0, events.indexOf(last)), last, rule), [
-    ["n", 2, "from client 1"],
-    ["heard", 1, "Server 1 hears 1 from client 1."],
-  ]);
 });

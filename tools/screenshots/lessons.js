@@ -110,7 +110,7 @@ export async function captureTalk(sandbox, camera) {
   await camera.save(handout, "handout");
   await handout.context().close();
 
-  const explore = await camera.open(`${deck}/21.html#beat=4`, 1280, 720, 0.8);
+  const explore = await camera.open(`${deck}/22.html#beat=6`, 1280, 720, 0.8);
   await explore.keyboard.press("c");
   await camera.save(explore, "explore");
   await explore.context().close();

@@ -8,4 +8,5 @@ if (location.hash.startsWith("#embed")) document.documentElement.dataset.embed =
 // The audience's window and the presenter's preview show only the slide.
 if (/^synod-(talk|preview)$/.test(window.name)) document.documentElement.dataset.talk = "";
 const [tab = "closed"] = /^\w+$/.exec(stored("synod-tab") || "") || [];
-document.documentElement.dataset.tab = tab;
+// The rule view is not in the panel.
+document.documentElement.dataset.tab = /^(no_)?rule$/.test(tab) ? "closed" : tab;

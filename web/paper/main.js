@@ -12,7 +12,8 @@ const last = style.cssRules.length;
 
 /** The slides without a drawn picture. */
 const sheets = () =>
-  findAll(".sheet:not(.cover, .run, .diagram)").filter((sheet) => !find(":scope > svg", sheet));
+  findAll(".sheet:not(.cover, .run, .diagram)")
+    .filter((sheet) => !find(":scope > svg, :scope > .algorithm", sheet));
 
 /** Arranges them as on the screen. */
 function arrangeSheets() {
@@ -36,9 +37,10 @@ function roomOn(sheet) {
   };
 }
 
-/** Makes texts below drawn pictures smaller that are too long for their sheet. */
+/** Makes figures, and texts below drawn pictures, smaller that are too long for their sheet. */
 function fit() {
-  for (const text of findAll(".sheet:not([data-room]) > .caption")) {
+  const captions = findAll(".sheet:not([data-room]) > .caption");
+  for (const text of [...findAll(".sheet > .algorithm"), ...captions]) {
     const sheet = text.parentElement;
     text.style.fontSize = "";
     let size = parseFloat(getComputedStyle(text).fontSize);

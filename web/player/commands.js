@@ -62,7 +62,8 @@ export function startCommands(scene, run) {
     why() {
       // The menu covers the place where the answer appears.
       find("#menu").hidePopover();
-      DO.code();
+      DO.rule();
+      find(".ruled > #rule")?.scrollIntoView({ block: "center" });
     },
   });
   KEYS.splice(
@@ -71,7 +72,7 @@ export function startCommands(scene, run) {
     ["play", "P D", word("key_play")],
     ["steps", "E", word("story")],
     ["lanes", "L", word("same_as_diagram")],
-    ["code", "C", word("protocol")],
+    ["rule", "C", word("key_rule")],
     ["knows", "K", word("key_knows")],
     ["undo", "Z", word("key_undo")],
   );

@@ -29,6 +29,10 @@ export function followerOf() {
     const latest = events.at(-1);
     if (!latest || page.scrollHeight <= innerHeight) return;
 
+    // Below the picture, the rule is what the reader has asked for.
+    const rule = find(".ruled > #rule")?.getBoundingClientRect();
+    if (rule) return scrollBy(0, rule.bottom + AIR - under.getBoundingClientRect().top);
+
     const svg = find("svg.stage");
     const [text, picture] = [under, svg].map((one) => one.getBoundingClientRect());
 

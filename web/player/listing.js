@@ -1,11 +1,10 @@
 /**
- * The protocol beside the picture: highlights the rule that ran and shows the values that it read.
+ * The source of the protocol, in the panel: highlights the rule that ran.
  *
- * @import { Actor, Happening, Rule, Run, Scene } from "./types.js"
+ * @import { Actor, Happening, Rule, Scene } from "./types.js"
  */
 import { find, findAll } from "../make.js";
 import { bring, chosen } from "../reader/tabs.js";
-import { showWhy } from "./why.js";
 import { isBeginning } from "./simulation/world.js";
 
 /**
@@ -24,14 +23,12 @@ export function listedRule({ roles }, { role }, rule) {
 }
 
 /**
- * Returns a function that updates the listing for an event and returns whether a rule ran.
- * @type {(scene: Scene, run: Run) => (event: Happening | undefined) => boolean}
+ * Returns a function that updates the listing for an event.
+ * @type {(scene: Scene) => (event: Happening | undefined) => void}
  */
-export function listingOf(scene, run) {
+export function listingOf(scene) {
   /** @type {Element | undefined} */
   let lit;
-  /** @type {Element | undefined} */
-  let table;
 
   let isNew = true;
   const code = find("#code");
@@ -44,20 +41,14 @@ export function listingOf(scene, run) {
 
   return (event) => {
     lit?.classList.remove("lit");
-    table?.remove();
     lit = ruleOf(event);
     lit?.classList.add("lit");
 
-    if (event && lit && chosen() === "code") {
-      const { events } = run.played;
-      table = showWhy(scene, events.slice(0, events.indexOf(event)), event, lit);
-      bring(code, lit);
-    }
+    if (lit && chosen() === "code") bring(code, lit);
 
     // A protocol that lacks a line opens at that line.
     const missing = isNew && !lit && chosen() === "code" && code.querySelector("s, .struck");
     if (missing) bring(code, missing);
     isNew &&= chosen() !== "code";
-    return !!lit;
   };
 }

@@ -9,7 +9,7 @@ import { pressKept } from "../reader/keys.js";
 import { find, findAll, make } from "../make.js";
 import { keepCaption, say, tell } from "../reader/say.js";
 import { start } from "../reader/start.js";
-import { chosen, startTabs } from "../reader/tabs.js";
+import { chosen, showsRule, startTabs } from "../reader/tabs.js";
 import { HEAR, tellTalk } from "../reader/talk.js";
 import { endOf, eventOf, sentenceOfBeat, wordsOf } from "./caption.js";
 import { ABOUT } from "./draw/clickable.js";
@@ -24,6 +24,7 @@ import { offer } from "./menu.js";
 import { itemsOf } from "./simulation/offers.js";
 import { reminderOf } from "./reminder.js";
 import { Run, SPEEDS } from "./run.js";
+import { RuleView } from "./rule_view.js";
 import { prepare } from "./simulation/scene.js";
 import { scrubberOf } from "./scrubber.js";
 import { Stage } from "./draw/stage.js";
@@ -272,6 +273,21 @@ function drawCause(run, hasMarks) {
   else delete find("[role=status]").dataset.cause;
 }
 
+/** @type {(scene: Scene, run: Run, moment: Moment, markEnding: Parts["markEnding"]) => void} */
+function drawOutcome(scene, run, moment, markEnding) {
+  drawJudges(scene, moment);
+  if (run.isOver()) markEnding?.(scene, moment.world, run.played.verdict?.words[0] || "");
+  drawReveal(scene, moment.world);
+}
+
+/** @type {(scene: Scene, run: Run, parts: Parts, solveDare?: () => unknown) => void} */
+function startInput(scene, run, parts, solveDare) {
+  listen(scene, run);
+  startCommands(scene, run);
+  parts.startButtons?.(scene, run);
+  Object.assign(WITHIN, { next: () => run.next() || !!solveDare?.(), prev: () => run.back() });
+}
+
 /** Starts the player with the scene in the page. @param {Parts} parts */
 function startPlayer(parts) {
   const scene = prepare(JSON.parse(find("#scene").textContent));
@@ -282,10 +298,11 @@ function startPlayer(parts) {
   function draw() {
     const knower = knows();
     if (changesPicture?.()) stage = new Stage(scene, find("svg.stage"), parts);
+    rules?.place();
+    [stage.reason, stage.subject] = [rules?.reason(knower), rules?.event(knower)];
     const moment = drawStage(scene, stage, run, knower, poster?.());
 
-    const { world, past } = moment;
-    const { verdict } = run.played;
+    const [{ past }, { verdict }] = [moment, run.played];
     const [beat, end] = [run.beat(), endOf(run)];
     const told = drawScrubber(verdict);
     drawValues?.(moment, knower);
@@ -293,8 +310,9 @@ function startPlayer(parts) {
     const [aboutDare = [], isInVain, isUnsolved] = drawDare?.() || [];
 
     // Everything else stays the same until the next event or the next beat.
-    const key = keyOf(run, past.length, beat, end, chosen(), knower?.id, isInVain, isUnsolved);
-    if (shown === key) return;
+    const tab = showsRule() ? "rule" : chosen();
+    const key = keyOf(run, past.length, beat, end, tab, knower?.id, isInVain, isUnsolved);
+    if (shown === key) return rules?.draw(knower);
     shown = key;
 
     const hasLeft = run.clicks.length > 0 && !isTold(scene, run.clicks);
@@ -309,19 +327,21 @@ function startPlayer(parts) {
     sayAbout(moment, begun, aboutDare, knower);
     drawCause(run, stage.hasBlame());
 
-    control("why").disabled = !drawRule(eventOf(scene, run, knower));
+    drawListing(eventOf(scene, run, knower));
     drawSwitches?.();
     drawNumbers?.();
-    drawJudges(scene, moment);
-    if (begun && run.isOver()) parts.markEnding?.(scene, world, verdict?.words[0] || "");
-    drawReveal(scene, world);
+    drawOutcome(scene, run, moment, begun ? parts.markEnding : undefined);
+    // This is measured, so it comes after all else that takes room.
+    rules?.draw(knower);
     follow(told && beat ? eventsOf(told, run.played, beat) : past.slice(-1), look);
   }
 
   const knows = knowerOf(scene, draw);
   const run = new Run(scene, draw);
   const poster = parts.posterOf?.(scene, run);
-  const drawRule = listingOf(scene, run);
+  const drawListing = listingOf(scene);
+  // A deck's own templates may be older than the view.
+  const rules = find("#rules") ? new RuleView(scene, run, draw) : undefined;
   const drawGuess = parts.guessOf?.(scene, run);
   const drawHint = hintOf();
   const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw) || [];
@@ -334,11 +354,7 @@ function startPlayer(parts) {
   const sayAbout = sayerOf(scene, run);
   const follow = followerOf();
 
-  listen(scene, run);
-  startCommands(scene, run);
-  parts.startButtons?.(scene, run);
-  Object.assign(WITHIN, { next: () => run.next() || !!solveDare?.(), prev: () => run.back() });
-
+  startInput(scene, run, parts, solveDare);
   const open = followLinks(scene, run);
   startTabs(draw);
   open(location.href);

@@ -1,7 +1,7 @@
 /**
- * Switches for the labelled lines of the listing. A line that is switched off is struck out. Below
- * the one that a reader has changed is the result of a search without it or, if the protocol has it
- * only in some scenes, with it.
+ * Switches for the labelled lines, in the rule view and in the source. A line that is switched off
+ * is struck out. Below the one that a reader has changed is the result of a search without it or,
+ * if the protocol has it only in some scenes, with it.
  *
  * @import { Run, Scene } from "./types.js"
  */
@@ -14,25 +14,28 @@ import { changedLines, oneMore } from "./simulation/strike.js";
  * @type {(scene: Scene, run: Run) => () => void}
  */
 export function switchesOf(scene, run) {
-  const listing = find(".listing");
   const lacking = make("p", { class: "lacking" });
   /** @type {[label: string, button: HTMLElement][]} */
   const buttons = [];
 
-  for (const place of listing.querySelectorAll("u")) {
-    const label = place.textContent;
-    if (!scene.switches.some(([name]) => name === label)) continue;
-
+  /** @type {(label: string, ...text: string[]) => HTMLElement} */
+  const makeSwitch = (label, ...text) => {
     const called = fill(word("line"), { label });
-    const button = make("button", { role: "switch", "aria-label": called }, label);
+    const button = make("button", { role: "switch", "aria-label": called }, ...text);
     button.onclick = () => {
       const others = run.without.filter((one) => one !== label);
       run.strike(others.length < run.without.length ? others : [...others, label]);
     };
-
-    place.replaceChildren(button);
     buttons.push([label, button]);
+    return button;
+  };
+
+  for (const place of findAll(".listing u")) {
+    const label = place.textContent;
+    const isSwitch = scene.switches.some(([name]) => name === label);
+    if (isSwitch) place.replaceChildren(makeSwitch(label, label));
   }
+  for (const row of findAll("#rule [data-switch]")) row.append(makeSwitch(row.dataset.switch));
 
   /** @type {string[] | undefined} */
   let drawn;
@@ -42,12 +45,12 @@ export function switchesOf(scene, run) {
     drawn = without;
 
     for (const [label, button] of buttons) button.ariaChecked = `${!without.includes(label)}`;
-    for (const line of listing.querySelectorAll("[data-line]")) {
+    for (const line of findAll(":is(.listing, #rule) [data-line]")) {
       const labels = `${line.getAttribute("data-line")}`.split(" ");
       line.classList.toggle("struck", labels.some((label) => without.includes(label)));
     }
 
-    listing.querySelector(".found")?.remove();
+    for (const note of findAll(".found")) note.remove();
     lacking.remove();
 
     const [left, added] = changedLines(scene, without);
@@ -66,14 +69,18 @@ export function switchesOf(scene, run) {
       ? [word("with_line"), word("with_not_searched")]
       : [word("without_line"), word("without_not_searched")];
 
-    const note = make("p", { class: "found" }, found ? fill(line, { found }) : notSearched);
-    if (demo) {
+    const makeNote = () => {
+      const note = make("p", { class: "found" }, found ? fill(line, { found }) : notSearched);
       const button = make("button", {}, word("show_what_goes_wrong"));
       button.onclick = () => run.show();
-      note.append(" ", button);
-    }
+      if (demo) note.append(" ", button);
+      return note;
+    };
 
-    const lines = findAll(`[data-line~="${label}"]`, listing);
-    lines.at(-1)?.parentElement?.after(note);
+    const lines = `[data-line~="${label}"]`;
+    findAll(`.listing ${lines}`).at(-1)?.parentElement?.after(makeNote());
+    for (const rule of findAll("#rule [data-rule]")) {
+      if (find(lines, rule)) rule.append(makeNote());
+    }
   };
 }

@@ -150,6 +150,7 @@
  * @property {number} number its number within its role, from 1
  * @property {string} name its name for readers
  * @property {string} short its name where there is little room: `A2`
+ * @property {string} inRules the same, but the name of its role if it is the only one that has it
  * @property {string} written its name in the protocol and in the attributes of the picture
  * @property {Register[]} registers
  * @property {Rule[]} rules

@@ -28,7 +28,7 @@ const CODE_NARROWEST = 0.6;
 export function startArranging(arrange) {
   const { classList } = document.body;
   // An author's own template may be older than this way of arranging slides.
-  if (!classList.contains("cover") && !find("svg.stage")) {
+  if (!classList.contains("cover") && !find("svg.stage, main > .algorithm")) {
     classList.add("plain");
     classList.remove("pictured", "beside");
   }

@@ -57,6 +57,7 @@ export function tell(sentence) {
 
   const words = `${made.textContent}`.trim().split(/\s+/).length;
   place().replaceChildren(...made.childNodes);
+  place().toggleAttribute("data-signed", `${place().textContent}`.startsWith("✕"));
   place().dataset.length = `${1 + LENGTHS.filter((most) => words > most).length}`;
   keepHeight();
 }

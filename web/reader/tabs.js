@@ -1,4 +1,7 @@
-/** The panel beside the picture. The selected tab stays open from slide to slide. */
+/**
+ * The panel beside the picture, and the rule view, which takes turns with it. The reader's choice
+ * stays from slide to slide.
+ */
 import { find, findAll } from "../make.js";
 import { stored } from "../stored.js";
 import { BACK, DO, ON } from "./actions.js";
@@ -7,6 +10,16 @@ import { HEAR, tellTalk } from "./talk.js";
 const root = document.documentElement;
 /** The value of `data-tab` while the panel is closed. */
 const CLOSED = "closed";
+/** The choices with which it is closed, too: the rule view is open, or closed against the scene. */
+const [RULE, NO_RULE] = ["rule", "no_rule"];
+/** The last choice with which the panel was closed. */
+let closedAs = CLOSED;
+/** Whether the scene opens with the rule view. */
+let opensRule = false;
+
+/** Whether the rule view is open. */
+export const showsRule = () =>
+  root.dataset.tab === CLOSED && (closedAs === RULE || (closedAs === CLOSED && opensRule));
 
 /** The names of the tabs of this slide. @type {() => string[]} */
 const names = () => findAll("[role=tab]").map((tab) => tab.dataset.do);
@@ -77,7 +90,9 @@ export function startTabs(draw) {
   // Some slides open a panel. The next one has the tab again that the reader chose.
   const { opens } = find("main").dataset;
   const isAlone = root.dataset.embed !== undefined || root.dataset.talk !== undefined;
-  if (opens && !isAlone) root.dataset.tab = opens;
+  opensRule = opens === RULE;
+  if (opens && !isAlone) root.dataset.tab = opensRule ? CLOSED : opens;
+  if (!isAlone && stored("synod-tab") === RULE) closedAs = RULE;
 
   let latest = chosen() === CLOSED ? names()[0] : chosen();
   const tabs = findAll("[role=tab]", list);
@@ -99,7 +114,9 @@ export function startTabs(draw) {
   };
 
   const show = (/** @type {string} */ name) => {
-    root.dataset.tab = name;
+    const isClosed = [CLOSED, RULE, NO_RULE].includes(name);
+    if (isClosed) closedAs = name;
+    root.dataset.tab = isClosed ? CLOSED : name;
     stored("synod-tab", name);
     mark();
   };
@@ -110,8 +127,13 @@ export function startTabs(draw) {
   };
 
   for (const name of names()) DO[name] = () => choose(name);
+  DO.rule = () => {
+    if (!find("#rule")) DO.code?.();
+    else if (showsRule()) choose(opensRule ? NO_RULE : CLOSED);
+    else choose(RULE);
+  };
   DO.explore = () => {
-    choose(chosen() === CLOSED ? latest : CLOSED);
+    choose(chosen() === CLOSED ? latest : closedAs);
 
     // In a narrow window, the panels are below the slide.
     const panel = list.parentElement;
@@ -119,7 +141,8 @@ export function startTabs(draw) {
     if (chosen() !== CLOSED && isBelow) panel.scrollIntoView();
   };
   HEAR.tab = (name) => {
-    if (name !== root.dataset.tab && [CLOSED, ...names()].includes(name)) show(name);
+    const current = root.dataset.tab === CLOSED ? closedAs : root.dataset.tab;
+    if (name !== current && [CLOSED, RULE, NO_RULE, ...names()].includes(name)) show(name);
   };
 
   list.onkeydown = (/** @type {KeyboardEvent} */ event) => press(tabs, event);

@@ -11,7 +11,8 @@ import { colourOf, contentFrameOf, frameOf, insetsOf, union } from "./measure.js
 import { hasText, isBlock, linesOf, listStyleOf, paragraphOf, paragraphsIn } from "./text.js";
 
 /** The blocks whose children stand side by side. */
-const ROWS = ".columns, .images, .answers, figure, .sized, header, footer";
+const ROWS = ".columns, .images, .answers, figure, .sized, header, footer, .rule div > p, .steps,"
+  + ".steps > div";
 /** The blocks that cannot share a text box with their neighbours. */
 const APART = `${ROWS}, table, pre, blockquote, math, img`;
 /** Text boxes are this much wider than measured, since programs round the widths of letters. */
@@ -160,7 +161,9 @@ export function measureBlock(block) {
   if (block.matches(".backdrop")) return measureBackdrop(block);
   if (block instanceof HTMLImageElement) return measureImage(block);
   if (block instanceof HTMLTableElement) return [measureTable(block), ...measureObjects(block)];
-  if (block.matches(ROWS)) return [...block.children].flatMap(measureBlock);
+  if (block.matches(ROWS)) {
+    return [...measureBackground(block), ...[...block.children].flatMap(measureBlock)];
+  }
   return [...block.children].some(isBlock)
     ? [...measureBackground(block), ...measureContents(block)]
     : [...measureSingle(block), ...measureObjects(block)];

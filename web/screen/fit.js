@@ -1,4 +1,5 @@
 /** Chooses the sizes of the texts and images on the sheets of a slide, so that they fit. */
+import { foldRule } from "../fold_rule.js";
 import { find, findAll } from "../make.js";
 import { arrange } from "../reader/arrange.js";
 
@@ -62,4 +63,6 @@ export function fitSlide(slide) {
     shrink(texts, SENTENCE_LEAST, fitsIn(BELOW_PICTURE));
     shrink(texts, SMALLEST, fitsIn(BELOW_PICTURE_MOST));
   }
+  findAll(".rule", slide).forEach(foldRule);
+  shrink(findAll(".algorithm", slide), SMALLEST, (it) => it.scrollHeight <= it.clientHeight + 1);
 }

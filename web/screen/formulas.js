@@ -107,10 +107,19 @@ function accented(base, sign) {
 function convertFraction(element) {
   const [top, bottom] = [...element.children].map(bracketed);
   const hasLine = parseFloat(`${element.getAttribute("linethickness")}`) !== 0;
-  if (!hasLine) return [...top, " choose ", ...bottom];
+  if (!hasLine) return [...top, ", ", ...bottom];
   const parts = [...top, "/", ...bottom];
   const isFactor = hasFactor(element, "previous") || hasFactor(element, "next");
   return isFactor ? ["(", ...parts, ")"] : parts;
+}
+
+/** A binomial coefficient as `C(n, k)`. @type {(element: Element) => Parts | undefined} */
+function convertBinomial({ children: [open, fraction, close, more] }) {
+  const isBinomial = open?.textContent === "(" && close && !more && fraction.matches("mfrac")
+    && parseFloat(`${fraction.getAttribute("linethickness")}`) === 0;
+  if (!isBinomial) return undefined;
+  const [top, bottom] = [...fraction.children].map(convert);
+  return ["C(", ...top, ", ", ...bottom, ")"];
 }
 
 /** @type {(element: Element, inside: Element[]) => Parts} */
@@ -160,7 +169,7 @@ function convertLayout(element) {
 
 /** The parts of any element of a formula, in its colour. @type {(element: Element) => Parts} */
 function convert(element) {
-  const span = make("span", {}, ...convertLayout(element));
+  const span = make("span", {}, ...(convertBinomial(element) ?? convertLayout(element)));
   const { color } = getComputedStyle(element);
   if (color === getComputedStyle(element.parentElement ?? element).color) {
     return [...span.childNodes];

@@ -18,7 +18,9 @@ const fitSlides = () => findAll("article").forEach(fitSlide);
 /** @param {HTMLElement} sheet */
 function measureSheet(sheet) {
   // Screen readers follow this order, except that an image behind the texts has to come first.
-  const parts = [".backdrop", "h1", ".drawing", ".images", ".caption", "header", "footer"];
+  const parts = [
+    ".backdrop", "h1", ".drawing", ".rule", ".algorithm", ".images", ".caption", "header", "footer",
+  ];
   const shapes = parts.flatMap((selector) => {
     const part = find(`:scope > ${selector}`, sheet);
     const measured = part ? measureBlock(part) : [];

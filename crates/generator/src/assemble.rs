@@ -6,6 +6,7 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
 use crate::frame::opening;
 use crate::run::setup::{DeckContext, PlayResolver};
+use crate::scene::algorithm::Algorithm;
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::resolve::{report_conflicting_keys, resolve_exercise};
@@ -54,7 +55,61 @@ fn parse_scene_tables(mut keys: TableReader<'_>, deck: DeckContext<'_>) -> Vec<S
     }
 
     still::reserve_space_per_series(&mut scenes);
+    offer_algorithms(&mut scenes);
     scenes
+}
+
+/// Gives each scene that plays the first figure of its protocol.
+fn offer_algorithms(scenes: &mut [Scene]) {
+    let algorithms: Vec<_> = scenes
+        .iter()
+        .filter_map(|it| it.algorithm.clone())
+        .collect();
+    for play in scenes.iter_mut().filter_map(|it| it.play.as_mut()) {
+        let algorithm = algorithms.iter().find(|it| it.protocol == play.protocol);
+        play.algorithm = algorithm.cloned();
+    }
+}
+
+/// Builds a scene that shows rules. Its cast has one actor of each role, for the colours of roles
+/// and for thumbnails.
+fn build_algorithm_scene(
+    name: &Spanned<String>,
+    raw: &RawScene,
+    filled_keys: &[Spanned<String>],
+    deck: DeckContext<'_>,
+    reader: &Reader,
+) -> Option<Scene> {
+    let is_allowed = |key: &str| Algorithm::KEYS.iter().any(|it| it.name() == key);
+    let others = filled_keys
+        .iter()
+        .filter(|it| SceneKey::from_name(&it.value).is_some());
+    for key in others.filter(|it| !is_allowed(&it.value)) {
+        let message = format!(
+            "a scene with `rules` is a figure, so it cannot have `{}`",
+            key.value
+        );
+        let help = "put `protocol` and `rules` in a scene of their own; to show the rule that has \
+                    just run beside a picture, write `code = true`";
+        reader.error(&key.span, message, help);
+    }
+
+    let protocol = raw.protocol.as_ref()?;
+    let mut program = deck.find_protocol(protocol, reader)?;
+    for role in &mut Arc::make_mut(&mut program).roles {
+        role.called = deck.role_names.get(&role.name).cloned();
+    }
+    let algorithm = Algorithm::resolve(raw, &protocol.value, program, reader)?;
+    let roles = algorithm.roles.iter().take(ROLES_MAX);
+    let cast = Cast {
+        roles: roles
+            .map(|(role, _)| (algorithm.program.roles[*role].name.clone(), 1))
+            .collect(),
+        display_names: deck.role_names.clone(),
+    };
+    let mut scene = build_scene_without_play(name, raw, cast, deck.words, reader);
+    scene.algorithm = Some(algorithm.into());
+    Some(scene)
 }
 
 /// Parses one scene, with a variant for each combination of its numbers. It may continue one of the
@@ -78,6 +133,18 @@ fn parse_scene(
         check_keys_that_need_protocol(&filled_keys, reader);
     } else if raw.exercise.is_some() {
         report_conflicting_keys(&filled_keys, reader);
+    }
+
+    if raw.rules.all.is_some() || !raw.rules.names.is_empty() {
+        return build_algorithm_scene(name, &raw, &filled_keys, deck, reader);
+    }
+    if let Some(first) = raw.bookkeeping.first() {
+        let message = "this scene has no `rules`, so there is no figure to leave this out of";
+        reader.error(
+            &first.span,
+            message,
+            "add `rules = true`, or remove `bookkeeping`",
+        );
     }
 
     let after = raw.after.as_ref();

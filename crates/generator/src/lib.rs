@@ -13,6 +13,7 @@ pub mod deck;
 pub mod draw;
 pub mod frame;
 pub mod page;
+pub mod rules;
 pub mod run;
 pub mod scene;
 pub mod site;

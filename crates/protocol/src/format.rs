@@ -164,7 +164,7 @@ pub fn format_parameter(program: &Program, cluster: &Cluster, value: &Value) -> 
 
 /// Formats a value for a sentence. Actors of one role share its name, `acceptors 1 and 3`, and in a
 /// list a dash stands for `none`.
-fn format_for_sentence(program: &Program, cluster: &Cluster, value: &Value) -> String {
+pub(crate) fn format_for_sentence(program: &Program, cluster: &Cluster, value: &Value) -> String {
     let dashed = |value: &Value| match value {
         Value::None => "–".to_string(),
         _ => self::format_value(program, cluster, value),
@@ -220,7 +220,7 @@ fn format_actors_of_role(
 }
 
 /// Joins items as in a sentence: `1`, `1 and 2`, `1, 2 and 3`.
-fn join_with_and(program: &Program, mut items: Vec<String>) -> String {
+pub(crate) fn join_with_and(program: &Program, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();
     if items.is_empty() {
         last
@@ -309,9 +309,9 @@ pub fn format_register(
     Some(text.unwrap_or_else(|_| format_value(program, cluster, &Value::None)))
 }
 
-/// Describes what a rule without a sentence has changed in the picture: `lamp 1: light 3.` The text
-/// is empty if it has changed nothing there.
-pub fn describe_changes(
+/// Lists what a rule has changed in the picture: `lamp 1: light 3.` The text is empty if it has
+/// changed nothing there.
+pub fn summarize_changes(
     program: &Program,
     cluster: &Cluster,
     actor: ActorId,

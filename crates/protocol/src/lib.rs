@@ -20,7 +20,9 @@ pub mod lexer;
 pub mod order;
 pub mod outline;
 pub mod parse;
+pub mod phrases;
 pub mod program;
+pub mod step_sentence;
 pub mod value;
 pub mod visit;
 

@@ -8,6 +8,7 @@
 
 use crate::ast::{Ast, Operator, Quantifier, Runs};
 use crate::claim::{ClaimKind, ClaimScope, Never};
+use crate::phrases::Phrases;
 use crate::value::Value;
 use diagnostic::{Source, Span};
 use serde::{Deserialize, Serialize, Serializer};
@@ -29,6 +30,9 @@ pub struct Program {
     /// The template with which sentences join two things: `{first} and {last}`.
     #[serde(skip)]
     pub and_template: String,
+    /// The parts of the sentences for rules that have none.
+    #[serde(skip)]
+    pub phrases: Arc<Phrases>,
     /// All words that registers hold.
     pub words: Vec<String>,
     /// Their translations, if the deck is in another language than the protocol. Otherwise empty.

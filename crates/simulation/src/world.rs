@@ -10,6 +10,7 @@ use protocol::evaluate::{
 };
 use protocol::format;
 use protocol::program::{Program, RegisterId, Role, Rule, Trigger};
+use protocol::step_sentence::{TakenStep, describe_step};
 use protocol::value::{ActorId, Value};
 use serde::{Serialize, Serializer};
 
@@ -187,6 +188,8 @@ pub struct StepOutcome {
     pub argument: Option<Value>,
     /// The sentence that describes the step.
     pub sentence: String,
+    /// If its rule has said nothing: a short list of its changes, which may be empty.
+    pub summary: Option<String>,
     /// The messages that it sent.
     pub sent: Vec<EnvelopeId>,
     /// The rule indices of the timed actions whose timers restart.
@@ -487,20 +490,28 @@ impl World {
         )))
     }
 
-    /// Applies the effect of a rule. If the rule has no sentence, describes what changed in the
-    /// picture instead.
+    /// Applies the effect of a rule. If the rule has no sentence, describes the step instead.
     fn apply_and_describe_effect(
         &mut self,
         rules: Rules<'_>,
         actor: ActorId,
         mut effect: Effect,
-        base: StepOutcome,
+        mut base: StepOutcome,
     ) -> StepOutcome {
         if effect.sentence.is_empty() && !self.is_silent {
             let Rules { program, cluster } = rules;
-            let before = &self.actors[actor].registers;
-            effect.sentence =
-                format::describe_changes(program, cluster, actor, before, &effect.registers);
+            let (before, after) = (&self.actors[actor].registers, &effect.registers);
+            base.summary = Some(format::summarize_changes(
+                program, cluster, actor, before, after,
+            ));
+            let envelope = base.envelope.as_ref();
+            let step = TakenStep {
+                actor,
+                received: envelope.map(|it| (it.message.name, it.shown.as_str(), it.from)),
+                before,
+                effect: &effect,
+            };
+            effect.sentence = describe_step(program, cluster, &step);
         }
         self.apply_effect(rules, actor, effect, base)
     }
@@ -751,6 +762,7 @@ fn empty_outcome(actor: ActorId, envelope: Option<Envelope>) -> StepOutcome {
         rule: None,
         argument: None,
         sentence: String::new(),
+        summary: None,
         sent: Vec::new(),
         resets: Vec::new(),
         lost: false,

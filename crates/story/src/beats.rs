@@ -5,8 +5,8 @@
 //! rest becomes the next beat. Actors of one role that do the same thing in a row share a beat if
 //! possible, and so do all choices of initial values.
 
-use crate::sentences::describe_event;
-use crate::{Beat, Beats};
+use crate::sentences::{describe_event, summarize_event};
+use crate::{Beat, Beats, Story};
 use protocol::evaluate::EvalResult;
 use protocol::value::ActorId;
 use simulation::fault::Fault;
@@ -19,6 +19,8 @@ use words::Words;
 
 /// The maximum number of words in a beat of several sentences. Longer texts get a smaller font.
 const WORDS_MAX: usize = 25;
+/// The longest time from the last event of a part of a beat to its end, in milliseconds.
+const PAUSE_MS_MAX: u32 = 400;
 
 /// Divides the run that takes `steps` from `opening` into beats. If actors only act when clicked,
 /// each handled message also begins a beat.
@@ -36,6 +38,7 @@ pub fn split_into_beats(
     let mut beats = Beats::new();
     for StepGroup {
         narrated,
+        summary,
         text,
         steps,
     } in group_steps_for_narration(words, rules, opening, steps)?
@@ -49,8 +52,10 @@ pub fn split_into_beats(
 
         if let Some((beat, beat_steps)) = beats.last_mut()
             && is_consequence
-            && fit_in_one_beat(&beat.text, &text)
+            && let Some(earlier) = &mut beat.summary
+            && fit_in_one_beat(earlier, &summary)
         {
+            *earlier = join_sentences(earlier, &summary);
             beat.text = join_sentences(&beat.text, &text);
             beat_steps.extend(steps);
             continue;
@@ -58,11 +63,65 @@ pub fn split_into_beats(
 
         let beat = Beat {
             text,
+            summary: Some(summary),
             ..Beat::default()
         };
         beats.push((beat, steps));
     }
     Ok(beats)
+}
+
+/// Gives the step that leads to the verdict a beat of its own, and divides beats whose sentences
+/// are too long. No event gets another time, so links to the run stay true. Returns the beats and
+/// the times at which they end.
+pub fn subdivide_generated_beats(
+    words: &Words,
+    rules: Rules<'_>,
+    story: &Story,
+) -> (Vec<Beat>, Vec<u32>) {
+    let decisive = (story.verdict.as_ref()).map(|it| story.run.events[it.event_index].time_ms);
+    let (mut beats, mut ends) = (Vec::new(), Vec::new());
+    for (index, beat) in story.beats.iter().enumerate() {
+        let events = story.events_of_beat(index);
+        let moments = events.chunk_by(|a, b| a.time_ms == b.time_ms);
+        let moments = moments.map(|events| {
+            let texts = events
+                .iter()
+                .filter_map(|it| describe_event(words, rules, it));
+            (events[0].time_ms, texts.collect::<Vec<_>>().join(" "))
+        });
+        let moments: Vec<(u32, String)> = moments.collect();
+        let all = (moments.iter()).fold(String::new(), |all, it| join_sentences(&all, &it.1));
+
+        // The first beat of a loop begins with words that belong to no event.
+        let mut text = beat.text.clone();
+        if let Some(opening) = beat
+            .text
+            .strip_suffix(&all)
+            .filter(|_| beat.summary.is_some())
+        {
+            let mut last_ms = None;
+            text = opening.trim().to_string();
+            for (time_ms, said) in moments {
+                let is_new = Some(time_ms) == decisive || !fit_in_one_beat(&text, &said);
+                if let Some(last_ms) = last_ms.filter(|_| is_new && !said.is_empty()) {
+                    ends.push((time_ms - 1).min(last_ms + PAUSE_MS_MAX));
+                    beats.push(Beat {
+                        text: std::mem::take(&mut text),
+                        ..beat.clone()
+                    });
+                }
+                last_ms = (last_ms.is_some() || !said.is_empty()).then_some(time_ms);
+                text = join_sentences(&text, &said);
+            }
+        }
+        ends.push(story.schedule.beat_ends_ms[index]);
+        beats.push(Beat {
+            text,
+            ..beat.clone()
+        });
+    }
+    (beats, ends)
 }
 
 fn join_sentences(first: &str, second: &str) -> String {
@@ -83,6 +142,8 @@ fn fit_in_one_beat(first: &str, second: &str) -> bool {
 struct StepGroup {
     /// The events that have a sentence.
     narrated: Vec<Event>,
+    /// Their summaries, joined.
+    summary: String,
     /// Their sentences, joined.
     text: String,
     steps: Vec<Step>,
@@ -116,15 +177,16 @@ fn group_steps_for_narration(
             outcome,
         };
         let text = describe_event(words, rules, &event).unwrap_or_default();
+        let summary = summarize_event(words, rules, &event).unwrap_or_default();
 
         let belongs = groups.last().is_some_and(|group| {
-            text.is_empty()
+            summary.is_empty()
                 || group.narrated.is_empty()
                 || repeats_group_at_other_actor(
                     rules,
                     &group.narrated,
                     &event,
-                    fit_in_one_beat(&group.text, &text),
+                    fit_in_one_beat(&group.summary, &summary),
                 )
         });
 
@@ -134,7 +196,8 @@ fn group_steps_for_narration(
         let group = groups.last_mut().expect("there is one now");
 
         group.text = join_sentences(&group.text, &text);
-        if !text.is_empty() {
+        group.summary = join_sentences(&group.summary, &summary);
+        if !summary.is_empty() {
             group.narrated.push(event);
         }
         group.steps.extend(visible_steps);

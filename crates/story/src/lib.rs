@@ -71,6 +71,8 @@ pub struct Beat {
     pub html: String,
     /// The sentence without markup.
     pub text: String,
+    /// If the sentence is generated: the summaries of its events, which set its pace.
+    pub summary: Option<String>,
     /// The highlighted actors.
     pub look: Vec<ActorId>,
     /// The conditions that have come true at its end.

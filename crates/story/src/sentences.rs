@@ -5,7 +5,7 @@ use protocol::format;
 use protocol::value::ActorId;
 use protocol::visit;
 use simulation::timeline::Event;
-use simulation::world::{Rules, Step};
+use simulation::world::{Envelope, Rules, Step};
 use words::{Words, capitalize_sentences};
 
 /// The description of what one actor does at one moment.
@@ -80,6 +80,45 @@ pub fn describe_event(words: &Words, rules: Rules<'_>, event: &Event) -> Option<
     describe_event_uncapitalized(words, rules, event).map(|text| capitalize_sentences(&text))
 }
 
+/// Returns the text by which an event is timed. Links to runs hold times, so for a rule without a
+/// sentence this must stay as it is, however such steps are worded for readers.
+pub fn summarize_event(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
+    let (outcome, Rules { program, cluster }) = (&event.outcome, rules);
+    let Some(summary) = &outcome.summary else {
+        return describe_event(words, rules, event);
+    };
+    if !summary.is_empty() {
+        return Some(summary.clone());
+    }
+
+    let rule = &rules.role(outcome.actor).rules[outcome.rule?];
+    let name = |actor| format::actor_display_name(program, cluster, actor);
+    let who = name(outcome.actor);
+    match &outcome.envelope {
+        _ if visit::contains_say(&rule.body) => None,
+        None => {
+            let chosen = outcome.argument.iter();
+            let chosen = chosen.map(|it| format::format_parameter(program, cluster, it));
+            let action = rule.action_name()?.replace('_', " ");
+            let action: Vec<String> = [action].into_iter().chain(chosen).collect();
+            Some(format!("{who}: {}.", action.join(" ")))
+        }
+        Some(envelope) => (!outcome.sent.is_empty()).then(|| {
+            let (message, from) = (text_of_message(rules, envelope), name(envelope.from));
+            let parts = [("message", &*message), ("from", &from), ("to", &who)];
+            let what = words.format_text("message", &parts);
+            words.format_text("gets", &[("who", &who), ("message", &what)])
+        }),
+    }
+}
+
+fn text_of_message(rules: Rules<'_>, envelope: &Envelope) -> String {
+    match envelope.shown.as_str() {
+        "" => rules.program.messages[envelope.message.name].replace('_', " "),
+        label => label.to_string(),
+    }
+}
+
 /// Returns the protocol's own sentence for an event, or else a built-in one.
 fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
     let happened = &event.outcome;
@@ -93,19 +132,10 @@ fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) 
     let mut message = String::new();
     let mut from = String::new();
     if let Some(envelope) = &happened.envelope {
-        message = match envelope.shown.as_str() {
-            "" => rules.program.messages[envelope.message.name].replace('_', " "),
-            label => label.to_string(),
-        };
+        message = text_of_message(rules, envelope);
         from = name(envelope.from);
     }
     let arguments = [("message", message.as_str()), ("from", &from), ("to", &who)];
-
-    // A rule that never says anything gets a generic sentence, because the picture may still
-    // change.
-    let role = &rules.program.roles[rules.cluster.role_of(happened.actor)];
-    let rule = happened.rule.map(|rule| &role.rules[rule]);
-    let silent_rule = rule.filter(|rule| !visit::contains_say(&rule.body));
 
     match event.step {
         Step::ActorFault(fault, _) => {
@@ -129,24 +159,6 @@ fn describe_event_uncapitalized(words: &Words, rules: Rules<'_>, event: &Event) 
                 words.format_text("lost_at_crashed", &[("who", &who), ("message", &what)])
             }
         }),
-        Step::Do(..) => {
-            let action = silent_rule?.action_name()?.replace('_', " ");
-            let chosen = happened
-                .argument
-                .as_ref()
-                .map_or_else(String::new, |value| {
-                    format!(
-                        " {}",
-                        format::format_parameter(rules.program, rules.cluster, value)
-                    )
-                });
-            Some(format!("{who}: {action}{chosen}."))
-        }
-        // A message without a sentence of its own is mentioned only if it causes others to be sent.
-        Step::Deliver(_) | Step::Act(_) if silent_rule.is_some() && !happened.sent.is_empty() => {
-            let what = words.format_text("message", &arguments);
-            Some(words.format_text("gets", &[("who", &who), ("message", &what)]))
-        }
         _ => None,
     }
 }

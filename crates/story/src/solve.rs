@@ -73,6 +73,7 @@ pub fn find_run_for_story(
             say: Some(raw.say.clone()),
             html: String::new(),
             text: strip_markup(&raw.say.value),
+            summary: None,
             look: parsed.look,
             until: deliveries.chain(parsed.until).collect(),
             real_timing: solver.real_timing.take(),

@@ -8,6 +8,7 @@ use crate::slice::{SCENES_FILE, decode_text_file};
 use generator::deck::Group;
 use generator::draw::look::{COLOURS, SHAPES};
 use generator::scene::Scene;
+use generator::scene::algorithm::{Algorithm, list_bookkeeping_names, list_rules};
 use generator::scene::picture::palette::{Fill, Mark};
 use generator::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use generator::site::Inputs;
@@ -100,6 +101,8 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
 
     let applies = |key: &&SceneKey| match key.spec().protocol {
         _ if value_of(**key).is_some() => true,
+        _ if value_of(SceneKey::Rules).is_some() => Algorithm::KEYS.contains(key),
+        _ if matches!(key, SceneKey::Rules | SceneKey::Bookkeeping) => false,
         // With a protocol, it can only hide all values, which `show` does, too.
         _ if **key == SceneKey::Registers => !has_protocol,
         ProtocolUse::Optional => true,
@@ -162,6 +165,9 @@ struct Names {
     claims: Vec<String>,
     labels: Vec<String>,
     off_labels: Vec<String>,
+    /// What a figure can show, and what it can leave out.
+    rules: Vec<String>,
+    bookkeeping: BTreeSet<String>,
 }
 
 impl Names {
@@ -185,6 +191,11 @@ impl Names {
         names.actors = cast.actors().map(|it| cast.actor_name(it)).collect();
         if let Some(play) = play {
             names.add_from_program(&play.full_program);
+        }
+        if let Some(Algorithm { program, .. }) = scene.algorithm.as_deref() {
+            names.rules = list_rules(program).into_iter().map(|it| it.0).collect();
+            names.rules.dedup();
+            names.bookkeeping = list_bookkeeping_names(program).map(String::from).collect();
         }
         names
     }
@@ -372,6 +383,8 @@ impl Names {
             Exercise => self.control_for_exercise(),
             Buttons => items([("say", text("")), ("do", lines(actor))]),
             Reveal => text(&format!("{actor}: state")),
+            Rules => toggles(&self.rules),
+            Bookkeeping => toggles(&self.bookkeeping),
             Without => toggles(&self.labels),
             With => toggles(&self.off_labels),
             Switches => toggles(self.labels.iter().chain(&self.off_labels)),
@@ -379,6 +392,7 @@ impl Names {
             Numbers => each(self.cast.iter().chain(&self.limits), Control::Numbers),
             Budget => each(["states", "orders"], Control::Number),
             _ => match key.spec().value_type {
+                ValueType::Flag => Control::Flag,
                 ValueType::String => text(""),
                 ValueType::Strings | ValueType::StringsOrTrue => lines(""),
                 ValueType::Integers => Control::Numbers,

@@ -2,7 +2,7 @@
  * Shows what a sentence has done: it lifts the rows that it is about, lets the others recede, and
  * keeps the values that it has replaced. crates/generator/src/draw/emphasis.rs draws the same.
  *
- * @import { Beat, Happening, Scene } from "../types.js"
+ * @import { Actor, Beat, Happening, Scene } from "../types.js"
  * @import { Box, Picture } from "./connections.js"
  * @import { Figure } from "./figure.js"
  */
@@ -19,18 +19,19 @@ const OVERHANG = 6;
 const EMPTY = /^(nothing|nobody|empty|0|–|-|)$/;
 
 /**
- * Lifts the actors that a beat is about, or else those that it has changed. If there are any, all
- * that take no part recede.
- * @type {(svg: SVGSVGElement, figures: Figure[], beat: Beat | undefined, arrivals: Happening[])
- *   => void}
+ * Lifts the actor whose rule is shown, or else those that a beat is about, or else those that it
+ * has changed. If there are any, all that take no part recede.
+ * @type {(svg: SVGSVGElement, figures: Figure[], beat: Beat | undefined, arrivals: Happening[],
+ *   ruled?: Actor) => void}
  */
-export function emphasize(svg, figures, beat, arrivals) {
+export function emphasize(svg, figures, beat, arrivals, ruled) {
   const ids = [...figures.keys()].filter((id) => !figures[id].element.matches(".offstage"));
   const changed = beat ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
   const named = ids.filter((id) => beat?.[1].includes(id));
-  const subjects = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
+  const meant = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
+  const subjects = beat && ruled && ids.includes(ruled.id) ? [ruled.id] : meant;
   const ends = arrivals.flatMap(({ envelope }) => [envelope?.from.id, envelope?.to.id]);
-  const involved = [...subjects, ...changed, ...ends];
+  const involved = [...subjects, ...meant, ...changed, ...ends];
 
   for (const id of ids) {
     const { classList } = figures[id].element;

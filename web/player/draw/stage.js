@@ -4,6 +4,7 @@
  * @import { Actor, Beat, Happening, Moment, Parts, Scene, Timeline, Verdict } from "../types.js"
  * @import { StartDiagram } from "../diagram/types.js"
  * @import { Blame } from "./blame.js"
+ * @import { Reason } from "./reason.js"
  * @import { Picture } from "./connections.js"
  */
 import { find, findAll } from "../../make.js";
@@ -16,8 +17,9 @@ import { seenBy } from "../simulation/knowledge.js";
 import { Messages } from "./messages.js";
 import { doable } from "../simulation/offers.js";
 import { Palette } from "./palette.js";
+import { reasonOf } from "./reason.js";
 import { move, shape } from "./shape.js";
-import { isNamedIn, lastWave, sinceLastPause, still } from "./visible_messages.js";
+import { arrivalsOf, isNamedIn, lastWave, sinceLastPause, still } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 
 /** How long a recent event stays highlighted, in milliseconds of the run. */
@@ -25,6 +27,11 @@ const FRESH_MS = 700;
 
 /** The picture of a scene. */
 export class Stage {
+  /** Why an actor has refused a message at the moment. @type {Reason | undefined} */
+  reason;
+  /** The event whose rule is beside the picture. @type {Happening | undefined} */
+  subject;
+  #drawReason;
   #scene;
   #svg;
   #figures;
@@ -81,14 +88,15 @@ export class Stage {
     // Messages are drawn below the actors, so that none ever covers a card.
     find(".roles", svg).before(this.#messages.group);
     if (find(".shapes", svg) && !lines.length) {
-      const [outlines, wall, labels, blame] = ["sets", "wall", "sets", "blame"]
+      const [outlines, wall, labels, blame, reason] = ["sets", "wall", "sets", "blame", "reason"]
         .map((name) => shape("g", { class: name, "aria-hidden": "true" }));
       this.#messages.group.before(outlines, wall);
-      find(".world", svg).append(labels, this.#replaced, blame);
+      find(".world", svg).append(labels, this.#replaced, blame, reason);
       for (const opening of findAll(".opening", svg)) opening.remove();
       this.#drawOutlines = parts.outlinesOf?.([outlines, labels], scene, this.#figures);
       this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawJoint = jointOf(blame, this.#figures);
+      this.#drawReason = reasonOf(reason, this.#figures);
     }
     const { startDiagram } = /** @type {{ startDiagram?: StartDiagram }} */ (globalThis);
     const tools = { valueOrMissing, show, text, same, MISSING, palette };
@@ -164,6 +172,7 @@ export class Stage {
     this.#drawTimers?.(run, moment, now, knower);
     const outlined = this.#drawOutlines?.(moment.world, picture, knower) ?? picture;
     const withSign = this.#drawJoint?.(this.#blame, outlined) ?? outlined;
+    const withReason = this.#drawReason?.(this.reason, withSign) ?? withSign;
     const side = this.#drawWall?.(knower ? undefined : moment.world, picture);
     const [group, before] = [picture.diagram, first?.before];
     const differing = this.#blame?.differ ? this.#blame.who : [];
@@ -175,7 +184,7 @@ export class Stage {
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
-    const context = { picture: withSign, colourOf, side, focusAt };
+    const context = { picture: withReason, colourOf, side, focusAt };
     const newSince = beat && recent.length ? since : undefined;
     if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower, newSince);
     else this.#messages.draw(seen, ended, now, moves, context);
@@ -227,7 +236,7 @@ export class Stage {
     const stops = run.stopped || run.cut;
     const isOver = !!stops && !stops.isRound && now >= stops.at;
 
-    const all = [run, past.length, recent.length, isOver, !!turn, beat?.[0], knower];
+    const all = [run, past.length, recent.length, isOver, !!turn, beat?.[0], this.subject, knower];
     if (same(all, this.#drawn)) return undefined;
 
     const before = this.#drawn.at(-1);
@@ -263,8 +272,9 @@ export class Stage {
     const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));
     const isSeen = (/** @type {Happening} */ { envelope }) => [envelope?.from, envelope?.to]
       .every((it) => !it || !this.#figures[it.id].element.matches(".offstage"));
-    this.#arrivals = lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
-    emphasize(this.#svg, this.#figures, beat, this.#arrivals);
+    const own = beat && this.subject ? arrivalsOf(this.subject, recent).filter(isSeen) : [];
+    this.#arrivals = own.length ? own : lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
+    emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>

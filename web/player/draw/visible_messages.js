@@ -77,6 +77,13 @@ export function lastWave(recent, weigh, leastWeight) {
   return isExchange && wave.length ? arrivals : wave;
 }
 
+/**
+ * The arrivals of the message that an event has handled, and of those that it has sent.
+ * @type {(event: Happening, recent: Happening[]) => Happening[]}
+ */
+export const arrivalsOf = (event, recent) => recent.filter(({ envelope, lost }) =>
+  envelope && !lost && (envelope === event.envelope || event.sent.includes(envelope)));
+
 /** The number of actors in the role of an actor. @type {(scene: Scene, me: Actor) => number} */
 const countPeers = ({ actors }, me) => actors.filter(({ role }) => role === me.role).length;
 

@@ -363,7 +363,7 @@ export function chosen(scene, value, how) {
 }
 
 /** @type {(all: (string | number)[]) => string} */
-const joined = (all) =>
+export const joined = (all) =>
   all.length > 1
     ? fill(word("and"), { first: all.slice(0, -1).join(", "), last: all[all.length - 1] })
     : `${all[0]}`;
@@ -373,7 +373,7 @@ const joined = (all) =>
  * share its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
  * @type {(value: any) => string}
  */
-function spoken(value) {
+export function spoken(value) {
   if (!value?.length || !Array.isArray(value)) return show(value);
   const { isRecord, role } = /** @type {List} */ (value);
   if (isRecord) return show(value);
@@ -422,22 +422,6 @@ export function pictured(scene, me, registers, at) {
   // If a part of it cannot be computed, the rest would say little: `–` rather than `–/3`.
   const words = text(parts, { scene, me, registers, locals: [] }, "\0");
   return parts.length && !words.includes("\0") ? words : show(parts.length ? null : registers[at]);
-}
-
-/**
- * What a rule without a sentence has changed in the picture: `lamp 1: light 3.` Empty if it has
- * changed nothing there.
- * @type {(scene: Scene, me: Actor, before: Value[], after: Value[]) => string}
- */
-export function changes(scene, me, before, after) {
-  const all = me.registers.flatMap(({ name, shown }, at) => {
-    if (!shown) return [];
-    const [was, is] = [before, after].map((registers) => pictured(scene, me, registers, at));
-    return was === is ? [] : `${shown.name || name} ${withDashes(is)}`;
-  });
-  // Lists and sets already contain commas.
-  const between = all.some((one) => one.includes(",")) ? "; " : ", ";
-  return all.length ? `${me.name}: ${all.join(between)}.` : "";
 }
 
 /**

@@ -1,10 +1,10 @@
 /**
  * Turns events into sentences, like crates/story/src/sentences.rs does for the demo.
  *
- * @import { Envelope, Happening, Scene, Statement, Told, Verdict } from "../types.js"
+ * @import { Envelope, Happening, Scene, Told, Verdict } from "../types.js"
  */
 import { fill, word } from "../../words.js";
-import { chosen, show, withDashes } from "./evaluate.js";
+import { show, withDashes } from "./evaluate.js";
 import { faultOf } from "./faults.js";
 
 /**
@@ -55,39 +55,26 @@ export const carriedBy = ({ carried }, { name, carries }) =>
     return called ? [[called.replaceAll("_", " "), withDashes(show(value))]] : [];
   });
 
-/** Whether there is a sentence in a block. @type {(block: Statement[]) => boolean} */
-const speaks = (block) =>
-  block.some(({ does: { Say: say, If: either, For: each } }) =>
-    say || (either && [either[1], either[2]].some(speaks)) || (each && speaks(each[2])));
-
 /**
  * The sentence about an event; empty if nothing changes in the picture, as when a message starts
  * waiting.
  * @type {(scene: Scene, event: Happening) => string}
  */
 export function sentenceOf(scene, event) {
-  const { what, me, said, envelope, lost, cut, sent, rule = -1, locals = [] } = event;
-  const { Action: action } = me.rules[rule]?.trigger || {};
-  const isMute = !said && rule >= 0 && !speaks(me.rules[rule].body);
+  const { what, me, said, envelope, lost, cut } = event;
 
   let words = said;
-  if (isMute && what === "do" && action) {
-    const about = action.choices ? ` ${chosen(scene, locals[0], "written")}` : "";
-    words = `${me.name}: ${action.name.replaceAll("_", " ")}${about}.`;
-  } else if (!said) {
+  if (!said) {
     const isAtCrashed = lost && !cut && what !== "drop";
     words = faultOf(scene, what)?.[5] || "";
     if (isAtCrashed) words = word("lost_at_crashed");
     if (cut) words = word("lost_at_cut_off");
 
-    const isHandled = /deliver|handle/.test(what) && !lost;
-    if (isHandled && isMute && sent.length) words = word("gets");
-
     const to = me.name;
     const message = envelope &&
       (envelope.shown || scene.program.messages[envelope.name].replaceAll("_", " "));
     const from = envelope?.from.name || "";
-    const path = isAtCrashed || isHandled ? word("message") : word("message_between");
+    const path = isAtCrashed ? word("message") : word("message_between");
     const on = message ? fill(path, { message, from, to }) : "";
     words = fill(words, { who: cut?.name || to, message: on });
   }

@@ -70,7 +70,10 @@ function actorsOf({ program, cast, initials }) {
       const written = `${name} ${number}`;
       const id = actors.length;
       const short = initials?.[id] ?? `${[...one][0].toUpperCase()}${isUnique ? "" : number}`;
-      actors.push({ id, role, number, ...names, short, written, registers, rules, outside });
+      const inRules = own[number - 1] || (cast[role] === 1 ? one : short);
+      actors.push({
+        id, role, number, ...names, short, inRules, written, registers, rules, outside,
+      });
     }
   });
   return actors;

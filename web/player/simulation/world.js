@@ -9,7 +9,8 @@
  * @typedef {(scene: Scene, event: Happening, about: any) => Happening | undefined} Step adds to an
  *   event what it does to its actor, or returns undefined if it is impossible
  */
-import { changes, effect, members, value } from "./evaluate.js";
+import { effect, members, value } from "./evaluate.js";
+import { describeStep } from "./step_sentence.js";
 
 /** @type {(trigger: Trigger) => boolean} */
 export const isAction = ({ Action: action }) => !!action;
@@ -253,13 +254,12 @@ function applyEffect(scene, event, rule, locals, now = {}) {
   const held = before.actors[me.id];
   const registers = now.registers || held.registers;
   const frame = { scene, world: before, me, registers, locals };
-  const { sends, resets, said: own, registers: left } = effect(me.rules[rule], frame);
-  // A rule without a sentence is told by what it has changed in the picture.
-  const said = own || event.what === "restart" ? own : changes(scene, me, registers, left);
+  const { sends, resets, said, registers: left } = effect(me.rules[rule], frame);
 
   const carried = [...held.carried];
   const sent = sends.map(([to, ...message]) => sendMessage(carried, me, to, ...message));
   Object.assign(event, { rule, locals, said, sent, resets });
+  if (event.what !== "restart") event.said ||= describeStep(scene, event, registers, left);
 
   const begins = me.rules[rule].trigger.Action?.begins;
   // What is chosen before a scene opens stays so.

@@ -14,6 +14,10 @@ use crate::words::{Words, capitalize_sentences};
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
 /// [`actor_alt_text`] instead.
 pub fn scene_alt_text(scene: &Scene) -> String {
+    // The figure of an algorithm is text itself.
+    if scene.algorithm.is_some() {
+        return String::new();
+    }
     if let Some(description) = &scene.description {
         return description.clone();
     }

@@ -268,6 +268,7 @@ pub fn snapshot_scene(scene: &Scene, play: &Play, world: &World, time_ms: u32) -
         still: StillPicture::default(),
         play: None,
         exercise: None,
+        algorithm: None,
         words: scene.words.clone(),
     }
 }

@@ -177,6 +177,8 @@ pub struct PrintPage<'a> {
     pub head: PageHead<'a>,
     /// All slides in order.
     pub sheets: Vec<Sheet<'a>>,
+    /// The figures that slides offer, but that none of them shows, as HTML.
+    pub algorithms: Vec<String>,
     /// Whether they can be printed with the speaker's notes.
     pub has_notes: bool,
     /// For the `<script>` at the end of the page.
@@ -288,6 +290,8 @@ pub struct PrintedFrame {
     pub number: usize,
     /// Its sentence as sanitized HTML.
     pub told: String,
+    /// Its rule as HTML, if the slide opens with the rule view; otherwise empty.
+    pub rule: String,
     /// The picture as SVG.
     pub picture: String,
 }
@@ -478,6 +482,8 @@ pub struct PlayContext {
     pub values: bool,
     /// Whether the slide opens with that table.
     pub opens_values: bool,
+    /// Whether the slide opens with the rule view.
+    pub opens_rule: bool,
     /// Whether readers decide which message arrives next.
     pub network: bool,
     /// The challenge to the reader, if there is one.
@@ -495,8 +501,12 @@ pub struct PlayContext {
     pub causes: Vec<String>,
     /// The protocol's introduction for readers, as HTML.
     pub about: String,
-    /// The protocol as HTML.
+    /// The source of the protocol as HTML.
     pub listing: String,
+    /// Its rules for the rule view, as HTML.
+    pub rules: String,
+    /// Its figure as HTML; empty if the deck has none.
+    pub algorithm: String,
     /// The possible outcomes of runs, if the slide lists them.
     pub endings: Vec<EndingContext>,
     /// The initial value of the register that readers may guess and then reveal, if there is one.

@@ -20,9 +20,12 @@ use crate::page::shared_images::SharedImages;
 use crate::page::slide::{self, PageRenderer};
 use crate::page::styles;
 use crate::page::text::{self, TextStyles};
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::rules::view;
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use memchr::memmem;
+use std::sync::Arc;
 use tera::Value;
 
 /// The maximum number of beats per sheet; more would be too small to read.
@@ -48,12 +51,31 @@ impl PageRenderer<'_> {
         let words = PrintPage {
             head: self.build_page_head(title, Value::safe_string(&style), "".into()),
             sheets,
+            algorithms: self.render_offered_algorithms(scenes),
             has_notes,
             script: self.templates.scripts.get("paper"),
         };
 
         let page = self.templates.render("print.html", &words, diagnostics)?;
         Some(insert_csp(page))
+    }
+
+    /// Renders the figures that slides offer, unless a slide shows them.
+    fn render_offered_algorithms(&self, scenes: &[Option<&Scene>]) -> Vec<String> {
+        let scenes = || scenes.iter().flatten();
+        let mut printed: Vec<_> = scenes().flat_map(|it| &it.algorithm).collect();
+        let mut figures = Vec::new();
+        for offered in scenes()
+            .flat_map(|it| &it.play)
+            .flat_map(|it| &it.algorithm)
+        {
+            if !printed.iter().any(|it| Arc::ptr_eq(it, offered)) {
+                printed.push(offered);
+                let figure = AlgorithmFigure::new(offered, &self.templates.words);
+                figures.push(figure.render_whole(self.looks));
+            }
+        }
+        figures
     }
 
     /// Returns the CSS for the print version of the whole deck.
@@ -81,6 +103,8 @@ impl PageRenderer<'_> {
             "paper",
             "cover-sheet",
             "handouts",
+            "rule",
+            "algorithm",
             "plain",
             blocks,
             if has_backdrop { "backdrop" } else { "" },
@@ -221,6 +245,12 @@ fn strip_redundant_attributes(svg: &str) -> String {
 
 /// Draws the print version of a scene.
 fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> PrintedScene {
+    if let Some(algorithm) = &scene.algorithm {
+        return PrintedScene {
+            picture: Some(AlgorithmFigure::new(algorithm, &scene.words).render_whole(looks)),
+            ..PrintedScene::default()
+        };
+    }
     let still = scene.first_variant_as_still_picture();
     let shown = still.as_ref().unwrap_or(scene);
     let variant = scene.exercise.as_ref().and_then(|it| it.variants.first());
@@ -244,12 +274,14 @@ fn play_if_it_has_story(scene: &Scene) -> Option<&Play> {
 fn draw_story_frames(scene: &Scene, play: &Play, looks: &RoleLooks) -> PrintedStory {
     let pictures =
         stage::draw_key_frames_for_print(scene, looks, &key_frames::build_key_frames(scene, play));
+    let mut rules = view::render_rule_of_each_beat(play, &scene.palette).into_iter();
     let mut frames: Vec<PrintedFrame> = pictures
         .into_iter()
         .enumerate()
         .map(|(index, picture)| PrintedFrame {
             number: index + 1,
             told: slide::sentence_html_with_verdict(play, index),
+            rule: rules.next().unwrap_or_default(),
             picture,
         })
         .collect();

@@ -14,6 +14,8 @@ use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::exercise::build_variant_context;
 use crate::page::slide::{self, PageRenderer};
 use crate::page::{styles, text};
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::rules::view;
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::story::sentences;
@@ -68,6 +70,8 @@ struct ScreenSheet {
     answers: Vec<String>,
     /// The picture as SVG, or the images of a slide without a scene.
     picture: String,
+    /// The rule beside the picture as HTML, or empty.
+    rule: String,
     /// A description of a drawn picture in words.
     described: String,
     /// The URL of the published slide at this beat, or empty.
@@ -98,7 +102,7 @@ impl PageRenderer<'_> {
 
         let diagrams = styles::diagram_styles(scenes.iter().flatten().copied());
         let names = STYLES.into_iter().chain(diagrams);
-        let names = names.chain(["backdrop", "screen"]);
+        let names = names.chain(["backdrop", "rule", "algorithm", "screen"]);
         let style: String = names.map(|name| self.templates.styles.get(name)).collect();
         let style = Value::safe_string(&(style + &self.deck.logo));
         let context = ScreenPage {
@@ -129,6 +133,7 @@ impl PageRenderer<'_> {
         let class = match scene {
             _ if is_cover && is_filled => "cover filled",
             _ if is_cover => "cover",
+            Some(scene) if scene.play.iter().any(|it| it.controls.opens_rule) => "drawn with-rule",
             Some(_) => "drawn",
             None if is_filled => "arranged filled",
             None if opens => "opening",
@@ -177,6 +182,15 @@ impl PageRenderer<'_> {
     ) -> Vec<ScreenSheet> {
         let has_question = !slide.question.text.is_empty();
 
+        if let Some(figure) = AlgorithmFigure::on_slide(slide, Some(scene)) {
+            let steps = figure.render_each_step(self.looks).into_iter();
+            let sheets = steps.map(|picture| ScreenSheet {
+                picture,
+                ..opening.clone()
+            });
+            return sheets.collect();
+        }
+
         // A file cannot check answers, so an exercise becomes its first variant and the answer.
         let variant = scene.exercise.as_ref().and_then(|it| it.variants.first());
         if let Some((variant, still)) = variant.zip(scene.first_variant_as_still_picture()) {
@@ -196,7 +210,8 @@ impl PageRenderer<'_> {
 
         let play = scene.play.as_ref().filter(|_| !is_cover);
         let frames = play.map_or(Vec::new(), |it| key_frames::build_key_frames(scene, it));
-        let viewport = if is_cover { BESIDE_PANEL } else { WIDE };
+        let is_narrow = is_cover || play.is_some_and(|it| it.controls.opens_rule);
+        let viewport = if is_narrow { BESIDE_PANEL } else { WIDE };
         let mut pictures = stage::draw_frames_for_screen(scene, self.looks, &frames, viewport);
 
         if let Some(poster) = is_cover.then(|| find_poster(scene)).flatten() {
@@ -212,11 +227,13 @@ impl PageRenderer<'_> {
             return sheets;
         };
 
-        let told = slide::story_sentences_html(play).into_iter().zip(pictures);
-        for (index, ((sentence, picture), frame)) in told.zip(&frames).enumerate() {
+        let mut rules = view::render_rule_of_each_beat(play, &scene.palette).into_iter();
+        for (index, (picture, frame)) in pictures.into_iter().zip(&frames).enumerate() {
+            let sentence = slide::sentence_html_with_unsaid_verdict(play, index);
             sheets.push(ScreenSheet {
                 beat: index + 1,
                 text: sentence,
+                rule: rules.next().unwrap_or_default(),
                 picture,
                 described: describe_beat(&frame.scene, play, index),
                 ..ScreenSheet::default()

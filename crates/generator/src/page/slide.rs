@@ -32,6 +32,8 @@ use crate::page::{
 };
 use crate::protocol::format;
 use crate::protocol::program::{Claim, LabelId};
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::rules::view;
 use crate::run::link;
 use crate::scene::Scene;
 use crate::scene::play::{DareSolution, Play};
@@ -187,7 +189,8 @@ impl<'a> PageRenderer<'a> {
         });
         let mut exercise = scene.and_then(|it| self.build_exercise_context(it, style_hashes));
         let (exercise_picture, exercise_described) = take_first_picture(&mut exercise).unzip();
-        let mut picture = (scene.filter(|_| exercise.is_none()))
+        let figure = AlgorithmFigure::on_slide(slide, scene);
+        let mut picture = (scene.filter(|_| exercise.is_none() && figure.is_none()))
             .map(|scene| stage::draw_slide_picture(scene, self.looks, "picture"));
         let is_plain = scene.is_none() && !is_cover;
         let is_opening = is_plain
@@ -226,12 +229,7 @@ impl<'a> PageRenderer<'a> {
                 headings: self.build_heading_context(index, scene),
                 score: is_last && has_guesses(slides, scenes),
                 cover: is_cover,
-                poster: (scene.filter(|_| is_cover).and_then(find_poster)).map(|it| {
-                    PosterContext {
-                        time_ms: it.time_ms,
-                        picture: stage::draw_poster(&it.frame, self.looks),
-                    }
-                }),
+                poster: (scene.filter(|_| is_cover)).and_then(|it| self.build_poster_context(it)),
                 caption,
                 points: count_text_steps(slide, scene),
                 length: word_count_class(&slide.caption.text),
@@ -246,7 +244,8 @@ impl<'a> PageRenderer<'a> {
                 onward: next_deck.or_else(|| self.front_page_link().filter(|_| is_last)),
                 reset: slide.navigation.reset,
                 hint: self.shows_legend(index, scenes),
-                stage: exercise_picture.or(picture.map(|it| it.svg)).or(images),
+                stage: (exercise_picture.or(picture.map(|it| it.svg)).or(images))
+                    .or(figure.map(|it| it.render_in_steps(self.looks))),
                 described: (exercise_described.or_else(|| scene.map(describe::scene_alt_text)))
                     .unwrap_or_default(),
                 exercise: exercise.map(Box::new),
@@ -254,6 +253,13 @@ impl<'a> PageRenderer<'a> {
             },
             sheet: scene.map(|scene| self.build_minified_print_sheet(index, scene)),
         }
+    }
+
+    fn build_poster_context(&self, scene: &Scene) -> Option<PosterContext> {
+        find_poster(scene).map(|it| PosterContext {
+            time_ms: it.time_ms,
+            picture: stage::draw_poster(&it.frame, self.looks),
+        })
     }
 
     /// Returns the smallest script that can show a slide. `wire` is the data for the player.
@@ -280,7 +286,7 @@ impl<'a> PageRenderer<'a> {
             }
         } else if is_exercise {
             names.push("exercise");
-        } else if text::has_only_text(slide) {
+        } else if text::has_only_text(slide) && scene.is_none_or(|it| it.algorithm.is_none()) {
             names.push(self.script_for_text());
         } else {
             names.push("reader");
@@ -398,6 +404,8 @@ impl<'a> PageRenderer<'a> {
             ("emphasis", is_drawn),
             (diagram.unwrap_or_default(), diagram.is_some()),
             ("exercise", scene.is_some_and(|it| it.exercise.is_some())),
+            ("rule", plays),
+            ("algorithm", scene.is_some_and(has_algorithm)),
             ("hint", self.shows_legend(index, scenes)),
             ("paper", is_drawn),
             ("cover-sheet", is_drawn && is_cover),
@@ -602,7 +610,14 @@ fn last_step_url(slide: &Slide, scene: Option<&Scene>) -> String {
 /// visible at once.
 pub fn count_text_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
     let plays = scene.is_some_and(|scene| scene.play.is_some());
-    if plays { 0 } else { slide.caption.n_steps }
+    let figure = AlgorithmFigure::on_slide(slide, scene);
+    let n_steps = (slide.caption.n_steps).max(figure.map_or(0, |it| it.count_later_steps()));
+    if plays { 0 } else { n_steps }
+}
+
+/// Whether a scene shows the figure of an algorithm, or offers one.
+fn has_algorithm(scene: &Scene) -> bool {
+    scene.algorithm.is_some() || scene.play.iter().any(|it| it.algorithm.is_some())
 }
 
 /// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
@@ -701,7 +716,8 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
     } else {
         format!(
             "@media {MEDIA_SIDE_PANEL}\
-             {{[data-tab]:not([data-tab=closed]) main:has(#explore){{{}}}}}",
+             {{[data-tab]:not([data-tab=closed]) main:has(#explore),\
+             main.ruled:not(.cropped){{{}}}}}",
             rules("beside", &beside.style)
         )
     };
@@ -757,6 +773,11 @@ fn build_play_context(
         causes: list_earlier_violations(&play.story),
         about: play.introduction.html.clone(),
         listing: listing::render_protocol_listing(&play.full_program, &disabled, &switches, looks),
+        rules: view::render_rules(play),
+        algorithm: (play.algorithm.iter())
+            .map(|it| AlgorithmFigure::new(it, &play.words).render_whole(looks))
+            .collect(),
+        opens_rule: play.controls.opens_rule,
         answers,
         controls: control_html_by_key(play),
         values: !play.controls.values.is_empty(),
@@ -840,21 +861,23 @@ pub(super) fn sentence_html_with_verdict(play: &Play, beat_index: usize) -> Stri
     }
 }
 
-/// Returns the sentences of a story as HTML. An author's own sentence is expected to say what went
-/// wrong; where a search continues the story, the verdict is appended instead.
-pub(super) fn story_sentences_html(play: &Play) -> Vec<String> {
-    play.story
-        .beats
-        .iter()
-        .enumerate()
-        .map(|(index, beat)| {
-            if play.story.has_authored_sentences() && beat.say.is_none() {
-                sentence_html_with_verdict(play, index)
-            } else {
-                sentence_html(beat)
-            }
-        })
-        .collect()
+/// Like [`sentence_html_with_verdict`], but an author's own sentence is expected to say what went
+/// wrong.
+pub(super) fn sentence_html_with_unsaid_verdict(play: &Play, beat_index: usize) -> String {
+    match &play.story.beats[beat_index] {
+        beat if beat.say.is_some() => sentence_html(beat),
+        _ => sentence_html_with_verdict(play, beat_index),
+    }
+}
+
+/// Returns the sentences of a story as HTML. If none is the author's, the player adds the verdict.
+fn story_sentences_html(play: &Play) -> Vec<String> {
+    let beats = play.story.beats.iter().enumerate();
+    let sentences = beats.map(|(index, beat)| match play.story.has_authored_sentences() {
+        true => sentence_html_with_unsaid_verdict(play, index),
+        false => sentence_html(beat),
+    });
+    sentences.collect()
 }
 
 /// Whether readers can guess on any slide.

@@ -172,6 +172,7 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
         buttons,
         values,
         opens_values: _,
+        opens_rule: _,
         never: _,
     } = &play.controls;
 

@@ -108,6 +108,11 @@ impl Play {
         if let Some((beat, _)) = beats.get_mut(first) {
             let text = format!("{} {}", self.words.text("repeats"), beat.text);
             beat.text = text.trim().to_string();
+            if let Some(summary) = &mut beat.summary {
+                *summary = format!("{} {summary}", self.words.text("repeats"))
+                    .trim()
+                    .to_string();
+            }
         }
         self.schedule_and_play_story(beats)?;
 
@@ -116,7 +121,12 @@ impl Play {
         };
 
         if repeats_from.is_some() {
-            // The verdict counts the events before the loop, and `first` counts beats.
+            // The verdict counts the events before the loop, whose beats may have been divided.
+            let repeats = self.words.text("repeats");
+            let earlier = self.story.beats.iter();
+            let first = earlier
+                .take_while(|it| it.say.is_some() || !it.text.starts_with(repeats))
+                .count();
             let before = (0..first).map(|index| self.story.events_of_beat(index).len());
             self.set_liveness_verdict(claim, before.sum());
         } else if self.program.claims[claim].kind == ClaimKind::Possible {
@@ -253,13 +263,16 @@ impl Play {
     pub(crate) fn schedule_and_play_story(&mut self, beats: Beats) -> EvalResult<()> {
         let untold = beats.iter().map(|(beat, steps)| UnscheduledBeat {
             steps,
-            reading_ms: reading_time_ms(&beat.text),
+            reading_ms: reading_time_ms(beat.summary.as_ref().unwrap_or(&beat.text)),
             real_timing: beat.real_timing.as_ref(),
         });
         self.story.schedule = story_timing::schedule_story(self.rules(), &self.opening, untold)?;
         self.story.beats = beats.into_iter().map(|(beat, _)| beat).collect();
         self.story.run = timeline::play_run(self.story_run_config(0), &[], Until::Rest)?;
         self.story.verdict = verdict::find_first_violation_or_goal(self, &self.story.run.events);
+
+        (self.story.beats, self.story.schedule.beat_ends_ms) =
+            beats::subdivide_generated_beats(&self.words, self.rules(), &self.story);
 
         // This has to wait for the verdict, which is known only after the run has been played.
         for (beat, end) in self

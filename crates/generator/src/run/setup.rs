@@ -7,6 +7,7 @@ use crate::diagnostic::{Span, suggest, with_article};
 use crate::protocol::ablation;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::EvalResult;
+use crate::protocol::phrases::Phrases;
 use crate::protocol::program::{Program, RoleId};
 use crate::protocol::value::{ACTORS_MAX, ActorId};
 use crate::scene::answer;
@@ -44,6 +45,23 @@ pub(crate) struct DeckContext<'a> {
     pub words: &'a Arc<Words>,
     /// The display names that it gives to roles.
     pub role_names: &'a RoleNames,
+}
+
+impl DeckContext<'_> {
+    pub fn find_protocol(self, name: &Spanned<String>, reader: &Reader) -> Option<Arc<Program>> {
+        let Some(program) = self.protocols.get(&name.value) else {
+            let message = format!("unknown protocol `{}`", name.value);
+            let remedy =
+                suggest::unknown_name_help(&name.value, self.protocols.keys().map(String::as_str));
+            let text = format!("{remedy} (protocols are in protocols/NAME.protocol)");
+            return reader
+                .error(&name.span, message, Help { text, ..remedy })
+                .into_none();
+        };
+
+        // A protocol with errors has no program, and they have been reported with its file.
+        program.clone()
+    }
 }
 
 /// Resolves the keys of one scene against its protocol.
@@ -85,7 +103,7 @@ impl PlayResolver<'_> {
 
     fn build_play_without_variants(self) -> Option<Play> {
         let PlayResolver { raw, reader, .. } = self;
-        let compiled_program = self.find_protocol()?;
+        let compiled_program = self.deck.find_protocol(self.protocol, reader)?;
         let (whole, program) = self.resolve_full_and_reduced_program(compiled_program.clone());
         let cluster = self.resolve_cluster(&program)?;
         let drive = resolve_drive(raw, &program, reader);
@@ -109,6 +127,7 @@ impl PlayResolver<'_> {
             protocol: self.protocol.value.clone(),
             span: self.protocol.span.clone(),
             introduction: Arc::default(),
+            algorithm: None,
             sentences: BTreeMap::new(),
             words: self.deck.words.clone(),
             compiled_program,
@@ -147,24 +166,6 @@ impl PlayResolver<'_> {
         Some(play)
     }
 
-    fn find_protocol(self) -> Option<Arc<Program>> {
-        let PlayResolver { deck, reader, .. } = self;
-        let name = self.protocol;
-
-        let Some(program) = deck.protocols.get(&name.value) else {
-            let message = format!("unknown protocol `{}`", name.value);
-            let remedy =
-                suggest::unknown_name_help(&name.value, deck.protocols.keys().map(String::as_str));
-            let text = format!("{remedy} (protocols are in protocols/NAME.protocol)");
-            return reader
-                .error(&name.span, message, Help { text, ..remedy })
-                .into_none();
-        };
-
-        // A protocol with errors has no program, and they have been reported with its file.
-        program.clone()
-    }
-
     /// Returns the protocol with all its lines, and without those that the scene leaves out.
     fn resolve_full_and_reduced_program(
         self,
@@ -178,9 +179,19 @@ impl PlayResolver<'_> {
         // The sentences of a protocol are in the language of its deck, and use its names.
         let and = deck.words.text("and");
 
-        if program.and_template != and || !deck.role_names.is_empty() {
+        let phrase = |name| deck.words.text(name).to_string();
+        let phrases = Phrases {
+            gets: phrase("step_gets"),
+            runs: phrase("step_runs"),
+            changes: phrase("step_changes"),
+            sets: phrase("step_sets"),
+            sends: phrase("step_sends"),
+        };
+        if program.and_template != and || *program.phrases != phrases || !deck.role_names.is_empty()
+        {
             let program = Arc::make_mut(&mut program);
             program.and_template = and.to_string();
+            program.phrases = phrases.into();
             for role in &mut program.roles {
                 role.called = deck.role_names.get(&role.name).cloned();
             }

@@ -25,6 +25,8 @@ pub struct Controls {
     pub values: Vec<(usize, usize)>,
     /// Whether the slide opens with that table. It does not if it only has what `show` hides.
     pub opens_values: bool,
+    /// Whether the slide opens with the rule view.
+    pub opens_rule: bool,
     /// The sentence that the page shows if the dare is impossible.
     pub never: Option<MarkdownText>,
 }
@@ -63,6 +65,7 @@ impl Controls {
                 .collect(),
             values: resolve_value_table_registers(&raw.values, rules.program, reader),
             opens_values: !raw.values.is_empty(),
+            opens_rule: raw.code,
             never: raw.never.as_ref().map(MarkdownText::new),
         }
     }
@@ -75,6 +78,7 @@ impl Controls {
             buttons,
             values: _,
             opens_values: _,
+            opens_rule: _,
             never,
         } = self;
         let buttons = buttons.iter().map(|button| &button.text);
@@ -91,6 +95,7 @@ impl Controls {
             buttons,
             values: _,
             opens_values: _,
+            opens_rule: _,
             never,
         } = self;
         let buttons = buttons.iter_mut().map(|button| &mut button.text);
@@ -105,6 +110,7 @@ impl Controls {
             buttons,
             values,
             opens_values: _,
+            opens_rule: _,
             never: _,
         } = self;
         !buttons.is_empty() || !values.is_empty()

@@ -4,6 +4,7 @@
 //! [`schema`] lists the keys. `run` plays a scene, and `frame` colours it. Invalid scenes become
 //! diagnostics, never panics.
 
+pub mod algorithm;
 pub mod answer;
 pub mod cast;
 pub mod controls;
@@ -16,6 +17,7 @@ pub mod schema;
 
 use crate::deck::caption::Caption;
 use crate::diagnostic::Span;
+use crate::scene::algorithm::Algorithm;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::Exercise;
@@ -96,6 +98,8 @@ pub struct Scene {
     pub play: Option<Play>,
     /// Its question with variants, if it is an exercise.
     pub exercise: Option<Exercise>,
+    /// The rules that it shows as a figure, instead of a picture.
+    pub algorithm: Option<Arc<Algorithm>>,
     /// The words of its page, in the deck's language.
     pub words: Arc<Words>,
 }

@@ -8,6 +8,7 @@ use crate::protocol::program::{Claim, Program};
 use crate::protocol::value::ActorId;
 use crate::protocol::visit;
 use crate::scene::Scene;
+use crate::scene::algorithm::Algorithm;
 use crate::scene::answer::Answer;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::controls::Controls;
@@ -35,6 +36,8 @@ pub struct Play {
     pub span: Span,
     /// The introduction that the protocol addresses to readers.
     pub introduction: Arc<Caption>,
+    /// The first figure of its protocol in the deck, which its page offers.
+    pub algorithm: Option<Arc<Algorithm>>,
     /// The author's sentences in the story, by their Markdown.
     pub sentences: BTreeMap<String, Arc<Caption>>,
     /// The words of its page, in the deck's language.

@@ -122,6 +122,12 @@ scene_keys! {
     Bars bars: Option<RawBars>, Required, Setup, Picture, "bars", NoText;
     /// A chart of one number over the course of the run.
     Chart chart: Option<RawChart>, Required, Setup, Picture, "chart", NoText;
+    /// Whether the slide opens with the rule view.
+    Code code: bool, Required, Setup, Picture, "show the rule beside the picture", NoText;
+    /// The rules to show as a figure, instead of a picture.
+    Rules rules: NamesOrAll, Required, Setup, Picture, "rules in the figure", NoText;
+    /// The registers, limits, messages and labels that the figure leaves out.
+    Bookkeeping bookkeeping: Strings, Required, Setup, Picture, "left out of the figure", NoText;
     /// The name of the protocol.
     Protocol protocol: Text, Optional, Setup, Protocol, "protocol", NoText;
     /// The drive: `step`, `auto` or `network`.
@@ -164,7 +170,7 @@ scene_keys! {
     /// The labels of the lines that are `off` in the protocol and that the scene puts in.
     With with: Strings, Required, Setup, Protocol, "lines put in", NoText;
     /// The lines that readers may strike out or put in.
-    Switches switches: RawSwitches, Required, Exploration, Protocol, "switches", NoText;
+    Switches switches: NamesOrAll, Required, Exploration, Protocol, "switches", NoText;
     /// Other values for the limits of the protocol.
     Limits limits: Table<u32>, Required, Setup, Protocol, "limits", NoText;
     /// The sizes of roles and the limits that readers may change, with the values on offer.
@@ -195,6 +201,8 @@ pub struct KeySpec {
 /// The TOML type of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueType {
+    /// `true` or `false`.
+    Flag,
     /// A string.
     String,
     /// A list of strings.
@@ -360,13 +368,13 @@ pub(crate) struct RawButton {
     pub clicks: Strings,
 }
 
-/// The value of `switches`.
+/// The value of `switches` or `rules`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct RawSwitches {
-    /// The span of `true`, if the scene asks for all lines that have a label.
+pub(crate) struct NamesOrAll {
+    /// The span of `true`, if the scene asks for all that there are.
     pub all: Option<Span>,
-    /// Otherwise, the labels that it lists.
-    pub labels: Strings,
+    /// Otherwise, the names that it lists.
+    pub names: Strings,
 }
 
 /// A type that a row of the schema can have. Its default stands for a missing key.
@@ -404,6 +412,7 @@ macro_rules! key_types {
 }
 
 key_types! {
+    bool, Flag, |keys, name| keys.take_bool(name);
     Text, String, |keys, name| keys.take_string(name);
     Strings, Strings, |keys, name| keys.take_strings(name);
     Option<Strings>, Strings,
@@ -433,7 +442,7 @@ key_types! {
         let table = take_table_like(keys, name, "server = \"balance\"");
         RawFills(table.map(TableReader::into_string_entries).unwrap_or_default())
     };
-    RawSwitches, StringsOrTrue, |keys, name| parse_switches(keys, name);
+    NamesOrAll, StringsOrTrue, |keys, name| parse_names_or_all(keys, name);
     Vec<RawBeat>, Tables, |keys, name| parse_array_of_tables(keys, name, parse_beat);
     Vec<RawAnswer>, Tables, |keys, name| parse_array_of_tables(keys, name, answer::parse_answer);
     Vec<RawButton>, Tables, |keys, name| parse_array_of_tables(keys, name, parse_button);
@@ -486,9 +495,9 @@ fn parse_cluster(mut keys: TableReader<'_>) -> RawCluster {
     }
 }
 
-fn parse_switches(keys: &mut TableReader<'_>, name: &'static str) -> RawSwitches {
-    let (all, labels) = keys.take_true_or_strings(name);
-    RawSwitches { all, labels }
+fn parse_names_or_all(keys: &mut TableReader<'_>, name: &'static str) -> NamesOrAll {
+    let (all, names) = keys.take_true_or_strings(name);
+    NamesOrAll { all, names }
 }
 
 fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {

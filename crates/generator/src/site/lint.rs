@@ -7,7 +7,7 @@
 
 use crate::deck::Deck;
 use crate::deck::slides::Slide;
-use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
 use crate::draw::measure::{WordWidths, regular_text_width};
 use crate::draw::stage;
 use crate::draw::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
@@ -65,7 +65,15 @@ pub fn warn_about_unseen_content(
 
     let shown = used_scene_names(deck);
     let is_known = |name: &str| shown.contains(name) || deck.hidden_scenes.contains(name);
-    for scene in scenes.iter().filter(|scene| !is_known(&scene.name)) {
+    let plays = slide_scenes.iter().flatten().flat_map(|it| &it.play);
+    let offered: Vec<_> = plays.flat_map(|it| &it.algorithm).collect();
+    let is_offered = |scene: &Scene| {
+        (scene.algorithm.iter()).any(|own| offered.iter().any(|it| Arc::ptr_eq(it, own)))
+    };
+    for scene in scenes
+        .iter()
+        .filter(|it| !is_known(&it.name) && !is_offered(it))
+    {
         let span = scene.span.clone();
         let message = format!("no slide shows the scene `{}`", scene.name);
         let help = "add it to the `scene` column of a slide, or remove it";
@@ -238,7 +246,8 @@ fn lint_story(play: &Play, diagnostics: &mut Diagnostics) {
         }
 
         for actor in mentioned_idle_actors(play, index) {
-            let message = format!("this sentence mentions {actor}, which does nothing during it");
+            let sentence = truncate_for_message(&beat.text);
+            let message = format!("“{sentence}” mentions {actor}, which does nothing during it");
             warn(
                 message,
                 "run `synod tell` to see what happens during each sentence",
@@ -312,8 +321,12 @@ fn is_involved_in_event(
     }: &Event,
 ) -> bool {
     let from = happened.envelope.as_ref().map(|envelope| envelope.from);
-    let is_chosen = happened.argument == Some(Value::Actor(actor));
-    happened.actor == actor || from == Some(actor) || is_chosen
+    // A message can be about an actor that is down: "this belongs to replica 3".
+    let carried = happened.envelope.iter().flat_map(|it| &it.message.carries);
+    let is_named = carried
+        .chain(&happened.argument)
+        .any(|it| *it == Value::Actor(actor));
+    happened.actor == actor || from == Some(actor) || is_named
 }
 
 /// Returns whether `text` contains `name`, and not only as a part of another word.

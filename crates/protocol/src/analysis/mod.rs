@@ -117,6 +117,7 @@ impl Analyzer {
             ast: tree.clone(),
             translated_words: Vec::new(),
             and_template: "{first} and {last}".to_string(),
+            phrases: Arc::default(),
             words: owned_names(&self.words),
             roles,
             records: self.records.iter().map(lower_record).collect(),

@@ -24,7 +24,7 @@ const STEPS_MAX: u32 = 100;
 pub(crate) fn report_conflicting_keys(filled_keys: &[Spanned<String>], reader: &Reader) {
     for filled in filled_keys {
         let key = SceneKey::from_name(&filled.value).filter(|key| *key != SceneKey::Exercise);
-        let is_control = |key| matches!(key, SceneKey::Buttons | SceneKey::Values);
+        let is_control = |key| matches!(key, SceneKey::Buttons | SceneKey::Values | SceneKey::Code);
         if key.is_some_and(|key| key.spec().purpose != Purpose::Setup || is_control(key)) {
             let message = format!("an exercise cannot have `{}`", filled.value);
             let help = "remove it, or move the exercise to its own scene";

@@ -68,6 +68,7 @@ pub(crate) fn build_scene_without_play(
         still: names.resolve_still_picture(raw),
         play: None,
         exercise: None,
+        algorithm: None,
         words: words.clone(),
         cast,
     }

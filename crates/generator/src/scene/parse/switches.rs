@@ -103,7 +103,7 @@ fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Sp
         None => {
             let mut known: Vec<Spanned<String>> = Vec::new();
 
-            for label in &raw.switches.labels {
+            for label in &raw.switches.names {
                 if known.iter().any(|it| it.value == label.value) {
                     let message = format!("`{}` is listed twice", label.value);
                     reader.error(&label.span, message, "remove one of them");

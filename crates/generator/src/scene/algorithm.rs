@@ -1,0 +1,119 @@
+//! Turns the keys `rules` and `bookkeeping` into the parts of a protocol that a figure shows.
+
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::suggest;
+use crate::protocol::ast::RuleHead;
+use crate::protocol::program::{Program, RoleId};
+use crate::scene::schema::{RawScene, SceneKey};
+use crate::table::toml_reader::Spanned;
+use std::sync::Arc;
+
+/// The contents of a figure of an algorithm.
+#[derive(Debug)]
+pub struct Algorithm {
+    /// The name of the protocol.
+    pub protocol: String,
+    /// The protocol.
+    pub program: Arc<Program>,
+    /// The roles and the indices of their rules, in the author's order.
+    pub roles: Vec<(RoleId, Vec<usize>)>,
+    /// The registers, limits, messages and labels that are left out.
+    pub bookkeeping: Vec<String>,
+}
+
+impl Algorithm {
+    /// The keys that such a scene can have.
+    pub const KEYS: [SceneKey; 4] = [
+        SceneKey::Slides,
+        SceneKey::Rules,
+        SceneKey::Bookkeeping,
+        SceneKey::Protocol,
+    ];
+
+    /// Resolves the names in `raw`. Returns `None` if no rule is left. Errors go to `reader`.
+    pub(crate) fn resolve(
+        raw: &RawScene,
+        protocol: &str,
+        program: Arc<Program>,
+        reader: &Reader,
+    ) -> Option<Algorithm> {
+        let known = list_rules(&program);
+        let mut chosen: Vec<&(String, RoleId, usize)> = Vec::new();
+        if raw.rules.all.is_some() {
+            chosen.extend(&known);
+        }
+        for Spanned { value, span } in &raw.rules.names {
+            let matching = known
+                .iter()
+                .filter(|(name, role, _)| name == value || program.roles[*role].name == *value);
+            let n_before = chosen.len();
+            chosen.extend(matching);
+            if chosen.len() == n_before {
+                let roles = program.roles.iter().map(|it| it.name.as_str());
+                let names = roles.chain(known.iter().map(|it| it.0.as_str()));
+                let message = format!("`{value}` names no rule of `{protocol}`");
+                reader.error(span, message, suggest::unknown_name_help(value, names));
+            }
+        }
+
+        let mut roles: Vec<(RoleId, Vec<usize>)> = Vec::new();
+        for (_, role, rule) in chosen {
+            match roles.iter_mut().find(|it| it.0 == *role) {
+                Some((_, rules)) => rules.push(*rule),
+                None => roles.push((*role, vec![*rule])),
+            }
+        }
+        report_unknown_bookkeeping(&raw.bookkeeping, &program, reader);
+        if let Some(span) = raw.rules.all.as_ref().filter(|_| roles.is_empty()) {
+            reader.error(
+                span,
+                format!("`{protocol}` has no rules"),
+                "add one, or remove this scene",
+            );
+        }
+        (!roles.is_empty()).then(|| Algorithm {
+            protocol: protocol.to_string(),
+            roles,
+            bookkeeping: raw.bookkeeping.iter().map(|it| it.value.clone()).collect(),
+            program,
+        })
+    }
+}
+
+/// Returns the name of each rule, such as `acceptor.prepare`, with its role and its index. Rules
+/// for the same message have the same name.
+pub fn list_rules(program: &Program) -> Vec<(String, RoleId, usize)> {
+    let roles = program.role_ids().zip(&program.ast.roles);
+    let rules = roles.flat_map(|(id, role)| {
+        role.rules.iter().enumerate().map(move |(index, rule)| {
+            let name = match &rule.head {
+                RuleHead::Message { name, .. } | RuleHead::Action { name, .. } => &name.text,
+                RuleHead::Crash(_) => "crash",
+                RuleHead::Restart => "restart",
+            };
+            (format!("{}.{name}", role.name.text), id, index)
+        })
+    });
+    rules.collect()
+}
+
+/// Returns the names that `bookkeeping` can have.
+pub fn list_bookkeeping_names(program: &Program) -> impl Iterator<Item = &str> + Clone {
+    let registers = program.roles.iter().flat_map(|it| &it.registers);
+    let limits = program.limits.iter().map(|(name, _)| name);
+    let names = registers
+        .map(|it| &it.name)
+        .chain(limits)
+        .chain(program.messages.iter());
+    names.chain(&program.labels).map(String::as_str)
+}
+
+fn report_unknown_bookkeeping(names: &[Spanned<String>], program: &Program, reader: &Reader) {
+    for Spanned { value, span } in names {
+        if !list_bookkeeping_names(program).any(|it| it == value) {
+            let message = format!("there is no register, limit, message or label `{value}`");
+            let help = suggest::unknown_name_help(value, list_bookkeeping_names(program));
+            reader.error(span, message, help);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+/** Makes a rule fit its card, beside the picture and on the sheets of an export. */
+
+/**
+ * The classes that `rule.css` gives a meaning, in the order in which they are added. What did not
+ * happen is folded before the type gets smaller.
+ */
+const STEPS = ["without-untried", "medium", "folded", "small", "tight", "only-reasons"];
+/** With these, a rule loses lines that say why it ran, or gets too small for a lecture hall. */
+const LAST_RESORTS = ["without-results", "only-last", "smaller", "smallest"];
+
+/**
+ * Returns whether the rule fits without a last resort.
+ * @param {HTMLElement} card
+ */
+export function foldRule(card) {
+  card.classList.remove(...STEPS, ...LAST_RESORTS);
+  for (const step of [...STEPS, ...LAST_RESORTS]) {
+    if (card.scrollHeight <= card.clientHeight + 1) break;
+    card.classList.add(step);
+  }
+  return !card.classList.contains(LAST_RESORTS[0]);
+}

@@ -1,0 +1,54 @@
+/**
+ * Beside the rule view, a picture of many roles would be tiny. While a story is told, it therefore
+ * keeps its wide layout, and shows only the lanes of the actors that a sentence is about, and at
+ * least two.
+ *
+ * @import { Actor, Scene } from "./types.js"
+ * @typedef {{ role: number, left: number, right: number }} Lane in parts of the picture's width
+ */
+import { find, findAll } from "../make.js";
+
+/** The space beside a lane, as a part of the picture's width. */
+const MARGIN = 0.008;
+
+/** @param {Scene} scene */
+export const hasManyLanes = (scene) =>
+  !scene.diagram && !!find(".stage .shapes") && !find(".stage .history") &&
+  new Set(scene.actors.filter(figureOf).map(({ role }) => role)).size > 3;
+
+/** @type {(actor: Actor) => Element | null} */
+const figureOf = ({ written }) => find(`.stage [data-actor="${written}"]:not(.offstage)`);
+
+/** The lanes from left to right, with their panels. @type {(scene: Scene) => Lane[]} */
+function measureLanes(scene) {
+  const whole = find("svg.stage").getBoundingClientRect();
+  const panels = findAll(".stage .ground").map((it) => it.getBoundingClientRect());
+  return scene.roles.flatMap((_, role) => {
+    const actors = scene.actors.filter((it) => it.role === role);
+    const shapes = actors.flatMap((it) =>
+      figureOf(it)?.querySelector(".shape")?.getBoundingClientRect() ?? []);
+    if (!shapes.length) return [];
+    const isBehind = (/** @type {DOMRect} */ { left, right }) =>
+      shapes.some((it) => left < it.right && it.left < right);
+    const boxes = [...shapes, ...panels.filter(isBehind)];
+    const left = (Math.min(...boxes.map((it) => it.left)) - whole.left) / whole.width - MARGIN;
+    const right = (Math.max(...boxes.map((it) => it.right)) - whole.left) / whole.width + MARGIN;
+    return { role, left, right };
+  }).sort((one, other) => one.left - other.left);
+}
+
+/**
+ * Tells the style sheet which part to show: the lanes of these actors, or all if there are none.
+ * @type {(scene: Scene, actors: Actor[]) => void}
+ */
+export function cropTo(scene, actors) {
+  const lanes = measureLanes(scene);
+  const wanted =
+    lanes.flatMap(({ role }, nth) => (actors.some((it) => it.role === role) ? nth : []));
+  const end = lanes.length - 1;
+  const first = Math.min(wanted[0] ?? 0, end - 1);
+  const last = Math.max(wanted.at(-1) ?? end, first + 1);
+  const { style } = find("main");
+  style.setProperty("--crop-left", lanes[first].left.toFixed(3));
+  style.setProperty("--crop-right", lanes[last].right.toFixed(3));
+}

@@ -1,0 +1,276 @@
+/**
+ * Keeps the rule beside the picture in step with the run, and tells the picture why an actor has
+ * refused a message.
+ *
+ * @import { Actor, Happening, Run, Scene } from "./types.js"
+ * @import { Reason } from "./draw/reason.js"
+ */
+import { foldRule } from "../fold_rule.js";
+import { find, findAll, make } from "../make.js";
+import { DO } from "../reader/actions.js";
+import { showsRule } from "../reader/tabs.js";
+import { word } from "../words.js";
+import { cropTo, hasManyLanes } from "./crop.js";
+import { RuleCard } from "./rule_card.js";
+import { endOf, eventsOf, telling } from "./simulation/story_timing.js";
+import { changedLines, oneChanged } from "./simulation/strike.js";
+import {
+  decidingLine, hasVisibleEffect, isPointedlyIgnored, isRefusal, subjectOf,
+} from "./simulation/subject.js";
+import { playRun } from "./simulation/timeline.js";
+import { abbreviate, traceOf } from "./simulation/trace.js";
+import { enabled } from "./simulation/world.js";
+
+/** How far back a refusal is looked for whose answer is still in flight, in events. */
+const RECENT_EVENTS_MAX = 30;
+
+/** @type {(name: string, text: string) => HTMLElement} */
+function button(name, text) {
+  const made = make("button", { "data-do": name }, text);
+  made.onclick = () => DO[name]();
+  // With the focus, it would take the space bar from the story.
+  made.onmousedown = () => false;
+  return made;
+}
+
+export class RuleView {
+  #scene;
+  #run;
+  #card;
+  #hasManyLanes;
+  #opener = button("rule", word("rule"));
+  /** The line of the source that the editor wants to see, and the time at which it asked. */
+  #asked = { line: 0, now: 0 };
+  /** Whether the editor has opened the view. That is not the reader's choice, so it is not kept. */
+  #isEdited = false;
+  /** What the card was last drawn from. @type {any[]} */
+  #drawn = [];
+  /** @type {WeakMap<Happening, Reason & { row: Element } | undefined>} */
+  #reasons = new WeakMap();
+
+  /** @param {Scene} scene @param {Run} run @param {() => void} draw */
+  constructor(scene, run, draw) {
+    this.#scene = scene;
+    this.#run = run;
+    this.#hasManyLanes = hasManyLanes(scene);
+    this.#card = new RuleCard(scene, find("#rules"));
+
+    const links = [
+      ...(find("#algorithm") ? [button("algorithm", word("algorithm"))] : []),
+      button("code", word("source")),
+      button("rule", word("close")),
+    ];
+    const footer = make("p", { class: "links" }, ...links);
+    const section = make("section", { id: "rule", "aria-label": word("rule") });
+    section.append(this.#card.element, footer);
+    find(".under").before(section);
+    this.#opener.setAttribute("aria-keyshortcuts", "C");
+    find("[data-do=explore]")?.before(this.#opener);
+
+    const drawAgain = () => {
+      this.#drawn = [];
+      draw();
+    };
+    addEventListener("resize", drawAgain);
+    document.fonts.addEventListener("loadingdone", drawAgain);
+    addEventListener("showrule", (event) => {
+      const line = /** @type {CustomEvent} */ (event).detail;
+      [this.#asked, this.#isEdited] = [{ line, now: run.now }, line > 0];
+      draw();
+    });
+  }
+
+  /** Opens or closes the view. This changes the size of the picture. */
+  place() {
+    const isOpen = (showsRule() || this.#isEdited) && !document.body.matches(".cover");
+    const { classList } = find("main");
+    classList.toggle("ruled", isOpen);
+    classList.toggle("cropped", isOpen && this.#hasManyLanes && !!this.#story());
+    if (this.#opener.ariaExpanded !== `${isOpen}`) this.#opener.ariaExpanded = `${isOpen}`;
+  }
+
+  /** The event whose rule is shown. @param {Actor} [knower] */
+  event(knower) {
+    return find("main").matches(".ruled") ? this.#subject(knower) : undefined;
+  }
+
+  /** @param {Actor} [knower] the only actor whose events count */
+  draw(knower) {
+    if (!find("main").matches(".ruled")) return void (this.#drawn = []);
+    const run = this.#run;
+    if (this.#asked.now !== run.now) this.#asked.line = 0;
+    const event = this.#asked.line ? undefined : this.#subject(knower);
+    const isDone = !!event && event.at <= run.now;
+
+    const key = [event, isDone, run.without, this.#asked.line, run.beat()];
+    if (key.every((one, nth) => one === this.#drawn[nth])) return;
+    if (!this.#drawn.length) this.#chooseSize();
+    this.#drawn = key;
+
+    const trace = event && traceOf(this.#scene, event);
+    const hasBegun = run.beat() > 0 && !this.#asked.line;
+    if (event && trace) {
+      const isRefused = isRefusal(this.#scene, event);
+      this.#card.mark(event, trace, isDone, isRefused ? this.#explain(event)?.row : undefined);
+    } else this.#card.show(hasBegun ? undefined : this.#openingRule());
+    this.#fold();
+    if (find("main").matches(".cropped")) this.#crop(event);
+  }
+
+  /**
+   * Keeps the actors of an event in view, and those that the sentence names.
+   * @param {Happening} [event]
+   */
+  #crop(event = this.#eventsOfBeat().at(-1)) {
+    const [scene, run] = [this.#scene, this.#run];
+    const named = run.told()?.[2][run.beat() - 1]?.[1].map((id) => scene.actors[id]) ?? [];
+    const own = [event?.me, event?.envelope?.from, ...(event?.sent ?? []).map(({ to }) => to)];
+    cropTo(scene, [...named, ...own.flatMap((it) => it ?? [])]);
+  }
+
+  /** A long rule takes room from the picture, and then also from the text. */
+  #fold() {
+    const [card, { classList }] = [this.#card.element, find("main")];
+    foldRule(card);
+    if (!card.matches(".small")) return;
+    classList.add("wide-rule");
+    if (foldRule(card)) return;
+    classList.add("long-rule");
+    foldRule(card);
+  }
+
+  /** The story that is told, or that Next begins. */
+  #story() {
+    const run = this.#run;
+    return run.clicks.length ? run.told() : run.story();
+  }
+
+  /** The event of each of its sentences. */
+  #subjects() {
+    const [scene, run, story] = [this.#scene, this.#run, this.#story()];
+    if (!story) return [];
+    const played = run.told() ? run.played : playRun(scene, run.seed, telling(scene), 0);
+    played.advance(endOf(story, Infinity));
+    return story[2].map((beat, nth) =>
+      subjectOf(scene, beat, eventsOf(story, played, nth + 1), played.verdict?.event));
+  }
+
+  /** Tries the rule of each sentence, so that nothing moves while the story is told. */
+  #chooseSize() {
+    find("main").classList.remove("wide-rule", "long-rule");
+    for (const event of this.#subjects()) {
+      const trace = event && traceOf(this.#scene, event);
+      if (!trace) continue;
+      this.#card.mark(event, trace, true);
+      this.#fold();
+    }
+  }
+
+  /**
+   * Why the refusal has happened that the picture shows, if there is one.
+   * @type {(knower?: Actor) => Reason | undefined}
+   */
+  reason(knower) {
+    const [scene, run] = [this.#scene, this.#run];
+    const { past, flying } = run.played.at(run.now);
+    const story = run.told();
+    const beat = story?.[2][run.beat() - 1];
+    if (beat) run.played.advance(beat[0]);
+    const isCurrent = (/** @type {Happening} */ { at, sent }) =>
+      at === past[past.length - 1].at || sent.some((it) => flying.has(it));
+    const events = story ? eventsOf(story, run.played, run.beat())
+      : past.slice(-RECENT_EVENTS_MAX).filter(isCurrent);
+
+    const subject = beat && subjectOf(scene, beat, events, run.played.verdict?.event);
+    /** A story passes over refusals that its sentence is not about. @param {Happening} it */
+    const isMeant = (it) => !beat || it === subject
+      || it.sent.some((one) => one === subject?.envelope)
+      || (beat[1].includes(it.me.id) && it === events.findLast(({ me }) => me === it.me));
+    const event = events.findLast((it) => it.at <= run.now && (!knower || it.me === knower) &&
+      (isRefusal(scene, it) ? isMeant(it)
+        : beat && it === subject && isPointedlyIgnored(beat, it)));
+    return event && this.#explain(event);
+  }
+
+  /** The events of the current beat. One without any comments on the one before. */
+  #eventsOfBeat() {
+    const { played } = this.#run;
+    const story = this.#run.told();
+    for (let beat = this.#run.beat(); story && beat > 0; beat -= 1) {
+      played.advance(endOf(story, beat));
+      const events = eventsOf(story, played, beat);
+      if (events.length) return events;
+    }
+    return [];
+  }
+
+  /** @type {(knower?: Actor) => Happening | undefined} */
+  #subject(knower) {
+    const [scene, run] = [this.#scene, this.#run];
+    const isKnown = (/** @type {Happening} */ { me }) => !knower || me === knower;
+    const beat = run.told()?.[2][run.beat() - 1];
+    // A reader who stops within a sentence goes from event to event.
+    if (beat && (run.moves || run.now >= beat[0] || run.verdict())) {
+      const events = this.#eventsOfBeat().filter(isKnown);
+      return subjectOf(scene, beat, events, run.played.verdict?.event);
+    }
+
+    const { past } = run.played.at(run.now);
+    const traced = (/** @type {Happening} */ event) => isKnown(event) && !!traceOf(scene, event);
+    // What a run does by itself is too fast to follow in full.
+    const isWorthShowing = (/** @type {Happening} */ it) => !run.moves || hasVisibleEffect(it);
+    const latest = past.findLast((event) => isWorthShowing(event) && traced(event));
+    const sameMoment = past.filter(({ at, me }) => at === latest?.at && me === latest.me);
+    // What an actor then does at once is a consequence of this.
+    return sameMoment.find((event) => hasVisibleEffect(event) && traced(event)) ?? latest;
+  }
+
+  /**
+   * The rule to show before any has run: the one that the editor asks for, that lacks a line, or
+   * that runs first.
+   * @returns {Element | null | undefined}
+   */
+  #openingRule() {
+    const [scene, { without }, card] = [this.#scene, this.#run, this.#card];
+    const rules = findAll("[data-rule]", card.element);
+    const asked = rules.find(({ dataset }) => {
+      const [first, last] = dataset.source.split(" ").map(Number);
+      return first <= this.#asked.line && this.#asked.line <= last;
+    });
+    const label = oneChanged(scene, without)?.[0] ?? changedLines(scene, without)[1][0];
+    const changed = rules.find((rule) => find(`[data-line~="${label}"]`, rule))
+      ?? rules.find((rule) => find(".struck", rule));
+
+    const next = this.#subjects().find(Boolean);
+    const first = next && card.rule(next.me.role, traceOf(scene, next)?.tried[0] ?? 0);
+    const [able] = scene.actors.flatMap((me) =>
+      enabled(scene, scene.opening, me).flatMap(({ rule }) => card.rule(me.role, rule) ?? []));
+    return asked ?? changed ?? first ?? able ?? rules[0];
+  }
+
+  /** The comparison that has decided an event. @param {Happening} event */
+  #explain(event) {
+    if (!this.#reasons.has(event)) this.#reasons.set(event, this.#findReason(event));
+    return this.#reasons.get(event);
+  }
+
+  /** @param {Happening} event */
+  #findReason(event) {
+    const trace = traceOf(this.#scene, event);
+    const line = trace && decidingLine(trace);
+    const nth = line?.marks.findLastIndex((it) => it?.compared && it.holds === line.holds) ?? -1;
+    const { compared, registers = [] } = line?.marks[nth] ?? {};
+    const rows = line ? this.#card.rows(event.me.role, line) : [];
+    if (!compared || !rows[nth]) return undefined;
+
+    const [left, written, right] = compared;
+    const { of = "|" } = rows[nth].dataset;
+    // After `a > b or a = b`, it says more that a is less than that they differ.
+    const isOrder = /[≤≥]/.test(written) || (written === "≠" && rows[nth - 1]?.dataset.of === of);
+    const isNumeric = isOrder && typeof left === "number" && typeof right === "number";
+    const sign = isNumeric ? "<=>"[Math.sign(left - right) + 1] : written;
+    const [one, other] = of.split("|").map((name, side) =>
+      `${name} ${abbreviate([left, right][side])}`.trim());
+    return { event, registers, parts: [one, `${sign} ${other}`], row: rows[nth] };
+  }
+}

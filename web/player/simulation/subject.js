@@ -1,0 +1,71 @@
+/**
+ * Chooses the event whose rule is worth showing, like crates/generator/src/rules/view.rs, and finds
+ * the comparison for which an actor has refused a message.
+ *
+ * @import { Beat, Happening, Scene } from "../types.js"
+ * @import { Line, Trace } from "./trace.js"
+ */
+import { same } from "./evaluate.js";
+import { traceOf } from "./trace.js";
+
+/** @type {(event: Happening, register: number) => boolean} */
+const changes = ({ me, before, world }, register) =>
+  !same(before.actors[me.id].registers[register], world.actors[me.id].registers[register]);
+
+/** @param {Happening} event */
+export const hasVisibleEffect = (event) =>
+  event.sent.length > 0 || event.me.registers.some(({ shown }, at) => shown && changes(event, at));
+
+/** Whether its `until` names an event. @type {(beat: Beat, event: Happening) => boolean} */
+const isNamed = ([, , until], { me, envelope, rule = -1 }) =>
+  until.some(([what, who, about, from]) => what !== "holds" && who.includes(me.id) &&
+    (what === "does"
+      ? me.rules[rule]?.trigger.Action?.name === about
+      : envelope?.name === about && [null, envelope?.from.id].includes(from)));
+
+/**
+ * The event that a beat is about: the one that leads to the verdict, or that `until` or `do` names.
+ * Then one counts whose actor stands out, and then one that can be seen. Of equals, the last wins.
+ * @type {(scene: Scene, beat: Beat, events: Happening[], decisive?: Happening)
+ *   => Happening | undefined}
+ */
+export function subjectOf(scene, beat, events, decisive) {
+  const traced = events.filter((event) => traceOf(scene, event));
+  const clicks = ["do", "handle", scene.drive === "network" && "deliver"];
+  const first = !beat[2].length && traced.find(({ what }) => clicks.includes(what));
+  const weights = traced.map((event) => [
+    event === decisive, event === first || isNamed(beat, event), beat[1].includes(event.me.id),
+    hasVisibleEffect(event),
+  ].reduce((weight, holds) => 2 * weight + Number(holds), 0));
+  return traced[weights.lastIndexOf(Math.max(...weights))];
+}
+
+/**
+ * Whether an actor answers a message with a refusal, or says that it refuses.
+ * @type {(scene: Scene, event: Happening) => boolean}
+ */
+export function isRefusal(scene, event) {
+  const { envelope, sent, said } = event;
+  if (!envelope || event.what === "duplicate") return false;
+  if (sent.some(({ name }) => scene.refusals?.includes(name))) return true;
+  // One that merely learns of a refusal says ✕, too.
+  return said[0] === "✕" && (sent.length > 0 || Number(traceOf(scene, event)?.tried.length) > 1);
+}
+
+/** Whether a beat points out a message that has no effect. @type {typeof isNamed} */
+export const isPointedlyIgnored = (beat, event) =>
+  !!event.envelope && !event.sent.length && !event.me.registers.some((_, at) => changes(event, at))
+    && (isNamed(beat, event) || beat[1].includes(event.me.id));
+
+/**
+ * The condition that has decided which way a rule went. A rule that failed at a later guard was the
+ * one for this case, so that guard counts most.
+ * @type {(trace: Trace) => Line | undefined}
+ */
+export function decidingLine({ lines, ran }) {
+  const conditions = lines.filter(({ marks }) => marks.some((it) => it?.compared));
+  const failed = conditions.filter(({ isGuard, holds }) => isGuard && !holds);
+  const isLater = (/** @type {Line} */ line) => lines.find((it) => it.rule === line.rule) !== line;
+  return failed.findLast(isLater) ?? conditions.findLast(({ rule }) => rule === ran)
+    ?? failed.at(-1);
+}
