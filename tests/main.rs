@@ -27,6 +27,7 @@ mod differential;
 mod docs;
 mod edit;
 mod edit_cells;
+mod edit_protocols;
 mod edit_scenes;
 mod edit_server;
 mod editor;

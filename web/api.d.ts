@@ -60,7 +60,7 @@ data: string, };
 /**
  * Where the scene of a slide comes from.
  */
-export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "nowhere" };
+export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "nowhere" };
 
 /**
  * A request to change the list of slides.
@@ -219,6 +219,15 @@ export type ConditionPurpose = "never" | "possible" | "goal" | "game" | "answer"
 export type Control = { "kind": "text", example: string, options: Array<string>, } | { "kind": "lines", example: string, } | { "kind": "number" } | { "kind": "numbers" } | { "kind": "flag" } | { "kind": "choice", options: Array<string>, } | { "kind": "toggles", options: Array<string>, } | { "kind": "fields", fields: Array<[string, Control]>, } | { "kind": "entries", example: string, value: Control, } | { "kind": "items", fields: Array<[string, Control]>, };
 
 /**
+ * A request to delete a protocol and its scenes. Their slides keep their texts.
+ */
+export type DeleteProtocolRequest = {
+/**
+ * Its name.
+ */
+protocol: string, };
+
+/**
  * The reason why a request has failed. The deck is unchanged.
  */
 export type EditError = { "kind": "conflict",
@@ -255,7 +264,7 @@ remove?: Array<Array<string>>,
 /**
  * The scenes whose stories are still true after an edit, although it alters their `changes`.
  */
-accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, });
+accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, });
 
 /**
  * The errors of a build as text, for display on a page.
@@ -347,6 +356,19 @@ undo: string | null,
  * The label of the edit that can be redone.
  */
 redo: string | null, };
+
+/**
+ * A request to leave a line out. A slide that tells a story of its own is copied first.
+ */
+export type LeaveOutRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The number of the line in the protocol, from 1.
+ */
+line: number, };
 
 /**
  * A request from the welcome page.
@@ -575,6 +597,10 @@ row: number | null,
  */
 setting: Array<string>,
 /**
+ * In a story, the position of the sentence, from 0.
+ */
+sentence: number | null,
+/**
  * Whether it is about the `changes` of a sentence, so that accepting the story solves it.
  */
 can_accept: boolean,
@@ -631,6 +657,19 @@ n_clicks?: number,
 say: string, };
 
 /**
+ * A request to give a protocol another name. Its scenes keep theirs, and so do their pages.
+ */
+export type RenameProtocolRequest = {
+/**
+ * Its name.
+ */
+protocol: string,
+/**
+ * Its new name, as the author has typed it.
+ */
+name: string, };
+
+/**
  * A request to rename a role in its protocol, and wherever the deck names it.
  */
 export type RenameRoleRequest = {
@@ -663,7 +702,7 @@ candidates: Array<string>, };
 /**
  * A request from the editor. A `page` is a path such as `intro.html` or `de/intro.html`.
  */
-export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, };
+export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, };
 
 /**
  * The response to a request from the editor.
@@ -684,7 +723,7 @@ conditions: Array<Condition>, } | { "type": "shortest_path",
 /**
  * Empty if the search has found no run.
  */
-steps: Array<PathStep>, } | { "type": "form", keys: Array<FormKey>, exercise: ExerciseChoices, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "image",
+steps: Array<PathStep>, } | { "type": "violation", outcome: ViolationSearch, } | { "type": "form", keys: Array<FormKey>, exercise: ExerciseChoices, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "image",
 /**
  * A data URL, if the deck has the image.
  */
@@ -718,6 +757,10 @@ name: string,
  * The value of the key `for`.
  */
 members: string,
+/**
+ * Whether the scene has more than one of them.
+ */
+has_several: boolean,
 /**
  * Conditions for the key `can`.
  */
@@ -1149,3 +1192,36 @@ beat: number | null, };
  * The place where a text is stored. Offsets count the bytes of the decoded text.
  */
 export type TextLocation = { "in": "cell", file: string, row: number, column: string, } | { "in": "string", file: string, offset: number, twins: number, } | { "in": "identifier", file: string, offset: number, } | { "in": "role", role: string, } | { "in": "actor", role: string, number: number, } | { "in": "translation", language: string, original: string, };
+
+/**
+ * The result of the search.
+ */
+export type ViolationSearch = { "is": "broken",
+/**
+ * The value of `find` that shows the run.
+ */
+claim: string,
+/**
+ * What goes wrong, as it continues a sentence.
+ */
+what: string,
+/**
+ * The value of `faults` that the run needs, if the scene has too few.
+ */
+faults: Array<string> | null, } | { "is": "failed",
+/**
+ * The reason.
+ */
+why: string, } | { "is": "unbroken",
+/**
+ * How many states or runs were tried.
+ */
+count: number,
+/**
+ * Whether they are random runs.
+ */
+is_random: boolean,
+/**
+ * Whether they are all states.
+ */
+is_complete: boolean, } | { "is": "no_claims" };

@@ -446,3 +446,60 @@ pub async fn refused_exercise_changes_nothing(browser: &mut Browser) {
     editor.click_control("Cancel").await;
     close_editor(editor, &watched).await;
 }
+
+/// Leaving out a line says at once what breaks, and one more click shows it.
+pub async fn line_is_left_out_and_its_run_shown(browser: &mut Browser) {
+    let protocol = "role lamp\n    light = 0  \"light\"\n    action raise by hand\n        \
+        when light < 3\n        when light < 1\n        light = light + 1\n\n\
+        invariant dim\n    all l in lamps: l.light < 2\n    say \"A lamp is too bright.\"\n";
+    let scene = "[scene.one]\nprotocol = 'ask'\ncast = { lamp = 1 }\n";
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = 'A deck'\n"),
+        ("slides.tsv", "scene\ttitle\tsubtitle\n\tA\tB\none\tC\tD\n"),
+        ("scenes.toml", scene),
+        (PROTOCOL_FILE, protocol),
+    ]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.click_control("Protocol").await;
+    go_to_line(editor, protocol, "light < 3").await;
+    editor.click_control("Leave this line out").await;
+    editor
+        .wait_for_text(".left-out", "Nothing breaks, in 2 states.")
+        .await;
+    editor.click_control("Put it back").await;
+
+    go_to_line(editor, protocol, "light < 1").await;
+    editor.click_control("Leave this line out").await;
+    let verdict = "Without this line, a lamp is too bright.";
+    editor.wait_for_text(".left-out", verdict).await;
+    editor.click_control("Show this run?").await;
+    assert_saved(editor, &watched, "scenes.toml", "find = \"dim\"").await;
+    editor
+        .wait_for_slide_text("#told", "changes light from 1 to 2")
+        .await;
+    editor.wait_for_slide_text("#rule .struck", "light").await;
+    close_editor(editor, &watched).await;
+}
+
+pub async fn protocol_is_renamed_and_deleted(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 2).await;
+    let menu = "[title='Rename or delete the protocol']";
+    editor.click_control("Protocol").await;
+    editor.click_on(menu).await;
+    editor.click_control("Rename…").await;
+    editor.type_text("Fruit shop\n").await;
+    assert_saved(editor, &watched, "scenes.toml", "\"fruit-shop\"").await;
+    assert_eq!(watched.read_file("protocols/fruit-shop.protocol"), PROTOCOL);
+
+    editor.click_on(menu).await;
+    editor.click_control("Delete").await;
+    editor.wait_for_text(".toasts", "on 2 slides").await;
+    assert!(
+        !read_saved(editor, &watched, "scenes.toml")
+            .await
+            .contains("[scene.")
+    );
+    assert!(watched.read_file("slides.tsv").contains("Speak slowly."));
+    close_editor(editor, &watched).await;
+}

@@ -279,3 +279,28 @@ pub async fn words_of_an_animation_are_edited_in_place(browser: &mut Browser) {
     );
     close_editor(editor, &watched).await;
 }
+
+/// Shift selects a range. Moving or deleting it is one step of Undo.
+pub async fn several_slides_are_moved_and_deleted(browser: &mut Browser) {
+    let slides = ["A", "B", "C", "D"].map(|it| (it, "Text"));
+    let watched = watch_text_deck(&slides);
+    let editor = open_editor(browser, &watched, 2).await;
+    let titles = async || {
+        let table = read_saved(editor, &watched, "slides.tsv").await;
+        let rows = table.lines().skip(2);
+        rows.filter_map(|it| it.split('\t').nth(2))
+            .collect::<String>()
+    };
+    editor.select_slide(2).await;
+    for (keys, expected) in [
+        ("Shift+Down Ctrl+Down", "CABD"),
+        ("Delete", "CD"),
+        ("Ctrl+z", "CABD"),
+        ("Ctrl+z", "ABCD"),
+    ] {
+        editor.press(keys).await;
+        assert_eq!(titles().await, expected, "{keys}");
+    }
+    assert_eq!(watched.read_file("slides.tsv"), make_table(&slides));
+    close_editor(editor, &watched).await;
+}

@@ -156,7 +156,7 @@ pub async fn keyboard_alone_makes_a_slide(browser: &mut Browser) {
     editor.wait_for_text(CODE, "role client").await;
     move_focus(editor, "F6", "Protocol").await;
     move_focus(editor, "Tab", "Language reference").await;
-    editor.press("Tab").await;
+    editor.press("Tab Tab").await;
     editor.wait_for_focus(CODE).await;
     editor.press("Escape Shift+Tab").await;
     move_focus(editor, "Shift+Tab", "Protocol").await;

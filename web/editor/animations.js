@@ -6,7 +6,8 @@
  */
 import { make } from "../make.js";
 import { shape } from "../player/draw/shape.js";
-import { button, hint, labelled, openDialog, plainText, section } from "./widgets.js";
+import { makeProtocolMenu } from "./protocols.js";
+import { button, hint, labelled, openDialog, plainText, section, toast } from "./widgets.js";
 
 /**
  * The starters of `crates/workspace/src/edit/animation.rs`, each with the points and lines of its
@@ -93,6 +94,15 @@ async function add(editor, animation, tab) {
   if (await editor.deck.edit(() => ({ do: "set_animation", ...animation }))) editor.open(tab);
 }
 
+/** Adds a slide with the figure of the protocol that is at hand. @param {Editor} editor */
+export function addFigure(editor) {
+  const { deck, canvas } = editor;
+  const name = deck.slide?.protocol ?? deck.outline?.protocols[0];
+  if (!name) return toast("First add an animation. Its rules can then be shown as a figure.");
+  canvas.addSlide();
+  add(editor, { from: "algorithm", name }, "Picture");
+}
+
 /** @param {Editor} editor */
 function openAnimations(editor) {
   const { deck } = editor;
@@ -110,8 +120,17 @@ function openAnimations(editor) {
       drawIcon(points, lines),
     ),
   );
-  const own = (deck.outline?.protocols ?? []).map((name) =>
-    card(name, "a protocol of this lesson", choose({ from: "protocol", name }, "Story")),
+  const protocols = deck.outline?.protocols ?? [];
+  const own = protocols.map((name) =>
+    make(
+      "div",
+      { class: "own-protocol" },
+      card(name, "a protocol of this lesson", choose({ from: "protocol", name }, "Story")),
+      makeProtocolMenu(editor, () => name, () => dialog.close()),
+    ),
+  );
+  const figures = protocols.map((name) =>
+    card(`Rules of ${name}`, "as a figure", choose({ from: "algorithm", name }, "Picture")),
   );
   const fromLesson = () => {
     dialog.close();
@@ -129,6 +148,7 @@ function openAnimations(editor) {
       { class: "cards" },
       ...own,
       card("From a lesson…", "with its story", fromLesson),
+      ...figures,
       card("A still picture", "without a protocol", choose({ from: "still" }, "Picture")),
     ),
   );

@@ -19,7 +19,9 @@ import {
 import { indentUnit } from "@codemirror/language";
 import { linter, lintKeymap } from "@codemirror/lint";
 import { EditorState, StateEffect, StateField, Transaction } from "@codemirror/state";
-import { Decoration, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
+import {
+  Decoration, EditorView, highlightActiveLine, keymap, lineNumbers, scrollPastEnd,
+} from "@codemirror/view";
 
 /**
  * Sends a query about a text to `crates/workspace/src/ide/code.rs`. If it fails, the response has
@@ -61,6 +63,16 @@ function colours(ask) {
   });
   return { extension: [field, listener], colour };
 }
+
+/** @type {import("@codemirror/state").StateEffectType<DecorationSet>} */
+const setStruck = StateEffect.define();
+/** The parts of the text that the slide leaves out. @type {StateField<DecorationSet>} */
+const struck = StateField.define({
+  create: () => Decoration.none,
+  update: (marks, { changes, effects }) =>
+    effects.find((one) => one.is(setStruck))?.value ?? marks.map(changes),
+  provide: (marks) => EditorView.decorations.from(marks),
+});
 
 /** Completes names and keywords. @type {(ask: Ask) => Extension} */
 const completion = (ask) =>
@@ -149,6 +161,17 @@ function bindKeys(revert) {
   return keymap.of([...keys, ...completionKeymap, ...lintKeymap, ...defaultKeymap]);
 }
 
+/** @type {() => Extension} */
+const basics = () => [
+  lineNumbers(),
+  // Otherwise, the text would move whenever the list of errors below it gets shorter.
+  scrollPastEnd(),
+  history(),
+  highlightActiveLine(),
+  indentUnit.of(INDENT),
+  EditorView.lineWrapping,
+];
+
 /**
  * Opens an editor.
  * @param {HTMLElement} parent
@@ -156,11 +179,14 @@ function bindKeys(revert) {
  * @param {object} host
  * @param {Ask} host.ask
  * @param {(text: string) => void} host.onChange
+ * @param {() => void} host.onMove called when the cursor has moved
  * @param {(way: "undo" | "redo") => unknown} host.revert called when its own history is used up
  */
-export function openCode(parent, text, { ask, onChange, revert }) {
+export function openCode(parent, text, { ask, onChange, onMove, revert }) {
   const { extension, colour } = colours(ask);
-  const listener = EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+  const listener = EditorView.updateListener.of((update) => {
+    const { docChanged, selectionSet, state, transactions } = update;
+    if (selectionSet) onMove();
     const isOwn = transactions.some((it) => !it.annotation(Transaction.remote));
     if (docChanged && isOwn) onChange(`${state.doc}`);
   });
@@ -169,14 +195,11 @@ export function openCode(parent, text, { ask, onChange, revert }) {
     parent,
     doc: text,
     extensions: [
-      lineNumbers(),
-      history(),
-      highlightActiveLine(),
-      indentUnit.of(INDENT),
-      EditorView.lineWrapping,
+      basics(),
       completion(ask),
       mistakes(ask),
       extension,
+      struck,
       listener,
       outdenting,
       EditorView.contentAttributes.of({ tabindex: "0", "aria-label": LABEL }),
@@ -190,9 +213,8 @@ export function openCode(parent, text, { ask, onChange, revert }) {
   );
   observer.observe(parent);
 
-  const currentLine = () => view.state.doc.lineAt(view.state.selection.main.head);
+  let struckParts = "";
   return {
-    text: () => `${view.state.doc}`,
     /** Shows a text that has changed elsewhere. It can be undone. @param {string} insert */
     setText(insert) {
       const old = `${view.state.doc}`;
@@ -201,11 +223,14 @@ export function openCode(parent, text, { ask, onChange, revert }) {
       const changes = { from, to: old.length, insert: insert.slice(from) };
       view.dispatch({ changes, annotations: Transaction.remote.of(true) });
     },
-    currentLine: () => currentLine().text,
-    /** @param {string} insert */
-    setCurrentLine(insert) {
-      const { from, to } = currentLine();
-      view.dispatch({ changes: { from, to, insert } });
+    currentLine: () => view.state.doc.lineAt(view.state.selection.main.head),
+    /** Strikes these parts through. @param {{ from: number, to: number }[]} parts */
+    strike(parts) {
+      if (struckParts === (struckParts = JSON.stringify(parts))) return;
+      const marks = parts
+        .filter(({ from, to }) => from < to && to <= view.state.doc.length)
+        .map(({ from, to }) => Decoration.mark({ class: "struck" }).range(from, to));
+      view.dispatch({ effects: setStruck.of(Decoration.set(marks)) });
     },
     /** @param {number} number */
     goToLine(number) {

@@ -219,9 +219,10 @@ export class Deck extends EventTarget {
   /**
    * Moves a slide. Its new index is calculated when its turn has come, because the edits before it
    * may have moved it, or the others.
-   * @type {(key: number, place: (from: number, others: Slide[]) => number) => Promise<boolean>}
+   * @type {(key: number, place: (from: number, others: Slide[]) => number, group?: string)
+   *   => Promise<boolean>}
    */
-  moveSlide(key, place) {
+  moveSlide(key, place, group) {
     return this.edit(
       (slide) => {
         const slides = this.slides.filter((other) => !this.#pending.has(other));
@@ -230,7 +231,7 @@ export class Deck extends EventTarget {
         if (to === from || !slides[to]) return undefined;
         return { do: "change_slide", row: slide.row, name: slide.name, action: { move: to } };
       },
-      { key },
+      { key, group },
     );
   }
 

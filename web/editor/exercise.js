@@ -37,6 +37,16 @@ const NO_CHOICES = { roles: [], actions: [] };
 const inWords = (name) => name.replaceAll("_", " ");
 
 /**
+ * The sentence that follows the question, because students cannot answer without knowing it.
+ * @param {Record<string, string>} form
+ */
+function assumptionOf({ kind, stopped, tells }) {
+  const actions = kind === "can" && tells ? stopped.split(" ").filter(Boolean) : [];
+  const names = new Intl.ListFormat("en", { type: "disjunction" }).format(actions.map(inWords));
+  return names && `Assume no further ${names}.`;
+}
+
+/**
  * Turns a scene into an exercise, in one step that can be undone. A slide that already tells
  * something is copied first.
  * @type {(editor: Editor, form: Record<string, string>) => Promise<boolean>}
@@ -47,12 +57,12 @@ async function createExercise(editor, form) {
   const { actions } = deck.current?.exercise ?? NO_CHOICES;
   const stopped = form.kind === "can" ? form.stopped.split(" ").filter(Boolean) : [];
   const allowed = actions.map(([name]) => name).filter((name) => !stopped.includes(name));
-  // Students cannot answer without knowing this.
-  const names = new Intl.ListFormat("en", { type: "disjunction" }).format(stopped.map(inWords));
   const entries = [
-    ["ask", stopped.length ? `${form.question} Assume no further ${names}.` : form.question],
+    ["ask", `${form.question} ${assumptionOf(form)}`.trim()],
     form.kind === "occur" ? ["change", form.change] : ["for", form.for],
     [form.kind, form.typed],
+    // It is pointless to ask for whom something can become true if it is so for all.
+    ["given", form.kind === "can" && `${form.for ? `some ${form.for}: ` : ""}not (${form.typed})`],
     ["steps", Number(form.steps)],
     ["after", stopped.length ? allowed : null],
   ].filter(([, value]) => value);
@@ -76,11 +86,13 @@ async function createExercise(editor, form) {
   // The slide's question and its answer, the headline, were about the story. So was the caption of
   // a copy, which would end up on exam sheets.
   const { cells } = deck.find(options.key) ?? {};
-  const outdated = cells?.question ? ["question", "headline"] : [];
-  if (replaced.length) outdated.push("subtitle");
-  for (const column of isDone ? outdated : []) {
-    const before = cells?.[column];
-    if (before) await deck.edit(() => ({ do: "set_cell", column, before, text: "" }), options);
+  const texts = {
+    ...(cells?.question && { question: "", headline: "" }),
+    ...(replaced.length && { title: "Exercise", headline: "", subtitle: "" }),
+  };
+  for (const [column, text] of isDone ? Object.entries(texts) : []) {
+    const before = cells?.[column] ?? "";
+    if (before !== text) await deck.edit(() => ({ do: "set_cell", column, before, text }), options);
   }
   return isDone;
 }
@@ -148,9 +160,20 @@ function drawDetails(editor, form, set, typed) {
     toggle("checkbox", inWords(name), form.stopped.split(" ").includes(name), (isOn) => {
       const others = form.stopped.split(" ").filter((it) => it && it !== name);
       set("stopped")([...others, ...(isOn ? [name] : [])].join(" "));
+      quoteAssumption();
     }));
+  const assumption = make("span", {});
+  const quoteAssumption = () => {
+    const text = assumptionOf({ ...form, tells: "yes" });
+    assumption.textContent = `End the question with “${text}”`;
+    tells.style.display = text ? "" : "none";
+  };
+  const tells =
+    toggle("checkbox", assumption, !!form.tells, (isOn) => set("tells")(isOn ? "yes" : ""));
+  quoteAssumption();
   const legend = make("legend", {}, "After the question, these no longer happen");
-  const limits = kind === "can" && stops.length ? [make("fieldset", {}, legend, ...stops)] : [];
+  const limits =
+    kind === "can" && stops.length ? [make("fieldset", {}, legend, ...stops), tells] : [];
   return [labelled("Ask about each", each), ...asked, ...limits];
 }
 
@@ -161,8 +184,9 @@ export function startExercise(editor, finish) {
   const { roles, actions } = deck.current?.exercise ?? NO_CHOICES;
   // While new requests can still be made, almost anything can happen in the end.
   const requests = actions.flatMap(([name, isByHand]) => (isByHand ? name : []));
-  const role = roles.findLast(({ conditions }) => conditions.length) ?? roles.at(-1);
-  const blank = { kind: "can", steps: "6", for: role?.members ?? "" };
+  const askable = roles.filter(({ conditions }) => conditions.length);
+  const role = askable.findLast((it) => it.has_several) ?? askable.at(-1) ?? roles.at(-1);
+  const blank = { kind: "can", steps: "6", tells: "yes", for: role?.members ?? "" };
   /** @type {Record<string, string>} */
   const form = { ...blank, stopped: requests.join(" "), ...JSON.parse(drafts.read(target) || "0") };
   // A draft may name a role that the slide no longer has.

@@ -59,9 +59,12 @@ async function addImages(editor, files) {
   /** @param {string} file @param {string} description */
   const insert = (file, description) => {
     const shown = canvas.text.target();
-    if (shown?.kind === "cell" && shown.slide === key)
+    const isAlone = !drafts.read(target).trim();
+    // An open field would cover a part of the image with a small copy of it.
+    if (isAlone) canvas.text.field.element.blur();
+    if (!isAlone && shown?.kind === "cell" && shown.slide === key) {
       canvas.text.field.insertImage(file, description);
-    else drafts.write(target, `${drafts.read(target)}\n\n![${description}](${file})`.trimStart());
+    } else drafts.write(target, `${drafts.read(target)}\n\n![${description}](${file})`.trimStart());
   };
 
   for (const file of files) {

@@ -20,6 +20,7 @@ import { makeProblemList, startProblems } from "./problems.js";
 import { makeStrip } from "./strip.js";
 import textStyle from "./text/text.css";
 import { makeToolbar } from "./toolbar.js";
+import { Selection } from "./selection.js";
 import { hint } from "./widgets.js";
 
 /** The address names the slide: `#intro.html`, or `#de/intro.html` in a translation. */
@@ -44,6 +45,7 @@ async function start() {
     inputs,
     frame,
     canvas,
+    selection: new Selection(deck, drafts),
     open: (tab, view) => panel.open(tab, view),
   };
   const panel = new Panel(editor);

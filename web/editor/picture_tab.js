@@ -83,22 +83,16 @@ function drawForm(editor, form, view, choose) {
   /** @param {string[]} names */
   const controls = (...names) => take(names).map((key) => makeKeyControl(editor, key));
 
-  const roles = [...new Set(form.flatMap(({ path }) => (path[0] === "role" ? path[1] : [])))];
-  const looks = roles.map((role) =>
-    fold(
-      `Name and look of “${role}”`,
-      ...(protocol ? [makeRenamer(editor, protocol, role)] : []),
-      ...form
-        .filter(({ path }) => path[0] === "role" && path[1] === role)
-        .map((key) => makeKeyControl(editor, key)),
-    ),
-  );
+  if (form.some(({ path }) => path[2] === "rules")) {
+    return [section("Figure", ...controls("rules"), ...controls("bookkeeping"))];
+  }
+
   const views = protocol ? VIEWS : VIEWS.filter(([name]) => !name || name === "cards");
   const diagram = take(VIEW_KEYS).filter(({ path }) => path[2] === view);
   const values = form.filter(({ path }) => path[0] === "value");
 
   return [
-    section("Who takes part", ...controls("cast"), ...looks),
+    section("Who takes part", ...controls("cast"), ...drawLooks(editor, form)),
     protocol
       ? section("What can happen", ...controls("drive"), ...controls("faults"))
       : section("What the picture shows", ...controls(...STILL_KEYS)),
@@ -106,6 +100,7 @@ function drawForm(editor, form, view, choose) {
       "View",
       labelled("Kind of picture", select(views, view, choose)),
       ...diagram.map((key) => makeKeyControl(editor, key)),
+      ...controls("code"),
     ),
     ...(protocol
       ? [
@@ -136,6 +131,21 @@ function drawForm(editor, form, view, choose) {
         .map((key) => makeKeyControl(editor, key)),
     ),
   ];
+}
+
+/** @type {(editor: Editor, form: Parameters<typeof drawForm>[1]) => HTMLElement[]} */
+function drawLooks(editor, form) {
+  const { protocol } = editor.deck.slide ?? {};
+  const roles = [...new Set(form.flatMap(({ path }) => (path[0] === "role" ? path[1] : [])))];
+  return roles.map((role) =>
+    fold(
+      `Name and look of “${role}”`,
+      ...(protocol ? [makeRenamer(editor, protocol, role)] : []),
+      ...form
+        .filter(({ path }) => path[0] === "role" && path[1] === role)
+        .map((key) => makeKeyControl(editor, key)),
+    ),
+  );
 }
 
 /** @type {(editor: Editor, protocol: string, role: string) => HTMLElement} */

@@ -18,6 +18,7 @@
  * @property {[label: string, run: () => unknown][]} fixes
  */
 import { make } from "../make.js";
+import { stored } from "../stored.js";
 import { joinRepairs, protocolFile } from "./deck.js";
 import { IN_STUDIO } from "./server.js";
 import { nameOf } from "./strip.js";
@@ -40,6 +41,23 @@ const KEY_NAMES = {
 /** A scene cannot do without these. */
 const NEEDED_KEYS = ["cast", "protocol"];
 
+/** The hints that the author has dismissed in this browser, one on each line. */
+let dismissed = stored("synod-dismissed-hints", undefined, "localStorage") ?? "";
+
+/** Lines move while a lesson is edited, so they do not identify a hint. @param {Problem} hint */
+const idOfHint = ({ file, setting, message }) => JSON.stringify([file, setting, message]);
+
+/** @type {(editor: Editor, hint: Problem) => void} */
+function dismiss({ deck }, hint) {
+  dismissed += `${idOfHint(hint)}\n`;
+  stored("synod-dismissed-hints", dismissed, "localStorage");
+  deck.changed();
+}
+
+/** The errors of the last build, and its hints that are not dismissed. @param {Editor} editor */
+export const listBuildProblems = ({ deck }) =>
+  (deck.status?.problems ?? []).filter((it) => !it.is_warning || !dismissed.includes(idOfHint(it)));
+
 /** @type {(editor: Editor) => Entry[]} */
 export function listProblems(editor) {
   const { deck, drafts } = editor;
@@ -59,7 +77,7 @@ export function listProblems(editor) {
   }
   if (failure) {
     /** @type {Entry["fixes"][0]} */
-    const dismiss = [
+    const neverMind = [
       "Never mind",
       () => {
         deck.failure = undefined;
@@ -74,11 +92,13 @@ export function listProblems(editor) {
         ...entry,
         from: deck.selected,
         note: "Nothing was changed.",
-        fixes: [...entry.fixes, dismiss],
+        fixes: [...entry.fixes, neverMind],
       })),
     );
   }
-  const settled = drafts.all.filter(({ typedAt }) => Date.now() - typedAt >= QUIET_MS);
+  // The code would jump if its errors went away at each key.
+  const settled = drafts.all.filter(({ target, typedAt }) =>
+    target.kind === "file" || Date.now() - typedAt >= QUIET_MS);
   entries.push(...settled.flatMap((draft) => describeDraft(editor, draft)));
 
   /** @param {Repair} repair */
@@ -88,7 +108,7 @@ export function listProblems(editor) {
         ? { do: "accept_story", scene }
         : { do: "set_keys", keys: remove.map((it) => [it, null]) },
     );
-  const built = distinct(deck.status?.problems ?? []);
+  const built = distinct(listBuildProblems(editor));
   return [...entries, ...built.map((it) => describe(editor, it, repair))];
 }
 
@@ -286,6 +306,7 @@ function describe(editor, problem, repair) {
       },
     ]);
   }
+  if (problem.is_warning) fixes.push(["Dismiss", () => dismiss(editor, problem)]);
 
   const isBroken = key === "story" && !problem.is_warning && !problem.can_accept;
   const message = `${isBroken ? "The story does not fit: " : ""}${problem.message}`;

@@ -4,11 +4,18 @@
  * @import { CodeEditor } from "./code.js"
  * @import { Tab } from "./panel.js"
  * @import { Editor } from "./types.js"
+ *
+ * @typedef {{ file: string, text: string, code?: CodeEditor }} Shown the open editor, with the text
+ *   that it was last given
  */
 import { make } from "../make.js";
 import { offerAnimation } from "./animations.js";
 import { protocolFile } from "./deck.js";
+import {
+  findLeftOut, labelOf, labelsLeftOut, leaveOut, makeLeftOutBox, putBack,
+} from "./leave_out.js";
 import { makeProblemList } from "./problems.js";
+import { makeProtocolMenu } from "./protocols.js";
 import { SERVER } from "./server.js";
 import { button, hint, redrawer, toast } from "./widgets.js";
 
@@ -21,42 +28,29 @@ export function makeProtocolTab(editor) {
   const offer = make("div", {});
   const redrawOffer = redrawer(offer);
 
-  /** The open editor, with the text that it was last given. */
-  let shown =
-    /** @type {{ file: string, text: string, code?: CodeEditor } | undefined} */ (undefined);
+  let shown = /** @type {Shown | undefined} */ (undefined);
   let line = 0;
+  /** The slide and the labels that it lacked when the tab was last drawn. */
+  let struck = "";
 
-  const leaveOut = button(
-    "Leave this line out",
-    () => shown?.code && leaveLineOut(editor, shown.code),
-    {
-      class: "outlined",
-      title: "Only this slide then plays the protocol without the line at the cursor",
-    },
-  );
+  const leftOut = makeLeftOutBox(editor);
+  const { toggle, followCursor, showRule } = makeLineTools(editor, () => shown, box);
+  const menu = makeProtocolMenu(editor, () => `${deck.slide?.protocol}`);
   const work = make(
     "div",
     { class: "protocol" },
-    make("div", { class: "actions" }, about, leaveOut, reference.button),
+    make("div", { class: "actions" }, about, toggle, reference.button, menu),
+    leftOut.element,
     box,
     makeProblems(editor, () => shown?.file),
   );
 
   /** @param {string} file */
-  const open = async (file) => {
+  const open = (file) => {
     shown?.code?.close();
-    const target = /** @type {const} */ ({ kind: "file", file });
-    const opened = (shown = /** @type {NonNullable<typeof shown>} */ ({ file, text: "" }));
-    const { openCode } = await loadCodeEditor();
-    if (shown !== opened) return;
-    if (!openCode) return toast("The protocol editor could not be loaded. Reload this page.");
-    opened.code = openCode(box, (opened.text = drafts.read(target)), {
-      ask: async (query, text) =>
-        (await deck.ask({ do: "code", file, text: `${text}`, query })).result ?? {},
-      onChange: (text) => drafts.write(target, (opened.text = text)),
-      revert: (way) => deck.revert(way),
-    });
-    deck.changed();
+    const opened = (shown = { file, text: "" });
+    const isWanted = () => shown === opened;
+    return openFile(editor, opened, box, { onMove: followCursor, isWanted });
   };
 
   const draw = () => {
@@ -69,17 +63,84 @@ export function makeProtocolTab(editor) {
 
     about.textContent = describeUse(editor);
     const text = drafts.read({ kind: "file", file });
+    leftOut.draw(`${deck.files.get(file)}`);
     if (!shown.code) return;
     if (text !== shown.text) shown.code.setText((shown.text = text));
     if (line) shown.code.goToLine(line);
     line = 0;
+    const labels = labelsLeftOut(editor);
+    shown.code.strike(findLeftOut(text, labels));
+    if (`${[deck.selected, labels]}` === struck) return;
+    struck = `${[deck.selected, labels]}`;
+    followCursor();
   };
   return {
     element: make("div", {}, offer, work),
     draw,
     open: (view) => (line = Number(view)),
-    close: reference.close,
+    close() {
+      reference.close();
+      showRule(0);
+    },
   };
+}
+
+/**
+ * Makes the button that leaves out the line at the cursor, and shows its rule on the slide.
+ * @param {Editor} editor
+ * @param {() => Shown | undefined} getShown
+ * @param {HTMLElement} box
+ */
+function makeLineTools(editor, getShown, box) {
+  const lineAtCursor = () => getShown()?.code?.currentLine();
+  /** The label of that line, if the slide lacks it. */
+  const labelAtCursor = () =>
+    labelsLeftOut(editor).find((it) => it === labelOf(lineAtCursor()?.text ?? ""));
+  const toggleLine = () => {
+    const [label, line] = [labelAtCursor(), lineAtCursor()];
+    if (label) return putBack(editor, [label]);
+    if (editor.drafts.find({ kind: "file", file: `${getShown()?.file}` })?.error) {
+      return toast("First correct the protocol, or discard its draft.");
+    }
+    return line && leaveOut(editor, line.number);
+  };
+  const toggle = button("Leave this line out", toggleLine, {
+    class: "outlined",
+    title: "Only this slide then plays the protocol without the line at the cursor",
+  });
+
+  /** Shows the rule of a line beside the picture; none for 0. @param {number} detail */
+  const showRule = (detail) =>
+    editor.frame.document?.defaultView?.dispatchEvent(new CustomEvent("showrule", { detail }));
+  const followCursor = () => {
+    const text = labelAtCursor() ? "Put this line back" : "Leave this line out";
+    if (toggle.textContent !== text) toggle.textContent = text;
+    const line = lineAtCursor();
+    if (line && box.offsetParent) showRule(/^\s/.test(line.text) ? line.number : 0);
+  };
+  editor.frame.addEventListener("load", followCursor);
+  return { toggle, followCursor, showRule };
+}
+
+/**
+ * Puts an editor for a file in `box`, unless another file is wanted by the time it has loaded.
+ * @type {(editor: Editor, opened: Shown, box: HTMLElement,
+ *   host: { onMove: () => void, isWanted: () => boolean }) => Promise<void>}
+ */
+async function openFile({ deck, drafts }, opened, box, { onMove, isWanted }) {
+  const { file } = opened;
+  const target = /** @type {const} */ ({ kind: "file", file });
+  const { openCode } = await loadCodeEditor();
+  if (!isWanted()) return;
+  if (!openCode) return toast("The protocol editor could not be loaded. Reload this page.");
+  opened.code = openCode(box, (opened.text = drafts.read(target)), {
+    ask: async (query, text) =>
+      (await deck.ask({ do: "code", file, text: `${text}`, query })).result ?? {},
+    onChange: (text) => drafts.write(target, (opened.text = text)),
+    onMove,
+    revert: (way) => deck.revert(way),
+  });
+  deck.changed();
 }
 
 /**
@@ -92,7 +153,7 @@ const loadCodeEditor = () => import(`${new URL(".code.js", SERVER)}`).catch(() =
 /** @param {Editor} editor */
 const drawOffer = (editor) =>
   editor.deck.slide?.scene
-    ? hint("This is a still picture, so it has no protocol.")
+    ? hint("Nothing plays on this slide. Select one on which a protocol does.")
     : offerAnimation(editor);
 
 /** @param {Editor} editor */
@@ -146,42 +207,4 @@ function makeReference(editor) {
     { class: "outlined", "aria-expanded": "false" },
   );
   return { button: toggleReference, close: () => showReference(false) };
-}
-
-/**
- * Labels the line at the cursor, and adds the label to `without`.
- * @type {(editor: Editor, code: CodeEditor) => void}
- */
-async function leaveLineOut({ deck }, code) {
-  const text = code.currentLine();
-  if (!/^\s+[^\s#]/.test(text)) {
-    return toast(
-      "First put the cursor on the line to leave out, such as one with “when” or “send”.",
-    );
-  }
-  let label = /@([\w-]+)\s*(#.*)?$/.exec(text.replace(/"[^"]*"/g, ""))?.[1];
-  if (!label) {
-    const words = (text.replace(/#.*|"[^"]*"/g, "").match(/[a-z]+/g) ?? []).slice(0, 2).join("-");
-    label = words;
-    for (let number = 2; code.text().includes(`@${label}`); number++) label = `${words}-${number}`;
-    code.setCurrentLine(
-      text.replace(/^((?:"[^"]*"|[^#"])*?)\s*(#.*)?$/, `$1  @${label} $2`).trimEnd(),
-    );
-  }
-  const key = deck.selected;
-  const others = () => /** @type {string[]} */ (deck.sceneKey("without")?.value ?? []);
-  const before = others();
-  // Other lines may have been left out while this one waited for its turn.
-  const labels = () => [...new Set([...before, ...(deck.selected === key ? others() : []), label])];
-  if (
-    await deck.edit(({ scene }) => ({
-      do: "set_keys",
-      keys: [[["scene", `${scene}`, "without"], labels()]],
-    }))
-  ) {
-    toast(
-      `This slide now plays without the line @${label}. To put it back, see “Lines left out” ` +
-        "in the tab Picture.",
-    );
-  }
 }

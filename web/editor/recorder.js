@@ -61,18 +61,13 @@ class Recorder {
       finish();
       drafts.discard(this.target);
     };
-    const hasFaults = !!deck.sceneKey("faults")?.value;
     this.element = section(
       "Recording",
       hint(
         "Click an actor, or Play if the protocol has timers. When something has happened, type " +
           "a sentence and press Enter. Time stands still while you type.",
       ),
-      hasFaults
-        ? hint(
-            "To crash an actor, click it or its ⋯. To delay or lose a message, pause and click it.",
-          )
-        : button("Allow crashes and lost messages", () => this.#allowFaults(), { class: "link" }),
+      hint("To crash an actor, click it or its ⋯. To delay or lose a message, pause and click it."),
       make(
         "p",
         { class: "actions" },
@@ -129,21 +124,6 @@ class Recorder {
       options,
     );
     addEventListener("keydown", onKey, options);
-  }
-
-  async #allowFaults() {
-    const { deck, frame } = this.editor;
-    this.#keep();
-    const faults = ["kill", "restart", "drop", "hold"];
-    await deck.edit(({ scene }) => ({
-      do: "set_keys",
-      keys: [[["scene", `${scene}`, "faults"], faults]],
-    }));
-    await deck.enqueue(async () => {});
-    if (this.#listeners.signal.aborted) return;
-    this.finish();
-    frame.sync();
-    this.editor.open("Story", "record");
   }
 
   /** Notes what the page says about the run, and keeps the field on top of that. */

@@ -9,7 +9,7 @@ import { offerAnimation, openLessons } from "./animations.js";
 import { ONLY_A_PAGE } from "./canvas.js";
 import { previewOwnTemplates } from "./present.js";
 import { IN_STUDIO } from "./server.js";
-import { deleteSlide } from "./strip.js";
+import { deleteSlides } from "./strip.js";
 import {
   button,
   fold,
@@ -142,7 +142,9 @@ function drawSlide(editor, slide) {
         "p",
         { class: "actions" },
         button("Duplicate", () => deck.duplicateSlide(), { class: "outlined" }),
-        button("Delete", () => deleteSlide(editor, slide), { class: "outlined" }),
+        button("Delete", () => deleteSlides(editor, ...editor.selection.slides), {
+          class: "outlined",
+        }),
       ),
       button("Insert a slide from a lesson…", () => openLessons(editor, false), { class: "link" }),
     ),

@@ -15,6 +15,7 @@ import { offerAnimation } from "./animations.js";
 import { drawExercise, startExercise } from "./exercise.js";
 import { makeKeyControl } from "./form.js";
 import { prepareGame, startClaim, startOpening } from "./moment.js";
+import { listBuildProblems, toSentence } from "./problems.js";
 import { startQuestion } from "./question.js";
 import { RECORDING, startRecorder } from "./recorder.js";
 import { button, fold, hint, labelled, redrawer, section, toast } from "./widgets.js";
@@ -59,7 +60,7 @@ export function makeStoryTab(editor) {
     if (!slide?.protocol || !slide.page) {
       const note = slide?.hidden
         ? "Show this slide to edit its story."
-        : "This is a still picture, so it has no story.";
+        : "Nothing plays on this slide, so it has no story.";
       return redraw([slide?.key, slide?.scene], () => [
         slide?.scene ? hint(note) : offerAnimation(editor),
       ]);
@@ -73,7 +74,7 @@ export function makeStoryTab(editor) {
     const isUnfinished = !!drafts.find({ kind: "local", slide: slide.key, name: RECORDING });
     const hasDraft = !!drafts.find({ kind: "local", slide: slide.key, name: "exercise" });
     const resume = () => button("Continue your exercise", () => open("exercise"), { class: "row" });
-    redraw([slide.key, steps, answers, keys, isUnfinished, hasDraft], () => [
+    redraw([slide.key, steps, answers, keys, isUnfinished, hasDraft, listAdvice(editor)], () => [
       ...(hasDraft ? [resume()] : []),
       ...drawStory(editor, slide, current.story, isUnfinished, open),
     ]);
@@ -224,6 +225,9 @@ function drawBeats(editor, story) {
       box,
       make("small", {}, happens.join(" ") || "Nothing happens."),
       ...(changes.length ? [make("small", { class: "checked" }, checked)] : []),
+      ...listAdvice(editor)
+        .filter(([sentence]) => sentence === index)
+        .map(([, message]) => make("small", { class: "advice" }, ...toSentence(message))),
       make("div", { class: "beat-tools" }, ...tools),
     );
     for (const name of ["focusin", "click"]) {
@@ -233,6 +237,15 @@ function drawBeats(editor, story) {
   });
   return make("ol", { class: "beats" }, ...items);
 }
+
+/**
+ * The hints about sentences of the selected slide.
+ * @type {(editor: Editor) => [sentence: number | null, message: string][]}
+ */
+const listAdvice = (editor) =>
+  listBuildProblems(editor)
+    .filter((it) => it.is_warning && it.setting[1] === editor.deck.slide?.scene)
+    .map(({ sentence, message }) => [sentence, message]);
 
 /** The index of a sentence that is being added. */
 let focusAfterAdding = -1;

@@ -4,13 +4,13 @@
  * @import { Editor, Slide } from "./types.js"
  */
 import { make } from "../make.js";
-import { openLessons } from "./animations.js";
+import { addFigure, openLessons } from "./animations.js";
 import { SLIDE_WIDTH } from "./canvas.js";
 import { openExercise } from "./exercise.js";
 import { addStyle } from "./frame.js";
 import { choosePdf } from "./pdf.js";
 import { previewOf } from "./server.js";
-import { button, openMenu, plainText, toast } from "./widgets.js";
+import { button, openMenu, plainText } from "./widgets.js";
 
 /** Thumbnails wait for a pause, so that they do not slow the slide itself. */
 const THUMBNAIL_DELAY_MS = 350;
@@ -24,28 +24,15 @@ export function nameOf({ deck }, slide) {
   return plainText(isCover ? (deck.outline?.settings.title ?? "") : slide.name) || "Untitled";
 }
 
-/** The keys of the slides whose removal is on its way to the server. @type {Set<number>} */
-const leaving = new Set();
-
 /**
- * Deletes a slide, and says what has gone with it.
- * @type {(editor: Editor, slide: Slide) => void}
+ * Deletes slides, and says what has gone with them.
+ * @type {(editor: Editor, ...slides: Slide[]) => void}
  */
-export async function deleteSlide(editor, slide) {
-  const { deck } = editor;
-  const staying = deck.slides.filter(({ key }) => !leaving.has(key));
-  const index = staying.findIndex(({ key }) => key === slide.key);
-  if (index < 0) return;
-  const neighbour = staying[index + 1] ?? staying[index - 1];
-  if (!neighbour) return toast("A lesson needs at least one slide.");
-  const what = `“${nameOf(editor, slide)}”${slide.scene ? " and its animation" : ""}`;
-  const removal = deck.changeSlide("remove", { key: slide.key });
-  // The next key is meant for the next slide, however long the server takes.
-  leaving.add(slide.key);
-  deck.select(neighbour.key);
-  const isRemoved = await removal;
-  leaving.delete(slide.key);
-  if (isRemoved) toast(`Deleted ${what}.`, button("Undo", () => deck.revert("undo")));
+export function deleteSlides(editor, ...slides) {
+  const [first, second] = slides;
+  if (!first) return;
+  const one = `“${nameOf(editor, first)}”${first.scene ? " and its animation" : ""}`;
+  editor.selection.remove(slides, second ? `${slides.length} slides` : one);
 }
 
 /** @param {Editor} editor */
@@ -80,12 +67,13 @@ export function makeStrip(editor) {
     for (const [key, { element }] of thumbnails) {
       if (!deck.find(key) && thumbnails.delete(key)) element.remove();
     }
+    const chosen = new Set(editor.selection.slides);
     deck.slides.forEach((slide, index) => {
       const thumbnail = thumbnails.get(slide.key) ?? new Thumbnail(editor, slide.key);
       thumbnails.set(slide.key, thumbnail);
       const there = list.children[index];
       if (there !== thumbnail.element) list.insertBefore(thumbnail.element, there ?? null);
-      thumbnail.draw(slide, index);
+      thumbnail.draw(slide, index, chosen.size > 1 && chosen.has(slide));
     });
     const current = thumbnails.get(deck.selected);
     if (selected !== deck.selected) current?.element.scrollIntoView({ block: "nearest" });
@@ -107,6 +95,7 @@ function openInsertMenu(editor, anchor) {
     ["From a lesson…", () => openLessons(editor, false), "A finished slide that plays"],
     ["From a PDF…", () => choosePdf(editor), "Each page becomes a slide. A newer PDF updates them"],
     ["An exercise…", () => openExercise(editor), "Asks about the animation on this slide"],
+    ["The rules as a figure", () => addFigure(editor), "The protocol as a textbook prints it"],
   ]);
 }
 
@@ -121,31 +110,42 @@ const PLACES = {
   End: (_, others) => others.length,
 };
 
+/** Moves the selected slides. @type {(editor: Editor, place: typeof PLACES[string]) => void} */
+function move({ deck, selection }, place) {
+  const { slides, staying } = selection;
+  if (slides.length === 1) return void deck.moveSlide(slides[0].key, place);
+  const others = staying.filter((it) => !slides.includes(it));
+  const index = place(staying.indexOf(slides[0]), others);
+  const target = others[Math.max(0, index)] ?? others.at(-1);
+  if (target) selection.moveTo(target.key, index >= others.length);
+}
+
 /** @type {(editor: Editor, event: KeyboardEvent) => void} */
 function onKey(editor, event) {
-  const { deck, canvas } = editor;
-  const { slide } = deck;
-  const slides = deck.slides.filter(({ key }) => !leaving.has(key));
+  const { deck, canvas, selection } = editor;
+  const [{ slide }, slides] = [deck, selection.staying];
   if (!slide || !(/** @type {Element} */ (event.target).matches(".thumbnail"))) return;
   const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
   const place = PLACES[event.key];
 
   if (place && hasModifier) {
     // A key that is held down would run far ahead of what the author sees.
-    if (!event.repeat || !deck.nEdits) deck.moveSlide(slide.key, place);
+    if (!event.repeat || !deck.nEdits) move(editor, place);
   } else if (place) {
     const others = slides.filter((other) => other !== slide);
-    deck.select((slides[place(slides.indexOf(slide), others)] ?? slide).key);
+    selection.choose((slides[place(slides.indexOf(slide), others)] ?? slide).key, event);
   } else if (event.key === "Delete" || event.key === "Backspace") {
-    if (!event.repeat || !leaving.size) deleteSlide(editor, slide);
+    if (!event.repeat || !selection.leaving.size) deleteSlides(editor, ...selection.slides);
   } else if (event.key === "Enter") canvas.title.field.focus("end");
+  else if (hasModifier && event.code === "KeyA") selection.chooseAll();
+  else if (event.key === "Escape") selection.choose(slide.key);
   else if (hasModifier && event.code === "KeyD") deck.duplicateSlide();
   else return;
   event.preventDefault();
 }
 
-/** The key of the slide that is being dragged. */
-let dragged = 0;
+/** Whether the selected slides are being dragged. */
+let isDragging = false;
 
 class Thumbnail {
   #number = make("span", { class: "number" });
@@ -161,8 +161,8 @@ class Thumbnail {
     this.#picture.append(this.#name);
     this.button = button(
       this.#picture,
-      () => {
-        editor.deck.select(key);
+      (event) => {
+        editor.selection.choose(key, event);
         // Safari gives a button no focus when it is clicked.
         this.button.focus();
       },
@@ -183,7 +183,7 @@ class Thumbnail {
   #listenToDragging() {
     const {
       element,
-      editor: { deck },
+      editor: { selection },
     } = this;
     /** @param {DragEvent} event */
     const isBelow = ({ clientY }) => {
@@ -191,52 +191,61 @@ class Thumbnail {
       return clientY > top + height / 2;
     };
     element.addEventListener("dragstart", (event) => {
-      dragged = this.key;
+      isDragging = true;
+      this.#include();
       event.dataTransfer?.setData("application/x-synod-slide", "");
     });
-    element.addEventListener("dragend", () => (dragged = 0));
+    element.addEventListener("dragend", () => (isDragging = false));
     element.addEventListener("dragover", (event) => {
-      if (!dragged) return;
+      if (!isDragging) return;
       event.preventDefault();
       element.dataset.drop = isBelow(event) ? "below" : "above";
     });
     element.addEventListener("dragleave", () => delete element.dataset.drop);
     element.addEventListener("drop", (event) => {
       delete element.dataset.drop;
-      if (!dragged) return deck.select(this.key);
-      const offset = Number(isBelow(event));
-      deck.moveSlide(dragged, (from, others) => {
-        const index = others.findIndex(({ key }) => key === this.key);
-        return index < 0 ? from : index + offset;
-      });
+      if (isDragging) selection.moveTo(this.key, isBelow(event));
+      else selection.choose(this.key);
     });
   }
 
+  /** Selects its slide, unless that is one of several that are. */
+  #include() {
+    const { selection } = this.editor;
+    if (!selection.slides.some(({ key }) => key === this.key)) selection.choose(this.key);
+  }
+
   #openMenu() {
-    const { editor, key } = this;
-    const { deck } = editor;
-    deck.select(key);
-    const slide = /** @type {Slide} */ (deck.slide);
-    const index = deck.slides.indexOf(slide);
+    this.#include();
+    const { editor } = this;
+    const { deck, selection } = editor;
+    const { slides } = selection;
+    const isHidden = slides.every(({ hidden }) => hidden);
+    const which = slides.length > 1 ? ` ${slides.length} slides` : "";
     /** @type {[string, () => unknown][]} */
     const moves = [];
-    if (index > 0) moves.push(["Move up", () => deck.moveSlide(key, PLACES.ArrowUp)]);
-    if (deck.slides[index + 1])
-      moves.push(["Move down", () => deck.moveSlide(key, PLACES.ArrowDown)]);
+    if (slides[0] !== deck.slides[0]) moves.push(["Move up", () => move(editor, PLACES.ArrowUp)]);
+    if (slides.at(-1) !== deck.slides.at(-1)) {
+      moves.push(["Move down", () => move(editor, PLACES.ArrowDown)]);
+    }
     openMenu(this.more, [
       ["New slide below", () => editor.canvas.addSlide()],
       ["Duplicate", () => deck.duplicateSlide()],
       ...moves,
-      [slide.hidden ? "Show" : "Hide", () => deck.changeSlide({ hide: !slide.hidden })],
-      ["Delete", () => deleteSlide(editor, slide)],
+      [(isHidden ? "Show" : "Hide") + which, () => selection.setHidden(!isHidden)],
+      [`Delete${which}`, () => deleteSlides(editor, ...slides)],
     ]);
   }
 
-  /** @type {(slide: Slide, index: number) => void} */
-  draw(slide, index) {
+  /** @type {(slide: Slide, index: number, isOneOfSeveral: boolean) => void} */
+  draw(slide, index, isOneOfSeveral) {
+    this.element.hidden = this.editor.selection.leaving.has(slide.key);
+    this.element.classList.toggle("is-chosen", isOneOfSeveral);
     const isSelected = slide.key === this.editor.deck.selected;
     const name = nameOf(this.editor, slide);
-    const label = `${index + 1}: ${name}${slide.hidden ? " (hidden)" : ""}`;
+    const label =
+      `${index + 1}: ${name}${slide.hidden ? " (hidden)" : ""}` +
+      (isOneOfSeveral ? " (selected)" : "");
     if (this.button.getAttribute("aria-label") !== label) {
       this.button.setAttribute("aria-label", label);
       this.#number.textContent = `${index + 1}`;

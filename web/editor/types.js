@@ -74,6 +74,7 @@
  * @property {import("./frame.js").SlideFrame} frame
  * @property {import("./inputs.js").Inputs} inputs
  * @property {import("./canvas.js").Canvas} canvas
+ * @property {import("./selection.js").Selection} selection
  * @property {(tab: string, view?: string) => void} open shows a tab of the panel
  */
 export {};

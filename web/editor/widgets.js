@@ -154,9 +154,28 @@ export function redrawer(parent) {
     /** @type {HTMLElement[]} */ ([
       ...parent.querySelectorAll("button, input, select, textarea, summary, [contenteditable]"),
     ]);
-  return (signature, draw) => {
+  // A button that is replaced while it is pressed is never clicked.
+  let [isPressed, postponed] = [false, () => {}];
+  parent.addEventListener("pointerdown", ({ target }) => {
+    if (!(/** @type {Element} */ (target).closest("button"))) return;
+    isPressed = true;
+    const released = new AbortController();
+    const release = () => {
+      released.abort();
+      setTimeout(() => {
+        isPressed = false;
+        postponed();
+      });
+    };
+    for (const name of ["pointerup", "pointercancel"]) {
+      addEventListener(name, release, { signal: released.signal });
+    }
+  });
+
+  return function redraw(signature, draw) {
+    postponed = isPressed ? () => redraw(signature, draw) : () => {};
     const text = JSON.stringify([signature]);
-    if (text === drawn) return;
+    if (text === drawn || isPressed) return;
     drawn = text;
     const focused = controls().findIndex((control) => control === document.activeElement);
     const { scrollTop } = parent;

@@ -5,7 +5,10 @@ const KEYS = {
   cast: ["Number of actors"],
   "cast.name": ["Role"],
   "cast.value": ["Number"],
-  faults: ["Readers, and you while recording, may"],
+  faults: ["Readers may", "While you record a story, you may do all of these."],
+  code: ["Show the rule that runs beside the picture"],
+  rules: ["Rules to show"],
+  bookkeeping: ["Bookkeeping to leave out", "Lines about these values, or with these labels."],
   drive: ["How it runs"],
   without: [
     "Lines left out on this slide",

@@ -12,6 +12,8 @@ use crate::edit::fields::TextField;
 use crate::edit::file::{RenameRoleRequest, SaveFileRequest};
 use crate::edit::image::AddImageRequest;
 use crate::edit::keys::SetKeysRequest;
+use crate::edit::leave_out::LeaveOutRequest;
+use crate::edit::protocols::{DeleteProtocolRequest, RenameProtocolRequest};
 use crate::edit::question::SetQuestionRequest;
 use crate::edit::shortest_path::{FindPathRequest, PathStep};
 use crate::edit::slides::{
@@ -20,6 +22,7 @@ use crate::edit::slides::{
 use crate::edit::story::{RecordStoryRequest, SetStartRequest, SetStoryRequest, StoryBeat};
 use crate::edit::suggest::Condition;
 use crate::edit::text::SetTextRequest;
+use crate::edit::violation::ViolationSearch;
 use crate::error::EditError;
 use crate::exercise_choices::ExerciseChoices;
 use crate::history::HistoryStatus;
@@ -77,6 +80,8 @@ pub enum Request {
     Conditions(SuggestConditionsRequest),
     /// Finds a shortest run after which a condition holds.
     ShortestPath(FindPathRequest),
+    /// Searches the scene on a page for a run that breaks a claim.
+    Violation { page: String },
     /// Lists the keys of a scene.
     Form { scene: String },
     /// Lists the beats of the story on a page.
@@ -97,6 +102,12 @@ pub enum Request {
     SaveFile(SaveFileRequest),
     /// Renames a role everywhere.
     RenameRole(RenameRoleRequest),
+    /// Renames a protocol.
+    RenameProtocol(RenameProtocolRequest),
+    /// Deletes a protocol and its scenes.
+    DeleteProtocol(DeleteProtocolRequest),
+    /// Leaves a line of a protocol out on one slide.
+    LeaveOut(LeaveOutRequest),
     /// Gives the slide in the envelope a scene, or takes it away.
     SetAnimation(Animation),
     /// Adds an image to the deck.
@@ -149,6 +160,8 @@ impl Request {
         match self {
             Request::Texts { page }
             | Request::Story { page }
+            | Request::Violation { page }
+            | Request::LeaveOut(LeaveOutRequest { page, .. })
             | Request::Conditions(SuggestConditionsRequest { page, .. })
             | Request::ShortestPath(FindPathRequest { page, .. })
             | Request::SetText(SetTextRequest { page, .. })
@@ -197,6 +210,9 @@ pub enum Response {
     ShortestPath {
         /// Empty if the search has found no run.
         steps: Vec<PathStep>,
+    },
+    Violation {
+        outcome: ViolationSearch,
     },
     Form {
         keys: Vec<FormKey>,

@@ -38,6 +38,8 @@ pub struct Problem {
     pub row: Option<usize>,
     /// In a TOML file, the path of the key, such as `scene`, `vote`, `story`.
     pub setting: Vec<String>,
+    /// In a story, the position of the sentence, from 0.
+    pub sentence: Option<usize>,
     /// Whether it is about the `changes` of a sentence, so that accepting the story solves it.
     #[serde(default)]
     pub can_accept: bool,

@@ -28,6 +28,8 @@ pub struct RoleChoices {
     pub name: String,
     /// The value of the key `for`.
     pub members: String,
+    /// Whether the scene has more than one of them.
+    pub has_several: bool,
     /// Conditions for the key `can`.
     pub conditions: Vec<(String, String)>,
     /// Values for the key `value`.
@@ -62,6 +64,7 @@ fn list_role_choices(scene: &Scene, play: &Play, id: ActorId) -> Option<RoleChoi
     let mut choices = RoleChoices {
         name: role.name.clone(),
         members: format!("one in {}", default_plural(&role.name)),
+        has_several: scene.cast.actors_of_role(actor.role).count() > 1,
         conditions: Vec::new(),
         values: Vec::new(),
     };

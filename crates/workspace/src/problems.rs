@@ -10,6 +10,7 @@ use diagnostic::report::{self, RENDERED_MAX};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span};
 use generator::authoring::story_source::CHANGES;
 use generator::deck::columns::COLUMNS;
+use generator::scene::schema::SceneKey;
 use generator::site::Folder;
 use table::toml_patch::{find_keys_at, find_toml_strings};
 use table::tsv;
@@ -38,6 +39,11 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
     };
     let is_table = file.starts_with("slides.") && MAIN_FILES.contains(&file);
 
+    let in_story = match setting.get(2) {
+        Some(key) if key == SceneKey::Story.name() => find_path_in_story(span),
+        _ => Vec::new(),
+    };
+
     let help = diagnostic.help.as_ref();
     let suggestion = help.and_then(|help| help.instead.as_ref());
     let replacement = suggestion.map(|suggestion| Replacement {
@@ -52,7 +58,8 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         line: Some(line),
         row: is_table.then(|| find_row(span)).flatten(),
         setting,
-        can_accept: file == SCENES_FILE && is_in_changes_of_sentence(span),
+        sentence: in_story.first().and_then(|it| it.parse().ok()),
+        can_accept: in_story.get(1).is_some_and(|key| key == CHANGES),
         slide: None,
         replacement: replacement.filter(|it| !it.candidates.is_empty()),
         counterexample: diagnostic.scene.clone(),
@@ -60,12 +67,18 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
     }
 }
 
-fn is_in_changes_of_sentence(span: &Span) -> bool {
+/// Returns the position of the sentence that a span is in, and the key.
+fn find_path_in_story(span: &Span) -> Vec<String> {
     let strings = find_toml_strings(&span.source);
     let mut around = strings.iter();
     let around = around.find(|it| it.text.span.range.contains(&span.range.start));
-    // The path is `scene`, its name, `story`, the position, and the key.
-    around.is_some_and(|it| it.keys.get(4).is_some_and(|key| key == CHANGES))
+    // These come after `scene`, its name and `story`.
+    around
+        .iter()
+        .flat_map(|it| &it.keys)
+        .skip(3)
+        .cloned()
+        .collect()
 }
 
 fn find_row(span: &Span) -> Option<usize> {

@@ -9,7 +9,7 @@ use crate::edit::fields::{TextField, TextLocation, list_editable_fields};
 use crate::edit::pdf::PdfEdit;
 use crate::edit::shortest_path::FindPathRequest;
 use crate::edit::slides::{LessonSlides, SlideEdit};
-use crate::edit::{Edit, accept, claims, image, keys, shortest_path, slides, story};
+use crate::edit::{Edit, accept, claims, image, keys, shortest_path, slides, story, violation};
 use crate::error::EditError;
 use crate::exercise_choices::list_exercise_choices;
 use crate::ide::{code, hover_docs};
@@ -161,6 +161,7 @@ impl Workspace {
                 conditions: claims::suggest_conditions(self.parsed_deck(), &request),
             },
             Request::ShortestPath(request) => self.find_shortest_path(&request)?,
+            Request::Violation { page } => self.find_violation(&page)?,
             Request::Form { scene } => self.describe_scene(&scene),
             Request::Story { page } => Response::Story {
                 story: story::list_beats(self.parsed_deck(), &page),
@@ -177,6 +178,9 @@ impl Workspace {
             Request::SetText(request) => self.commit(&request, context)?,
             Request::SaveFile(request) => self.commit(&request, context)?,
             Request::RenameRole(request) => self.commit(&request, context)?,
+            Request::RenameProtocol(request) => self.commit(&request, context)?,
+            Request::DeleteProtocol(request) => self.commit(&request, context)?,
+            Request::LeaveOut(request) => self.commit(&request, context)?,
             Request::SetAnimation(animation) => self.commit(
                 &AnimationEdit(index?, animation, self.lessons.clone()),
                 context,
@@ -261,6 +265,12 @@ impl Workspace {
         let deck = self.parsed.get_or_parse(&mut self.inputs, None);
         let steps = shortest_path::find_shortest_path(&mut self.inputs, deck, request)?;
         Ok(Response::ShortestPath { steps })
+    }
+
+    fn find_violation(&mut self, page: &str) -> Result<Response, EditError> {
+        let deck = self.parsed.get_or_parse(&mut self.inputs, None);
+        let outcome = violation::find_violation(&mut self.inputs, deck, page)?;
+        Ok(Response::Violation { outcome })
     }
 
     /// Only a search shows whether the whole protocol reaches what a variant of it does.

@@ -156,8 +156,8 @@ impl<'w> Transaction<'w> {
         }
     }
 
-    /// Replaces or removes a file that Synod has generated, such as an imported page.
-    pub fn replace_generated_file(&mut self, file: &str, bytes: Option<Vec<u8>>) {
+    /// Replaces or removes a whole file.
+    pub fn replace_file(&mut self, file: &str, bytes: Option<Vec<u8>>) {
         self.overwrite_file(file, bytes);
     }
 

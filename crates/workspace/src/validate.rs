@@ -43,7 +43,9 @@ pub fn validate_transaction(
             check_slide_opening_state(&after, page, expected)?;
         }
         if let Some(scene) = &outcome.scene_to_search {
-            errors = find_new_errors(transaction, |inputs| model_check_scene(inputs, scene).1);
+            errors = find_new_errors(transaction, |inputs| {
+                model_check_scene(inputs, scene).diagnostics
+            });
         }
     }
     if errors.is_empty() {

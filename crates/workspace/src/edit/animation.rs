@@ -13,8 +13,10 @@ use crate::starter::Lesson;
 use crate::transaction::Transaction;
 use diagnostic::Source;
 use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::scene::algorithm::list_rules;
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
+use protocol::program::Program;
 use serde::Deserialize;
 use table::change::Change;
 use table::toml_patch::KeyValue;
@@ -55,6 +57,8 @@ pub enum Animation {
     Starter { starter: String, name: String },
     /// A protocol of the deck.
     Protocol { name: String },
+    /// The rules of a protocol of the deck, as a figure.
+    Algorithm { name: String },
     /// The scene on a slide of a lesson, with its story.
     Lesson { lesson: String, row: usize },
     /// A picture without a protocol.
@@ -87,6 +91,7 @@ impl Edit for AnimationEdit {
             }
             Animation::Starter { starter, name } => add_starter(transaction, starter, name)?,
             Animation::Protocol { name } => add_scene_for_protocol(transaction, deck, name)?,
+            Animation::Algorithm { name } => add_algorithm(transaction, name)?,
             Animation::Still => append_scene(
                 transaction,
                 "picture",
@@ -160,9 +165,7 @@ fn add_scene_for_protocol(
     let cast = match model {
         Some(scene) => scene.cast.roles.clone(),
         None => {
-            let program = protocol::compile(&transaction.read_text(&protocol_path(name))?);
-            let program = program
-                .map_err(|_| EditError::from_message("fix the errors in this protocol first"))?;
+            let program = compile_protocol(transaction, name)?;
             let count = default_count(program.roles.len());
             (program.roles.iter())
                 .map(|it| (it.name.clone(), count))
@@ -181,6 +184,26 @@ fn add_scene_for_protocol(
     let entries = entries.collect();
     transaction.set_scene_key(&scene, SceneKey::Cast, &KeyValue::Table { entries })?;
     Ok(scene)
+}
+
+/// Lists every rule, so that the author can untick some.
+fn add_algorithm(transaction: &mut Transaction<'_>, name: &str) -> Result<String, EditError> {
+    let rules = list_rules(&compile_protocol(transaction, name)?);
+    let mut rules: Vec<String> = rules.into_iter().map(|(name, ..)| name).collect();
+    rules.dedup();
+    let scene = append_scene(transaction, "algorithm", "protocol = \"\"\n")?;
+    transaction.set_scene_key(
+        &scene,
+        SceneKey::Protocol,
+        &KeyValue::Text(name.to_string()),
+    )?;
+    transaction.set_scene_key(&scene, SceneKey::Rules, &KeyValue::List(rules))?;
+    Ok(scene)
+}
+
+fn compile_protocol(transaction: &Transaction<'_>, name: &str) -> Result<Program, EditError> {
+    let program = protocol::compile(&transaction.read_text(&protocol_path(name))?);
+    program.map_err(|_| EditError::from_message("fix the errors in this protocol first"))
 }
 
 /// Returns the number of actors of a new role. A role that is alone needs peers to talk to.

@@ -247,7 +247,8 @@ impl Edit for AddClaimRequest {
         let mut label = format!("{file}, {claim}");
 
         let mut target = scene.name.clone();
-        if (self.show_run || is_game) && has_authored_run(scene) {
+        // Another run must not replace one that the author has written.
+        if (self.show_run || is_game) && has_key(scene, SceneKey::narrates_or_requests_run) {
             let omitted = SceneKey::names_where(SceneKey::narrates_or_requests_run);
             target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
             let title = capitalize_sentences(&self.condition.description);
@@ -274,12 +275,12 @@ impl Edit for AddClaimRequest {
     }
 }
 
-/// Whether showing another run would replace something that the author has written.
-fn has_authored_run(scene: &Scene) -> bool {
+/// Whether a scene has a key with texts that passes a test.
+pub(super) fn has_key(scene: &Scene, test: impl Fn(SceneKey) -> bool) -> bool {
     find_toml_strings(&scene.span.source).iter().any(|string| {
         matches!(&string.keys[..], [table, name, key, ..]
             if table == "scene" && *name == scene.name
-                && SceneKey::from_name(key).is_some_and(SceneKey::narrates_or_requests_run))
+                && SceneKey::from_name(key).is_some_and(&test))
     })
 }
 

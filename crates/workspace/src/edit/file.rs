@@ -2,7 +2,7 @@
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::edit::animation::default_count;
-use crate::edit::scenes::keep_role_looks;
+use crate::edit::scenes::{keep_role_looks, list_scenes_of_protocol};
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
@@ -11,7 +11,7 @@ use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::transaction::Transaction;
 use generator::scene::schema::SceneKey;
 use serde::Deserialize;
-use table::toml_patch::{KeyValue, find_toml_strings, minimal_edit, read_value};
+use table::toml_patch::{KeyValue, minimal_edit, read_value};
 
 /// A request to change a text file, such as a protocol.
 #[derive(Debug, Deserialize)]
@@ -78,10 +78,7 @@ fn fit_casts(
     let Some(source) = decode_text_file(transaction.inputs(), SCENES_FILE) else {
         return Ok(());
     };
-    let playing = find_toml_strings(&source).into_iter().filter(|it| {
-        it.keys.len() == 3 && it.keys[2] == SceneKey::Protocol.name() && it.text.value == protocol
-    });
-    for scene in playing.map(|it| it.keys[1].clone()) {
+    for scene in list_scenes_of_protocol(transaction, protocol) {
         let path = ["scene", &scene, SceneKey::Cast.name()];
         let KeyValue::Table { mut entries } = read_value(&source, &path) else {
             continue;

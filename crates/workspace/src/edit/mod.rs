@@ -10,8 +10,10 @@ pub mod fields;
 pub mod file;
 pub mod image;
 pub mod keys;
+pub mod leave_out;
 pub mod model_check;
 pub mod pdf;
+pub mod protocols;
 pub mod question;
 mod scenes;
 pub mod shortest_path;
@@ -20,6 +22,7 @@ pub mod story;
 pub mod suggest;
 mod template;
 pub mod text;
+pub mod violation;
 
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;

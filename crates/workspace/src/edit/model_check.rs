@@ -1,24 +1,41 @@
 //! Searches one scene and its protocol while an author waits.
 
+use crate::error::EditError;
+use crate::parsed::path_in_deck;
 use crate::slice::{
     SCENES_FILE, decode_text_file, reduce_deck_to_offset_context, scene_names_and_ranges,
 };
+use crate::transaction::Transaction;
 use diagnostic::Diagnostics;
+use generator::checker::result::SearchResult;
 use generator::deck::image::has_image_extension;
 use generator::scene::Scene;
 use generator::site::{self, Inputs, Progress};
 use generator::verify::SearchMode;
 use generator::verify::session::SearchEvent;
+use protocol::ast::Runs;
+use protocol::lexer::{SpannedToken, Token, tokenize};
+use protocol::program::{Program, Search};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
+use table::toml_patch::Edit;
 
 /// The maximum number of states in one search. More take longer than an author wants to wait; the
 /// next build finishes the search in the background.
-const STATES_MAX: u64 = 100_000;
+pub(super) const STATES_MAX: u64 = 100_000;
 
-/// Searches a scene. Returns it with the results, and the diagnostics. `inputs` is unchanged
-/// afterwards; it only lends its images.
-pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnostics) {
+/// A scene after its search.
+pub struct CheckedScene {
+    /// The scene with the results, unless it has errors.
+    pub scene: Option<Scene>,
+    /// The result for everything that its readers can do, unless the search has been stopped.
+    pub result: Option<SearchResult>,
+    /// Its errors and warnings.
+    pub diagnostics: Diagnostics,
+}
+
+/// Searches a scene. `inputs` is unchanged afterwards; it only lends its images.
+pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> CheckedScene {
     let scenes =
         decode_text_file(inputs, SCENES_FILE).map_or(String::new(), |source| source.text.clone());
     let range = scene_names_and_ranges(&scenes)
@@ -46,8 +63,48 @@ pub fn model_check_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Dia
     let content = site::load_content(&slice, &mut on_progress, &mut diagnostics);
     inputs.content.files.append(&mut take_images(&mut slice));
 
-    let mut scenes = content.scenes.into_iter();
-    (scenes.find(|scene| scene.name == name), diagnostics)
+    let scene = content.scenes.into_iter().find(|scene| scene.name == name);
+    let play = scene.as_ref().and_then(|it| it.play.as_ref());
+    let subject = play.map(|it| format!("{name} ({})", it.protocol));
+    let verdict = (content.verdicts.into_iter()).find(|it| Some(&it.subject) == subject.as_ref());
+    CheckedScene {
+        scene,
+        result: verdict.map(|it| it.facts),
+        diagnostics,
+    }
+}
+
+/// Makes the searches of a protocol end almost at once, where their results are of no interest.
+/// They have to stay, because they bound the search of a scene.
+pub(super) fn cut_own_searches_short(
+    transaction: &mut Transaction<'_>,
+    program: &Program,
+) -> Result<(), EditError> {
+    let file = path_in_deck(&transaction.inputs().content, &program.source.path);
+    let searches = program.searches.iter();
+    let edits: Vec<Edit> = searches.filter_map(edit_to_cut_search_short).collect();
+    transaction.edit_text(file, &edits)
+}
+
+/// Returns the edit after which a search ends almost at once.
+fn edit_to_cut_search_short(search: &Search) -> Option<Edit> {
+    let range = search.span.range.clone();
+    match search.runs {
+        Runs::Every if search.states.is_some() => {
+            let lexemes = tokenize(&search.span.source, range);
+            let is_limit = |pair: &&[SpannedToken]| pair[0].token == Token::Name("states".into());
+            Some((
+                lexemes.windows(2).find(is_limit)?[1].range.clone(),
+                "1000".to_string(),
+            ))
+        }
+        Runs::Every => Some((range.end..range.end, ", states 1000".to_string())),
+        Runs::Orders(_) | Runs::Timed(_) => {
+            let mut lexemes = tokenize(&search.span.source, range).into_iter();
+            let count = lexemes.find(|lexeme| matches!(lexeme.token, Token::Number(_)))?;
+            Some((count.range, "1".to_string()))
+        }
+    }
 }
 
 fn take_images(inputs: &mut Inputs) -> BTreeMap<String, Vec<u8>> {

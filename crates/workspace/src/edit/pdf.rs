@@ -30,7 +30,7 @@ impl Edit for PdfEdit {
             position,
         );
         for (file, bytes) in plan.files {
-            transaction.replace_generated_file(&file, bytes);
+            transaction.replace_file(&file, bytes);
         }
         for change in &plan.changes {
             transaction.change_table(&table.file, COLUMNS, change)?;

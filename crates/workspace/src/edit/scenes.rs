@@ -97,7 +97,25 @@ pub(super) fn release_scene(
     if is_shared || is_listed || is_continued {
         return Ok(());
     }
+    remove_scene(transaction, name)
+}
 
+/// Returns the names of the scenes that name a protocol.
+pub(super) fn list_scenes_of_protocol(
+    transaction: &Transaction<'_>,
+    protocol: &str,
+) -> Vec<String> {
+    let source = decode_text_file(transaction.inputs(), SCENES_FILE);
+    let strings = source.iter().flat_map(find_toml_strings);
+    let naming = strings.filter(|it| {
+        it.keys.len() == 3 && it.keys[2] == SceneKey::Protocol.name() && it.text.value == protocol
+    });
+    naming.map(|it| it.keys[1].clone()).collect()
+}
+
+/// Removes a scene with its comments.
+pub(super) fn remove_scene(transaction: &mut Transaction<'_>, name: &str) -> Result<(), EditError> {
+    let scenes = transaction.read_text(SCENES_FILE)?;
     let sections = scene_names_and_ranges(&scenes.text).into_iter();
     let edits: Vec<_> = (sections.filter(|(it, _)| it == name))
         .map(|(_, range)| (with_own_comments(&scenes.text, range), String::new()))

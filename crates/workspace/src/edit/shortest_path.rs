@@ -3,24 +3,22 @@
 //! The search is that of a scene with `find`. It runs on a patched deck, which is rolled back.
 
 use crate::edit::claims::{ConditionPurpose, append_claim};
-use crate::edit::model_check::model_check_scene;
+use crate::edit::model_check::{cut_own_searches_short, model_check_scene};
 use crate::edit::suggest::{Condition, generate_conditions};
 use crate::error::EditError;
-use crate::parsed::{ParsedDeck, path_in_deck};
+use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use generator::scene::play::Play;
 use generator::scene::schema::SceneKey;
 use generator::site::Inputs;
-use protocol::ast::Runs;
 use protocol::format;
-use protocol::lexer::{Token, tokenize};
-use protocol::program::{Program, RegisterId, Search};
+use protocol::program::{Program, RegisterId};
 use serde::{Deserialize, Serialize};
 use simulation::timeline::Event;
 use simulation::world::{Step, World};
 use story::record::phrase_for_event;
 use story::sentences::describe_event;
-use table::toml_patch::{Edit, KeyValue};
+use table::toml_patch::KeyValue;
 
 /// A request for a shortest run in the scene on a page.
 #[derive(Debug, Deserialize)]
@@ -57,14 +55,8 @@ pub fn find_shortest_path(
 ) -> Result<Vec<PathStep>, EditError> {
     let (scene, play) = deck.find_playing_scene(&request.page)?;
     let (program, condition) = (&play.full_program, &request.condition);
-    let file = path_in_deck(&inputs.content, &program.source.path);
     let mut transaction = Transaction::new(inputs);
-
-    // The protocol's searches have to stay, because they bound the search of the scene. Their own
-    // results are of no interest here.
-    let searches = program.searches.iter();
-    let edits: Vec<Edit> = searches.filter_map(edit_to_cut_search_short).collect();
-    transaction.edit_text(file, &edits)?;
+    cut_own_searches_short(&mut transaction, program)?;
     let goal = append_claim(&mut transaction, program, condition, ConditionPurpose::Goal)?;
 
     // Only the setup of the scene stays, so that `find` alone decides its run.
@@ -73,8 +65,8 @@ pub fn find_shortest_path(
     }
     transaction.set_scene_key(&scene.name, SceneKey::Find, &KeyValue::Text(goal.clone()))?;
 
-    let (found, _) = transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.name));
-    let Some(play) = found.and_then(|scene| scene.play) else {
+    let found = transaction.with_patched_deck(|inputs| model_check_scene(inputs, &scene.name));
+    let Some(play) = found.scene.and_then(|scene| scene.play) else {
         return Ok(Vec::new());
     };
     let verdict = play.story.verdict.as_ref().filter(|it| it.is_goal);
@@ -83,20 +75,6 @@ pub fn find_shortest_path(
         let registers = list_registers_in_claim(&play.full_program, &goal);
         describe_steps(&play, events, condition, &registers)
     }))
-}
-
-/// Returns the edit after which a search ends almost at once, unless it has a limit of its own.
-fn edit_to_cut_search_short(search: &Search) -> Option<Edit> {
-    let range = search.span.range.clone();
-    match search.runs {
-        Runs::Every if search.states.is_some() => None,
-        Runs::Every => Some((range.end..range.end, ", states 1000".to_string())),
-        Runs::Orders(_) | Runs::Timed(_) => {
-            let mut lexemes = tokenize(&search.span.source, range).into_iter();
-            let count = lexemes.find(|lexeme| matches!(lexeme.token, Token::Number(_)))?;
-            Some((count.range, "1".to_string()))
-        }
-    }
 }
 
 /// Lists the names of the registers that the condition of a claim reads.

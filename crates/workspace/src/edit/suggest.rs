@@ -65,6 +65,7 @@ pub fn generate_conditions(
     let values = values.iter().map(|(actor, register)| SelectedValue {
         actor: actors.iter().position(|it| it == actor).unwrap_or(0),
         register: &rules.role(*actor).registers[*register].name,
+        label: rules.role(*actor).registers[*register].display_name(),
         value: &world.actors[*actor].registers[*register],
         initial: &initial.actors[*actor].registers[*register],
     });
@@ -156,6 +157,8 @@ struct SelectedValue<'w> {
     actor: usize,
     /// The name of its register.
     register: &'w str,
+    /// The name of that register in the picture.
+    label: &'w str,
     value: &'w Value,
     /// The value of the register in the protocol's first world.
     initial: &'w Value,
@@ -236,7 +239,7 @@ impl SelectedValue<'_> {
 
     /// Returns the name of the register as readers see it.
     fn register_label(&self) -> String {
-        self.register.replace('_', " ")
+        self.label.replace('_', " ")
     }
 
     /// Compares the register with a constant, given as source code.

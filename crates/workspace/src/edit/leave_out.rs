@@ -1,0 +1,138 @@
+//! Leaves a line of a protocol out on one slide: gives the line a label, and the scene a `without`.
+
+use crate::edit::claims::has_key;
+use crate::edit::scenes::{append_scene_copy, find_unused_name};
+use crate::edit::slides::insert_scene_slide;
+use crate::edit::{Edit, EditOutcome};
+use crate::error::EditError;
+use crate::parsed::{ParsedDeck, path_in_deck};
+use crate::transaction::Transaction;
+use generator::scene::schema::SceneKey;
+use protocol::lexer::{SpannedToken, Token, tokenize};
+use protocol::program::Program;
+use serde::Deserialize;
+use table::toml_patch::KeyValue;
+
+/// A request to leave a line out. A slide that tells a story of its own is copied first.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LeaveOutRequest {
+    /// The path of the page.
+    pub page: String,
+    /// The number of the line in the protocol, from 1.
+    pub line: usize,
+}
+
+impl Edit for LeaveOutRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let (scene, play) = deck.find_playing_scene(&self.page)?;
+        let program = &play.full_program;
+        let tokens = tokenize_line(program, self.line);
+        check_can_be_left_out(program, &tokens)?;
+
+        let (code, labels) = tokens.split_at(tokens.iter().take_while(|it| !is_label(it)).count());
+        let end = code.last().map_or(0, |it| it.range.end);
+        let label = match labels.first().map(|it| &it.token) {
+            Some(Token::Label(label)) => label.clone(),
+            _ => {
+                let label = choose_label(program, code);
+                let file = path_in_deck(&transaction.inputs().content, &program.source.path);
+                transaction.edit_text(file, &[(end..end, format!("  @{label}"))])?;
+                label
+            }
+        };
+        if play.is_label_off_by_default(&label) {
+            let message = "this line is marked `off`, so only slides that put it in have it";
+            return Err(EditError::from_message(message));
+        }
+
+        // Its sentences and answers are about the protocol with this line.
+        let is_own_run = |key: SceneKey| key.narrates_or_requests_run() && key != SceneKey::Find;
+        let mut target = scene.name.clone();
+        if has_key(scene, is_own_run) {
+            let omitted = SceneKey::names_where(|key| !key.is_setup());
+            target = append_scene_copy(transaction, &scene.span.source, &scene.name, &omitted)?;
+            let text = &program.source.text[code[0].range.start..end];
+            let title = format!("Without `{}`", shorten(text));
+            insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
+        }
+
+        let others = play.without.iter().filter(|it| **it != label).cloned();
+        let labels = others.chain([label.clone()]).collect();
+        transaction.set_scene_key(&target, SceneKey::Without, &KeyValue::List(labels))?;
+        // That run may no longer exist.
+        transaction.set_scene_key(&target, SceneKey::Find, &KeyValue::Nothing)?;
+        Ok(EditOutcome::from_scene_name(&target))
+    }
+}
+
+fn tokenize_line(program: &Program, number: usize) -> Vec<SpannedToken> {
+    let mut lines = program.source.text.split_inclusive('\n');
+    let start = (lines.by_ref().take(number.saturating_sub(1)))
+        .map(str::len)
+        .sum();
+    let length = lines.next().map_or(0, |it| it.trim_end().len());
+    tokenize(&program.source, start..start + length)
+}
+
+fn is_label(token: &SpannedToken) -> bool {
+    matches!(token.token, Token::Label(_))
+}
+
+fn check_can_be_left_out(program: &Program, tokens: &[SpannedToken]) -> Result<(), EditError> {
+    let start = tokens.first().map(|it| it.range.start);
+    let is_here = |range: &std::ops::Range<usize>| Some(range.start) == start;
+    let mut registers = program.roles.iter().flat_map(|it| &it.registers);
+    let register = registers.find(|it| is_here(&it.range));
+
+    let mut is_in_rule = program.order.as_ref().is_some_and(|it| is_here(&it.range));
+    for rule in program.rules() {
+        is_in_rule |= is_here(&rule.range) || rule.guards.iter().any(|it| is_here(&it.range));
+        protocol::visit::walk_statements(&rule.body, &mut |it| is_in_rule |= is_here(&it.range));
+    }
+    let is_sentence = tokens
+        .first()
+        .is_some_and(|it| it.token == Token::Name("say".into()));
+
+    let message = match register {
+        Some(register) if register.durable => return Ok(()),
+        Some(_) => {
+            "a register cannot be left out, only its word `durable`. Choose a line of a rule"
+        }
+        None if is_sentence => "this line only says what happens. Choose one that does something",
+        None if is_in_rule => return Ok(()),
+        None => "put the cursor on a line of a rule, such as one with `when` or `send`",
+    };
+    Err(EditError::from_message(message))
+}
+
+/// Names a line after its first two words: `when-version`.
+fn choose_label(program: &Program, code: &[SpannedToken]) -> String {
+    let words = code.iter().filter_map(|it| match &it.token {
+        Token::Name(name) => Some(name.replace('_', "-")),
+        _ => None,
+    });
+    let name = words.take(2).collect::<Vec<_>>().join("-");
+    find_unused_name(&name, |it| program.find_label(it).is_some())
+}
+
+/// Makes a line fit for a title. Its texts for the picture are left out.
+fn shorten(line: &str) -> String {
+    let code = line
+        .split(" as \"")
+        .next()
+        .unwrap_or(line)
+        .split('"')
+        .next()
+        .unwrap_or(line);
+    let words: Vec<&str> = code.split_whitespace().collect();
+    diagnostic::truncate_for_message(&words.join(" ")).to_string()
+}

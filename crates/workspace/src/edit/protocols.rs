@@ -1,0 +1,108 @@
+//! Renames and deletes protocols, together with what their scenes say about them.
+
+use crate::deck_files::protocol_path;
+use crate::edit::scenes::{
+    find_scene_name, keep_role_looks, list_scenes_of_protocol, remove_scene,
+};
+use crate::edit::{Edit, EditOutcome};
+use crate::error::EditError;
+use crate::parsed::ParsedDeck;
+use crate::transaction::Transaction;
+use generator::deck::columns::{COLUMNS, SlideColumn};
+use generator::scene::schema::SceneKey;
+use serde::Deserialize;
+use table::change::Change;
+use table::toml_patch::KeyValue;
+
+/// A request to give a protocol another name. Its scenes keep theirs, and so do their pages.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RenameProtocolRequest {
+    /// Its name.
+    pub protocol: String,
+    /// Its new name, as the author has typed it.
+    pub name: String,
+}
+
+/// A request to delete a protocol and its scenes. Their slides keep their texts.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct DeleteProtocolRequest {
+    /// Its name.
+    pub protocol: String,
+}
+
+impl Edit for RenameProtocolRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        _: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let words = self
+            .name
+            .split(|letter: char| !letter.is_ascii_alphanumeric());
+        let name = words
+            .filter(|it| !it.is_empty())
+            .collect::<Vec<_>>()
+            .join("-")
+            .to_lowercase();
+        if !name.starts_with(|letter: char| letter.is_ascii_alphabetic()) || name.len() > 60 {
+            let message =
+                "the name of a protocol begins with a letter from a to z, and has up to 60";
+            return Err(EditError::from_message(message));
+        }
+        let [old, new] = [&self.protocol, &name].map(|it| protocol_path(it));
+        if old == new {
+            return Ok(EditOutcome::new(new));
+        }
+        // Some file systems ignore case.
+        let mut files = transaction.inputs().content.files.keys();
+        if files.any(|it| it.eq_ignore_ascii_case(&new)) {
+            return Err(EditError::from_message(format!(
+                "there is already a protocol `{name}`"
+            )));
+        }
+
+        let bytes = remove_file(transaction, &old)?;
+        transaction.add_file_if_missing(&new, bytes);
+        for scene in list_scenes_of_protocol(transaction, &self.protocol) {
+            transaction.set_scene_key(&scene, SceneKey::Protocol, &KeyValue::Text(name.clone()))?;
+        }
+        Ok(EditOutcome::new(new))
+    }
+}
+
+impl Edit for DeleteProtocolRequest {
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<EditOutcome, EditError> {
+        let file = protocol_path(&self.protocol);
+        remove_file(transaction, &file)?;
+
+        for scene in list_scenes_of_protocol(transaction, &self.protocol) {
+            remove_scene(transaction, &scene)?;
+            let Some(table) = &deck.table else { continue };
+            let rows = (table.rows.iter()).filter(|it| find_scene_name(deck, it) == Some(&scene));
+            for row in rows.filter(|it| it.non_empty_cell(SlideColumn::Scene).is_some()) {
+                let change = Change::SetCell {
+                    row: row.row,
+                    column: SlideColumn::Scene.name().to_string(),
+                    text: String::new(),
+                };
+                transaction.change_table(&table.file, COLUMNS, &change)?;
+            }
+        }
+        keep_role_looks(transaction, deck)?;
+        Ok(EditOutcome::new(file))
+    }
+}
+
+/// Removes a file, and returns its bytes.
+fn remove_file(transaction: &mut Transaction<'_>, file: &str) -> Result<Vec<u8>, EditError> {
+    let bytes = transaction.inputs().content.files.get(file).cloned();
+    let bytes = bytes.ok_or_else(|| EditError::from_message("there is no such protocol"))?;
+    transaction.replace_file(file, None);
+    Ok(bytes)
+}
