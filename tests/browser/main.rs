@@ -397,6 +397,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     powerpoint::formulas_and_addresses_keep_their_meaning,
     powerpoint::story_has_a_slide_per_sentence,
     powerpoint::rules_are_exported_as_text,
+    powerpoint::answers_are_no_placeholders,
     powerpoint::files_of_others_are_not_replaced,
     powerpoint::site_offers_downloads_without_notes,
     animated_svg::reduced_motion_shows_all_sentences,

@@ -276,3 +276,23 @@ pub async fn rules_are_exported_as_text(_: &mut Browser) {
     );
     assert!(slide(&parts, count).contains("An older version must not replace"));
 }
+
+/// LibreOffice would draw an answer in a placeholder as a rectangle, unlike the other answers.
+pub async fn answers_are_no_placeholders(_: &mut Browser) {
+    let guess = "guess = [{ say = \"Yes\", right = true }, { say = \"No\" }]\n";
+    let project = create_project(&[
+        ("deck.toml", SETTINGS),
+        ("slides.csv", "title,subtitle,question\nA,B,\nYes,,Paid?\n"),
+        ("scenes.toml", &format!("{SCENE}{guess}")),
+        (
+            "protocols/single.protocol",
+            include_str!("../../content/protocols/single.protocol"),
+        ),
+    ]);
+    run_synod(&project, "pptx --scene pay");
+    let first = slide(&read_parts(&project.path().join("pay.pptx")), 1);
+    assert!(
+        first.contains(">No<") && !first.contains("type=\"body\""),
+        "{first}"
+    );
+}

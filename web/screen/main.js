@@ -24,7 +24,8 @@ function measureSheet(sheet) {
   const shapes = parts.flatMap((selector) => {
     const part = find(`:scope > ${selector}`, sheet);
     const measured = part ? measureBlock(part) : [];
-    const text = measured.find((shape) => shape.name === "Text");
+    // LibreOffice draws every placeholder as a rectangle.
+    const text = measured.find((shape) => shape.name === "Text" && !shape.geometry);
     if (text && selector === "h1") Object.assign(text, { name: "Title", placeholder: "title" });
     if (text && selector === ".caption") text.placeholder = "body";
     return measured;
