@@ -503,3 +503,29 @@ pub async fn protocol_is_renamed_and_deleted(browser: &mut Browser) {
     assert!(watched.read_file("slides.tsv").contains("Speak slowly."));
     close_editor(editor, &watched).await;
 }
+
+pub async fn label_with_a_value_is_changed_by_a_click(browser: &mut Browser) {
+    let protocol = "role lamp\n    light = 0  \"holds v{light}\"\n    action raise by hand\n        \
+        light = 1\n";
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = 'A deck'\n"),
+        ("slides.tsv", "scene\ttitle\tsubtitle\n\tA\tB\none\tC\tD\n"),
+        (
+            "scenes.toml",
+            "[scene.one]\nprotocol = 'ask'\ncast = { lamp = 2 }\n",
+        ),
+        (PROTOCOL_FILE, protocol),
+    ]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.wait_for_slide_count("[data-actor]", 2).await;
+    editor.wait_until_idle().await;
+    let label = format!(
+        "[...{SLIDE}.querySelectorAll('.stage text')]\
+         .find((it) => it.textContent === 'holds' && it.getBoundingClientRect().width > 0)"
+    );
+    editor.click_at_once(&label).await;
+    editor.wait_for_focus("dialog input").await;
+    editor.type_text("has v{light}\n").await;
+    assert_saved(editor, &watched, PROTOCOL_FILE, "\"has v{light}\"").await;
+    close_editor(editor, &watched).await;
+}

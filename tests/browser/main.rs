@@ -219,6 +219,7 @@ in_every_engine! {
     editor_scenes::picture_follows_its_settings,
     editor_scenes::line_is_left_out_and_its_run_shown,
     editor_scenes::protocol_is_renamed_and_deleted,
+    editor_scenes::label_with_a_value_is_changed_by_a_click,
     editor_text::several_slides_are_moved_and_deleted,
     editor_window::editor_passes_axe,
     editor_window::keyboard_alone_makes_a_slide,

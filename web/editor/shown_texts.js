@@ -36,12 +36,19 @@ export function shownTexts(page, texts) {
   const known = new Map();
   /** @type {[RegExp, Text][]} */
   const patterns = [];
+  /** @type {Map<string, Text>} */
+  const headings = new Map();
 
   for (const text of texts) {
     for (const words of text.rendered.map(wordsIn).filter(Boolean)) {
       known.set(words, [...(known.get(words) || []), text]);
       const filled = pattern(words);
       if (filled) patterns.push([filled, text]);
+    }
+    // Of a label such as `holds v{version}`, the first words stand by themselves.
+    for (const html of text.rendered) {
+      const [, heading] = /^([^{]*)\s[^\s{]*\{/.exec(html) ?? [];
+      if (heading) headings.set(wordsIn(heading), text);
     }
   }
 
@@ -51,8 +58,8 @@ export function shownTexts(page, texts) {
     const words = key(element.textContent);
     if (!words || element.querySelector(".caption")) continue;
     const same = known.get(words) || [];
-    const text =
-      same[0] || (element.closest(SAID) && patterns.find(([filled]) => filled.test(words))?.[1]);
+    const text = same[0] || (element.closest(SAID)
+      ? patterns.find(([filled]) => filled.test(words))?.[1] : headings.get(words));
     if (text) shown.set(element, text);
   }
   return shown;
