@@ -53,7 +53,7 @@ fn without_arguments_it_builds_and_says_so() {
     assert_eq!(output.status.code(), Some(0), "{err}");
     assert_eq!(err, "");
     assert!(
-        out.starts_with("2 slides in dist: 5 files written, 0 removed, "),
+        out.starts_with("2 slides in dist: 7 files written, 0 removed, "),
         "{out}"
     );
     assert!(folder.path().join("dist/1.html").is_file());

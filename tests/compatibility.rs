@@ -141,7 +141,10 @@ fn extract_plain_text(page: &str) -> String {
 }
 
 fn named_page_texts(site: &Site) -> impl Iterator<Item = (&String, String)> {
-    site.files.iter().map(|(name, page)| (name, page.text()))
+    // These are newer than the frozen templates, which therefore do not print them as text.
+    let is_newer = |name: &str| ["read.html", "search.html"].contains(&name);
+    let pages = site.files.iter().filter(move |(name, _)| !is_newer(name));
+    pages.map(|(name, page)| (name, page.text()))
 }
 
 /// Returns every substring that lies between `start` and the next `end`.

@@ -349,7 +349,17 @@ fn new_roles_leave_the_looks_of_the_others() {
     let mut workspace = workspace_with(TABLE, scene);
     workspace.set_lessons(&load_lessons());
     let lessons = respond(&mut workspace, &json!({ "do": "slides" }))["lessons"].take();
-    for lesson in &lessons.as_array().expect("it is a list")[..3] {
+    let is_tried = |it: &&Value| {
+        ["paxos", "byzantine", "clocks"]
+            .iter()
+            .any(|name| it["name"] == *name)
+    };
+    for lesson in lessons
+        .as_array()
+        .expect("it is a list")
+        .iter()
+        .filter(is_tried)
+    {
         let mut slides = lesson["slides"].as_array().expect("it is a list").iter();
         let slide = slides
             .find(|it| it["has_scene"] == true)
@@ -462,7 +472,8 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Outline => json!(["client.known"]),
         Hide => json!(["server"]),
         Refusals => json!(["ask"]),
-        Code => json!(true),
+        Code | Homework => json!(true),
+        Solution => json!(" "),
         Rules => json!(["server.ask"]),
         Bookkeeping => json!(["place"]),
         Grid => table(json!([["list", "log"], ["cells", 3]])),
@@ -493,7 +504,12 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Rules => ("still", "protocol = \"ask\"\nrules = [\"client\"]\n", value),
         Bookkeeping => ("still", "protocol = \"ask\"\nrules = [\"server\"]\n", value),
         Dare => ("one", "drive = \"network\"\n", value),
-        Waits | Never => ("one", game, value),
+        Waits | Never | Homework => ("one", game, value),
+        Solution => (
+            "one",
+            "drive = \"network\"\ndare = \"served\"\nhomework = true\n",
+            value,
+        ),
         Guess => ("one", STORY, value),
         _ => ("one", "", value),
     }

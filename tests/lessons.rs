@@ -379,7 +379,7 @@ fn the_front_page_says_what_readers_will_understand() {
     for part in [
         "You will understand",
         "<li>why a lock &lt;has&gt; one holder",
-        "1 minute<",
+        "1 minute <",
     ] {
         assert!(page.contains(part), "{part}: {page}");
     }
@@ -442,7 +442,7 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
     let output = run_synod(folder.path(), &arguments);
     let (out, err) = stdout_and_stderr(&output);
     assert_eq!((output.status.code(), err.as_str()), (Some(0), ""));
-    assert!(out.contains("one: 2 slides, 5 files written"), "{out}");
+    assert!(out.contains("one: 2 slides, 6 files written"), "{out}");
     assert!(
         out.contains("2 decks in dist, ") && !out.contains("stays"),
         "{out}"
@@ -491,7 +491,7 @@ fn several_decks_become_a_folder_each_and_a_page_that_leads_to_them() {
     assert_eq!(page("index.html").expect("it is still there"), front);
 
     for (arguments, expected) in [
-        (&["site"][..], "<[NAME=]DIR>"),
+        (&["site"][..], "list them in `course.toml`"),
         (&["site", "content"], "name its output folder"),
         (
             &["site", "a=content", "a=lock/content"],

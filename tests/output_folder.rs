@@ -27,7 +27,7 @@ fn only_changed_files_are_written_and_only_ours_are_removed() {
     )
     .expect("written");
     let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &[]));
-    assert!(out.contains("4 files written, 1 removed"), "{out}");
+    assert!(out.contains("6 files written, 1 removed"), "{out}");
     assert!(!dist.join("1.html").exists());
     for mine in ["notes.txt", ".hidden", "images/small/a.png"] {
         assert_eq!(
@@ -305,7 +305,7 @@ fn a_page_that_somebody_has_edited_is_replaced_with_a_warning() {
     set_title(folder.path(), "B");
     let output = run_synod(folder.path(), &[]);
     let (out, err) = stdout_and_stderr(&output);
-    assert!(out.contains("5 files written"), "{out}{err}");
+    assert!(out.contains("7 files written"), "{out}{err}");
     let warning = "warning: `dist/1.html` was edited after Synod wrote it, and has been \
                    overwritten (and 1 more like it)";
     assert!(err.contains(warning), "{err}");
@@ -346,7 +346,7 @@ fn only_files_that_are_as_synod_wrote_them_are_removed() {
     .expect("written");
     let output = run_synod(folder.path(), &[]);
     let (out, err) = stdout_and_stderr(&output);
-    assert!(out.contains("4 files written, 0 removed"), "{out}");
+    assert!(out.contains("6 files written, 0 removed"), "{out}");
     for name in ["1.html", "CNAME"] {
         let warning = format!("warning: `dist/{name}` is no longer part of the deck, but was kept");
         assert!(err.contains(&warning), "{err}");

@@ -267,13 +267,13 @@ fn shared_scripts_and_styles_stay_small() {
         "emphasis", "rule", "paper",
     ];
     for (name, code, kilobytes_max) in [
-        ("text.js", text("bundles/text.js"), 9),
+        ("text.js", text("bundles/text.js"), 10),
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
             52,
         ),
-        ("player.js", text("bundles/player.js"), 62),
+        ("player.js", text("bundles/player.js"), 65),
         ("exercise.js", text("bundles/exercise.js"), 44),
         (
             "the styles of a slide that plays",
@@ -320,7 +320,7 @@ fn a_custom_basic_player_is_only_on_the_slides_that_had_it() {
         let files = &mut deck.templates.files;
         files.insert("bundles/basic.js".into(), "own()".into());
         let page = page_html(&build_or_panic(&deck), "index.html");
-        assert_eq!(page.contains("own()</script>"), is_used, "{keys}");
+        assert_eq!(page.contains("own()\n;"), is_used, "{keys}");
     }
 }
 
@@ -352,7 +352,7 @@ fn a_custom_player_bundle_replaces_the_built_in_one() {
             .files
             .insert("bundles/player.js".into(), player.into());
         let page = page_html(&build_or_panic(&deck), "index.html");
-        assert!(page.contains(&format!("{player}</script>")), "{player}");
+        assert!(page.contains(&format!("{player}\n;")), "{player}");
     }
 }
 
@@ -441,11 +441,11 @@ fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
     let (site, messages) = try_build(&shipped_deck());
     assert_eq!(messages, "");
     let site = site.expect("it builds");
-    assert_eq!(site.files.len(), 27);
+    assert_eq!(site.files.len(), 29);
     for (name, bytes) in site
         .files
         .iter()
-        .filter(|(name, _)| *name != "present.html")
+        .filter(|(name, _)| !["present.html", "search.html"].contains(&name.as_str()))
     {
         let page = bytes.text();
         assert!(page.contains("<svg"), "{name} has no picture");

@@ -48,7 +48,8 @@ fn what_is_nested_too_deep_is_a_mistake() {
 fn a_custom_script_is_inlined_after_the_texts_that_it_uses() {
     let own = "document.title = words.undo + '<b>';\n";
     let (site, messages) = try_build(&deck_with_templates(&[("bundles/reader.js", own)]));
-    let page = crate::deck::page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
+    let site = site.unwrap_or_else(|| panic!("{messages}"));
+    let page = crate::deck::page_html(&site, "overview.html");
     let (_, script) = page
         .split_once("<script>globalThis.words={")
         .expect("it has words");

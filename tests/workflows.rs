@@ -204,47 +204,6 @@ fn the_tests_open_the_studio_in_a_browser() {
 }
 
 #[test]
-fn every_lesson_is_published_beginning_with_the_easiest() {
-    let pages = &repository_workflows()["pages.yml"];
-    let jobs = jobs_by_name(pages);
-    let steps = jobs["publish"]["steps"].as_vec().into_iter().flatten();
-    let mut commands = steps.filter_map(|step| step["run"].as_str());
-    let command = commands
-        .find(|command| command.contains(" site "))
-        .expect("it builds a site");
-    let published: Vec<&str> = command
-        .split_whitespace()
-        .filter_map(|word| word.strip_prefix("lessons/"))
-        .collect();
-    assert_eq!(published[0], "one-seat");
-    let folders = fs::read_dir(repository_root().join("lessons")).expect("they are there");
-    let names = folders.map(|folder| folder.expect("it can be listed").file_name());
-    let mut all: Vec<String> = names
-        .map(|name| name.to_string_lossy().into_owned())
-        .collect();
-    all.sort();
-    let mut sorted = published.clone();
-    sorted.sort_unstable();
-    assert_eq!(sorted, all);
-
-    for (nth, name) in published.iter().enumerate() {
-        let settings = repository_root()
-            .join("lessons")
-            .join(name)
-            .join("deck.toml");
-        let settings = fs::read_to_string(settings).expect("each lesson has one");
-        let needs = settings
-            .lines()
-            .find_map(|line| line.strip_prefix("needs = "));
-        let first = needs.map(|needs| needs.trim_matches('"'));
-        // The deck about Paxos is the second one.
-        let is_before =
-            |first: &str| first == "paxos" && nth > 0 || published[..nth].contains(&first);
-        assert!(first.is_none_or(is_before), "{name} needs {first:?}");
-    }
-}
-
-#[test]
 fn scripts_that_workflows_run_exist() {
     for (name, workflow) in repository_workflows() {
         for (job, content) in jobs_by_name(&workflow) {

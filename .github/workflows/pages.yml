@@ -32,13 +32,7 @@ jobs:
             target
           key: cargo-${{ hashFiles('Cargo.lock') }}
       - run: src/studio/build target/studio/page
-      - run: >-
-          cargo run --release -- site --title "Distributed protocols, one step at a time"
-          --studio target/studio/page --link Manual=manual/index.html
-          lessons/one-seat paxos=content lessons/paxos-without lessons/replicated-log
-          lessons/primary-backup lessons/raft lessons/two-phase-commit lessons/quorums
-          lessons/reads lessons/clocks lessons/mutual-exclusion lessons/snapshot
-          lessons/who-keeps-what lessons/gossip lessons/byzantine
+      - run: cargo run --release -- site --studio target/studio/page --link Manual=manual/index.html
       - run: tools/manual dist
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -7,6 +7,7 @@ use clap::{Args, CommandFactory, Parser, Subcommand};
 use generator::authoring::record::RecordingStop;
 use generator::deck::settings;
 use generator::page::context::ExitLink;
+use generator::page::series::SITE_SEARCH_PAGE;
 use generator::run::link::{self, RunLink};
 use generator::site::exam::SHEETS_MAX;
 use std::path::{Component, Path, PathBuf};
@@ -40,7 +41,7 @@ pub enum Command {
         #[arg(long)]
         notes: bool,
     },
-    /// Create a starter deck, or a copy of a built-in lesson
+    /// Create a starter deck, or a copy of a built-in lesson or of all of them
     New {
         /// The folder to create; if it exists, it must be empty
         #[arg(required_unless_present = "list")]
@@ -48,8 +49,11 @@ pub enum Command {
         /// Start from a copy of this lesson
         #[arg(long, value_name = "NAME")]
         lesson: Option<String>,
+        /// Copy all built-in lessons, with the course file that lists them
+        #[arg(long, conflicts_with = "lesson")]
+        course: bool,
         /// List the built-in lessons
-        #[arg(long, conflicts_with_all = ["dir", "lesson"])]
+        #[arg(long, conflicts_with_all = ["dir", "lesson", "course"])]
         list: bool,
     },
     /// Serve the deck and its editor locally, and rebuild when a file changes
@@ -72,12 +76,15 @@ pub enum Command {
         #[arg(long, value_name = "PART", value_parser = slide_part_parser())]
         slide: Option<SlidePart>,
     },
-    /// Build several decks into one site with a front page
+    /// Build a course, or several decks, into one site with a front page
     Site(SiteOptions),
-    /// Pack the deck into a ZIP archive for offline use
+    /// Pack the deck or the course into a ZIP archive for offline use
     Zip {
         /// The archive to write [default: TITLE.zip]
         file: Option<PathBuf>,
+        /// Pack the whole course in course.toml; the default if the folder has no deck
+        #[arg(long)]
+        course: bool,
         /// Include speaker notes, for the presenter view and for printing
         #[arg(long)]
         notes: bool,
@@ -148,6 +155,8 @@ pub enum Command {
         #[arg(required = true, value_name = "MS: SENTENCE", value_parser = parse_timed_sentence)]
         stops: Vec<RecordingStop>,
     },
+    /// Replay the homework links that students have handed in, and write a table of verdicts
+    Grade(GradeOptions),
     /// Run the model checker on all protocols and scenes, and print the results
     Verify {
         /// Ignore cached results and repeat every search
@@ -206,14 +215,15 @@ pub enum Command {
 }
 
 /// The options of `site`.
-#[derive(Args, Debug)]
+#[derive(Args, Debug, Default)]
 pub struct SiteOptions {
     /// The decks' folders, in the order of the front page. `NAME=DIR` names the output folder
-    #[arg(required = true, value_name = "[NAME=]DIR")]
+    /// [default: the lessons in course.toml]
+    #[arg(value_name = "[NAME=]DIR")]
     pub decks: Vec<DeckFolder>,
-    /// The title of the front page
-    #[arg(long, default_value = "Lessons")]
-    pub title: String,
+    /// The title of the front page [default: that of the course, or Lessons]
+    #[arg(long)]
+    pub title: Option<String>,
     /// Add a link to the front page; can be repeated
     #[arg(long = "link", value_name = "TEXT=URL", value_parser = parse_link)]
     pub links: Vec<ExitLink>,
@@ -226,6 +236,23 @@ pub struct SiteOptions {
     /// Offer each deck as PowerPoint and PDF downloads (needs Chromium, Chrome or Edge)
     #[arg(long)]
     pub downloads: bool,
+}
+
+/// The options of `grade`.
+#[derive(Args, Debug)]
+pub struct GradeOptions {
+    /// The name of the homework's scene in scenes.toml
+    pub scene: String,
+    /// A CSV, TSV, Excel or ODS file with the IDs and the links
+    pub table: PathBuf,
+    /// The CSV or TSV file to write [default: TABLE-graded.csv]
+    pub file: Option<PathBuf>,
+    /// The name of the column with the students' IDs
+    #[arg(long, value_name = "COLUMN", default_value = "id")]
+    pub id: String,
+    /// The name of the column with the links
+    #[arg(long, value_name = "COLUMN", default_value = "link")]
+    pub link: String,
 }
 
 /// The options of `screenshot`.
@@ -307,8 +334,8 @@ fn default_deck_name(content: &Path) -> Option<String> {
 
 /// Returns whether an output folder can have this name.
 fn is_valid_folder_name(name: &str) -> bool {
-    // The front page is next to the folders of the decks.
-    let is_taken = name.eq_ignore_ascii_case("index.html");
+    // These pages are next to the folders of the decks.
+    let is_taken = ["index.html", SITE_SEARCH_PAGE].contains(&&*name.to_lowercase());
     !is_taken && !name.is_empty() && !name.starts_with('.') && !name.contains(['/', '\\'])
 }
 

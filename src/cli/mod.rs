@@ -12,10 +12,8 @@ mod search_thread;
 pub mod terminal;
 mod watch;
 
-use crate::cli::arguments::{Command, Options};
-use crate::cli::build::{
-    build_and_print_diagnostics, build_and_write_deck, check_safe_to_overwrite, read_build_inputs,
-};
+use crate::cli::arguments::{Command, Options, SiteOptions};
+use crate::cli::build::build_and_write_deck;
 use crate::cli::commands::build_site::build_multi_deck_site;
 use crate::cli::commands::export_tla::export_tla_command;
 use crate::cli::commands::import::import_lecture;
@@ -24,7 +22,9 @@ use crate::cli::commands::tell::{accept_stories, print_story_transcripts};
 use crate::cli::commands::theme::copy_or_print_default_theme;
 use crate::cli::commands::trace::build_deck_from_trace;
 use crate::cli::commands::translate::add_missing_translation_rows;
+use crate::cli::commands::zip::zip_deck_or_course;
 use crate::cli::failure::Failure;
+use crate::cli::fs::course::is_course_folder;
 use crate::cli::render::pdf::print_deck_to_pdf;
 use crate::cli::render::picture::export_scene_picture;
 use crate::cli::render::screen::{ScreenFormat, export_for_screen};
@@ -35,12 +35,12 @@ use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
 use clap::FromArgMatches;
 use clap::error::ErrorKind as UsageError;
 use diagnostic::escape::escape_for_terminal;
-use diagnostic::{Diagnostics, format_count_with_noun, has_errors};
-use generator::archive;
+use diagnostic::{Diagnostics, has_errors};
+use generator::site::course::COURSE_FILE;
 use generator::site::{self, BuildOptions};
 use include_dir::Dir;
 use std::io::IsTerminal;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use workspace::ide::hover_docs::LANGUAGE_PAGE;
 use workspace::starter::{Lesson, embedded_lessons};
@@ -75,17 +75,10 @@ fn run_subcommand(
     subcommand: Command,
     options: &Options,
     lessons: &[Lesson],
-    mut command: clap::Command,
+    command: clap::Command,
 ) -> Result<(), Failure> {
     match subcommand {
-        Command::Build { single, notes } => build_and_write_deck(
-            options,
-            BuildOptions {
-                single,
-                notes,
-                ..BuildOptions::default()
-            },
-        ),
+        Command::Build { single, notes } => build_deck_or_course(options, single, notes),
         Command::Watch(watch_options) => {
             watch::watch_and_serve(options, &watch_options, None, lessons)
         }
@@ -97,7 +90,12 @@ fn run_subcommand(
         } => build_deck_from_trace(options, &file, dir, watch, open),
         Command::Completions { shell } => print_shell_completions(command, shell),
         Command::Lsp { .. } => lsp::serve(options),
-        Command::Zip { file, notes } => write_deck_as_zip(options, file, notes),
+        Command::Zip {
+            file,
+            course,
+            notes,
+        } => zip_deck_or_course(options, file, course, notes),
+        Command::Grade(grade) => commands::grade::grade_homework(options, &grade),
         Command::Check { json: false } => commands::check::check_deck(options),
         Command::Check { json: true } => commands::check::check_deck_as_json(options),
         Command::Screenshot(request) => render::screenshot::write_screenshot(options, &request),
@@ -143,16 +141,51 @@ fn run_subcommand(
         Command::Translate { language } => add_missing_translation_rows(options, &language),
         Command::Theme { name } => copy_or_print_default_theme(options, name.as_deref()),
         Command::Help { topic } => print_help(command, topic),
-        Command::New { dir, lesson, .. } => {
-            create_deck_or_list_lessons(options, dir, lesson.as_deref(), lessons)
-        }
-        Command::Site(site) => {
-            if let Some(message) = arguments::duplicate_name_error(&site.decks) {
-                command.error(UsageError::ValueValidation, message).exit();
-            }
-            build_multi_deck_site(options, &site)
-        }
+        Command::New {
+            dir,
+            lesson,
+            course,
+            ..
+        } => create_deck_or_list_lessons(options, dir, (lesson.as_deref(), course), lessons),
+        Command::Site(site) => check_and_build_site(options, &site, command),
     }
+}
+
+fn build_deck_or_course(options: &Options, single: bool, notes: bool) -> Result<(), Failure> {
+    if is_course_folder(options) && !single {
+        return build_multi_deck_site(
+            options,
+            &SiteOptions {
+                notes,
+                ..SiteOptions::default()
+            },
+        );
+    }
+    build_and_write_deck(
+        options,
+        BuildOptions {
+            single,
+            notes,
+            ..BuildOptions::default()
+        },
+    )
+}
+
+fn check_and_build_site(
+    options: &Options,
+    site: &SiteOptions,
+    mut command: clap::Command,
+) -> Result<(), Failure> {
+    if site.decks.is_empty() && !Path::new(COURSE_FILE).exists() {
+        let message = format!("name the decks' folders, or list them in `{COURSE_FILE}`");
+        command
+            .error(UsageError::MissingRequiredArgument, message)
+            .exit();
+    }
+    if let Some(message) = arguments::duplicate_name_error(&site.decks) {
+        command.error(UsageError::ValueValidation, message).exit();
+    }
+    build_multi_deck_site(options, site)
 }
 
 /// Writes a PDF file for paper or for a screen.
@@ -172,18 +205,19 @@ fn print_deck(
     }
 }
 
-/// Writes a new deck, or lists the lessons from which it can start.
+/// Writes a new deck or course, or lists the lessons from which it can start.
 fn create_deck_or_list_lessons(
     options: &Options,
     dir: Option<PathBuf>,
-    lesson: Option<&str>,
+    (lesson, is_course): (Option<&str>, bool),
     lessons: &[Lesson],
 ) -> Result<(), Failure> {
     let lesson = lesson.and_then(|name| lessons.iter().find(|candidate| candidate.name == name));
-    let message = dir.map_or_else(
-        || Ok(commands::new_deck::format_lesson_list(lessons)),
-        |dir| commands::new_deck::write_new_deck(&dir, lesson),
-    );
+    let message = match dir {
+        Some(dir) if is_course => commands::new_deck::write_new_course(&dir, lessons),
+        Some(dir) => commands::new_deck::write_new_deck(&dir, lesson),
+        None => Ok(commands::new_deck::format_lesson_list(lessons)),
+    };
     print_unless_quiet(options, &message?)
 }
 
@@ -191,7 +225,8 @@ fn create_deck_or_list_lessons(
 /// arguments, where there is no deck.
 fn was_started_by_double_click(options: &Options) -> bool {
     let has_arguments = std::env::args_os().len() > 1;
-    !has_arguments && !options.content.exists() && std::io::stdout().is_terminal()
+    let has_deck = options.content.exists() || is_course_folder(options);
+    !has_arguments && !has_deck && std::io::stdout().is_terminal()
 }
 
 /// Prints a failure that has not been reported yet, and returns its exit code.
@@ -231,37 +266,6 @@ fn print_help(command: clap::Command, topic: Option<String>) -> Result<(), Failu
             Ok(())
         }
     }
-}
-
-/// Writes an archive of the deck, without touching the output folder.
-fn write_deck_as_zip(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Failure> {
-    let extras = BuildOptions {
-        notes,
-        ..BuildOptions::default()
-    };
-    let (site, previous_cache) =
-        build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?
-            .ok_or(Failure::Content)?;
-    fs::files::save_search_cache(&options.content, &previous_cache, &site.checks);
-
-    let folder = archive::folder_name_for_title(&site.title);
-    let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
-    let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
-        .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
-
-    check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
-    fs::disk::write_atomically(&file, &bytes)?;
-
-    // The archive also contains the guide.
-    let (n_files, kilobytes) = (site.all_files().len() + 1, bytes.len() / 1000);
-    print_unless_quiet(
-        options,
-        &format!(
-            "{} in {}, {kilobytes} kB\n",
-            format_count_with_noun(n_files, "file"),
-            file.display()
-        ),
-    )
 }
 
 fn model_check_deck(options: &Options, ignore_cache: bool) -> Result<(), Failure> {

@@ -169,7 +169,7 @@ fn build_endless_deck(browser: &Browser) -> PathBuf {
     );
     let page = format!(
         "{before}id=\"scene\">{}</script>{after}",
-        embed::to_script_safe_json(&scene.into())
+        embed::to_script_safe_json(&scene)
     );
     fs::write(&file, page).expect("target can be written");
     folder

@@ -13,6 +13,7 @@ mod changes;
 mod clock;
 mod code_editor;
 mod controls;
+mod course;
 mod dares;
 mod deck;
 mod diagram_bars;
@@ -161,6 +162,10 @@ in_every_engine! {
     player::random_clicks_break_nothing,
     switches::line_can_be_struck_out_and_restored,
     numbers::changing_a_number_updates_picture_and_result,
+    course::sentence_plays_on_the_page_to_read,
+    course::search_leads_to_the_sentence_or_to_more,
+    course::homework_is_renumbered_and_handed_in,
+    course::embedded_slide_pauses_off_screen,
     dares::seat_is_sold_twice_in_two_moves,
     dares::paxos_breaks_only_without_a_rule,
     dares::next_shows_the_answer_first,
@@ -413,6 +418,8 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     slide_layout::dialog_opens_scrolled_to_its_top,
     shapes::still_picture_shows_the_messages_that_matter,
     shapes::shapes_are_visible_with_forced_colours,
+    course::front_page_says_where_to_continue_and_what_to_repeat,
+    course::pages_of_a_course_are_accessible,
     dares::solution_has_the_fewest_moves,
     resting_messages::messages_rest_apart_after_each_sentence,
     #[ignore = "slow: tests/run full"]

@@ -233,21 +233,19 @@ pub async fn current_step_is_marked_in_every_panel(browser: &mut Browser) {
         .await;
 }
 
-/// An embedded slide consists of the picture, its sentence and the controls of the run. The link
-/// dialog offers the HTML for it.
+/// An embedded slide consists of its headline, the picture, its sentence, the controls of the run
+/// and a link back. The link dialog offers the HTML for it.
 pub async fn embedded_slide_shows_only_picture_and_controls(browser: &mut Browser) {
     let run = "#run=1/0a0.400a1/900";
     open_large_slide(browser, 23, &format!("#embed{run}")).await;
     assert_eq!(browser.eval(RUN_TIME_MS).await, json!(900));
-    let seen = "['.stage', '[role=status]', '.controls', 'header', 'nav', 'h1', '#explore', '[data-do=explore]']\
+    let seen = "['.stage', '[role=status]', '.controls', 'header', '.source', 'h1', '#explore', '[data-do=explore]']\
         .filter((name) => document.querySelector(name).getClientRects().length).join()";
     assert_eq!(
         browser.eval(seen).await,
-        json!(".stage,[role=status],.controls")
+        json!(".stage,[role=status],.controls,.source,h1")
     );
-    browser
-        .press_keys(&char::from(Key::Right).to_string())
-        .await;
+    browser.press_keys(">").await;
     browser.press_keys(&char::from(Key::Home).to_string()).await;
     browser.wait_for_slide(23).await;
     click_actor(browser, "client 1").await;

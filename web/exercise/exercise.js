@@ -8,8 +8,9 @@ import { find, findAll, make } from "../make.js";
 import { prepare } from "../player/simulation/scene.js";
 import { DO } from "../reader/actions.js";
 import { markWay, WITHIN } from "../reader/go.js";
+import { recordAnswer } from "../reader/progress.js";
 import { isStaying } from "../reader/stay.js";
-import { HEAR, inTalk, isAbove, tellTalk } from "../reader/talk.js";
+import { HEAR, hereName, inTalk, isAbove, tellTalk } from "../reader/talk.js";
 import { fill, word } from "../words.js";
 import { makeControls } from "./controls.js";
 import { Overlay } from "./overlay.js";
@@ -124,6 +125,7 @@ export class Exercise {
     const hasTried = this.given.some(Boolean);
     const wrong = parts.findIndex((_, nth) => hasTried && !this.#isRight(nth));
     this.focus = wrong >= 0 ? wrong : Math.max(0, parts.findIndex((it) => it.solution === "no"));
+    if (hasTried) recordAnswer(hereName(), wrong < 0);
     const hadFocus = document.activeElement?.closest(".actions, .blank");
     this.changed();
     // The control that had the focus is hidden now.
@@ -202,8 +204,9 @@ export class Exercise {
     const picks = this.given.map((it) => (/^(yes|no)$/.test(it) ? it[0] : "_")).join("");
     const hash = `#variant=${this.#nth + 1}${/[yn]/.test(picks) ? `/picked-${picks}` : ""}` +
       `${this.isChecked ? `/answer-${this.focus + 1}` : ""}${this.#playback ? "/watch" : ""}`;
+    const embed = document.documentElement.dataset.embed === "" ? "#embed" : "";
     if (isAbove) tellTalk({ do: "moved", hash });
-    else if (!inTalk && !isStaying()) history.replaceState(history.state, "", hash);
+    else if (!inTalk && !isStaying()) history.replaceState(history.state, "", embed + hash);
     tellTalk({ run: hash, speed: 1 });
   }
 }

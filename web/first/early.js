@@ -10,5 +10,7 @@ addEventListener("keydown", (event) => {
   const { talk, ready } = document.documentElement.dataset;
   // A page starts a little after it has been parsed. One without a script never does.
   const isStarting = document.readyState !== "complete" && ready !== "";
-  if (isStarting && talk !== "") keep(event);
+  // What is typed into a field, such as that of the search, is text.
+  const isText = event.target instanceof HTMLInputElement;
+  if (isStarting && !isText && talk !== "") keep(event);
 });

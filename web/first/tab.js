@@ -5,6 +5,9 @@
 import { stored } from "../stored.js";
 
 if (location.hash.startsWith("#embed")) document.documentElement.dataset.embed = "";
+// The page to read shows only the picture, in the layout that it names.
+const [, bare] = /^synod-bare-(\w+)$/.exec(window.name) || [];
+if (bare) document.documentElement.dataset.bare = bare;
 // The audience's window and the presenter's preview show only the slide.
 if (/^synod-(talk|preview)$/.test(window.name)) document.documentElement.dataset.talk = "";
 const [tab = "closed"] = /^\w+$/.exec(stored("synod-tab") || "") || [];

@@ -19,7 +19,7 @@ function addressOf(scene, run) {
   // beat, or while the beat is playing.
   const isBeat = run.isWhole() && story && story === scene.stories[0] &&
     (run.moves || run.now === endOf(story, run.beat()));
-  return embed + (isBeat ? `#beat=${run.beat()}` : fragment(scene, run));
+  return embed + (isBeat ? `#beat=${run.beat()}` : run.address() || fragment(scene, run));
 }
 
 /**

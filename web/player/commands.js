@@ -12,13 +12,16 @@ import { tellTalk } from "../reader/talk.js";
 import { fragment } from "./simulation/link.js";
 
 /**
- * Offers a link to a moment, and the HTML to embed it in another page.
- * @type {(page: string, hash: string) => void}
+ * Offers a link to a moment, and the HTML to embed it in another page, where it opens at `start`.
+ * @type {(page: string, hash: string, start: string) => void}
  */
-function offerLink(page, hash) {
+function offerLink(page, hash, start) {
   const title = document.title.replace(/[&"<]/g, (sign) => `&#${sign.charCodeAt(0)};`);
   // Name and value are separate because a test checks that no page contains the text ` src=`.
-  const has = { src: `${page}#embed${hash}`, title, width: 960, height: 640 };
+  // On a phone, the picture and the answers need more height than in a wide column.
+  const style = "width:100%;aspect-ratio:16/10;min-height:clamp(540px,1100px - 100vw,700px);" +
+    "border:1px solid #8886";
+  const has = { src: `${page}#embed${start}`, title, height: 540, style, loading: "lazy" };
   const attributes = Object.entries(has).map(([name, value]) => `${name}="${value}"`);
   const frame = `<iframe ${attributes.join(" ")}></iframe>`;
 
@@ -57,7 +60,8 @@ export function startCommands(scene, run) {
       const page = location.href.replace(/#.*/, "");
       navigator.clipboard?.writeText(page + hash).catch(() => {});
       say(words);
-      offerLink(page, hash);
+      // An embed without a run stays valid when the protocol changes.
+      offerLink(page, hash, run.clicks.length || !run.isWhole() ? hash : "");
     },
     why() {
       // The menu covers the place where the answer appears.

@@ -9,10 +9,9 @@ import { counted, fill, word } from "../words.js";
 import { find, findAll, make } from "../make.js";
 import { forgetHeight, say } from "../reader/say.js";
 import { HEAR, tellTalk } from "../reader/talk.js";
+import { MOVE_MS } from "./run.js";
 import { isOfNumbers, oneChanged } from "./simulation/strike.js";
 
-/** The time between two moves that the page shows, in milliseconds. */
-const MOVE_MS = 1000;
 /** After this many moves in vain, the page says that it cannot be done. */
 const PATIENCE = 12;
 

@@ -6,8 +6,9 @@
  */
 import { find, findAll } from "../make.js";
 import { word } from "../words.js";
+import { recordAnswer } from "../reader/progress.js";
 import { guesses, keepGuess } from "../reader/score.js";
-import { HEAR, hereNumber, tellTalk } from "../reader/talk.js";
+import { HEAR, hereName, hereNumber, tellTalk } from "../reader/talk.js";
 
 /**
  * Whether the story has ended. A reader who leaves it after that still knows how it ends. What
@@ -59,7 +60,10 @@ export function guessOf(scene, run) {
   /** @param {number} answer */
   const choose = (answer) => {
     chosen = answer;
-    keepGuess(slide, chosen, !!answers[chosen - 1]?.matches("[data-right]"));
+    const isRight = !!answers[chosen - 1]?.matches("[data-right]");
+    keepGuess(slide, chosen, isRight);
+    // Picking the answer that is already marked as right is not a guess.
+    if (chosen && !find("[data-mark=right]")) recordAnswer(hereName(), isRight);
     draw();
   };
 

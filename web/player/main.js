@@ -6,6 +6,7 @@ import "./parts/dare.js";
 import "./parts/endings.js";
 import "./parts/guess.js";
 import "./parts/history.js";
+import "./parts/homework.js";
 import "./parts/lists.js";
 import "./parts/numbers.js";
 import "./parts/outlines.js";

@@ -9,6 +9,7 @@
  * @property {typeof import("./endings.js").markEnding} [markEnding]
  * @property {typeof import("./guess.js").guessOf} [guessOf]
  * @property {typeof import("./draw/sequence_diagram.js").History} [History]
+ * @property {typeof import("./homework.js").homeworkOf} [homeworkOf]
  * @property {typeof import("./draw/cells.js").showWhole} [showWhole]
  * @property {typeof import("./draw/cells.js").writeCells} [writeCells]
  * @property {typeof import("./numbers.js").numbersOf} [numbersOf]

@@ -1,6 +1,7 @@
 /**
  * Connects the picture, the run, the controls and the panels.
  *
+ * @import { dareOf } from "./dare.js"
  * @import { Act, Actor, Linked, Moment, Parts, Scene, Story, Timeline, World } from "./types.js"
  */
 import { fill, word } from "../words.js";
@@ -22,6 +23,7 @@ import { fromFragment, isAsLinked } from "./simulation/link.js";
 import { listingOf } from "./listing.js";
 import { offer } from "./menu.js";
 import { itemsOf } from "./simulation/offers.js";
+import { pauseOffScreen } from "./off_screen.js";
 import { reminderOf } from "./reminder.js";
 import { Run, SPEEDS } from "./run.js";
 import { RuleView } from "./rule_view.js";
@@ -132,6 +134,8 @@ function followLinks(scene, run) {
       // A page only writes links with clicks that it allows, and adds a check to them.
       if (linked.asksTooMuch) say(linked.check ? word("other_version") : word("asks_too_much"));
       else compare(linked);
+      // On the page to read, a link to a sentence plays it.
+      if (document.documentElement.dataset.bare && run.back()) run.next();
     } else {
       run.reset();
       say(word("damaged_link"));
@@ -284,9 +288,17 @@ function drawOutcome(scene, run, moment, markEnding) {
 function startInput(scene, run, parts, solveDare) {
   listen(scene, run);
   startCommands(scene, run);
+  pauseOffScreen(run);
   parts.startButtons?.(scene, run);
   Object.assign(WITHIN, { next: () => run.next() || !!solveDare?.(), prev: () => run.back() });
 }
+
+/**
+ * Starts the dare or the homework, if the scene is one.
+ * @type {(scene: Scene, run: Run, parts: Parts, draw: () => void) => ReturnType<typeof dareOf>}
+ */
+const startGame = (scene, run, parts, draw) =>
+  (scene.homework ? parts.homeworkOf : parts.dareOf)?.(scene, run, draw) || [];
 
 /** Starts the player with the scene in the page. @param {Parts} parts */
 function startPlayer(parts) {
@@ -344,7 +356,7 @@ function startPlayer(parts) {
   const rules = find("#rules") ? new RuleView(scene, run, draw) : undefined;
   const drawGuess = parts.guessOf?.(scene, run);
   const drawHint = hintOf();
-  const [drawDare, solveDare] = parts.dareOf?.(scene, run, draw) || [];
+  const [drawDare, solveDare] = startGame(scene, run, parts, draw);
   const drawScrubber = scrubberOf(scene, run);
   const drawValues = parts.valuesOf?.(scene);
   const panels = new Panels(scene, run, draw);

@@ -20,7 +20,7 @@ const BRANCHES_MAX = 8;
  * The time between two moves where readers deliver messages; the same as in
  * crates/generator/src/run/dare.rs.
  */
-const MOVE_MS = 1000;
+export const MOVE_MS = 1000;
 
 /** The state of all actors at the end of a run, as text. @param {Timeline} played */
 const stateOf = ({ world }) => JSON.stringify(
@@ -42,6 +42,8 @@ export class Run {
   /** The earlier runs that this one branched off from. @type {Branch[]} */
   branches = [];
   speed = 1;
+  /** Returns the fragment of its address, unless that is an ordinary link. @type {() => string} */
+  address = () => "";
   #scene;
   #draw;
   #keep;
@@ -260,7 +262,7 @@ export class Run {
     const { verdict } = played;
     const isNetwork = this.#scene.drive === "network";
     // Nothing follows what readers were dared to do.
-    if (this.#scene.dare && verdict && this.now >= verdict.at) return;
+    if ((this.#scene.dare || this.#scene.homework) && verdict && this.now >= verdict.at) return;
 
     // A click never happens at time 0, so that it is possible to go back to before it.
     const now = isNetwork ? this.now + MOVE_MS : Math.max(1, Math.floor(this.now));

@@ -66,6 +66,8 @@
  * @typedef {[way: Click[] | null, states: number, areAll: boolean]} Dare a shortest run that does
  *   what readers are dared to do, if there is one; how many states were tried, and whether these
  *   are all
+ * @typedef {[task: string, versions: [permutation: number[], dead: number[], start: Click[],
+ *   fingerprint: string][]]} Homework the name of a task, and the versions from which an ID picks
  * @typedef {[label: string, found: string, isOfStates?: boolean, told?: Story | null,
  *   dare?: Dare | null, numbers?: Partial<WireScene>]} Switch a line that readers may strike out,
  *   with the run that then violates a claim; or the numbers that they may choose, with everything
@@ -77,6 +79,7 @@
  * @property {"auto" | "step" | "network"} drive `network`: readers deliver messages
  * @property {number[]} [arrives] the messages that then arrive at once
  * @property {Dare} [dare] what readers are dared to do
+ * @property {Homework} [homework] what students are to hand in, instead of a dare
  * @property {[name: Act, letter: string, isOfMessage: boolean, isOffered: boolean, does: string,
  *   sentence: string][]} faults all possible faults, and whether readers may cause them
  * @property {string[]} seeds
@@ -141,8 +144,9 @@
  * @property {boolean} [isStill] whether there are no timers, as before a scene opens
  * @property {Envelope[]} begun the messages that are in flight when the run begins
  *
- * @typedef {Required<Omit<WireScene, "endings" | "reveal" | "told" | "found" | "dare" | "palette">>
- *   & Pick<WireScene, "endings" | "reveal" | "found" | "dare" | "palette"> & Prepared} Scene
+ * @typedef {"endings" | "reveal" | "found" | "dare" | "homework" | "palette"} MayBeMissing
+ * @typedef {Required<Omit<WireScene, MayBeMissing | "told">> & Pick<WireScene, MayBeMissing>
+ *   & Prepared} Scene
  *
  * @typedef {object} Actor
  * @property {number} id its index among all actors

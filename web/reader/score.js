@@ -1,36 +1,22 @@
-/**
- * Remembers until the window is closed what the reader has guessed, and says on the last slide how
- * many guesses were right. Nothing is sent anywhere.
- */
-import { find } from "../make.js";
+/** Remembers until the window is closed what the reader has guessed. Nothing is sent anywhere. */
 import { stored } from "../stored.js";
-import { fill, word } from "../words.js";
+import { FOLDER } from "./progress.js";
 
-/** Each deck has its own guesses. */
-const NAME = `synod-guesses ${location.pathname.replace(/[^/]*$/, "")}`;
+/** Each deck has its own guesses. @param {string} folder */
+const keyOf = (folder) => `synod-guesses ${folder}`;
 
 /**
  * The guesses so far: for each slide, the number of the answer, from 1, and whether it is right.
- * @type {() => Record<string, [answer: number, isRight: boolean]>}
+ * @type {(folder?: string) => Record<string, [answer: number, isRight: boolean]>}
  */
-export const guesses = () => JSON.parse(stored(NAME) || "{}");
+export const guesses = (folder = FOLDER) => JSON.parse(stored(keyOf(folder)) || "{}");
 
 /**
  * Remembers the guess on a slide; 0 is none.
- * @type {(slide: string, answer: number, isRight: boolean) => void}
+ * @type {(slide: string, answer: number, isRight: boolean, folder?: string) => void}
  */
-export function keepGuess(slide, answer, isRight) {
-  const { [slide]: _, ...others } = guesses();
-  stored(NAME, JSON.stringify(answer ? { ...others, [slide]: [answer, isRight] } : others));
-}
-
-/** Says on the last slide how many guesses were right, if the reader has guessed. */
-export function showScore() {
-  const place = find(".score");
-  const all = Object.values(guesses());
-  if (!place || !all.length) return;
-
-  const right = all.filter(([, isRight]) => isRight).length;
-  place.textContent = fill(word("guessed"), { right, all: all.length });
-  place.hidden = false;
+export function keepGuess(slide, answer, isRight, folder = FOLDER) {
+  const { [slide]: _, ...others } = guesses(folder);
+  const all = answer ? { ...others, [slide]: [answer, isRight] } : others;
+  stored(keyOf(folder), JSON.stringify(all));
 }

@@ -3,17 +3,18 @@ import { find, findAll } from "../make.js";
 import { cancelLeaving } from "../pressed.js";
 import { word } from "../words.js";
 import { DO } from "./actions.js";
+import { startEmbedded } from "./embed.js";
 import { follow, jumpTo, skip, watchLinks, watchSwipes, watchWays } from "./go.js";
 import { onKey } from "./keys.js";
 import { askWhere, help } from "./panels.js";
 import { preparePaper } from "./paper.js";
+import { recordVisit } from "./progress.js";
 import { watchMouse } from "./quiet.js";
 import { keepPicture } from "./room.js";
 import { say } from "./say.js";
 import { dropCurtain, liftCurtain, nameTheme, switchTheme, toggleFullscreen } from "./screen.js";
-import { showScore } from "./score.js";
 import { startStaying } from "./stay.js";
-import { inTalk, listenToTalk, present } from "./talk.js";
+import { hereName, hereNumber, inTalk, listenToTalk, present } from "./talk.js";
 
 Object.assign(DO, {
   next: () => follow("next"),
@@ -54,17 +55,11 @@ export function start() {
 
   nameTheme();
   preparePaper();
-  showScore();
+  if (hereNumber() >= 0) recordVisit(hereName());
   listenToTalk();
   keepPicture();
 
   const root = document.documentElement;
-  if (root.dataset.embed === "") {
-    // A slide embedded in another page has no links to other slides.
-    for (const way of ["next", "prev", "first", "last", "goto", "overview", "presenter"]) {
-      DO[way] = () => {};
-    }
-  }
-
+  if (root.dataset.embed === "") startEmbedded();
   root.dataset.ready = "";
 }

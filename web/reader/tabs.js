@@ -90,7 +90,7 @@ export function startTabs(draw) {
   // Some slides open a panel. The next one has the tab again that the reader chose.
   const { opens } = find("main").dataset;
   const isAlone = root.dataset.embed !== undefined || root.dataset.talk !== undefined;
-  opensRule = opens === RULE;
+  opensRule = opens === RULE && !root.dataset.bare;
   if (opens && !isAlone) root.dataset.tab = opensRule ? CLOSED : opens;
   if (!isAlone && stored("synod-tab") === RULE) closedAs = RULE;
 
@@ -133,10 +133,10 @@ export function startTabs(draw) {
     else choose(RULE);
   };
   DO.explore = () => {
-    choose(chosen() === CLOSED ? latest : closedAs);
-
-    // In a narrow window, the panels are below the slide.
+    // In a narrow window, the panels are below the slide, where one may be open but out of sight.
     const panel = list.parentElement;
+    const isUnseen = panel.getBoundingClientRect().top >= innerHeight - 1;
+    if (!isUnseen) choose(chosen() === CLOSED ? latest : closedAs);
     const isBelow = panel.getBoundingClientRect().top > innerHeight / 2;
     if (chosen() !== CLOSED && isBelow) panel.scrollIntoView();
   };
@@ -148,5 +148,10 @@ export function startTabs(draw) {
   list.onkeydown = (/** @type {KeyboardEvent} */ event) => press(tabs, event);
   // A tab that was clicked would take → from the story, and so a clicker from the speaker.
   list.onmousedown = () => false;
+  // The search links to this.
+  if (location.hash === "#more" && names().includes("more")) {
+    root.dataset.tab = "more";
+    requestAnimationFrame(() => list.parentElement.scrollIntoView({ block: "nearest" }));
+  }
   mark();
 }

@@ -306,7 +306,7 @@ fn permute_actors_in_world(
 
 /// Returns a bit mask of the roles whose actors' numbers matter. `None` if a number is used whose
 /// role the source does not show, or a loop depends on the order of its members.
-fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
+pub fn asymmetric_roles_mask(program: &Program) -> Option<u64> {
     let mut roles = 0;
     let mut are_roles_known = true;
     let mut is_ordered = false;

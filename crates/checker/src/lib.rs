@@ -182,7 +182,7 @@ pub mod eventually;
 pub mod finding;
 pub mod growth;
 mod hash;
-mod interchangeable;
+pub mod interchangeable;
 pub mod local_state;
 mod model;
 mod outcomes;

@@ -5,6 +5,7 @@ use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
 use crate::frame::opening;
+use crate::run::homework;
 use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::algorithm::Algorithm;
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
@@ -135,6 +136,8 @@ fn parse_scene(
         report_conflicting_keys(&filled_keys, reader);
     }
 
+    homework::check_keys(&raw, &filled_keys, reader);
+
     if raw.rules.all.is_some() || !raw.rules.names.is_empty() {
         return build_algorithm_scene(name, &raw, &filled_keys, deck, reader);
     }
@@ -223,7 +226,10 @@ fn resolve_and_attach_play(
         deck,
         reader,
     };
-    let play = resolver.build_play()?;
+    let mut play = resolver.build_play()?;
+    if raw.homework && play.drive.has_manual_delivery() {
+        play.set_homework(&scene.name, raw, reader);
+    }
     if raw.story.iter().any(|beat| !beat.changes.is_empty()) {
         play.story_states().check(&raw.story, &scene.name, reader);
     }

@@ -2,7 +2,7 @@
 
 use crate::claim::ClaimKind;
 use crate::program::{
-    Claim, ClaimId, Expr, Guard, Instruction, LabelId, Program, Statement, TextPart, Trigger,
+    Claim, ClaimId, Expr, Guard, Instruction, LabelId, Program, Role, Statement, TextPart, Trigger,
 };
 use crate::value::Value;
 use std::borrow::Cow;
@@ -133,6 +133,34 @@ pub fn without_display_texts(program: &Program) -> Program {
     }
 
     program
+}
+
+/// Returns the registers and rules of a program, without anything that only words or checks them.
+pub fn roles_without_texts(program: &Program) -> Vec<Role> {
+    let mut roles = without_display_texts(program).roles;
+    for role in &mut roles {
+        role.called = None;
+        (role.registers.iter_mut()).for_each(|it| it.never_decreases = false);
+        (role.rules.iter_mut()).for_each(|it| remove_sentences(&mut it.body));
+    }
+    roles
+}
+
+/// Removes every `say`, and each `if` and `for` that has nothing else.
+fn remove_sentences(block: &mut Vec<Statement>) {
+    block.retain_mut(|statement| match &mut statement.does {
+        Instruction::Say(_) => false,
+        Instruction::If(_, then, otherwise) => {
+            remove_sentences(then);
+            remove_sentences(otherwise);
+            !then.is_empty() || !otherwise.is_empty()
+        }
+        Instruction::For(.., block) => {
+            remove_sentences(block);
+            !block.is_empty()
+        }
+        _ => true,
+    });
 }
 
 /// Removes the texts from a block. Values in them that may cause a runtime error stay, because a

@@ -63,29 +63,41 @@ pub fn queried_in_flight_message_mask(condition: &Expr) -> u64 {
     mask
 }
 
+/// The body of the next two functions, which differ only in their kind of reference.
+macro_rules! children {
+    ($expr:ident) => {
+        match $expr {
+            Expr::Function(_, a)
+            | Expr::Not(a)
+            | Expr::Negative(a)
+            | Expr::Actor(_, a)
+            | Expr::Field(a, ..)
+            | Expr::RegisterOf(a, ..)
+            | Expr::Carried(a, ..)
+            | Expr::Table(_, a) => vec![a],
+            Expr::BinaryFunction(_, a, b) | Expr::Binary(_, a, b) => vec![a, b],
+            Expr::Conditional(a, b, c) | Expr::Put(a, b, c) => vec![a, b, c],
+            Expr::Each(_, _, _, domain, body) => vec![domain, body],
+            Expr::Record(_, values) => values.into_iter().collect(),
+            Expr::Value(_)
+            | Expr::Register(_)
+            | Expr::Local(_)
+            | Expr::Me
+            | Expr::Everyone(_)
+            | Expr::UnderWay(_)
+            | Expr::Limit(_) => Vec::new(),
+        }
+    };
+}
+
 /// Returns the direct subexpressions of an expression.
 pub fn child_expressions(expr: &Expr) -> Vec<&Expr> {
-    match expr {
-        Expr::Function(_, a)
-        | Expr::Not(a)
-        | Expr::Negative(a)
-        | Expr::Actor(_, a)
-        | Expr::Field(a, ..)
-        | Expr::RegisterOf(a, ..)
-        | Expr::Carried(a, ..)
-        | Expr::Table(_, a) => vec![a],
-        Expr::BinaryFunction(_, a, b) | Expr::Binary(_, a, b) => vec![a, b],
-        Expr::Conditional(a, b, c) | Expr::Put(a, b, c) => vec![a, b, c],
-        Expr::Each(_, _, _, domain, body) => vec![domain, body],
-        Expr::Record(_, values) => values.iter().collect(),
-        Expr::Value(_)
-        | Expr::Register(_)
-        | Expr::Local(_)
-        | Expr::Me
-        | Expr::Everyone(_)
-        | Expr::UnderWay(_)
-        | Expr::Limit(_) => Vec::new(),
-    }
+    children!(expr)
+}
+
+/// Like [`child_expressions`], to change them.
+pub fn child_expressions_mut(expr: &mut Expr) -> Vec<&mut Expr> {
+    children!(expr)
 }
 
 /// Returns the expressions that decide what a statement does. Sentences and labels change no state,

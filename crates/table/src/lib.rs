@@ -9,6 +9,7 @@ pub mod cells;
 pub mod change;
 pub mod header;
 pub mod patch;
+pub mod rows;
 pub mod sheet;
 pub mod toml_patch;
 pub mod toml_reader;

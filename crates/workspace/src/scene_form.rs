@@ -363,7 +363,8 @@ impl Names {
             Outline => toggles(&self.sets),
             Hide => toggles(&self.cast),
             Waits | Refusals => toggles(&self.messages),
-            Dare | Find => choice(&self.claims),
+            Dare => suggest(&self.claims, "server(1).term = 2"),
+            Find => choice(&self.claims),
             Faults => toggles(FAULTS.iter().map(|row| row.name)),
             Start | Demo => lines(actor),
             Story => items([

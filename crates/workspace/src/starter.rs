@@ -11,12 +11,16 @@ use generator::draw::stage;
 use generator::page::styles::{self, Styles};
 use generator::page::templates;
 use generator::site::content::merge_with_built_in_templates;
+use generator::site::course::{COURSE_FILE, parse_course};
 use generator::site::{Folder, Inputs};
 use generator::verify::SearchMode;
 use include_dir::Dir;
 use serde::{Deserialize, Serialize};
+use std::ops::Range;
 use std::path::Path;
 
+/// The course file of the built-in lessons.
+const COURSE: &str = embed!("course.toml");
 /// The files of the starter deck.
 const STARTER_FILES: [(&str, &str); 5] = [
     ("deck.toml", include_str!("starter/deck.toml")),
@@ -89,7 +93,7 @@ pub enum LessonChoice {
 }
 
 /// Returns the lessons that are embedded in the program: the deck about Paxos in `content`, and one
-/// for each folder in `lessons`.
+/// for each folder in `lessons`, in the order of the course.
 pub fn embedded_lessons(
     content: &'static Dir<'static>,
     lessons: &'static Dir<'static>,
@@ -102,7 +106,44 @@ pub fn embedded_lessons(
         name: folder.path().to_str().expect("names are text"),
         files: list_embedded_files(folder),
     });
-    [flagship].into_iter().chain(others).collect()
+    sort_as_in_course([flagship].into_iter().chain(others).collect())
+}
+
+/// Returns the range of each lesson in [`COURSE`], with its name.
+fn list_course_entries() -> Vec<(Range<usize>, String)> {
+    let course = parse_course(&Source::new(COURSE_FILE, COURSE), &mut Diagnostics::new());
+    let entries = course.lessons.into_iter().map(|it| {
+        let name = it
+            .folder
+            .value
+            .trim_start_matches("lessons/")
+            .trim_end_matches("=content");
+        (it.folder.span.range.clone(), name.to_string())
+    });
+    entries.collect()
+}
+
+fn sort_as_in_course(mut lessons: Vec<Lesson>) -> Vec<Lesson> {
+    let entries = list_course_entries();
+    let position = |lesson: &Lesson| entries.iter().position(|(_, name)| name == lesson.name);
+    lessons.sort_by_key(|lesson| position(lesson).unwrap_or(entries.len()));
+    lessons
+}
+
+/// Returns the files of a copy of the built-in course. Each lesson is in a folder like those that
+/// `synod new` makes, so that all commands work inside it.
+pub fn new_course_files(lessons: &[Lesson]) -> Vec<(String, Vec<u8>)> {
+    let mut files = Vec::new();
+    for lesson in lessons {
+        let own = new_deck_files(Some(lesson)).into_iter();
+        files.extend(own.map(|(path, bytes)| (format!("{}/content/{path}", lesson.name), bytes)));
+    }
+    let mut course = COURSE.to_string();
+    for (range, name) in list_course_entries().into_iter().rev() {
+        course.replace_range(range, &format!("\"{name}\""));
+    }
+    files.push((COURSE_FILE.to_string(), course.into_bytes()));
+    files
 }
 
 /// Returns the lessons among `files`, whose paths begin with `content/` or `lessons/`. The studio
@@ -122,7 +163,7 @@ pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
         let lesson = lessons.last_mut().expect("it was added");
         lesson.files.push((path.to_string(), bytes));
     }
-    lessons
+    sort_as_in_course(lessons)
 }
 
 /// Returns all files in a folder and its subfolders, with their relative paths.

@@ -7,6 +7,7 @@ use crate::cli::build::{
     read_build_inputs, stage_site_files,
 };
 use crate::cli::failure::Failure;
+use crate::cli::fs::course::read_course;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
@@ -20,6 +21,7 @@ use generator::deck::image;
 use generator::deck::raster_image;
 use generator::page::context::Card;
 use generator::page::series::{SOURCE_ARCHIVE, STUDIO_FOLDER, Series, url_to_copy_deck_in_studio};
+use generator::site::course::{Course, build_redirects};
 use generator::site::screen::Selection;
 use generator::site::{self, BuildOptions, Folder, Inputs, Site};
 use percent_encoding::percent_decode_str;
@@ -29,16 +31,58 @@ use std::time::Instant;
 use table::sheet;
 use workspace::deck_files::to_project_files;
 
-/// Builds the decks into folders inside `--out`, and a front page that links to them.
-pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<(), Failure> {
-    let decks = &site.decks;
-    let started = Instant::now();
-    let studio = site.studio.as_deref().map(read_studio_files).transpose()?;
+/// The title of a site that has none.
+const DEFAULT_TITLE: &str = "Lessons";
+
+/// Where a site goes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Destination {
+    OutputFolder,
+    /// An archive has neither `deck.html` nor images for link previews.
+    Archive,
+}
+
+/// A site in memory.
+struct BuiltSite {
+    decks: Vec<DeckFolder>,
+    deck_options: Vec<Options>,
+    sites: Vec<Site>,
+    /// The front page, the search, and the redirects from decks that no longer exist.
+    front: Site,
+}
+
+/// Builds the course in memory, with the files of each lesson below its name.
+pub fn build_course_as_one_site(options: &Options, notes: bool) -> Result<Site, Failure> {
+    let site = SiteOptions {
+        notes,
+        ..SiteOptions::default()
+    };
+    let mut built = build_in_memory(options, &site, Destination::Archive)?;
+    for (deck, site) in built.decks.iter().zip(&built.sites) {
+        let files = site.all_files().into_iter();
+        let files = files.map(|(path, file)| (format!("{}/{path}", deck.name), file.clone()));
+        built.front.files.extend(files);
+    }
+    Ok(built.front)
+}
+
+fn build_in_memory(
+    options: &Options,
+    site: &SiteOptions,
+    destination: Destination,
+) -> Result<BuiltSite, Failure> {
+    let (course, decks) = match site.decks.is_empty() {
+        true => read_course(options)?,
+        false => (Course::default(), site.decks.clone()),
+    };
     let deck_options: Vec<Options> = decks
         .iter()
         .map(|deck| options_for_series_deck(options, deck))
         .collect();
-    for deck_options in &deck_options {
+    for deck_options in deck_options
+        .iter()
+        .filter(|_| destination == Destination::OutputFolder)
+    {
         output::check_output_disjoint_from_inputs(
             &options.out,
             &[&deck_options.content, deck_options.templates_folder()],
@@ -46,41 +90,66 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
         disk::reject_symlink(&deck_options.out)?;
     }
 
-    let extras = BuildOptions {
-        notes: site.notes,
-        ..BuildOptions::default()
-    };
-    let inputs = read_series_inputs(&deck_options, decks, extras, studio.is_some())?;
-    for inputs in inputs.iter().filter(|_| studio.is_some()) {
+    let inputs = read_series_inputs(&deck_options, &decks, site, destination)?;
+    // The pages that the decks share use the templates of the first.
+    let templates = inputs[0].templates.clone();
+    for inputs in inputs.iter().filter(|_| site.studio.is_some()) {
         print_diagnostics(
             options,
             &warn_about_scripts_beside_studio(&inputs.templates),
         );
     }
     let folders: Vec<&str> = decks.iter().map(|deck| deck.name.as_str()).collect();
-    let sites = build_all_decks(&deck_options, inputs, &folders, site.downloads)?;
+    let mut sites = build_all_decks(&deck_options, inputs, &folders, site.downloads)?;
+    for (site, lesson) in sites.iter_mut().zip(&course.lessons) {
+        site.card.part.clone_from(&lesson.part);
+    }
 
-    let cards: Vec<(String, Card)> = decks
+    let named: Vec<(&str, &Site)> = folders.iter().copied().zip(&sites).collect();
+    let cards = named
         .iter()
-        .zip(&sites)
-        .map(|(deck, site)| (deck.name.clone(), site.card.clone()))
-        .collect();
-    // The front page uses the templates of the first deck.
-    let templates = files::read_deck(&deck_options[0])?.templates;
+        .map(|(name, it)| (name.to_string(), it.card.clone()));
+    let cards: Vec<(String, Card)> = cards.collect();
+    let title = site.title.as_ref().or(course.title.as_ref());
+    let title = title.map_or(DEFAULT_TITLE, String::as_str);
     let mut diagnostics = Diagnostics::new();
-    let page = site::build_front_page(
-        &templates,
-        &site.title,
-        &site.links,
-        &cards,
-        &mut diagnostics,
-    );
+    let redirects = build_redirects(&course, &named, &templates, &mut diagnostics);
+    let front = site::build_front_page(&templates, title, &site.links, &cards, &mut diagnostics);
     print_diagnostics(options, &diagnostics);
-    let page = page.ok_or(Failure::Content)?;
+    let mut front = front.ok_or(Failure::Content)?;
+
+    for (path, page) in redirects {
+        let (folder, name) = path.split_once('/').unwrap_or_default();
+        match folders.iter().position(|it| *it == folder) {
+            Some(index) => sites[index].files.insert(name.to_string(), page),
+            None => front.files.insert(path, page),
+        };
+    }
+    Ok(BuiltSite {
+        decks,
+        deck_options,
+        sites,
+        front,
+    })
+}
+
+/// Builds the decks into folders inside `--out`, and a front page that links to them.
+pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<(), Failure> {
+    let started = Instant::now();
+    let studio = site.studio.as_deref().map(read_studio_files).transpose()?;
+    let BuiltSite {
+        decks,
+        deck_options,
+        mut sites,
+        front,
+    } = build_in_memory(options, site, Destination::OutputFolder)?;
+    for (deck_options, site) in deck_options.iter().zip(&mut sites) {
+        previews::add_link_preview_images(deck_options, site, true)?;
+    }
 
     // The folder around the others comes first, so that two commands that build the same decks in a
     // different order cannot wait for each other.
-    let front = stage_site_files(options, &page)?;
+    let front = stage_site_files(options, &front)?;
     let staged = deck_options
         .iter()
         .zip(&sites)
@@ -100,7 +169,7 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
         ));
         if site.card.change {
             text.push_str(&format!(
-                "  {SOURCE_ARCHIVE} is public, and includes your notes and hidden slides\n"
+                "  {SOURCE_ARCHIVE} is public, with your notes, hidden slides and solutions\n"
             ));
         }
     }
@@ -138,14 +207,19 @@ fn format_build_summary(site: &Site, changes: &OutputChanges) -> String {
 fn read_series_inputs(
     deck_options: &[Options],
     decks: &[DeckFolder],
-    extras: BuildOptions,
-    has_studio: bool,
+    site: &SiteOptions,
+    destination: Destination,
 ) -> Result<Vec<Inputs>, Failure> {
     let mut inputs = deck_options
         .iter()
         .map(|options| {
-            let single = output::has_single_file_deck(&options.out);
-            read_build_inputs(options, BuildOptions { single, ..extras })
+            let extras = BuildOptions {
+                notes: site.notes,
+                single: destination == Destination::OutputFolder
+                    && output::has_single_file_deck(&options.out),
+                ..BuildOptions::default()
+            };
+            read_build_inputs(options, extras)
         })
         .collect::<Result<Vec<Inputs>, Failure>>()?;
 
@@ -155,7 +229,7 @@ fn read_series_inputs(
             .get(index + 1)
             .zip(titles.get(index + 1).cloned().flatten())
             .map(|(deck, title)| (deck.name.clone(), title));
-        let studio = if has_studio {
+        let studio = if site.studio.is_some() {
             url_to_copy_deck_in_studio(&decks[index].name)
         } else {
             String::new()
@@ -247,7 +321,6 @@ fn build_deck_for_publishing(
         site.files
             .insert(SOURCE_ARCHIVE.to_string(), archive.into());
     }
-    previews::add_link_preview_images(options, &mut site, true)?;
     Ok(site)
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod build_site;
 pub(crate) mod check;
 pub(crate) mod export_tla;
+pub(crate) mod grade;
 pub(crate) mod import;
 pub(crate) mod new_deck;
 pub(crate) mod record_story;
@@ -12,3 +13,4 @@ pub(crate) mod trace;
 pub(crate) mod trace_deck;
 pub(crate) mod translate;
 pub(crate) mod welcome;
+pub(crate) mod zip;

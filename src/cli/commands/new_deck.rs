@@ -1,10 +1,10 @@
-//! Writes a deck to start from: a small one, or a lesson.
+//! Writes a deck to start from: a small one, or a lesson; or a whole course.
 
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use std::fs;
 use std::path::Path;
-use workspace::starter::{Lesson, new_deck_files};
+use workspace::starter::{Lesson, new_course_files, new_deck_files};
 
 /// Lists the lessons, one per line.
 pub fn format_lesson_list(lessons: &[Lesson]) -> String {
@@ -16,7 +16,10 @@ pub fn format_lesson_list(lessons: &[Lesson]) -> String {
     let line = |lesson: &Lesson| format!("{:<width$}  {}\n", lesson.name, lesson.title());
     let lines: String = lessons.iter().map(line).collect();
 
-    format!("{lines}\nTo start from one of them:\n\n  synod new DIR --lesson NAME\n")
+    format!(
+        "{lines}\nTo start from one of them:\n\n  synod new DIR --lesson NAME\n\n\
+         To copy all of them:\n\n  synod new DIR --course\n"
+    )
 }
 
 /// Writes a deck to `dir`: `lesson` if given, otherwise a small one. Returns a message about what
@@ -34,6 +37,18 @@ pub fn write_new_deck(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Fai
     ))
 }
 
+/// Writes all lessons and their course file to `dir`. Returns a message about what to do next.
+pub fn write_new_course(dir: &Path, lessons: &[Lesson]) -> Result<String, Failure> {
+    write_new_folder(dir, new_course_files(lessons))?;
+    Ok(format!(
+        "a course of {} lessons is in {}. To build it into dist, run:\n\n  cd {} && synod site\n\n\
+         To edit a lesson, run `synod watch --open` in its folder.\n",
+        lessons.len(),
+        dir.display(),
+        shell_quote(&dir.to_string_lossy())
+    ))
+}
+
 /// Returns the command line that opens the deck in `dir`.
 pub fn command_to_watch(dir: &Path) -> String {
     format!(
@@ -42,12 +57,23 @@ pub fn command_to_watch(dir: &Path) -> String {
     )
 }
 
-/// Writes the files of a new deck. Fails if the folder is not empty. If the deck cannot be written
-/// completely, the folder stays empty.
+/// Writes the files of a new deck into `content` inside a new folder.
 pub fn write_deck_folder(
     dir: &Path,
     files: impl IntoIterator<Item = (String, Vec<u8>)>,
 ) -> Result<(), Failure> {
+    let files = files.into_iter();
+    write_new_folder(
+        dir,
+        files
+            .map(|(name, bytes)| (format!("content/{name}"), bytes))
+            .collect(),
+    )
+}
+
+/// Writes files and an empty `dist`. Fails if the folder is not empty. If they cannot be written
+/// completely, it stays empty.
+fn write_new_folder(dir: &Path, mut files: Vec<(String, Vec<u8>)>) -> Result<(), Failure> {
     disk::create_folder_if_missing(dir)?;
     disk::remove_stale_staging_folders(dir);
 
@@ -61,19 +87,18 @@ pub fn write_deck_folder(
 
     let draft =
         disk::create_staging_folder(dir).map_err(|error| io_failure("write", dir, &error))?;
-    for (name, bytes) in files {
-        disk::write_staged_file(&draft, dir, &Path::new("content").join(name), &bytes)?;
+    files.insert(0, ("dist/.gitignore".into(), b"*\n!.gitignore\n".into()));
+    for (name, bytes) in &files {
+        disk::write_staged_file(&draft, dir, Path::new(name), bytes)?;
     }
 
-    disk::write_staged_file(
-        &draft,
-        dir,
-        Path::new("dist/.gitignore"),
-        b"*\n!.gitignore\n",
-    )?;
-
-    // The deck comes last: once it is there, everything is.
-    for name in ["dist", "content"] {
+    // The deck or the course file comes last: once it is there, everything is.
+    let mut names: Vec<&str> = files
+        .iter()
+        .filter_map(|(it, _)| it.split('/').next())
+        .collect();
+    names.dedup();
+    for name in names {
         let path = dir.join(name);
         let moved = disk::rename_with_retry(&draft.path().join(name), &path);
         moved.map_err(|error| io_failure("write", &path, &error))?;

@@ -8,6 +8,7 @@ use diagnostic::{Source, format_thousands};
 use generator::deck::image;
 use generator::deck::raster_image;
 use generator::site::content::{TABLE_EXTENSIONS, TRANSLATIONS_DIR};
+use generator::site::course::COURSE_FILE;
 use generator::site::{BuildOptions, Folder, Inputs};
 use generator::verify::SearchMode;
 use std::collections::BTreeMap;
@@ -109,6 +110,8 @@ pub fn read_deck_without_images(options: &Options) -> Result<Inputs, Failure> {
     if !disk::folder_exists(content)? {
         let remedy = if Path::new(SETTINGS_FILE).is_file() {
             "you are inside the deck's content folder; go up one level with `cd ..`"
+        } else if Path::new(COURSE_FILE).is_file() {
+            "this is the folder of a course; run this command in the folder of one of its lessons"
         } else {
             "to create a deck, run `synod new DIR`"
         };

@@ -1,5 +1,6 @@
 //! Reads a deck from the disk and writes its pages, without touching the files of others.
 
+pub(crate) mod course;
 pub(crate) mod disk;
 pub(crate) mod files;
 pub(crate) mod manifest;

@@ -14,7 +14,7 @@ import { raw } from "./evaluate.js";
 import { faultOf } from "./faults.js";
 import { withoutLines } from "./strike.js";
 import { endOf, telling } from "./story_timing.js";
-import { isAction, isByHand } from "./world.js";
+import { isAction, isByHand, isTimed } from "./world.js";
 
 /** The format of the links that we write. */
 const FORMAT = 2;
@@ -85,7 +85,9 @@ function isAllowed(scene, click) {
   if (at > scene.constants.runMs) return false;
   if (what === "act" || what === "deliver") return true;
   if (what === "do") {
-    return !!trigger && isAction(trigger) && (scene.drive === "step" || isByHand(trigger));
+    if (!trigger || !isAction(trigger)) return false;
+    const { drive } = scene;
+    return drive === "step" || isByHand(trigger) || (drive === "network" && isTimed(trigger));
   }
 
   const [, , isOfMessage, isOffered] = faultOf(scene, what) || [];

@@ -40,12 +40,13 @@ export function doableTo(scene, isHeld = false) {
 
 /**
  * Which of the possible actions a click performs. If there are several to choose from, it opens a
- * menu. In scenes where clicks make actors act, crashes and isolation must be chosen from a menu,
- * too, so that they never come as a surprise.
+ * menu. In homework and where clicks make actors act, crashes and isolation must be chosen from a
+ * menu, too, so that they never come as a surprise.
  * @type {(scene: Scene, all: Act[]) => Act | "menu" | undefined}
  */
-export function clickOf({ drive }, [one, other]) {
-  const isChosen = other || one === "do" || (drive === "step" && /kill|isolate/.test(one));
+export function clickOf({ drive, homework }, [one, other]) {
+  const isCareful = drive === "step" || !!homework;
+  const isChosen = other || one === "do" || (isCareful && /kill|isolate/.test(one));
   return one !== "act" && isChosen ? "menu" : one;
 }
 

@@ -142,7 +142,8 @@ fn how_to_open_guide(title: &str) -> String {
          2. Open index.html with any browser. No network is needed.\n\n\
          On an iPhone or iPad, you can read everything, but nothing plays: it opens files without\n\
          JavaScript. Open the slides on a computer, or ask for a link to them on the web.\n\n\
-         To give a talk, open present.html. For paper, open print.html and print it.\n"
+         To give a talk, open present.html. For paper, open print.html and print it. In a course,\n\
+         these are in the folder of each lesson.\n"
     )
 }
 

@@ -222,8 +222,37 @@ pub fn draw_thumbnail(scene: &Scene, looks: &RoleLooks) -> String {
 /// Draws the initial picture for print, cropped to its contents.
 pub fn draw_print_picture(scene: &Scene, looks: &RoleLooks) -> String {
     let wide = layout::arrange_scene(scene, WIDE);
-    let backdrop = &mut Backdrop::new(scene, looks, &wide, content_bounds(&wide));
+    draw_opening(scene, looks, &wide, content_bounds(&wide))
+}
 
+/// Draws the initial picture for the page to read, and another for phones if its letters are larger
+/// there. They are not cropped, so that nothing moves when the slide's own picture takes the place.
+pub fn draw_reading_pictures(scene: &Scene, looks: &RoleLooks) -> (String, Option<String>) {
+    let [beside, tall] = [BESIDE_PANEL, TALL].map(|it| layout::arrange_scene(scene, it));
+    let draw = |arrangement: &Arrangement| {
+        let Size { width, height } = arrangement.size;
+        draw_opening(
+            scene,
+            looks,
+            arrangement,
+            Rect {
+                x: 0,
+                y: 0,
+                width,
+                height,
+            },
+        )
+    };
+    let font_on_phone = |it: &Arrangement| {
+        let font = 100 * it.font.value_size;
+        (font * TALL.width / it.size.width).min(font * TALL.height / it.size.height)
+    };
+    let is_larger = font_on_phone(&tall) > font_on_phone(&beside) * 11 / 10;
+    (draw(&beside), is_larger.then(|| draw(&tall)))
+}
+
+fn draw_opening(scene: &Scene, looks: &RoleLooks, arrangement: &Arrangement, view: Rect) -> String {
+    let backdrop = &mut Backdrop::new(scene, looks, arrangement, view);
     let (history, overlay) = (history_before_story(scene), overlay_at_opening(scene));
     let moment = Moment {
         history: history.as_ref(),

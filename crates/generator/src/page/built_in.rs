@@ -28,7 +28,8 @@ macro_rules! embed_bundles {
 /// The scripts that a deck can override, as `templates/bundles/NAME.js`. No deck may replace those
 /// of the editor and the studio.
 static SCRIPTS: &[(&str, &str)] = embed_bundles![
-    "exercise", "first", "paper", "player", "present", "reader", "text", "screen"
+    "exercise", "first", "paper", "player", "present", "progress", "read", "reader", "search",
+    "text", "screen"
 ];
 
 macro_rules! embed_diagrams {
@@ -49,6 +50,7 @@ static PLAYER: &[(&str, &str)] = embed_bundles![
     "player/endings",
     "player/guess",
     "player/history",
+    "player/homework",
     "player/lists",
     "player/numbers",
     "player/outlines",

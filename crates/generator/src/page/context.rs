@@ -6,6 +6,7 @@
 
 use crate::draw::animation::Subtitle;
 use crate::page::exercise::{ExerciseContext, VariantContext};
+use crate::page::homework::GoalTable;
 use crate::table::toml_reader::Spanned;
 use crate::words;
 use serde::Serialize;
@@ -73,6 +74,15 @@ pub struct RedirectPage<'a> {
     pub script: String,
 }
 
+impl<'a> RedirectPage<'a> {
+    /// Creates a redirect that keeps the query and the fragment, which describe the run. `page`
+    /// must be percent-encoded.
+    pub fn new(head: PageHead<'a>, page: &'a str) -> RedirectPage<'a> {
+        let script = format!("location.replace(\"{page}\" + location.search + location.hash)");
+        RedirectPage { head, page, script }
+    }
+}
+
 /// The data for `overview.html`.
 #[derive(Debug, Serialize)]
 pub struct OverviewPage<'a> {
@@ -97,6 +107,10 @@ pub struct FrontPage<'a> {
     pub links: &'a [ExitLink],
     /// The decks in order.
     pub decks: Vec<FrontPageEntry<'a>>,
+    /// Whether they are divided into parts.
+    pub has_parts: bool,
+    /// For the `<script>` at the end.
+    pub script: Value,
 }
 
 /// A deck as listed on the front page.
@@ -106,6 +120,8 @@ pub struct FrontPageEntry<'a> {
     pub number: usize,
     /// The URL of its first page.
     pub page: String,
+    /// The URL of its folder, with a final `/`.
+    pub folder: String,
     /// The decks to read before this one.
     pub needs: Vec<Prerequisite<'a>>,
     /// The links to its PowerPoint file and its PDF file, if it has them.
@@ -158,6 +174,17 @@ pub struct Card {
     /// The CSS of the animation.
     #[serde(skip)]
     pub style: String,
+    /// The title of the part of the course that begins with it, or empty.
+    pub part: String,
+    /// The file name of its page to read.
+    pub read: String,
+    /// The file names of its slides, separated by spaces.
+    pub pages: String,
+    /// The number of its first slide.
+    pub first: u32,
+    /// Its texts for the search, as JSON; empty unless it is one of several decks.
+    #[serde(skip)]
+    pub search_index: String,
     /// Its theme.
     #[serde(skip)]
     pub theme: String,
@@ -236,6 +263,9 @@ pub struct Sheet<'a> {
     pub notes_html: String,
     /// Its story and demo, if the scene plays.
     pub play: Option<PrintedStory>,
+    /// The values that homework asks for, if the scene is homework.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub goal: Option<GoalTable>,
 }
 
 /// The moment that a cover shows.
@@ -350,6 +380,8 @@ pub struct DeckContext {
     /// The file names of their pages without the extension, separated by spaces. Empty if all but
     /// the first are named after their states.
     pub pages: String,
+    /// The number of the first slide.
+    pub first: u32,
     /// The number of the last slide.
     pub last: u32,
     /// The footer of every slide, as sanitized HTML, or empty.
@@ -358,6 +390,10 @@ pub struct DeckContext {
     pub logo: bool,
     /// Whether there is a front page that lists this deck among others.
     pub above: bool,
+    /// The file name of the page to read.
+    pub read: String,
+    /// The URL of the search.
+    pub search: String,
     /// The URL that opens a copy of the deck in the studio once a page name is appended, or empty.
     pub studio: String,
     /// The other languages in which the deck is available.
@@ -399,6 +435,9 @@ pub struct SlideContext<'a> {
     pub headings: HeadingContext<'a>,
     /// Whether it is the last slide of a deck in which readers can guess.
     pub score: bool,
+    /// On the cover and the last slide, which show the reader's progress: the file names of all
+    /// slides, separated by spaces.
+    pub pages: Option<String>,
     /// Whether it is the first slide and has no title.
     pub cover: bool,
     /// The moment of its run that a cover shows, if it has one.
@@ -488,6 +527,8 @@ pub struct PlayContext {
     pub network: bool,
     /// The challenge to the reader, if there is one.
     pub dare: Option<DareContext>,
+    /// The values that homework asks for, if the scene is homework.
+    pub goal: Option<GoalTable>,
     /// The verdicts in the initial state, as the protocol words them.
     pub judged: Vec<String>,
     /// The demo as a space-time diagram in SVG.

@@ -31,6 +31,26 @@ pub fn fall_back_on_cards(files: &TemplateFiles, scenes: &mut [Scene]) {
     }
 }
 
+/// Warns about each custom page or player that is older than homework, if the deck has some.
+pub fn warn_about_homework_in_old_templates(
+    files: &TemplateFiles,
+    scenes: &[Option<&Scene>],
+    diagnostics: &mut Diagnostics,
+) {
+    let mut plays = scenes.iter().flatten().flat_map(|it| &it.play);
+    if !plays.any(|it| it.homework.is_some()) {
+        return;
+    }
+    for (path, file) in custom_template_files(files) {
+        let is_needed = ["page.html", "bundles/player.js", "bundles/game.js"].contains(&&**path);
+        if is_needed && !file.text.contains("homework") {
+            let message = "students cannot hand in homework with this file";
+            let help = "remove it, or make your change in a copy of the current one";
+            diagnostics.push(Diagnostic::warning(file.span(0..0), message).help(help));
+        }
+    }
+}
+
 /// Whether a deck's file is an unchanged copy of ours. In a style sheet, the comments between the
 /// rules do not count, because the copy may be from a version with other ones.
 pub fn is_unchanged_copy(path: &str, ours: &str, copy: &str) -> bool {

@@ -1,10 +1,10 @@
 //! Turns values into JSON that is safe inside a `<script>` element.
 
-use serde_json::Value;
+use serde::Serialize;
 
 /// Serializes a value with every `<` escaped, so that no `</script>` in a string closes the element
 /// and no `<!--` changes how the rest of the page is parsed.
-pub fn to_script_safe_json(value: &Value) -> String {
+pub fn to_script_safe_json(value: &impl Serialize) -> String {
     let json = serde_json::to_string(value).expect("it is JSON");
     // In JSON, `<` only occurs inside strings.
     json.replace('<', "\\u003c")

@@ -1,14 +1,17 @@
-//! Turns the cards of several decks into the front page that links to them.
+//! Turns the cards of several decks into the pages that they share: the front page, the search, and
+//! redirects from one deck to another.
 
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::draw::animation::{self, InlineAnimation};
 use crate::draw::stage;
 use crate::page::chunks::Contents;
 use crate::page::context::{
-    Card, DeckContext, ExitLink, FrontPage, FrontPageEntry, PageHead, Prerequisite, TextDirection,
+    Card, DeckContext, ExitLink, FrontPage, FrontPageEntry, PageHead, Prerequisite, RedirectPage,
+    TextDirection,
 };
 use crate::page::csp::{POLICY_PLACEHOLDER, insert_csp};
-use crate::page::series::{STUDIO_FOLDER, encode_path_segment};
+use crate::page::search::{SearchedDeck, render_search_page};
+use crate::page::series::{SITE_SEARCH_PAGE, STUDIO_FOLDER, encode_path_segment};
 use crate::page::slide::PageRenderer;
 use crate::page::templates::Templates;
 use crate::scene::Scene;
@@ -64,6 +67,12 @@ impl PageRenderer<'_> {
             picture: Some(svg).filter(|svg| !svg.is_empty()),
             said,
             style,
+            part: String::new(),
+            read: self.deck_context.read.clone(),
+            pages: self.list_pages(),
+            first: self.deck_context.first,
+            search_index: (self.series.map(|_| self.build_search_index(scenes)))
+                .unwrap_or_default(),
             theme: settings.theme.clone(),
             n_slides: self.deck.slides.len(),
             downloads: Vec::new(),
@@ -113,8 +122,7 @@ fn resolve_prerequisites<'a>(
     for Spanned { value: name, span } in &card.needs {
         let Some((folder, deck)) = earlier_decks.iter().find(|(folder, _)| folder == name) else {
             let message = format!("`{name}` does not come before this deck");
-            let help =
-                format!("list `{name}` earlier on the command line, or remove it from `needs`");
+            let help = format!("list `{name}` earlier, or remove it from `needs`");
             diagnostics.push(Diagnostic::warning(span.clone(), message).help(help));
             continue;
         };
@@ -128,6 +136,60 @@ fn resolve_prerequisites<'a>(
     prerequisites
 }
 
+/// Returns the context of a page that belongs to a site, and to none of its decks.
+fn build_site_context(title: &str, language: &str) -> Value {
+    Value::from_serializable(&DeckContext {
+        title: title.to_string(),
+        language: language.to_string(),
+        direction: TextDirection::for_language(language),
+        search: SITE_SEARCH_PAGE.to_string(),
+        ..DeckContext::default()
+    })
+}
+
+/// Renders a page that leads to `url`, which is a slide of the deck with this card.
+pub fn render_redirect(
+    templates: &Templates,
+    card: &Card,
+    url: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<Contents> {
+    let head = PageHead {
+        deck: &build_site_context(&card.title, &card.language),
+        title: card.title.clone(),
+        policy: POLICY_PLACEHOLDER,
+        style: "".into(),
+        first: "".into(),
+        preview: None,
+    };
+    let page = templates.render("moved.html", &RedirectPage::new(head, url), diagnostics)?;
+    Some(insert_csp(page).html)
+}
+
+/// Renders the page that searches all decks.
+pub fn render_site_search(
+    templates: &Templates,
+    title: &str,
+    cards: &[(String, Card)],
+    diagnostics: &mut Diagnostics,
+) -> Option<Contents> {
+    let language = cards.first().map_or("", |(_, card)| &card.language);
+    let indexed = cards
+        .iter()
+        .filter(|(_, card)| !card.search_index.is_empty());
+    let decks = indexed.map(|(folder, card)| SearchedDeck {
+        folder: format!("{}/", encode_path_segment(folder)),
+        title: &card.title,
+        read: &card.read,
+        index: &card.search_index,
+    });
+    let (site, decks) = (
+        build_site_context(title, language),
+        decks.collect::<Vec<_>>(),
+    );
+    Some(render_search_page(templates, (title, &site), &decks, diagnostics)?.html)
+}
+
 /// Renders the front page from the folder and the card of each deck. If rendering fails, adds the
 /// error to `diagnostics` and returns `None`.
 pub fn render_front_page(
@@ -137,19 +199,10 @@ pub fn render_front_page(
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Option<Contents> {
-    let first = cards.first();
-    let language = first.map_or(String::new(), |(_, card)| card.language.clone());
-    let direction = TextDirection::for_language(&language);
-    let context = DeckContext {
-        title: title.to_string(),
-        language,
-        direction,
-        ..DeckContext::default()
-    };
-
+    let language = cards.first().map_or("", |(_, card)| &card.language);
     let mut sheets = vec!["stage", "history", "moving", "values", "shapes", "emphasis"];
     sheets.extend(diagram::KINDS.iter().map(|(name, _)| *name));
-    sheets.push("front");
+    sheets.extend(["front", "progress"]);
     let mut style = templates.styles.concat_with_common(&sheets);
     style.extend(cards.iter().map(|(_, card)| card.style.as_str()));
 
@@ -159,6 +212,7 @@ pub fn render_front_page(
         .map(|(index, (folder, card))| FrontPageEntry {
             number: index + 1,
             page: first_page_url(folder),
+            folder: format!("{}/", encode_path_segment(folder)),
             needs: resolve_prerequisites(card, &cards[..index], diagnostics),
             downloads: link_to_downloads(folder, card),
             direction: TextDirection::for_language(&card.language),
@@ -166,7 +220,7 @@ pub fn render_front_page(
         });
     let context = FrontPage {
         head: PageHead {
-            deck: &Value::from_serializable(&context),
+            deck: &build_site_context(title, language),
             title: title.to_string(),
             policy: POLICY_PLACEHOLDER,
             style: Value::safe_string(&style),
@@ -180,6 +234,8 @@ pub fn render_front_page(
         },
         links,
         decks: decks.collect(),
+        has_parts: cards.iter().any(|(_, card)| !card.part.is_empty()),
+        script: templates.scripts.get("progress"),
     };
     Some(insert_csp(templates.render("front.html", &context, diagnostics)?).html)
 }

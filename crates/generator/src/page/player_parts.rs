@@ -30,6 +30,7 @@ pub fn select_bundles(
         ("player/endings", has("endings")),
         ("player/guess", asks),
         ("player/history", scene.sequence_diagram.is_some()),
+        ("player/homework", has("homework")),
         ("player/lists", contains(wire, is_list_node)),
         ("player/numbers", !play.numbers.is_empty()),
         ("player/outlines", has("outlines")),
@@ -48,7 +49,7 @@ pub fn select_bundles(
 /// Returns the name under which a deck's own script replaces the player only on slides like this
 /// one. Earlier versions had a built-in player of each name.
 pub fn custom_player_name(scene: &Scene, wire: &Value) -> &'static str {
-    if wire.get("dare").is_some() {
+    if wire.get("dare").or(wire.get("homework")).is_some() {
         "game"
     } else if has_extra_controls(scene) {
         "player"

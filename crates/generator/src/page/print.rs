@@ -16,6 +16,7 @@ use crate::page::context::{
 };
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::exercise::build_variant_context;
+use crate::page::homework::build_goal_table;
 use crate::page::shared_images::SharedImages;
 use crate::page::slide::{self, PageRenderer};
 use crate::page::styles;
@@ -105,6 +106,7 @@ impl PageRenderer<'_> {
             "handouts",
             "rule",
             "algorithm",
+            "homework",
             "plain",
             blocks,
             if has_backdrop { "backdrop" } else { "" },
@@ -199,6 +201,7 @@ impl PageRenderer<'_> {
             notes_html: String::new(),
             exercise,
             play,
+            goal: scene.and_then(|it| build_goal_table(it.play.as_ref()?)),
         }
     }
 }

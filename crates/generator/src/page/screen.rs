@@ -12,6 +12,7 @@ use crate::frame::{describe, key_frames};
 use crate::page::context::{HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::exercise::build_variant_context;
+use crate::page::homework::build_goal_table;
 use crate::page::slide::{self, PageRenderer};
 use crate::page::{styles, text};
 use crate::rules::algorithm::AlgorithmFigure;
@@ -126,6 +127,8 @@ impl PageRenderer<'_> {
     ) -> ScreenSlide<'_> {
         let slide = &self.deck.slides[index];
         let (caption, images) = text::caption_and_standalone_images(slide, scene);
+        let goal = scene.and_then(|it| build_goal_table(it.play.as_ref()?));
+        let goal = goal.map(|it| it.to_paragraph(self.templates.words.text("goal")));
         let is_filled = text::find_backdrop(slide, scene).is_some();
         let opens = images.is_none()
             && !slide.heading_text().is_empty()
@@ -141,7 +144,7 @@ impl PageRenderer<'_> {
         };
 
         let opening = ScreenSheet {
-            text: caption.into_owned(),
+            text: caption.into_owned() + &goal.unwrap_or_default(),
             picture: images.unwrap_or_default(),
             ..ScreenSheet::default()
         };

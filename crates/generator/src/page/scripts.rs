@@ -18,8 +18,8 @@ use tera::Value;
 /// equivalent.
 const UNSAFE_SEQUENCES: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
 
-/// The scripts that use translations, apart from the parts of the player.
-const LOCALIZED_SCRIPTS: [&str; 9] = [
+/// The scripts that use translations, apart from those that are added to another one.
+const LOCALIZED_SCRIPTS: [&str; 10] = [
     "reader",
     "text",
     "basic",
@@ -29,6 +29,7 @@ const LOCALIZED_SCRIPTS: [&str; 9] = [
     "game",
     "exercise",
     "present",
+    "search",
 ];
 
 /// The scripts by name: `reader` is `bundles/reader.js`. Each is prepared when the first page uses
@@ -81,6 +82,12 @@ impl Scripts {
                 Value::safe_string(&format!("globalThis.words={};{text}", words()))
             } else if name.starts_with("player/") {
                 Value::safe_string(&format!("Object.assign(words,{});{text}", words()))
+            } else if name == "progress" {
+                // It may follow a deck's own script, which may end in a comment, or stand alone.
+                let words = words();
+                Value::safe_string(&format!(
+                    "\n;Object.assign(globalThis.words??={{}},{words});{text}"
+                ))
             } else {
                 Value::safe_string(text)
             }
@@ -122,7 +129,7 @@ fn used_translations(script: &str, words: &Words) -> String {
     let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
 
     words.retain(|name, _| mentioned.contains(name.as_bytes()));
-    embed::to_script_safe_json(&words.into())
+    embed::to_script_safe_json(&words)
 }
 
 /// Reports [`UNSAFE_SEQUENCES`] in a script.

@@ -15,6 +15,8 @@ pub struct Series {
     pub studio: String,
 }
 
+/// The page that searches all decks, next to their folders.
+pub const SITE_SEARCH_PAGE: &str = "search.html";
 /// The folder of the studio, next to those of the decks.
 pub const STUDIO_FOLDER: &str = "studio";
 /// The archive with the source files of an editable deck, next to its pages.
@@ -37,7 +39,7 @@ const ESCAPED_IN_URL: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'~');
 
 /// Percent-encodes the name of a folder for use in a URL.
-pub(super) fn encode_path_segment(name: &str) -> String {
+pub(crate) fn encode_path_segment(name: &str) -> String {
     utf8_percent_encode(name, ESCAPED_IN_URL).to_string()
 }
 

@@ -23,12 +23,12 @@ use crate::page::csp::{
 use crate::page::exercise::{self, ExerciseContext};
 use crate::page::fit::{self, UNIT_PX};
 use crate::page::player_parts;
-use crate::page::series::{Series, encode_path_segment};
+use crate::page::series::{SITE_SEARCH_PAGE, Series, encode_path_segment};
 use crate::page::templates::Templates;
 use crate::page::text::{self, TextStyles, caption_and_standalone_images};
 use crate::page::{
-    MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, embed, listing, order,
-    wire,
+    MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, embed, homework,
+    listing, order, wire,
 };
 use crate::protocol::format;
 use crate::protocol::program::{Claim, LabelId};
@@ -50,9 +50,9 @@ use tera::Value;
 pub struct PageRenderer<'a> {
     pub(super) deck: &'a Deck,
     pub(super) looks: &'a RoleLooks,
-    pub(super) deck_context: DeckContext,
+    pub(crate) deck_context: DeckContext,
     /// `deck_context`, serialized once for all pages.
-    deck_value: Value,
+    pub(super) deck_value: Value,
     pub(super) templates: &'a Templates,
     pub(super) series: Option<&'a Series>,
     /// The print version of each slide's scene, drawn on first use.
@@ -102,6 +102,12 @@ impl<'a> PageRenderer<'a> {
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
             above: series.is_some(),
+            read: unused_page_name(deck, "read"),
+            search: match series {
+                Some(_) => format!("../{SITE_SEARCH_PAGE}"),
+                None => unused_page_name(deck, "search"),
+            },
+            first: deck.slides.first().map_or(0, |slide| slide.number),
             studio: series
                 .filter(|_| settings.is_editable)
                 .map(|series| series.studio.clone())
@@ -150,15 +156,7 @@ impl<'a> PageRenderer<'a> {
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
         let head = self.build_page_head(self.window_title(slide), "".into(), "".into());
-        let context = RedirectPage {
-            head,
-            page: &slide.page,
-            script: format!(
-                "location.replace(\"{}\" + location.search + location.hash)",
-                slide.page
-            ),
-        };
-
+        let context = RedirectPage::new(head, &slide.page);
         let page = self.templates.render("moved.html", &context, diagnostics)?;
         Some(insert_csp(page))
     }
@@ -209,8 +207,7 @@ impl<'a> PageRenderer<'a> {
         let style = self.slide_css(index, scenes, sizes, picture_css.unwrap_or_default());
 
         let play = scene.and_then(|scene| scene.play.as_ref());
-        let wire = (scene.filter(|_| exercise.is_none()))
-            .and_then(|it| wire::serialize_scene_for_player(it, self.scene_mode));
+        let wire = (scene.filter(|_| exercise.is_none())).and_then(|it| self.serialize_scene(it));
         let script = self.select_script(index, scene, wire.as_ref(), exercise.is_some());
         let play = play.zip(wire.as_ref());
         let answers = build_answer_contexts(slide, scene);
@@ -228,6 +225,7 @@ impl<'a> PageRenderer<'a> {
                 page: &slide.page,
                 headings: self.build_heading_context(index, scene),
                 score: is_last && has_guesses(slides, scenes),
+                pages: self.shows_progress(index).then(|| self.list_pages()),
                 cover: is_cover,
                 poster: (scene.filter(|_| is_cover)).and_then(|it| self.build_poster_context(it)),
                 caption,
@@ -253,6 +251,28 @@ impl<'a> PageRenderer<'a> {
             },
             sheet: scene.map(|scene| self.build_minified_print_sheet(index, scene)),
         }
+    }
+
+    /// Returns the data for the player, if the scene plays.
+    fn serialize_scene(&self, scene: &Scene) -> Option<serde_json::Value> {
+        let mut wire = wire::serialize_scene_for_player(scene, self.scene_mode)?;
+        if self.scene_mode == wire::SceneMode::Playing
+            && let Some(homework) = homework::serialize_homework(scene.play.as_ref()?)
+        {
+            wire["homework"] = homework;
+        }
+        Some(wire)
+    }
+
+    /// Whether the slide at `index` says how far the reader has come: the first and the last do.
+    fn shows_progress(&self, index: usize) -> bool {
+        self.is_cover(index) || index + 1 == self.deck.slides.len()
+    }
+
+    /// Returns the file names of all slides, separated by spaces.
+    pub(super) fn list_pages(&self) -> String {
+        let pages: Vec<&str> = self.deck.slides.iter().map(|it| &*it.page).collect();
+        pages.join(" ")
     }
 
     fn build_poster_context(&self, scene: &Scene) -> Option<PosterContext> {
@@ -291,6 +311,7 @@ impl<'a> PageRenderer<'a> {
         } else {
             names.push("reader");
         }
+        names.extend(self.shows_progress(index).then_some("progress"));
         scripts.join(names)
     }
 
@@ -404,6 +425,9 @@ impl<'a> PageRenderer<'a> {
             ("emphasis", is_drawn),
             (diagram.unwrap_or_default(), diagram.is_some()),
             ("exercise", scene.is_some_and(|it| it.exercise.is_some())),
+            ("homework", scene.is_some_and(is_homework)),
+            ("progress", self.shows_progress(index)),
+            ("embed", is_drawn),
             ("rule", plays),
             ("algorithm", scene.is_some_and(has_algorithm)),
             ("hint", self.shows_legend(index, scenes)),
@@ -464,7 +488,7 @@ impl<'a> PageRenderer<'a> {
     }
 
     /// Returns the link to the start of the next deck, if there is one.
-    fn next_deck_link(&self) -> Option<ExitLink> {
+    pub(super) fn next_deck_link(&self) -> Option<ExitLink> {
         let (folder, title) = self.series?.next.as_ref()?;
         let words = &self.templates.words;
         Some(ExitLink {
@@ -563,6 +587,17 @@ impl<'a> PageRenderer<'a> {
     }
 }
 
+/// Returns the file name of a generated page. Slides had names before these pages did, so a slide
+/// keeps its own.
+fn unused_page_name(deck: &Deck, name: &str) -> String {
+    let names = (1..).map(|number| match number {
+        1 => format!("{name}.html"),
+        _ => format!("{name}-{number}.html"),
+    });
+    let mut unused = names.filter(|name| deck.slides.iter().all(|it| it.page != *name));
+    unused.next().expect("there are more names than slides")
+}
+
 /// Takes the picture of the first variant, which is that of the slide, with its description.
 fn take_first_picture(exercise: &mut Option<ExerciseContext>) -> Option<(String, String)> {
     let first = exercise.as_mut()?.variants.first_mut()?;
@@ -613,6 +648,10 @@ pub fn count_text_steps(slide: &Slide, scene: Option<&Scene>) -> usize {
     let figure = AlgorithmFigure::on_slide(slide, scene);
     let n_steps = (slide.caption.n_steps).max(figure.map_or(0, |it| it.count_later_steps()));
     if plays { 0 } else { n_steps }
+}
+
+fn is_homework(scene: &Scene) -> bool {
+    scene.play.iter().any(|it| it.homework.is_some())
 }
 
 /// Whether a scene shows the figure of an algorithm, or offers one.
@@ -716,21 +755,23 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
     } else {
         format!(
             "@media {MEDIA_SIDE_PANEL}\
-             {{[data-tab]:not([data-tab=closed]) main:has(#explore),\
+             {{[data-tab]:not([data-tab=closed], [data-embed]) main:has(#explore),\
              main.ruled:not(.cropped){{{}}}}}",
             rules("beside", &beside.style)
         )
     };
 
-    // Print always uses the wide layout, so the others are under `@media screen`.
+    // Print always uses the wide layout, so the others are under `@media screen`. A bare picture
+    // lies over one on the page to read, and needs the same layout.
     format!(
         "{}@media screen{{@media {MEDIA_PORTRAIT}{{{}}}\
          @media {MEDIA_SQUARE} and (max-aspect-ratio: 29/20), \
          {MEDIA_WIDE} and (max-width: {wide_breakpoint}px), \
          {MEDIA_SHORT} and (min-width: {short_breakpoint}px){{{}}}\
-         {narrower}}}",
+         {narrower}[data-bare=wide] main{{{}}}}}",
         wide.style,
         rules("tall", &tall.style),
+        rules("beside", &beside.style),
         rules("beside", &beside.style)
     )
 }
@@ -784,6 +825,7 @@ fn build_play_context(
         opens_values: play.controls.opens_values,
         network: play.drive.has_manual_delivery(),
         dare: dare.map(|dare| build_dare_context(play, dare)),
+        goal: homework::build_goal_table(play),
         endings: build_ending_contexts(play),
         reveal: play.controls.reveal.map(|(actor, register)| {
             let value = &play.opening.actors[usize::from(actor.0)].registers[register];

@@ -12,7 +12,7 @@ use crate::frame::equality;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{ActionChoice, SENDS_MAX};
 use crate::protocol::format;
-use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
+use crate::protocol::program::{ClaimId, Condition, Expr, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::run::verdict;
 use crate::scene::controls::{Button, Controls};
@@ -200,7 +200,8 @@ fn serialize_play_without_variants(play: &Play) -> Map<String, Value> {
             Drive::Auto => "auto",
             Drive::Network(_) => "network",
         },
-        "arrives": instantly_delivered_message_ids(play),
+        "arrives": (0..program.messages.len())
+            .filter(|it| play.delivers_instantly(*it)).collect::<Vec<_>>(),
         "dare": play.findings.dare.as_ref().map(serialize_dare),
         "faults": serialize_faults(play, SceneMode::Playing),
         "seeds": seeds.collect::<Vec<_>>(),
@@ -287,14 +288,6 @@ fn serialize_faults(play: &Play, mode: SceneMode) -> Vec<Value> {
                 play.words.text(row.sentence),
             ])
         })
-        .collect()
-}
-
-/// Returns the indices of the messages that arrive at once even though readers deliver the others.
-fn instantly_delivered_message_ids(play: &Play) -> Vec<usize> {
-    let to_u8 = |index: usize| u8::try_from(index).expect("a protocol has fewer messages");
-    (0..play.program.messages.len())
-        .filter(|index| play.drive.delivers_instantly(MessageId(to_u8(*index))))
         .collect()
 }
 

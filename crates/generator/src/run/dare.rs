@@ -27,7 +27,7 @@ impl Play {
 
     /// Converts moves to the clicks with which a reader makes them. Returns `None` if one of them
     /// cannot be clicked.
-    fn moves_to_clicks(&self, moves: &[Move]) -> Option<Vec<Click>> {
+    pub(super) fn moves_to_clicks(&self, moves: &[Move]) -> Option<Vec<Click>> {
         let stage = self.run_config(0);
         let mut timeline = Timeline::start(stage).ok()?;
         let mut clicks = Vec::new();

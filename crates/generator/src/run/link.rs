@@ -73,9 +73,14 @@ pub fn encode_run(seed_index: usize, clicks: &[Click]) -> String {
 }
 
 fn encode_click(click: &Click) -> String {
-    let (letter, numbers) = encode_click_action(click.action);
+    format!("{}{}", click.time_ms, encode_move(click.action))
+}
+
+/// Encodes a click without its time.
+pub fn encode_move(action: ClickAction) -> String {
+    let (letter, numbers) = encode_click_action(action);
     let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
-    format!("{}{letter}{}", click.time_ms, numbers.join("-"))
+    format!("{letter}{}", numbers.join("-"))
 }
 
 /// Returns the letter and the numbers that stand for a click.
@@ -198,7 +203,11 @@ pub fn is_click_possible_in_story(play: &Play, click: &Click) -> bool {
 fn is_clickable_action(play: &Play, actor: ActorId, rule: usize) -> bool {
     let rules = &play.program.roles[play.cluster.role_of(actor)].rules;
     match rules.get(rule).map(|rule| &rule.trigger) {
-        Some(Trigger::Action { by_hand, .. }) => *by_hand || play.drive == Drive::Step,
+        Some(Trigger::Action { by_hand, after, .. }) => match play.drive {
+            Drive::Step => true,
+            Drive::Network(_) => *by_hand || after.is_some(),
+            Drive::Auto => *by_hand,
+        },
         _ => false,
     }
 }
@@ -207,16 +216,19 @@ fn decode_click(word: &str) -> Option<Click> {
     // A click is its time in milliseconds, one letter, and numbers separated by `-`: `400m0-2-1`.
     let letter_offset = word.find(|character: char| !character.is_ascii_digit())?;
     let (time, rest) = word.split_at(letter_offset);
-    let letter = rest.chars().next()?;
-    let numbers = rest[letter.len_utf8()..]
-        .split('-')
-        .map(|number| number.parse().ok());
-
-    let act = decode_click_action(letter, &numbers.collect::<Option<Vec<u32>>>()?)?;
     Some(Click {
         time_ms: time.parse().ok()?,
-        action: act,
+        action: decode_move(rest)?,
     })
+}
+
+/// Decodes the result of [`encode_move`]. Returns `None` if the text is damaged.
+pub fn decode_move(word: &str) -> Option<ClickAction> {
+    let letter = word.chars().next()?;
+    let numbers = word[letter.len_utf8()..]
+        .split('-')
+        .map(|number| number.parse().ok());
+    decode_click_action(letter, &numbers.collect::<Option<Vec<u32>>>()?)
 }
 
 #[cfg(test)]

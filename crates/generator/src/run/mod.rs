@@ -4,6 +4,7 @@
 pub mod dare;
 pub mod endings;
 pub mod guess;
+pub mod homework;
 pub mod link;
 pub(crate) mod narration;
 pub mod random_runs;

@@ -94,6 +94,14 @@ impl Play {
         self.findings.endings = result.endings.clone();
 
         let Some(find) = &self.find else { return };
+        if self.homework.is_some() {
+            let run = self.decode_found_run(result);
+            let clicks = run
+                .and_then(|it| self.moves_to_clicks(&it))
+                .unwrap_or_default();
+            let moves: Vec<_> = clicks.iter().map(|it| it.action).collect();
+            return self.prove_with_search(&moves, result, diagnostics);
+        }
         if find.is_dare {
             return self.store_dare_solution(self.decode_found_run(result).as_deref(), result);
         }

@@ -15,8 +15,8 @@ use crate::scene::cast::{Actor, Cast, RoleNames};
 use crate::scene::controls::Controls;
 use crate::scene::parse::numbers;
 use crate::scene::parse::options::{
-    resolve_allowed_faults, resolve_budget, resolve_drive, resolve_find_or_dare, resolve_limits,
-    resolve_timings,
+    add_goal_for_dare, is_condition, resolve_allowed_faults, resolve_budget, resolve_drive,
+    resolve_find_or_dare, resolve_limits, resolve_timings,
 };
 use crate::scene::parse::switches;
 use crate::scene::picture::channels;
@@ -107,9 +107,17 @@ impl PlayResolver<'_> {
         let (whole, program) = self.resolve_full_and_reduced_program(compiled_program.clone());
         let cluster = self.resolve_cluster(&program)?;
         let drive = resolve_drive(raw, &program, reader);
-        let [whole, program] =
+        let [whole, mut program] =
             [whole, program].map(|program| without_queues_if_network_drive(program, drive));
         let faults = resolve_allowed_faults(raw, &program, reader);
+        if let Some(condition) = raw
+            .dare
+            .as_ref()
+            .filter(|it| is_condition(&it.value, &program))
+        {
+            let program = Arc::make_mut(&mut program);
+            add_goal_for_dare(condition, program, &cluster, self.deck.words, reader)?;
+        }
         let find = resolve_find_or_dare(raw, &self.protocol.value, &program, reader);
         let budget = resolve_budget(raw, reader);
         let timings = resolve_timings(raw, &program, reader);
@@ -144,6 +152,7 @@ impl PlayResolver<'_> {
             opening: run.world.clone(),
             timings,
             find,
+            homework: None,
             scripted_steps: Vec::new(),
             budget,
             endings: raw.endings.as_ref().map(|word| word.value.clone()),
@@ -415,7 +424,7 @@ fn parse_clicks(
     Some(all?.into_iter().zip(places).collect())
 }
 
-fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
+pub(super) fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> EvalResult<World> {
     let mut world = World::initial(rules)?;
     for actor in dead {
         world.apply(rules, Step::ActorFault(Fault::Kill, *actor))?;

@@ -10,6 +10,7 @@ pub mod cast;
 pub mod controls;
 pub mod diagram;
 pub mod exercise;
+pub mod homework;
 pub mod parse;
 pub mod picture;
 pub mod play;

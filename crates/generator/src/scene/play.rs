@@ -4,7 +4,7 @@ use crate::deck::caption::Caption;
 use crate::diagnostic::Span;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::cluster::Cluster;
-use crate::protocol::program::{Claim, Program};
+use crate::protocol::program::{Claim, MessageId, Program};
 use crate::protocol::value::ActorId;
 use crate::protocol::visit;
 use crate::scene::Scene;
@@ -12,6 +12,7 @@ use crate::scene::algorithm::Algorithm;
 use crate::scene::answer::Answer;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::controls::Controls;
+use crate::scene::homework::Homework;
 use crate::scene::parse::options::{RunQuery, SearchBudget};
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;
@@ -76,6 +77,8 @@ pub struct Play {
     pub timings: Vec<Timing>,
     /// The run to search for. It becomes the story or its end, unless it is a dare.
     pub find: Option<RunQuery>,
+    /// The versions of its dare, if that is homework.
+    pub homework: Option<Homework>,
     /// If a `find` continues the author's story: the steps of each beat of that story.
     pub scripted_steps: Vec<Vec<Step>>,
     /// The bounds of its searches.
@@ -169,6 +172,12 @@ impl Play {
     pub fn is_label_off_by_default(&self, label: &str) -> bool {
         let id = self.full_program.find_label(label);
         id.is_some_and(|id| self.full_program.off_labels.contains(&id))
+    }
+
+    /// Whether the message with this index arrives at once, although readers deliver the others.
+    pub fn delivers_instantly(&self, message_index: usize) -> bool {
+        let index = u8::try_from(message_index).expect("a protocol has fewer messages");
+        self.drive.delivers_instantly(MessageId(index))
     }
 
     /// Returns the protocol together with the cast.

@@ -134,11 +134,15 @@ scene_keys! {
     Drive drive: Text, Required, Setup, Protocol, "drive", NoText;
     /// The messages that readers deliver.
     Waits waits: Strings, Expected, Setup, Protocol, "messages that readers deliver", NoText;
-    /// The goal that readers are dared to reach, or the invariant to break.
+    /// The goal or the condition that readers are dared to reach, or the invariant to break.
     Dare dare: Text, Expected, Challenge, Story, "dare", NoText;
     /// The sentence that the page shows if the dare is impossible.
     Never never: Text,
         Expected, Challenge, Story, "impossible dare", Whole("if nobody can do it");
+    /// Whether the dare is homework, which students hand in as a link.
+    Homework homework: bool, Required, Challenge, Story, "homework", NoText;
+    /// The link to a run that does the homework.
+    Solution solution: Text, Required, Challenge, Story, "link to a solution", NoText;
     /// The faults that readers may cause.
     Faults faults: Strings, Required, Setup, Picture, "faults", NoText;
     /// The seeds of the runs.

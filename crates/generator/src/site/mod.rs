@@ -1,6 +1,7 @@
 //! Turns the files of a deck into the files of a site: all of them, or none if there is an error.
 
 pub mod content;
+pub mod course;
 pub mod exam;
 mod first_use;
 mod inputs;
@@ -19,9 +20,11 @@ use crate::page::built_in;
 use crate::page::chunks::Contents;
 use crate::page::context::{Card, ExitLink, OtherLanguage};
 use crate::page::csp::FinishedPage;
+use crate::page::deprecations;
 use crate::page::front_page;
 use crate::page::overview;
 use crate::page::picture;
+use crate::page::series::SITE_SEARCH_PAGE;
 use crate::page::slide::{PageRenderer, count_text_steps};
 use crate::page::templates::{self, Templates};
 use crate::scene::Scene;
@@ -313,6 +316,7 @@ fn build_one_language(
 
     let all_scenes = &scenes;
     let scenes = scenes_by_slide(&deck, all_scenes);
+    deprecations::warn_about_homework_in_old_templates(&files, &scenes, diagnostics);
     lint::check_hidden_roles(&deck, &scenes, diagnostics);
     lint::warn_about_unseen_content(&deck, &scenes, all_scenes, diagnostics);
     if inputs.extras.advice {
@@ -369,8 +373,8 @@ pub fn parse_deck_title(inputs: &Inputs) -> Option<String> {
         .map(|settings| settings.title)
 }
 
-/// Builds the front page of several decks from the folder name and card of each. It uses the theme
-/// and language of the first deck. Adds errors to `diagnostics`; returns `None` if there is one.
+/// Builds the front page and the search of several decks from the folder name and card of each.
+/// Adds errors to `diagnostics`; returns `None` if there is one.
 pub fn build_front_page(
     own_templates: &Folder,
     title: &str,
@@ -378,8 +382,26 @@ pub fn build_front_page(
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let files = content::merge_with_built_in_templates(own_templates, diagnostics);
     let first = cards.first().map(|(_, card)| card);
+    let templates = load_site_templates(own_templates, first, diagnostics);
+    let page = front_page::render_front_page(&templates, title, links, cards, diagnostics)?;
+    let search = front_page::render_site_search(&templates, title, cards, diagnostics)?;
+    let files = [("index.html", page), (SITE_SEARCH_PAGE, search)];
+    let site = Site {
+        title: title.to_string(),
+        files: files.map(|(name, page)| (name.to_string(), page)).into(),
+        ..Site::default()
+    };
+    (!has_errors(diagnostics)).then_some(site)
+}
+
+/// Loads the templates for the pages that decks share, with the theme and language of the first.
+fn load_site_templates(
+    own_templates: &Folder,
+    first: Option<&Card>,
+    diagnostics: &mut Diagnostics,
+) -> Templates {
+    let files = content::merge_with_built_in_templates(own_templates, diagnostics);
     let language = first.map_or(words::DEFAULT_LANGUAGE, |card| &card.language);
     let words = Arc::new(built_in::load_words_for_language(
         language,
@@ -387,16 +409,7 @@ pub fn build_front_page(
         diagnostics,
     ));
     let theme = first.map_or(deck::settings::DEFAULT_THEME, |card| &card.theme);
-    let templates = Templates::new(&files, theme, &words, diagnostics);
-
-    let page = front_page::render_front_page(&templates, title, links, cards, diagnostics)?;
-    let files = [("index.html".to_string(), page)].into();
-    let site = Site {
-        title: title.to_string(),
-        files,
-        ..Site::default()
-    };
-    (!has_errors(diagnostics)).then_some(site)
+    Templates::new(&files, theme, &words, diagnostics)
 }
 
 /// Parses a deck and searches its protocols, without rendering pages. Adds errors and warnings to
@@ -578,14 +591,14 @@ fn render_slide_pages(
     Some(rendered)
 }
 
-/// Renders the overview, the presenter window and the printout.
+/// Renders the overview, the presenter window, the printout, the page to read and the search.
 fn render_auxiliary_pages(
     pages: &PageRenderer<'_>,
     scenes: &[Option<&Scene>],
     with_notes: bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Vec<NamedPage>> {
-    Some(vec![
+    let mut others = vec![
         (
             "overview.html".to_string(),
             overview::render_overview(pages, scenes, diagnostics)?,
@@ -598,7 +611,17 @@ fn render_auxiliary_pages(
             "print.html".to_string(),
             pages.render_print_page(scenes, with_notes, diagnostics)?,
         ),
-    ])
+        (
+            pages.deck_context.read.clone(),
+            pages.render_reading_page(scenes, diagnostics)?,
+        ),
+    ];
+    // The decks of a site share one search.
+    if !pages.deck_context.above {
+        let search = pages.render_search_page(scenes, diagnostics)?;
+        others.push((pages.deck_context.search.clone(), search));
+    }
+    Some(others)
 }
 
 /// Runs `first` on this thread and `second` on another one. The diagnostics of `first` come first,

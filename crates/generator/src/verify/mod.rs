@@ -130,6 +130,8 @@ fn search_scene_and_variants(session: &mut Session<'_, '_>, scene: &Scene) -> Sc
     };
     let own = match scene.exercise {
         Some(_) => session.verify_exercise(scene),
+        // The author's solution has been replayed, usually because there is too much to search.
+        None if play.homework.as_ref().is_some_and(|it| !it.needs_search) => None,
         None => session.verify_scene(&scene.name, play),
     };
 

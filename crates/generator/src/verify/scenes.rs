@@ -642,6 +642,10 @@ fn run_requested_by_scene<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [
 /// known about what follows, and the search is repeated without them.
 fn program_with_claims_to_search(play: &Play) -> Cow<'_, Program> {
     let requested = play.find.as_ref().map(|find| find.claim);
+    // Homework often asks for a state in which something has gone wrong.
+    if play.homework.is_some() {
+        return Cow::Owned(retain_claims(&play.program, |id, _| Some(id) == requested));
+    }
     if let Some(requested) = requested
         && play.program.claims[requested].kind != ClaimKind::Goal
     {

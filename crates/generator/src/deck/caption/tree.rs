@@ -115,22 +115,12 @@ impl Tree {
 
     /// Calls `visit` with each node, in the order of the text.
     pub fn for_each<'t>(&'t self, mut visit: impl FnMut(&'t Node)) {
-        fn walk<'t>(nodes: &'t [Node], visit: &mut impl FnMut(&'t Node)) {
-            for node in nodes {
-                visit(node);
-                walk(&node.children, visit);
-            }
-        }
-        walk(&self.0, &mut visit);
+        walk_nodes(&self.0, &mut visit);
     }
 
     /// Returns the text without markup.
     pub fn to_plain_text(&self, capacity: usize) -> String {
-        let mut text = String::with_capacity(capacity);
-        self.0.iter().for_each(|it| it.push_plain_text(&mut text));
-        text.truncate(text.trim_end().len());
-        text.drain(..text.len() - text.trim_start().len());
-        text
+        nodes_to_plain_text(&self.0, capacity)
     }
 
     /// Disables the links with such a target. Returns whether there were any.
@@ -150,6 +140,23 @@ impl Tree {
         }
         walk(&mut self.0, is_dead)
     }
+}
+
+/// Calls `visit` with each of these nodes and their parts, in the order of the text.
+pub fn walk_nodes<'t>(nodes: &'t [Node], visit: &mut impl FnMut(&'t Node)) {
+    for node in nodes {
+        visit(node);
+        walk_nodes(&node.children, visit);
+    }
+}
+
+/// Returns the text of these nodes without markup.
+pub fn nodes_to_plain_text(nodes: &[Node], capacity: usize) -> String {
+    let mut text = String::with_capacity(capacity);
+    nodes.iter().for_each(|it| it.push_plain_text(&mut text));
+    text.truncate(text.trim_end().len());
+    text.drain(..text.len() - text.trim_start().len());
+    text
 }
 
 impl Node {

@@ -6,12 +6,17 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostic, Span, suggest};
 use crate::protocol::ast::Runs;
 use crate::protocol::claim::{ClaimKind, ClaimScope};
-use crate::protocol::program::{ClaimId, Program, Role};
+use crate::protocol::cluster::Cluster;
+use crate::protocol::program::{ClaimId, Expr, Program, Role, TextPart};
+use crate::protocol::value::Value;
+use crate::protocol::{compile_conditions, visit};
 use crate::scene::schema::{RawScene, SceneKey};
 use crate::simulation::fault::{FAULTS, Fault, FaultSet};
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::{LATENCY_MS, Timing};
 use crate::story::clicks;
+use crate::table::toml_reader::Spanned;
+use crate::words::Words;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
@@ -308,6 +313,44 @@ fn resolve_delays(raw: &RawScene, program: &Program, reader: &Reader) -> Option<
     let help = "write the shortest and the longest delay in milliseconds, like `[400, 3000]`";
     reader.error(span, message, help);
     None
+}
+
+/// Whether the value of `dare` is a condition, and not the name of a claim or a misspelling of one.
+pub(crate) fn is_condition(dare: &str, program: &Program) -> bool {
+    dare.contains(['(', ':', '=', '<', '>']) && program.find_claim(dare).is_none()
+}
+
+/// Adds a goal that is named after its condition. Unlike a goal of the protocol, it need only make
+/// sense for the cast of one scene. Returns `None` after errors.
+pub(crate) fn add_goal_for_dare(
+    condition: &Spanned<String>,
+    program: &mut Program,
+    cluster: &Cluster,
+    words: &Words,
+    reader: &Reader,
+) -> Option<()> {
+    let compiled = compile_conditions(program, &[(&condition.value, condition.span.clone())]);
+    let mut goal = compiled.map_err(|it| reader.report_all(it)).ok()?.pop()?;
+    visit::walk_expressions(&goal.condition.body, &mut |expr| {
+        if let Expr::Actor(role, number) = expr
+            && let Expr::Value(Value::Number(number)) = **number
+            && cluster.find_actor(*role, number).is_none()
+        {
+            let message = format!("this scene has no {} {number}", program.roles[*role].name);
+            reader.error(
+                &condition.span,
+                message,
+                "use a smaller number, or a larger cast",
+            );
+        }
+    });
+    goal.name.clone_from(&condition.value);
+    goal.span = condition.span.clone();
+    // It has no place in the source of the protocol.
+    goal.condition.range = 0..0;
+    goal.say = vec![TextPart::Words(words.text("goal_reached").to_string())];
+    program.claims.push(goal);
+    Some(())
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.

@@ -1,0 +1,139 @@
+//! Turns a deck into one page to read from top to bottom.
+//!
+//! It has one still picture for each scene, and no player. A click on a sentence puts the slide's
+//! own page over that picture, so the page stays quick however many scenes it has.
+
+use crate::diagnostic::Diagnostics;
+use crate::draw::stage;
+use crate::frame::describe;
+use crate::page::context::{ExitLink, HeadingContext, PageHead};
+use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
+use crate::page::homework::{GoalTable, build_goal_table};
+use crate::page::shared_images::SharedImages;
+use crate::page::slide::{PageRenderer, sentence_html_with_unsaid_verdict};
+use crate::page::{styles, text};
+use crate::rules::algorithm::AlgorithmFigure;
+use crate::scene::Scene;
+use serde::Serialize;
+use tera::Value;
+
+/// The data for `read.html`.
+#[derive(Debug, Serialize)]
+pub struct ReadingPage<'a> {
+    /// The data that every page needs.
+    #[serde(flatten)]
+    pub head: PageHead<'a>,
+    /// For the `<script>` at the end.
+    pub script: Value,
+    /// All slides in order.
+    pub slides: Vec<ReadingSection<'a>>,
+    /// Whether any of them has a story.
+    pub has_stories: bool,
+    /// The link to the next deck, if there is one.
+    pub onward: Option<ExitLink>,
+}
+
+/// One slide on that page.
+#[derive(Debug, Serialize)]
+pub struct ReadingSection<'a> {
+    /// The file name of its own page.
+    pub page: &'a str,
+    /// Its position in the deck, as readers see it.
+    pub state: u32,
+    /// Its headings.
+    #[serde(flatten)]
+    pub headings: HeadingContext<'a>,
+    /// Whether it is the cover, whose headline is the title of the page.
+    pub cover: bool,
+    /// Its caption and its images as sanitized HTML.
+    pub caption: String,
+    /// The picture of its scene as SVG, or empty.
+    pub picture: String,
+    /// The same for phones, or empty if `picture` serves them too.
+    pub tall_picture: String,
+    /// A description of the picture in words.
+    pub described: String,
+    /// The figure of its algorithm as HTML, or empty.
+    pub algorithm: String,
+    /// The sentences of its story as sanitized HTML.
+    pub told: Vec<String>,
+    /// The question of its exercise as sanitized HTML, or empty.
+    pub ask: &'a str,
+    /// The values that its homework asks for.
+    pub goal: Option<GoalTable>,
+    /// Whether it is about what readers do, as an exercise or a game is.
+    pub interactive: bool,
+    /// Its *More* text as sanitized HTML, or empty.
+    pub more: &'a str,
+}
+
+impl PageRenderer<'_> {
+    /// Renders the page to read. `scenes` has one entry per slide.
+    pub fn render_reading_page(
+        &self,
+        scenes: &[Option<&Scene>],
+        diagnostics: &mut Diagnostics,
+    ) -> Option<FinishedPage> {
+        let sections = scenes.iter().enumerate();
+        let mut slides: Vec<_> = sections
+            .map(|(index, it)| self.build_section(index, *it))
+            .collect();
+
+        let pairs = self.deck.slides.iter().zip(scenes);
+        let texts = pairs.map(|(slide, scene)| text::TextStyles::of_slide(slide, *scene));
+        let mut names = vec!["stage", "history", "player", "values", "shapes", "emphasis"];
+        names.extend(texts.collect::<text::TextStyles>().names());
+        names.extend(styles::diagram_styles(scenes.iter().flatten().copied()));
+        names.extend(["algorithm", "homework", "read"]);
+        let style = self.templates.styles.concat_with_common(&names)
+            + &SharedImages::extract_repeated(
+                slides.iter_mut().map(|it| &mut it.caption).collect(),
+            );
+
+        let (title, scripts) = (self.deck_context.title.clone(), &self.templates.scripts);
+        let context = ReadingPage {
+            head: self.build_page_head(title, Value::safe_string(&style), scripts.get("first")),
+            script: scripts.get("read"),
+            has_stories: slides.iter().any(|it| !it.told.is_empty()),
+            slides,
+            onward: self.next_deck_link(),
+        };
+        let page = self.templates.render("read.html", &context, diagnostics)?;
+        Some(insert_csp_allowing_frames(page, &[]))
+    }
+
+    fn build_section<'s>(&'s self, index: usize, scene: Option<&'s Scene>) -> ReadingSection<'s> {
+        let (slide, cover) = (&self.deck.slides[index], self.is_cover(index));
+        let (caption, images) = text::caption_and_standalone_images(slide, scene);
+        let scene = scene.filter(|_| !cover);
+        let algorithm = scene.and_then(|it| Some((it.algorithm.as_ref()?, &it.words)));
+        let variant = scene.and_then(Scene::first_variant_as_still_picture);
+        let shown = variant.as_ref().or(scene).filter(|_| algorithm.is_none());
+        let pictures = shown.map(|it| stage::draw_reading_pictures(it, self.looks));
+        let (picture, tall_picture) = pictures.unzip();
+        let exercise = scene.and_then(|it| it.exercise.as_ref());
+        let play = scene.and_then(|it| it.play.as_ref());
+        let told = play.into_iter().flat_map(|play| {
+            (0..play.story.beats.len()).map(|it| sentence_html_with_unsaid_verdict(play, it))
+        });
+
+        ReadingSection {
+            page: &slide.page,
+            state: slide.number,
+            headings: self.build_heading_context(index, scene),
+            cover,
+            caption: caption.into_owned() + &images.unwrap_or_default(),
+            picture: picture.unwrap_or_default(),
+            tall_picture: tall_picture.flatten().unwrap_or_default(),
+            described: shown.map(describe::scene_alt_text).unwrap_or_default(),
+            algorithm: algorithm.map_or(String::new(), |(algorithm, words)| {
+                AlgorithmFigure::new(algorithm, words).render_whole(self.looks)
+            }),
+            told: told.collect(),
+            ask: (exercise.and_then(|it| it.variants.first())).map_or("", |it| &it.ask),
+            goal: play.and_then(build_goal_table),
+            interactive: play.is_some_and(|it| it.story.beats.is_empty()),
+            more: &slide.more.html,
+        }
+    }
+}

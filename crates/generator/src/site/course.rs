@@ -1,0 +1,148 @@
+//! Turns `course.toml` into the title, the parts and the lessons of a course, and its moved slides
+//! into pages that redirect.
+
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, suggest};
+use crate::page::chunks::Contents;
+use crate::page::front_page;
+use crate::page::series::encode_path_segment;
+use crate::site::{Folder, Site, load_site_templates};
+use crate::table::toml_reader::{self, Spanned, TableReader};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The name of the file.
+pub const COURSE_FILE: &str = "course.toml";
+
+/// A course as it is written.
+#[derive(Debug, Default)]
+pub struct Course {
+    /// Its title, if it has one.
+    pub title: Option<String>,
+    /// Its lessons in order.
+    pub lessons: Vec<CourseLesson>,
+    /// The earlier and the current path of each slide that has moved, such as `raft/3.html`.
+    pub moved: Vec<(Spanned<String>, Spanned<String>)>,
+}
+
+/// A lesson of a course.
+#[derive(Debug)]
+pub struct CourseLesson {
+    /// `DIR` or `NAME=DIR`, as on the command line.
+    pub folder: Spanned<String>,
+    /// The title of the part that begins with it, or empty.
+    pub part: String,
+}
+
+/// Parses a course. Adds errors to `diagnostics`.
+pub fn parse_course(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Course {
+    toml_reader::parse(source, diagnostics, read_course).unwrap_or_default()
+}
+
+fn read_course(mut keys: TableReader<'_>) -> Course {
+    let reader = keys.reader;
+    let title = keys.take_string("title").map(|it| it.value);
+    let mut lessons = read_lessons(&mut keys, String::new());
+    for mut part in keys.take_tables("part") {
+        let title = part.take_string("title");
+        if title.is_none() || !part.has_list("lessons") {
+            let help = "write `title = \"Consensus\"` and `lessons = [\"paxos\", \"raft\"]`";
+            reader.error(
+                part.span(),
+                "a part needs a title and a list of lessons",
+                help,
+            );
+        }
+        lessons.extend(read_lessons(
+            &mut part,
+            title.map(|it| it.value).unwrap_or_default(),
+        ));
+        part.report_unknown_keys();
+    }
+    let moved = keys.take_table("moved");
+    let mut moved = moved
+        .map(TableReader::into_string_entries)
+        .unwrap_or_default();
+    moved.retain(|(from, to)| check_path(from, reader) & check_path(to, reader));
+    keys.report_unknown_keys();
+
+    if lessons.is_empty() {
+        let help = "list their folders in order: `lessons = [\"clocks\", \"locks\"]`";
+        reader.error(&reader.span(0..0), "this course has no lessons", help);
+    }
+    Course {
+        title,
+        lessons,
+        moved,
+    }
+}
+
+fn read_lessons(keys: &mut TableReader<'_>, mut part: String) -> Vec<CourseLesson> {
+    let folders = keys.take_strings("lessons").into_iter();
+    let lessons = folders.map(|folder| CourseLesson {
+        folder,
+        part: std::mem::take(&mut part),
+    });
+    lessons.collect()
+}
+
+/// Checks that a path names a page in a folder of the site, and so cannot lead out of it.
+fn check_path(path: &Spanned<String>, reader: &Reader) -> bool {
+    let is_letter = |it: char| it.is_alphanumeric() || "-_. ".contains(it);
+    let is_name = |it: &str| !it.is_empty() && !it.starts_with('.') && it.chars().all(is_letter);
+    let names: Vec<&str> = path.value.split('/').collect();
+    let is_valid = names.len() == 2
+        && names.iter().all(|it| is_name(it))
+        && path.value.ends_with(".html")
+        && !names[0].ends_with(".html");
+    if !is_valid {
+        let help = "name the lesson and its page: `\"gossip/7.html\" = \"crdts/2.html\"`";
+        reader.error(&path.span, "this is not the address of a slide", help);
+    }
+    is_valid
+}
+
+/// Renders a page at the earlier path of each moved slide, and returns them by path. `sites` are
+/// the lessons by the names of their folders. Adds errors to `diagnostics`.
+pub fn build_redirects(
+    course: &Course,
+    sites: &[(&str, &Site)],
+    own_templates: &Folder,
+    diagnostics: &mut Diagnostics,
+) -> BTreeMap<String, Contents> {
+    let mut pages = BTreeMap::new();
+    if course.moved.is_empty() {
+        return pages;
+    }
+    let find_page = |path: &str| {
+        let (folder, page) = path.split_once('/')?;
+        let (_, site) = sites.iter().find(|(name, _)| *name == folder)?;
+        site.files.contains_key(page).then_some(*site)
+    };
+    // The front page has the same templates, and reports what is wrong with them.
+    let first = sites.first().map(|(_, site)| &site.card);
+    let templates = load_site_templates(own_templates, first, &mut Diagnostics::new());
+
+    for (from, to) in &course.moved {
+        if find_page(&from.value).is_some() {
+            let message = format!("`{}` still exists, so it cannot redirect", from.value);
+            let help = "remove this line, or give the slide that has this page now another `page`";
+            diagnostics.push(Diagnostic::error(from.span.clone(), message).help(help));
+        }
+        let Some(site) = find_page(&to.value) else {
+            let paths = sites.iter().flat_map(|(name, site)| {
+                (site.slides.iter()).map(move |slide| format!("{name}/{}", slide.page))
+            });
+            let paths: Vec<String> = paths.collect();
+            let help = suggest::unknown_name_help(&to.value, paths.iter().map(String::as_str));
+            let message = format!("this course has no page `{}`", to.value);
+            diagnostics.push(Diagnostic::error(to.span.clone(), message).help(help));
+            continue;
+        };
+        let target: Vec<String> = to.value.split('/').map(encode_path_segment).collect();
+        let url = format!("../{}", target.join("/"));
+        let page = front_page::render_redirect(&templates, &site.card, &url, diagnostics);
+        pages.extend(page.map(|it| (from.value.clone(), it)));
+    }
+    pages
+}

@@ -1,0 +1,121 @@
+//! Grades the links that students have handed in, and writes the result as a table.
+
+use crate::cli::arguments::{GradeOptions, Options};
+use crate::cli::failure::Failure;
+use crate::cli::fs::{disk, files};
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use diagnostic::{Diagnostics, Source, format_count_with_noun, has_errors};
+use generator::authoring::grade::{GradeRequest, grade_table};
+use generator::site;
+use std::ops::ControlFlow;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use table::sheet;
+
+/// The maximum size of the table, in bytes. It leaves room for rows that are far too long.
+const TABLE_BYTES_MAX: u64 = 1 << 28;
+
+pub fn grade_homework(options: &Options, grade: &GradeOptions) -> Result<(), Failure> {
+    let inputs = files::read_deck(options)?;
+    let mut diagnostics = Diagnostics::new();
+    let table = read_table(&grade.table, &mut diagnostics)?;
+    let content = site::load_content(
+        &inputs,
+        &mut |_| ControlFlow::Continue(()),
+        &mut diagnostics,
+    );
+
+    let request = GradeRequest {
+        scene: &grade.scene,
+        scenes_path: &format!("{}/scenes.toml", inputs.content.name),
+        // The reader of tables expects the names of columns to be constants.
+        columns: [&grade.id, &grade.link].map(|it| &*it.trim().to_lowercase().leak()),
+    };
+    let grades = (table.filter(|_| !has_errors(&diagnostics)))
+        .and_then(|table| grade_table(&content.scenes, request, &table, &mut diagnostics));
+    print_diagnostics(options, &diagnostics);
+    let mut grades = grades.ok_or(Failure::Content)?;
+
+    let is_tsv = |file: &Path| {
+        file.extension()
+            .is_some_and(|it| it.eq_ignore_ascii_case("tsv"))
+    };
+    let separator = &mut grades.table.separator;
+    // Where the decimal sign is a comma, spreadsheets both write and expect semicolons.
+    *separator = match *separator {
+        _ if grade.file.as_deref().is_some_and(is_tsv) => '\t',
+        ';' => ';',
+        _ => ',',
+    };
+    let bytes = grades.table.to_bytes();
+    let file = choose_output_file(grade, &bytes)?;
+    disk::write_atomically(&file, &bytes)?;
+
+    let rows = format_count_with_noun(grades.counts.values().sum::<usize>(), "row");
+    let counts = grades.counts.iter();
+    let counts: String = counts
+        .map(|(it, n)| format!("{n:>6} {}\n", it.name()))
+        .collect();
+    print_unless_quiet(options, &format!("{counts}{rows} in {}\n", file.display()))
+}
+
+fn read_table(file: &Path, diagnostics: &mut Diagnostics) -> Result<Option<Arc<Source>>, Failure> {
+    let path = file.to_string_lossy();
+    let bytes = disk::read_file_with_limit(file, TABLE_BYTES_MAX)?;
+    let bytes = bytes.ok_or_else(|| Failure::System(format!("cannot find the file `{path}`")))?;
+    let is_sheet = (sheet::EXTENSIONS.iter()).any(|it| path.to_lowercase().ends_with(it));
+    if is_sheet {
+        return Ok(sheet::read_spreadsheet(
+            &path,
+            &bytes,
+            words::DEFAULT_LANGUAGE,
+            diagnostics,
+        ));
+    }
+
+    // One student's strange characters must not keep the others from being graded.
+    let bytes = decode_stray_bytes_as_latin_1(bytes);
+    Ok(Some(Source::from_bytes(
+        &path,
+        &bytes,
+        &mut Diagnostics::new(),
+    )))
+}
+
+/// Keeps the accents in a plain CSV file from Excel, which is not UTF-8. UTF-16 is left alone.
+fn decode_stray_bytes_as_latin_1(bytes: Vec<u8>) -> Vec<u8> {
+    if matches!(bytes[..], [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]) {
+        return bytes;
+    }
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().copied().map(char::from));
+    }
+    text.into_bytes()
+}
+
+/// Returns a file that does not exist, or that already holds these bytes. An earlier result is
+/// never replaced, because the teacher may have added marks to it.
+fn choose_output_file(grade: &GradeOptions, bytes: &[u8]) -> Result<PathBuf, Failure> {
+    let is_free = |file: &Path| Ok(disk::read_non_symlink_file(file)?.is_none_or(|it| it == bytes));
+    if let Some(file) = &grade.file {
+        let message = format!(
+            "`{}` already exists; choose another file name",
+            file.display()
+        );
+        return (is_free(file)?.then(|| file.clone())).ok_or(Failure::System(message));
+    }
+    let stem = grade
+        .table
+        .file_stem()
+        .unwrap_or_default()
+        .to_string_lossy();
+    let mut file = grade.table.with_file_name(format!("{stem}-graded.csv"));
+    let mut number = 1;
+    while !is_free(&file)? {
+        number += 1;
+        file.set_file_name(format!("{stem}-graded-{number}.csv"));
+    }
+    Ok(file)
+}

@@ -1,0 +1,49 @@
+//! Packs a deck or a course into an archive, without touching the output folder.
+
+use crate::cli::arguments::Options;
+use crate::cli::build::{build_and_print_diagnostics, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::commands::build_site::build_course_as_one_site;
+use crate::cli::failure::Failure;
+use crate::cli::fs::course::is_course_folder;
+use crate::cli::fs::{disk, files};
+use crate::cli::terminal::print::print_unless_quiet;
+use diagnostic::format_count_with_noun;
+use generator::archive;
+use generator::site::{BuildOptions, Site};
+use std::path::PathBuf;
+
+pub fn zip_deck_or_course(
+    options: &Options,
+    file: Option<PathBuf>,
+    is_course: bool,
+    notes: bool,
+) -> Result<(), Failure> {
+    let site = match is_course || is_course_folder(options) {
+        true => build_course_as_one_site(options, notes)?,
+        false => build_deck(options, notes)?,
+    };
+
+    let folder = archive::folder_name_for_title(&site.title);
+    let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
+    let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
+        .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
+
+    check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
+    disk::write_atomically(&file, &bytes)?;
+
+    // The archive also contains the guide.
+    let n_files = format_count_with_noun(site.all_files().len() + 1, "file");
+    let (file, kilobytes) = (file.display(), bytes.len() / 1000);
+    print_unless_quiet(options, &format!("{n_files} in {file}, {kilobytes} kB\n"))
+}
+
+fn build_deck(options: &Options, notes: bool) -> Result<Site, Failure> {
+    let extras = BuildOptions {
+        notes,
+        ..BuildOptions::default()
+    };
+    let built = build_and_print_diagnostics(options, read_build_inputs(options, extras)?)?;
+    let (site, previous_cache) = built.ok_or(Failure::Content)?;
+    files::save_search_cache(&options.content, &previous_cache, &site.checks);
+    Ok(site)
+}

@@ -1,0 +1,176 @@
+/**
+ * Homework: asks for the student's ID, sets up the version of the task that it picks, and offers
+ * the link to hand in.
+ *
+ * @import { dareOf } from "./dare.js"
+ * @import { Homework, Run, Scene, WireScene } from "./types.js"
+ */
+import { counted, fill, word } from "../words.js";
+import { find, make } from "../make.js";
+import { DO } from "../reader/actions.js";
+import { panel } from "../reader/panels.js";
+import { say } from "../reader/say.js";
+import { stored } from "../stored.js";
+import { startExplaining } from "./dead_end.js";
+import { normalizeId, readHandIn, versionIndex, writeHandIn } from "./hand_in.js";
+import { renumbererOf } from "./renumber.js";
+import { MOVE_MS } from "./run.js";
+import { fragment, fromFragment } from "./simulation/link.js";
+import { strike } from "./simulation/scene.js";
+import { playRun } from "./simulation/timeline.js";
+
+/** The browser keeps the ID that the student has typed, but not that of a link. */
+const ID_KEY = "synod-student";
+
+/**
+ * Renumbers each `server(2)` in the goal, like `renumber_actors` in
+ * crates/generator/src/run/homework/renumber.rs.
+ * @type {(scene: Scene, goal: string, permutation: number[]) => Partial<WireScene>}
+ */
+const renumberGoal = ({ actors }, goal, permutation) => JSON.parse(goal, (key, value) => {
+  const actor = key === "Actor" &&
+    actors.find(({ role, number }) => role === value[0] && number === value[1].Value?.Number);
+  if (!actor) return value;
+  return [actor.role, { Value: { Number: actors[permutation[actor.id]].number } }];
+});
+
+/** @type {(link: string, ...sentences: string[]) => void} */
+function offerLink(link, ...sentences) {
+  const field = make("textarea", { readonly: "", rows: "4", "aria-label": word("link") }, link);
+  field.onfocus = () => field.select();
+  const copy = make("button", { class: "copy", "aria-live": "polite" }, word("copy_link"));
+  copy.onclick = () => {
+    field.select();
+    // Unlike the newer way, this also works on sites without HTTPS, and in frames.
+    if (document.execCommand("copy")) copy.textContent = `✓ ${word("link_copied")}`;
+    copy.focus();
+  };
+  const texts = sentences.map((it) => make("p", {}, it));
+  panel(word("hand_in"), ...texts, field, copy).className = "hand-in";
+}
+
+/**
+ * Reads the link to hand in that the address may be, and says what is wrong with it, or whose it
+ * is. A damaged one has no ID and no run, so that nobody else's is taken for it.
+ * @type {(ownId: string, fingerprintOf: (id: string) => string)
+ *   => { id: string, run?: string } | undefined}
+ */
+function readAddress(ownId, fingerprintOf) {
+  addEventListener("hashchange", ({ newURL }) => /#homework=/.test(newURL) && location.reload());
+  if (!location.hash.includes("#homework=")) return undefined;
+  const link = readHandIn(location.hash, MOVE_MS);
+  if (!link) say(word("damaged_link"));
+  else if (link.fingerprint !== fingerprintOf(link.id)) say(word("other_version"));
+  else if (link.id !== ownId) say(fill(word("run_of_student"), link));
+  return link ?? { id: "" };
+}
+
+/**
+ * Opens the run of a link, or else the one that was kept. The returned function makes the next of
+ * the link's moves after the reader has gone back, and returns whether there is one.
+ * @type {(scene: Scene, run: Run, linked: string | undefined, kept: string | null)
+ *   => () => boolean}
+ */
+function resume(scene, run, linked, kept) {
+  const opened = fromFragment(scene, linked ?? kept ?? "");
+  // The player has yet to start, and opens an ordinary link itself.
+  if (opened && !/#(run|play)=/.test(location.hash)) queueMicrotask(() => run.open(opened));
+  const moves = (linked && opened?.clicks) || [];
+  return () => {
+    const { length } = run.clicks;
+    const isOnItsWay = length < moves.length && `${run.clicks}` === `${moves.slice(0, length)}`;
+    if (isOnItsWay) run.replay(moves.slice(0, length + 1));
+    return isOnItsWay;
+  };
+}
+
+/**
+ * Keeps a student without an ID from making moves, because these would be for another version.
+ * @type {(field: HTMLInputElement, hasId: () => boolean) => void}
+ */
+function requireId(field, hasId) {
+  /** @param {any} event */
+  const refuse = (event) => {
+    const isMove = event.type === "click" || /^(Enter| )$/.test(event.key);
+    if (hasId() || !isMove || !event.target.closest("svg.stage, [data-do=handIn]")) return;
+    event.stopImmediatePropagation();
+    event.preventDefault();
+    say(word("enter_id"));
+    field.focus();
+  };
+  for (const type of ["click", "keydown"]) find("main").addEventListener(type, refuse, true);
+}
+
+/**
+ * Starts the homework. Like a dare, it returns a function that updates the number of moves.
+ * @type {(scene: Scene, run: Run) => ReturnType<typeof dareOf>}
+ */
+export function homeworkOf(scene, run) {
+  const [place, field] = [find(".homework"), find(".homework input")];
+  if (!place) return [];
+  const [task, versions] = /** @type {Homework} */ (scene.homework);
+  const goal = JSON.stringify({ claims: scene.claims, steps: scene.steps });
+  const renumberTexts = renumbererOf(scene);
+  /** @param {string} id */
+  const versionOf = (id) => versions[id ? versionIndex(id, versions.length) : 0];
+  const ownId = stored(ID_KEY, undefined, "localStorage") ?? "";
+  const link = readAddress(ownId, (it) => versionOf(it)[3]);
+  let id = link?.id ?? ownId;
+  /** The browser keeps the moves, so that leaving the slide loses none. @param {string} [moves] */
+  const keep = (moves) => stored(`synod-homework ${versionOf(id)[3]} ${id}`, moves, "localStorage");
+
+  const setUp = () => {
+    const [permutation, dead, start] = versionOf(id);
+    Object.assign(scene.wire, { dead, start }, renumberGoal(scene, goal, permutation));
+    strike(scene, scene.lacks);
+    renumberTexts(permutation);
+    field.value = id;
+    place.classList.toggle("begun", !!id);
+  };
+  setUp();
+  run.played = playRun(scene, 0, [], 0);
+
+  const redo = resume(scene, run, link?.run, id && keep());
+
+  field.addEventListener("keydown", (/** @type {any} */ it) => it.key === "Enter" && field.blur());
+  // The goal must not change only with the first move, which takes the focus from the field.
+  field.oninput = () => run.clicks.length || renumberTexts(versionOf(normalizeId(field.value))[0]);
+  field.onchange = () => {
+    const typed = normalizeId(field.value);
+    const isOther = versionOf(typed) !== versionOf(id);
+    if (isOther && run.clicks.length && !confirm(word("id_starts_over"))) return setUp();
+    id = typed;
+    stored(ID_KEY, id, "localStorage");
+    setUp();
+    const moves = isOther || !run.clicks.length ? keep() : writeMoves();
+    const opened = fromFragment(scene, moves ?? "");
+    return opened ? run.open(opened) : run.reset();
+  };
+  requireId(field, () => !!id);
+  startExplaining(scene, run);
+
+  const isDone = () => !!run.played.verdict && run.now >= run.played.verdict.at;
+  // An ordinary link may have brought clicks without any effect.
+  const made = () =>
+    run.clicks.filter(([at], nth) => at <= run.now && !run.played.idle.includes(nth));
+  const writeMoves = () => fragment(scene, { ...run, clicks: made(), moves: false });
+  // Students copy the address as often as they use the button.
+  run.address = () => id && writeHandIn(task, id, writeMoves(), versionOf(id)[3]);
+  DO.handIn = () => {
+    const state = isDone() ? `✓ ${word("goal_reached")}` : `✕ ${word("goal_not_reached")}`;
+    const address = location.href.replace(/#.*/, "") + run.address();
+    offerLink(address, state, fill(word("send_link"), { id }));
+  };
+
+  // The player first draws the opening, which must not replace the moves that were kept.
+  let drawn = "";
+  return [() => {
+    const moves = made();
+    if (id && drawn !== `${moves}`) keep(writeMoves());
+    drawn = `${moves}`;
+    const count = counted(word("moves"), moves.length);
+    find("output", place).textContent = isDone() ? `✓ ${count}` : count;
+    place.classList.toggle("done", isDone());
+    return [[], false, false];
+  }, redo];
+}
