@@ -68,11 +68,12 @@ fn forge_link(moves: &str) -> String {
     let mut parts: Vec<&str> = fragment.split('/').take(5).collect();
     parts[3] = moves;
     let text = parts.join("/");
+    format!("#homework={text}/{:08x}", checksum(&text))
+}
+
+fn checksum(text: &str) -> u32 {
     let add = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    format!(
-        "#homework={text}/{:08x}",
-        text.bytes().fold(0x811c_9dc5, add)
-    )
+    text.bytes().fold(0x811c_9dc5, add)
 }
 
 /// Returns the data of the player in a page.
@@ -206,6 +207,18 @@ fn an_id_survives_a_spreadsheet() {
 }
 
 #[test]
+fn a_name_may_be_spelled_with_plain_letters() {
+    let text = "1/two-logs/s_c3_b8ren//0";
+    let link = format!("#homework={text}/{:08x}", checksum(text));
+    let rows = grade(
+        &make_deck(&[]),
+        &format!("id,link\nSoren,{link}\nSaren,{link}\n"),
+    );
+    assert!(rows[0].starts_with("Soren,task changed,"), "{rows:?}");
+    assert!(rows[1].starts_with("Saren,another student's,"), "{rows:?}");
+}
+
+#[test]
 fn only_rules_start_and_goal_change_the_task() {
     let verdict = |edit, name| {
         let rows = grade_task(&make_deck(&[edit]), name, FROZEN_LINKS);
@@ -313,6 +326,24 @@ fn homework_may_ask_for_a_state_that_breaks_an_invariant() {
         ("solution = ", "# "),
         ("log = entries", invariant),
     ]));
+}
+
+#[test]
+fn the_search_proves_homework_whose_actors_choose_an_initial_value() {
+    for mood in ["calm", "busy"] {
+        build_or_panic(&make_deck(&[
+            ("solution = ", "# "),
+            ("solution = ", "# "),
+            (
+                "    action write",
+                "    mood = any of calm or busy\n\n    action write",
+            ),
+            (
+                "all s in servers: s.log != []",
+                &format!("server(1).log != [] and server(2).mood = {mood}"),
+            ),
+        ]));
+    }
 }
 
 #[test]

@@ -55,7 +55,7 @@ pub async fn sentence_plays_on_the_page_to_read(browser: &mut Browser) {
 pub async fn search_leads_to_the_sentence_or_to_more(browser: &mut Browser) {
     for (query, place, condition) in [
         (
-            "forgotten its vote",
+            "server forgotten vote",
             "raft/3.html#beat=3",
             "document.querySelector('main').dataset.beat === '3'",
         ),
@@ -124,7 +124,7 @@ pub async fn front_page_says_where_to_continue_and_what_to_repeat(browser: &mut 
         assert_eq!(browser.eval(LINKS).await, json!(""));
     }
     browser
-        .eval(&change(r#"{"at":"2.html","seen":[],"wrong":{}}"#))
+        .eval(&change(r#"{"at":"2.html","seen":["2.html"],"wrong":{}}"#))
         .await;
     browser.open(&front).await;
     browser.eval("(confirm = () => true, 1)").await;
@@ -243,6 +243,20 @@ pub async fn homework_is_renumbered_and_handed_in(browser: &mut Browser) {
             ))
             .await;
     }
+
+    // Starting over does not lose a solution.
+    browser.click("[data-do=reset]").await;
+    browser
+        .wait_for("document.querySelector('output').textContent === '0 moves'")
+        .await;
+    browser
+        .eval("(localStorage['synod-student'] = 's1', 1)")
+        .await;
+    browser.open(&file_url(&folder, "1.html")).await;
+    browser.open(&file_url(&folder, "index.html")).await;
+    browser
+        .wait_for("document.querySelector('output')?.textContent === '✓ 3 moves'")
+        .await;
 }
 
 pub async fn embedded_slide_pauses_off_screen(browser: &mut Browser) {

@@ -167,6 +167,7 @@ in_every_engine! {
     course::homework_is_renumbered_and_handed_in,
     course::embedded_slide_pauses_off_screen,
     dares::seat_is_sold_twice_in_two_moves,
+    dares::message_below_the_area_of_an_actor_is_delivered,
     dares::paxos_breaks_only_without_a_rule,
     dares::next_shows_the_answer_first,
     dares::dead_end_says_why,

@@ -64,6 +64,11 @@ pub async fn open_slide_in(browser: &Browser, folder: &Path, state: u32, fragmen
 
 /// Chooses a tab, if the slide has tabs.
 pub async fn select_tab(browser: &Browser, tab: &str) {
+    if tab == "explore" {
+        // An open panel that is out of sight would be scrolled to, and not closed.
+        let scroll = "(document.querySelector('#explore')?.scrollIntoView(), true)";
+        browser.eval(scroll).await;
+    }
     browser
         .eval(&format!(
             "(document.querySelector('[data-do={tab}]')?.click(), true)"

@@ -144,7 +144,8 @@ export function searchOf(decks) {
     // In a short word, one other letter makes another word, and not a typo.
     const fuzzy = (/** @type {string} */ stem) => stem.length > 4 && !match({}, stem).length && 1;
     // Words that stand together on just one slide may do so by chance.
-    const loose = results.size < (first ? 2 : SLIDES_MIN) ? match({ fuzzy }) : [];
+    const loose = (results.size < (first ? 2 : SLIDES_MIN) ? match({ fuzzy }) : [])
+      .filter((it) => !results.has(passages[it.id].slide));
     const isClose = (/** @type {number} */ score) => score >= SCORE_SHARE_MIN * loose[0].score;
     for (const it of loose.filter(({ score }) => isClose(score))) add(passages[it.id], it.terms);
     return [...results.values()];

@@ -13,6 +13,7 @@ import { say } from "../reader/say.js";
 import { stored } from "../stored.js";
 import { startExplaining } from "./dead_end.js";
 import { normalizeId, readHandIn, versionIndex, writeHandIn } from "./hand_in.js";
+import { keptMovesOf } from "./kept_moves.js";
 import { renumbererOf } from "./renumber.js";
 import { MOVE_MS } from "./run.js";
 import { fragment, fromFragment } from "./simulation/link.js";
@@ -34,8 +35,8 @@ const renumberGoal = ({ actors }, goal, permutation) => JSON.parse(goal, (key, v
   return [actor.role, { Value: { Number: actors[permutation[actor.id]].number } }];
 });
 
-/** @type {(link: string, ...sentences: string[]) => void} */
-function offerLink(link, ...sentences) {
+/** @type {(link: string, id: string, isDone: boolean) => void} */
+function offerLink(link, id, isDone) {
   const field = make("textarea", { readonly: "", rows: "4", "aria-label": word("link") }, link);
   field.onfocus = () => field.select();
   const copy = make("button", { class: "copy", "aria-live": "polite" }, word("copy_link"));
@@ -45,7 +46,8 @@ function offerLink(link, ...sentences) {
     if (document.execCommand("copy")) copy.textContent = `✓ ${word("link_copied")}`;
     copy.focus();
   };
-  const texts = sentences.map((it) => make("p", {}, it));
+  const state = isDone ? `✓ ${word("goal_reached")}` : `✕ ${word("goal_not_reached")}`;
+  const texts = [state, fill(word("send_link"), { id })].map((it) => make("p", {}, it));
   panel(word("hand_in"), ...texts, field, copy).className = "hand-in";
 }
 
@@ -63,25 +65,6 @@ function readAddress(ownId, fingerprintOf) {
   else if (link.fingerprint !== fingerprintOf(link.id)) say(word("other_version"));
   else if (link.id !== ownId) say(fill(word("run_of_student"), link));
   return link ?? { id: "" };
-}
-
-/**
- * Opens the run of a link, or else the one that was kept. The returned function makes the next of
- * the link's moves after the reader has gone back, and returns whether there is one.
- * @type {(scene: Scene, run: Run, linked: string | undefined, kept: string | null)
- *   => () => boolean}
- */
-function resume(scene, run, linked, kept) {
-  const opened = fromFragment(scene, linked ?? kept ?? "");
-  // The player has yet to start, and opens an ordinary link itself.
-  if (opened && !/#(run|play)=/.test(location.hash)) queueMicrotask(() => run.open(opened));
-  const moves = (linked && opened?.clicks) || [];
-  return () => {
-    const { length } = run.clicks;
-    const isOnItsWay = length < moves.length && `${run.clicks}` === `${moves.slice(0, length)}`;
-    if (isOnItsWay) run.replay(moves.slice(0, length + 1));
-    return isOnItsWay;
-  };
 }
 
 /**
@@ -116,8 +99,7 @@ export function homeworkOf(scene, run) {
   const ownId = stored(ID_KEY, undefined, "localStorage") ?? "";
   const link = readAddress(ownId, (it) => versionOf(it)[3]);
   let id = link?.id ?? ownId;
-  /** The browser keeps the moves, so that leaving the slide loses none. @param {string} [moves] */
-  const keep = (moves) => stored(`synod-homework ${versionOf(id)[3]} ${id}`, moves, "localStorage");
+  const kept = keptMovesOf(scene, run, () => `${versionOf(id)[3]} ${id}`, link?.run);
 
   const setUp = () => {
     const [permutation, dead, start] = versionOf(id);
@@ -130,7 +112,9 @@ export function homeworkOf(scene, run) {
   setUp();
   run.played = playRun(scene, 0, [], 0);
 
-  const redo = resume(scene, run, link?.run, id && keep());
+  const resumed = fromFragment(scene, link?.run ?? (id && kept.read()) ?? "");
+  // The player has yet to start, and opens an ordinary link itself.
+  if (resumed && !/#(run|play)=/.test(location.hash)) queueMicrotask(() => run.open(resumed));
 
   field.addEventListener("keydown", (/** @type {any} */ it) => it.key === "Enter" && field.blur());
   // The goal must not change only with the first move, which takes the focus from the field.
@@ -142,7 +126,7 @@ export function homeworkOf(scene, run) {
     id = typed;
     stored(ID_KEY, id, "localStorage");
     setUp();
-    const moves = isOther || !run.clicks.length ? keep() : writeMoves();
+    const moves = isOther || !run.clicks.length ? kept.read() : writeMoves();
     const opened = fromFragment(scene, moves ?? "");
     return opened ? run.open(opened) : run.reset();
   };
@@ -156,21 +140,18 @@ export function homeworkOf(scene, run) {
   const writeMoves = () => fragment(scene, { ...run, clicks: made(), moves: false });
   // Students copy the address as often as they use the button.
   run.address = () => id && writeHandIn(task, id, writeMoves(), versionOf(id)[3]);
-  DO.handIn = () => {
-    const state = isDone() ? `✓ ${word("goal_reached")}` : `✕ ${word("goal_not_reached")}`;
-    const address = location.href.replace(/#.*/, "") + run.address();
-    offerLink(address, state, fill(word("send_link"), { id }));
-  };
+  DO.handIn = () => offerLink(location.href.replace(/#.*/, "") + run.address(), id, isDone());
 
   // The player first draws the opening, which must not replace the moves that were kept.
   let drawn = "";
   return [() => {
     const moves = made();
-    if (id && drawn !== `${moves}`) keep(writeMoves());
-    drawn = `${moves}`;
+    const state = `${moves}${isDone() || ""}`;
+    if (id && drawn !== state) kept.write(writeMoves(), isDone());
+    drawn = state;
     const count = counted(word("moves"), moves.length);
     find("output", place).textContent = isDone() ? `✓ ${count}` : count;
     place.classList.toggle("done", isDone());
     return [[], false, false];
-  }, redo];
+  }, kept.redo];
 }

@@ -92,10 +92,12 @@ function listen(scene, run) {
   };
 
   const main = find("main");
-  main.addEventListener("click", (/** @type {MouseEvent} */ { target, detail }) => {
+  main.addEventListener("click", (/** @type {any} */ { target, detail, x, y }) => {
     // If the pointer left the focus on an actor, the next key would draw a frame around it.
     if (detail) find("svg.stage :focus:not([data-click=menu])")?.blur();
-    press(target);
+    // In a crowded picture, a message may rest below the invisible area around an actor.
+    const below = target.matches(".area") ? document.elementsFromPoint(x, y) : [];
+    press(below.find((it) => it.closest("[data-message][data-click]")) ?? target);
   });
   main.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
     const isOnPicture = /** @type {Element} */ (event.target).closest("svg.stage");

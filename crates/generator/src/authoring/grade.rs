@@ -15,6 +15,20 @@ use unicode_normalization::char::is_combining_mark;
 /// The columns that are added before that of the links, which becomes the last.
 const RESULT_COLUMNS: [&str; 4] = ["verdict", "moves", "same run", "note"];
 
+/// The Latin letters that Unicode does not split into a plain letter and an accent.
+const PLAIN_SPELLINGS: [(char, &str); 10] = [
+    ('ø', "o"),
+    ('ł', "l"),
+    ('đ', "d"),
+    ('ð', "d"),
+    ('ħ', "h"),
+    ('ı', "i"),
+    ('æ', "ae"),
+    ('œ', "oe"),
+    ('ß', "ss"),
+    ('þ', "th"),
+];
+
 /// What to grade.
 #[derive(Clone, Copy, Debug)]
 pub struct GradeRequest<'a> {
@@ -149,6 +163,7 @@ fn normalize_id(id: &str) -> String {
     let id: String = letters
         .filter(|it| !it.is_whitespace() && !is_combining_mark(*it))
         .collect();
+    let id = (PLAIN_SPELLINGS.iter()).fold(id, |id, (letter, plain)| id.replace(*letter, plain));
     let number = id.strip_suffix(".0").unwrap_or(&id);
     match number.bytes().all(|it| it.is_ascii_digit()) && !number.is_empty() {
         true => format!("{:0>1}", number.trim_start_matches('0')),

@@ -31,8 +31,8 @@ impl Play {
         let stage = self.run_config(0);
         let mut timeline = Timeline::start(stage).ok()?;
         let mut clicks = Vec::new();
-        for (nth, next_move) in (1..).zip(moves) {
-            let at = nth * MOVE_MS;
+        let mut at = MOVE_MS;
+        for next_move in moves {
             timeline.advance(stage, Until::Time(at)).ok()?;
 
             // Only the first step of a move is clicked; the others follow from it.
@@ -50,11 +50,18 @@ impl Play {
                 Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), actor) => {
                     ClickAction::ActorFault(fault, actor)
                 }
-                // A reader who has nothing to choose simply clicks the actor.
                 Step::Do(actor, choice) => {
-                    match timeline.click_options(stage, actor).ok()?.as_slice() {
-                        [only] => *only,
-                        _ => ClickAction::Do(actor, choice),
+                    let options = timeline.click_options(stage, actor).ok()?;
+                    let chosen = ClickAction::Do(actor, choice);
+                    let rule = &self.rules().role(actor).rules[choice.rule];
+                    // A search chooses every initial value, even one that the actor already has.
+                    if rule.register_chosen_at_start().is_some() && !options.contains(&chosen) {
+                        continue;
+                    }
+                    // A reader who has nothing to choose simply clicks the actor.
+                    match options[..] {
+                        [only] => only,
+                        _ => chosen,
                     }
                 }
                 _ => return None,
@@ -65,6 +72,7 @@ impl Play {
                 time_ms: at,
                 action: act,
             });
+            at += MOVE_MS;
         }
         Some(clicks)
     }

@@ -1,0 +1,48 @@
+/**
+ * Keeps a student's moves in the browser, so that neither leaving the slide nor going back through
+ * a solution loses any.
+ *
+ * @import { Click, Run, Scene } from "./types.js"
+ */
+import { stored } from "../stored.js";
+import { fromFragment } from "./simulation/link.js";
+
+/** The same moves have other times in a link to hand in. @param {Click[]} clicks */
+const withoutTimes = (clicks) => `${clicks.map((it) => it.slice(1))}`;
+
+/**
+ * Moves are written as the fragment of an ordinary link.
+ * @param {Scene} scene
+ * @param {Run} run
+ * @param {() => string} nameOfTask the version and the student, which change with the ID
+ * @param {string | undefined} linked the moves in the address
+ */
+export function keptMovesOf(scene, run, nameOfTask, linked) {
+  /** @type {(kind: "homework" | "solved", moves?: string) => string | null} */
+  const keep = (kind, moves) => stored(`synod-${kind} ${nameOfTask()}`, moves, "localStorage");
+
+  /** The moves up to the next, if the run has not left them. @param {string | null} [moves] */
+  const upToNext = (moves) => {
+    const { length } = run.clicks;
+    const clicks = fromFragment(scene, moves ?? "")?.clicks ?? [];
+    const isOnItsWay = withoutTimes(run.clicks) === withoutTimes(clicks.slice(0, length));
+    return isOnItsWay && length < clicks.length ? clicks.slice(0, length + 1) : undefined;
+  };
+
+  return {
+    read: () => keep("homework"),
+
+    /** @type {(moves: string, isSolved: boolean) => void} */
+    write(moves, isSolved) {
+      const solved = keep("solved", isSolved ? moves : undefined);
+      keep("homework", (upToNext(solved) && solved) || moves);
+    },
+
+    /** Makes the next move of the link or of the solution again. Returns whether there is one. */
+    redo() {
+      const clicks = upToNext(linked) ?? upToNext(keep("solved"));
+      if (clicks) run.replay(clicks);
+      return !!clicks;
+    },
+  };
+}
