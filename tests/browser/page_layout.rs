@@ -8,7 +8,7 @@ use crate::deck::{
     lesson_site_dir, repository_root,
 };
 use crate::engine::Browser;
-use crate::player::{click_element, open_large_slide, open_slide, select_tab};
+use crate::player::{open_large_slide, open_slide, select_tab};
 use crate::talk::open_presenter;
 use fantoccini::Locator;
 use fantoccini::key::Key;
@@ -162,7 +162,7 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
     select_tab(browser, "endings").await;
     assert_layout(browser, "22.html with its endings", CROWDED).await;
     open_large_slide(browser, 23, "#run=1/0a0.400a1/900").await;
-    click_element(browser, "document.querySelector('[data-do=explore]')").await;
+    select_tab(browser, "explore").await;
     browser
         .wait_for("document.querySelector('.stage').dataset.moving > 0")
         .await;
