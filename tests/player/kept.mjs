@@ -12,7 +12,7 @@ Object.assign(globalThis, {
   words,
   window: { name: "" },
   self: { origin: "null" },
-  location: { hash: "" },
+  location: { href: "", hash: "" },
   addEventListener: nothing,
   matchMedia: () => ({ matches: false, addEventListener: nothing }),
   sessionStorage: { getItem: nothing },

@@ -40,7 +40,7 @@ Object.assign(globalThis, {
   self: { origin: "null" },
   window: { name: "" },
   parent: {},
-  location: { pathname: "", search: "", hash: "" },
+  location: { href: "", pathname: "", search: "", hash: "" },
   addEventListener: nothing,
   matchMedia: () => ({ matches: false }),
   Text: Words,

@@ -8,6 +8,8 @@ if (location.hash.startsWith("#embed")) document.documentElement.dataset.embed =
 // The page to read shows only the picture, in the layout that it names.
 const [, bare] = /^synod-bare-(\w+)$/.exec(window.name) || [];
 if (bare) document.documentElement.dataset.bare = bare;
+// A deck that is one file shows each slide from a string, and has no other pages to link to.
+if (location.href.startsWith("about:srcdoc")) document.documentElement.dataset.single = "";
 // The audience's window and the presenter's preview show only the slide.
 if (/^synod-(talk|preview)$/.test(window.name)) document.documentElement.dataset.talk = "";
 const [tab = "closed"] = /^\w+$/.exec(stored("synod-tab") || "") || [];
