@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The modules of the generator. Each may use the layers before its own, and other packages.
 const LAYERS: [&[&str]; 9] = [
-    &["deck"],
+    &["deck", "measure"],
     &["scene"],
     &["run"],
     &["frame"],

@@ -12,6 +12,7 @@ pub mod authoring;
 pub mod deck;
 pub mod draw;
 pub mod frame;
+mod measure;
 pub mod page;
 pub mod rules;
 pub mod run;

@@ -3,7 +3,7 @@
 //! run.
 
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::measure;
+use crate::measure;
 use crate::scene::{DisplayRegister, Scene, ValueForm};
 
 /// The maximum number of cells of a list on a card. Of a longer list, the card shows the last

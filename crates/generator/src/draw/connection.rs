@@ -6,7 +6,7 @@
 use crate::draw::card::FontMetrics;
 use crate::draw::figure::RING_GAP;
 use crate::draw::geometry::{Point, Size, point};
-use crate::draw::measure;
+use crate::measure;
 use std::fmt::Write;
 
 /// The distance that messages keep from actors, so that they do not touch the rings around them.

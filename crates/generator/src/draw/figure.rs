@@ -3,11 +3,11 @@
 use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::look::{self, RoleLook};
-use crate::draw::measure;
 use crate::draw::number::{format_percent_as_em, format_two_decimals_max};
 use crate::draw::value_size::is_short_number;
 use crate::draw::{shape_parts, state_tag};
 use crate::frame::describe;
+use crate::measure;
 use crate::protocol::format::{self, replace_none_with_dash};
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;

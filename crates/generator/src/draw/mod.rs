@@ -17,7 +17,6 @@ pub mod geometry;
 pub mod layout;
 pub mod look;
 mod markup;
-pub mod measure;
 mod message_placement;
 mod messages;
 pub mod number;

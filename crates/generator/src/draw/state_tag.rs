@@ -3,8 +3,8 @@
 
 use crate::draw::card::{Card, FontMetrics};
 use crate::draw::geometry::{Point, Rect, Size, point};
-use crate::draw::measure;
 use crate::draw::shape_parts::mark_of_actor;
+use crate::measure;
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;

@@ -7,7 +7,7 @@
 use crate::deck::caption::Caption;
 use crate::deck::caption::tree::{Kind, Node};
 use crate::deck::highlight::html_to_plain_text;
-use crate::draw::measure::{TextWidth, WordWidths};
+use crate::measure::{TextWidth, WordWidths};
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
 pub const UNIT_PX: i32 = 16;

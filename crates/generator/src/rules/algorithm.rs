@@ -4,7 +4,7 @@
 use crate::deck::highlight::escape_html;
 use crate::deck::slides::Slide;
 use crate::draw::look::RoleLooks;
-use crate::draw::measure::WordWidths;
+use crate::measure::WordWidths;
 use crate::protocol::ast::{RegisterNode, RuleHead};
 use crate::protocol::lexer::tokenize;
 use crate::protocol::program::RoleId;

@@ -8,10 +8,10 @@
 use crate::deck::Deck;
 use crate::deck::slides::Slide;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
-use crate::draw::measure::{WordWidths, regular_text_width};
 use crate::draw::stage;
 use crate::draw::theme::{DEFAULT_VALUE_COLOURS, parse_theme_colours};
 use crate::draw::value_size::value_width_percent;
+use crate::measure::{WordWidths, regular_text_width};
 use crate::page::fit;
 use crate::page::slide::{count_text_steps, word_count_class};
 use crate::protocol::format;

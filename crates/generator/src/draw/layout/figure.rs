@@ -3,8 +3,9 @@
 use crate::draw::card::{self, Card, FontMetrics, RegisterSlot};
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout::spacing::Spacing;
+use crate::draw::state_tag;
 use crate::draw::value_size::{is_short_number, value_width_percent};
-use crate::draw::{measure, state_tag};
+use crate::measure;
 use crate::scene::{DisplayRegister, Scene, ValueForm};
 
 /// The distance from one value of a list to the next, in percent of the font size.

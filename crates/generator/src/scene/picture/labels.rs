@@ -1,5 +1,6 @@
 //! Turns the registers and messages of a run into the labels that a picture displays.
 
+use crate::measure::bold_text_width;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::Message;
 use crate::protocol::format::{self, replace_none_with_dash};
@@ -168,7 +169,7 @@ fn value_as_cells_or_dots(
                     )),
                 })
                 .collect();
-            let widest = items.iter().max_by_key(|item| item.chars().count());
+            let widest = items.iter().max_by_key(|item| bold_text_width(item, 100));
             Some(ValueForm::Cells {
                 len_max: items.len(),
                 widest: widest.cloned().unwrap_or_default(),

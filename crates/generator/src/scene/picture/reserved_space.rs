@@ -1,6 +1,7 @@
 //! Collects the largest values and messages of several pictures, so that all of them reserve the
 //! same space and no actor moves from one to the next. Also collects the values that need colours.
 
+use crate::measure::bold_text_width;
 use crate::protocol::value::Value;
 use crate::scene::cast::Actor;
 use crate::scene::{Scene, ValueForm};
@@ -100,7 +101,7 @@ impl ReservedSpace {
         for (index, form) in forms.into_iter().enumerate() {
             let widest = self.registers.entry((actor.role, index)).or_default();
             match form {
-                ValueForm::Text(text) => keep_longer_text(&mut widest.text, text),
+                ValueForm::Text(text) => keep_wider_text(&mut widest.text, text),
                 ValueForm::Cells {
                     len_max: most,
                     widest: cell,
@@ -142,14 +143,14 @@ impl ReservedSpace {
         }
         self.connections.insert((from.min(to), from.max(to)));
         let roles = (from.role.min(to.role), from.role.max(to.role));
-        keep_longer_text(self.widest_messages.entry(roles).or_default(), label);
+        keep_wider_text(self.widest_messages.entry(roles).or_default(), label);
     }
 
     /// Reserves everything that `other` has reserved.
     pub fn merge(&mut self, other: &ReservedSpace) {
         for (key, more) in &other.registers {
             let widest = self.registers.entry(*key).or_default();
-            keep_longer_text(&mut widest.text, &more.text);
+            keep_wider_text(&mut widest.text, &more.text);
             widest.reserve_cells(more.cells, &more.cell);
         }
 
@@ -159,7 +160,7 @@ impl ReservedSpace {
         }
 
         for (roles, label) in &other.widest_messages {
-            keep_longer_text(self.widest_messages.entry(*roles).or_default(), label);
+            keep_wider_text(self.widest_messages.entry(*roles).or_default(), label);
         }
         self.message_labels
             .extend(other.message_labels.iter().cloned());
@@ -176,14 +177,14 @@ impl ReservedSpace {
                     continue;
                 };
                 match &mut register.form {
-                    ValueForm::Text(text) => keep_longer_text(text, &known.text),
+                    ValueForm::Text(text) => keep_wider_text(text, &known.text),
                     ValueForm::Cells {
                         len_max: most,
                         widest,
                         ..
                     } => {
                         *most = (*most).max(known.cells);
-                        keep_longer_text(widest, &known.cell);
+                        keep_wider_text(widest, &known.cell);
                     }
                     ValueForm::Dots { .. } => {}
                 }
@@ -206,10 +207,10 @@ impl ReservedSpace {
     }
 }
 
-/// Replaces `longest` if `text` has more characters.
-fn keep_longer_text(longest: &mut String, text: &str) {
-    if text.chars().count() > longest.chars().count() {
-        *longest = text.to_string();
+/// Replaces `widest` if `text` is wider, which does not follow from the number of its letters.
+fn keep_wider_text(widest: &mut String, text: &str) {
+    if text != widest && bold_text_width(text, 100) > bold_text_width(widest, 100) {
+        *widest = text.to_string();
     }
 }
 
@@ -217,6 +218,6 @@ impl WidestValue {
     /// Reserves space for `count` cells, the widest of which holds this text.
     fn reserve_cells(&mut self, count: usize, widest: &str) {
         self.cells = self.cells.max(count);
-        keep_longer_text(&mut self.cell, widest);
+        keep_wider_text(&mut self.cell, widest);
     }
 }
