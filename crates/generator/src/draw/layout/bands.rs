@@ -85,7 +85,12 @@ fn build_band(attempt: Attempt<'_>, lane: usize) -> Option<Block> {
     let Attempt { problem, frame, .. } = attempt;
     let builder = attempt.block_builder(lane);
     if problem.is_circle() && !builder.role.is_hidden {
-        let mut circle = builder.circle(frame.size(), true)?;
+        // A diagram and the messages of hidden roles need some of the height.
+        let diagram = problem.diagram.map(|it| (it.measure)(attempt.font).min);
+        let others = 3 * attempt.font.value_size * (count_to_i32(problem.roles.len()) - 1);
+        let mut room = frame.size();
+        room.height -= others + diagram.map_or(0, |it| it.height + attempt.font.value_size);
+        let mut circle = builder.circle(room, true)?;
         circle.shift(point(-circle.bounds().x, 0));
         return Some(circle);
     }

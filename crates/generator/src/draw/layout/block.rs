@@ -284,7 +284,9 @@ impl BlockBuilder<'_> {
         let [x_max, y_max] = [room.width - margins.width, room.height - margins.height];
         let [x_max, y_max] = [x_max / 2, y_max / 2];
         if is_tall {
-            let radii = (x_max * 2 / 3..=x_max * 5).step_by(CIRCLE_STEP);
+            // Messages need the height that a phone has to spare.
+            let y_min = y_max.min(x_max * 6 / 5).max(x_max * 2 / 3);
+            let radii = (y_min..=x_max * 5).step_by(CIRCLE_STEP);
             let mut circles = radii.map(|y| with_radii(x_max, y));
             return circles.find(|it| x_max > 0 && self.has_room_in_circle(it));
         }

@@ -169,7 +169,7 @@ impl Attempt<'_> {
             actor_rects,
             connections: connections.collect(),
             name_positions: in_cast_order().map(|it| it.name.centre()).collect(),
-            cluster: self.box_around(blocks, &panels),
+            cluster: self.box_around(blocks, &panels, size),
             message_lines_max: self.message_lines(),
             size,
             is_tall: is_in_bands,
@@ -178,7 +178,7 @@ impl Attempt<'_> {
         }
     }
 
-    fn box_around(self, blocks: &[Block], panels: &[Panels]) -> Option<Rect> {
+    fn box_around(self, blocks: &[Block], panels: &[Panels], size: Size) -> Option<Rect> {
         let (first, last) = self.problem.boxed_lanes()?;
         let bounds = blocks[first..=last].iter().map(Block::bounds_with_gutter);
         let quiet = panels[first..=last]
@@ -188,6 +188,8 @@ impl Attempt<'_> {
         let (padding, title) = self.box_padding();
         // The title is on the upper edge.
         let above = title.height - self.font.value_size * 6 / 10;
+        // The panels of a circle reach beyond the frame, and would push the title out of sight.
+        let above = above.min(inner.top() + size.height / 2 - self.font.value_size / 2);
         // A box around everything lines up with the margins of the slide.
         let across = if last - first + 1 == blocks.len() {
             self.frame
