@@ -6,6 +6,7 @@
 use crate::draw::arrangement::{Arrangement, Connection, ShapeLayout};
 use crate::draw::card::{Card, FontMetrics};
 use crate::draw::diagram::Canvas;
+use crate::draw::figure::draw_rounded_rect;
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout::figure::{Contents, FigureBuilder, Placement, count_to_i32, shape_extent};
 use crate::draw::layout::spacing::Spacing;
@@ -57,7 +58,14 @@ impl Oval {
         )
     }
 
-    /// Returns the bounding box of that ellipse.
+    /// Returns the bounding box of the pin at an angle.
+    fn pin_rect(self, angle: i32, font: FontMetrics) -> Rect {
+        let radius = font.label_font_size() * 105 / 100;
+        let centre = self.at(angle, self.radius + radius);
+        Rect::from_centre(centre, Size::square(2 * radius))
+    }
+
+    /// Returns the bounding box of the ellipse that is `distance` high.
     fn bounds(self, distance: i32) -> Rect {
         let corner = point(distance + self.stretch, distance);
         Rect::from_corners(CENTRE.minus(corner), corner)
@@ -232,7 +240,7 @@ impl Planner<'_> {
             .map(|(actor, it)| (*actor, it.card.clone()))
             .collect();
         let shapes = ShapeLayout {
-            obstacles: self.number_rects(oval).map(shift_rect).collect(),
+            obstacles: self.obstacles(oval).map(shift_rect).collect(),
             // `draw` expects the ring first.
             used_areas: vec![shift_rect(oval.bounds(oval.radius)), shift_rect(bounds)],
             ..ShapeLayout::default()
@@ -266,16 +274,19 @@ impl Planner<'_> {
         })
     }
 
-    /// Returns the bounding boxes of the numbers of the places. Messages keep away from them, but
-    /// may still rest in the hole, and around the ring.
-    fn number_rects(&self, oval: Oval) -> impl Iterator<Item = Rect> {
-        (0..self.ring.size).map(move |place| {
+    /// Returns the bounding boxes of the numbers and pins. Messages keep away from them, but may
+    /// still rest in the hole, and around the ring.
+    fn obstacles(&self, oval: Oval) -> impl Iterator<Item = Rect> {
+        let pins = (self.ring.pinned_places())
+            .map(move |place| oval.pin_rect(angle_of_place(self.ring, place), self.font));
+        let numbers = (0..self.ring.size).map(move |place| {
             let centre = oval.at(
                 angle_of_place(self.ring, place),
                 oval.radius * NUMBERS / 100,
             );
             square(centre, self.font.value_size)
-        })
+        });
+        numbers.chain(pins)
     }
 
     fn place_members(&self, oval: Oval, gap: i32) -> BTreeMap<Actor, RingActor> {
@@ -442,9 +453,15 @@ pub fn draw(ring: &Ring, canvas: Canvas<'_>) -> Group {
         .clone()
         .filter_map(|place| painter.draw_number(place));
     let pins = places.filter_map(|place| painter.draw_pin(place));
+    // Messages keep away from a pin even while it is hidden, so that they rest at the same places.
+    let obstacles = ring.pinned_places().map(|place| {
+        draw_rounded_rect("pinned", painter.pin_rect(place), 0)
+            .set("fill", "none")
+            .set("data-obstacle", "")
+    });
     numbers
         .chain(pins)
-        .fold(group, Group::add)
+        .fold(obstacles.fold(group, Group::add), Group::add)
         .add(painter.draw_direction())
 }
 
@@ -570,20 +587,23 @@ impl Painter<'_> {
         }
     }
 
+    fn pin_rect(&self, place: usize) -> Rect {
+        let (radius, stretch) = (self.radius, self.stretch);
+        let font = self.canvas.arrangement.font;
+        Oval { radius, stretch }.pin_rect(angle_of_place(self.ring, place), font)
+    }
+
     /// Draws the pin of the actors that have a place without standing there. A scene that plays
     /// needs it even while it is hidden.
     fn draw_pin(&self, place: usize) -> Option<Group> {
         let members = &self.ring.members;
-        let is_pinned = |it: &usize| {
-            self.state.places[*it].contains(&place) && members[*it].home != Some(place)
-        };
-        let holders: Vec<usize> = (0..members.len()).filter(is_pinned).collect();
+        let holders = self.ring.pinned_at(self.state, place);
         if holders.is_empty() && self.canvas.scene.play.is_none() {
             return None;
         }
 
-        let radius = self.canvas.arrangement.font.label_font_size() * 105 / 100;
-        let at = self.at(angle_of_place(self.ring, place), self.radius + radius);
+        let area = self.pin_rect(place);
+        let (at, radius) = (area.centre(), area.width / 2);
         let (group, fill) = self.group_of("ring-pin", &holders);
         let circle = Circle::new().set("r", radius).set("fill", fill);
         let initials = holders.first().map_or("", |it| &members[*it].initials);

@@ -213,6 +213,21 @@ impl Ring {
         &self.history[self.history.partition_point(|(time, _)| *time <= now_ms) - 1].1
     }
 
+    /// Returns the actors that have a place in a state without standing there.
+    pub fn pinned_at(&self, state: &RingState, place: usize) -> Vec<usize> {
+        let is_pinned = |it: &usize| {
+            state.places[*it].contains(&place) && self.members[*it].home != Some(place)
+        };
+        (0..self.members.len()).filter(is_pinned).collect()
+    }
+
+    /// Returns the places that have a pin at some time of the story.
+    pub fn pinned_places(&self) -> impl Iterator<Item = usize> {
+        (0..self.size).filter(|place| {
+            (self.history.iter()).any(|(_, state)| !self.pinned_at(state, *place).is_empty())
+        })
+    }
+
     /// Describes a state for screen readers: `server 1: 10–12; server 2: –`.
     pub fn describe(&self, state: &RingState) -> String {
         let describe_member = |(index, member): (usize, &Member)| {
