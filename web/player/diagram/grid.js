@@ -196,7 +196,8 @@ function drawNote(row) {
 }
 
 /**
- * Writes the entries that a row has lost above their cells, struck out.
+ * Writes the entries that a row has lost, struck out: above their successors, or beside them in a
+ * table, whose rows are close together.
  * @type {(row: Element, now: Row["entries"], before: Row["entries"], first: number) => void}
  */
 function drawLostEntries(row, now, before, first) {
@@ -205,17 +206,26 @@ function drawLostEntries(row, now, before, first) {
     const [old, entry] = [before, now].map((it) => it[first + position - 1]);
     // An entry that has become final may be written in another way.
     if (!old || old.text === entry?.text || (old.fill && old.fill === entry?.fill)) return;
+    // One that has only moved is not lost.
+    if (now.some((it, at) => it?.text === old.text && before[at]?.text !== old.text)) return;
     const [x, top] = [text.getAttribute("x"), rect.getAttribute("y")].map(Number);
     const [group, chip, copy] = ["g", "rect", "text"]
       .map((name) => document.createElementNS(`${rect.namespaceURI}`, name));
     const letter = Math.min(LOST_FONT_MAX, parseFloat(getComputedStyle(row).fontSize));
     const [width, height] = [0.64 * (old.text.length + 1) * letter, 1.3 * letter];
+    let [right, down] = [0, entry ? top - letter / 2 : 0];
+    if (entry && all(row, ".row-name").length) {
+      const own = /** @type {SVGTextElement} */ (text).getComputedTextLength();
+      [right, down] = [(own + width + letter / 2) / 2, 0];
+      // It would reach the text of the next cell.
+      if (right + (width + own) / 2 > Number(rect.getAttribute("width"))) return;
+    }
     const place = { x: -width / 2, y: -height / 2, width, height, rx: letter / 3 };
     for (const [name, value] of Object.entries(place)) chip.setAttribute(name, `${value}`);
     copy.textContent = old.text;
     copy.setAttribute("dy", ".35em");
     group.setAttribute("class", "was");
-    group.setAttribute("transform", `translate(${x} ${entry ? top - letter / 2 : 0})`);
+    group.setAttribute("transform", `translate(${x + right} ${down})`);
     group.toggleAttribute("data-above", !!entry);
     setAttribute(group, "data-fill", old.fill);
     group.append(chip, copy);
