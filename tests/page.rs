@@ -271,10 +271,10 @@ fn shared_scripts_and_styles_stay_small() {
         (
             "player/core.js",
             built_in::player_bundles()[0].1.text.clone(),
-            52,
+            53,
         ),
         ("player.js", text("bundles/player.js"), 65),
-        ("exercise.js", text("bundles/exercise.js"), 44),
+        ("exercise.js", text("bundles/exercise.js"), 45),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),

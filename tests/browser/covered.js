@@ -15,13 +15,9 @@
     const [across, down] = [Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)];
     return across > 1 && down > 1 ? across * down : 0;
   };
-  // Above the list of an actor, only its shape is in the way.
-  const isAboveList = (pill, actor) => {
-    const values = [...actor.querySelectorAll('.value')].map((it) => box(it));
-    const shape = box(actor.querySelector('.shape'));
-    return !!actor.querySelector('.area') && values.length > 0 && !meet(pill, shape) &&
-      values.every((it) => it.top >= shape.bottom && pill.bottom <= it.top + 1);
-  };
+  // The area around a shape is invisible, so only what stands in it can be covered.
+  const isInGap = (pill, actor) => !!actor.querySelector('.area') &&
+    [...actor.querySelectorAll('.shape, .value, .label, .tag')].filter(seen).every((it) => !meet(pill, box(it, it.matches('text') ? 0.22 : 0)));
   const within = (a, b, slack = 1.5) => a.left > b.left - slack && a.right < b.right + 1.5 && a.top > b.top - 1.5 && a.bottom < b.bottom + 1.5;
   let [pills, covered, least] = [0, 0, 99];
   for (const svg of document.querySelectorAll('svg.stage')) {
@@ -55,7 +51,7 @@
     pills += flying.length;
     for (const pill of flying) {
       if (pill.text && !within(box(pill.text, 0.1), pill)) bad.push(`${pill.text.textContent} leaves its pill`);
-      for (const card of cards) if (meet(pill, card) && !isAboveList(pill, card.actor)) bad.push(`${pill.text?.textContent} covers ${card.says}`);
+      for (const card of cards) if (meet(pill, card) && !isInGap(pill, card.actor)) bad.push(`${pill.text?.textContent} covers ${card.says}`);
       for (const one of words) if (meet(pill, one) && !cards.some(({ actor }) => actor.contains(one.text))) bad.push(`${pill.text?.textContent} covers ${one.says}`);
       if (flying.some((other) => other !== pill && other.text && meet(pill, box(other.text, 0.2)))) covered++;
     }

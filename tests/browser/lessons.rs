@@ -1,7 +1,9 @@
 //! Opens, plays and inspects every deck in `lessons/`.
 
 use crate::accessibility;
-use crate::deck::{file_url, lesson_output_dir, lesson_site_dir, list_lessons, slide_url};
+use crate::deck::{
+    file_url, lesson_output_dir, lesson_site_dir, list_lessons, number_on_page, slide_url,
+};
 use crate::engine::Browser;
 use crate::peer_layout::FIND_OVERLAPS;
 use crate::player::{PICTURE_STATE, seek_to_end};
@@ -143,16 +145,34 @@ pub async fn every_lesson_slide_plays_and_resets(browser: &mut Browser) {
     }
 }
 
+/// The pages that the quick suite checks for covered texts. Each has something that is hard to fit.
+const CROWDED_PAGES: [(&str, u32, &str); 8] = [
+    ("broadcast", 13, "a wider word with as many letters"),
+    ("byzantine", 9, "the title of a box around a circle"),
+    ("mutual-exclusion", 11, "entries that move on in a table"),
+    ("quorums", 19, "tags in small type"),
+    ("raft", 5, "a lost entry in a table"),
+    ("raft", 22, "a reason between two actors"),
+    ("reads", 11, "a wall with no room at its ends"),
+    (
+        "who-keeps-what",
+        22,
+        "a message that passes the pins of a ring",
+    ),
+];
+
 /// No texts in a picture overlap, at rest or at the end of the demo. On a phone, the last lost
 /// message may cover its receiver.
 pub async fn no_text_is_covered_in_any_lesson(browser: &mut Browser) {
     let mut offences = Vec::new();
-    for (name, source) in lessons_to_play(browser) {
+    for (name, source) in list_lessons() {
+        let crowded: Vec<_> = CROWDED_PAGES.iter().filter(|it| it.0 == name).collect();
+        if quick_or_full(crowded.is_empty(), false) {
+            continue;
+        }
         let folder = lesson_output_dir(&name, browser.needs_error_listener());
-        for state in read_slide_numbers(&source)
-            .into_iter()
-            .step_by(quick_or_full(3, 1))
-        {
+        let crowded = crowded.iter().map(|it| number_on_page(&folder, it.1));
+        for state in quick_or_full(crowded.collect(), read_slide_numbers(&source)) {
             let plays = open_and_check_for_demo(browser, &folder, state).await;
             for is_end in [false, true] {
                 if is_end && !(plays && play_to_rest(browser).await) {

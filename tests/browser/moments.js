@@ -3,6 +3,8 @@
   // milliseconds. Returns the number of these moments with messages in flight, the moments at which
   // a message covers a text or a card, or leaves the picture, and the time at which to go on.
   const stage = document.querySelector("svg.stage");
+  // Only places matter here, and painting takes time.
+  document.documentElement.style.clipPath = "inset(100%)";
   const go = async (hash, isThere) => {
     location.hash = hash;
     while (!isThere()) await new Promise((done) => setTimeout(done));

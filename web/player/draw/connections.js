@@ -15,11 +15,13 @@
  * @property {string} between the names of the actors
  * @property {Point[]} corners its corners, including both ends
  * @property {boolean} isExtra whether it is only drawn while a message uses it
+ * @property {boolean} [isBare] whether its message has no label of its own
  * @property {string} path the data of its curve
  *
  * @typedef {object} Picture
  * @property {Box[]} cards the card of each actor
  * @property {Box[]} [occupied] the parts of them that messages must not cover, if not all
+ * @property {Box[]} [visible] the shapes, values and texts, which is the least that they must avoid
  * @property {boolean} hasShapes whether actors are drawn as shapes
  * @property {Box[]} shapes the shape of each actor
  * @property {Box[]} badges the square around the circle of each shape, whatever its form
@@ -115,6 +117,12 @@ function occupiedParts(card, badge, values) {
 }
 
 /**
+ * A fifth of a text's box is empty space above the letters, and another fifth is below them.
+ * @param {Box} box
+ */
+const withoutLeading = (box) => ({ ...box, height: box.height * 0.6 });
+
+/**
  * Measures the picture, which is arranged differently on a phone and beside an open panel.
  * @param {SVGSVGElement} svg
  * @param {SVGGraphicsElement[]} figures
@@ -154,24 +162,31 @@ export function measure(svg, figures, layer) {
   });
   const hasShapes = !!svg.querySelector(".shapes");
   const isSplit = hasShapes && !background.matches(".tall");
+  const shapes = figures.map((figure) => boxOf(figure.querySelector(".shape")));
+  const labels = findAll(".label", svg).filter(isDrawn).map(boxOf);
+  // Any tag may appear later, and a hidden one has no box.
+  const tags = findAll(".tag", svg);
+  for (const tag of tags) tag.style.display = "inline";
+  const visible = [...shapes, ...values.flat(), ...labels, ...tags.map(boxOf).map(withoutLeading)];
+  for (const tag of tags) tag.removeAttribute("style");
   return {
     cards,
     occupied: cards.flatMap((it, id) => (isSplit ? occupiedParts(it, badges[id], values[id]) : it)),
     hasShapes,
-    shapes: figures.map((figure) => boxOf(figure.querySelector(".shape"))),
+    visible: hasShapes ? visible : undefined,
+    shapes,
     badges,
     areSolid: figures.map((figure) => figure.matches(".solid")),
     areHidden: figures.map((figure) => figure.matches(".offstage")),
     havePeers: figures.map((figure) =>
       figures.some((it) => it !== figure && it.dataset.role === figure.dataset.role)),
     values,
-    labels: findAll(".label", svg).filter(isDrawn).map(boxOf),
+    labels,
     diagram,
-    // A fifth of a text's box is empty space above the letters, and another fifth is below them.
     names: findAll(":is(.roles, .headers) text", svg)
       .filter(isDrawn)
       .map(boxOf)
-      .map((box) => ({ ...box, height: box.height * 0.6 }))
+      .map(withoutLeading)
       .concat(findAll("[data-obstacle]", diagram ?? layer).map(boxOf)),
     frame: spaceAround(svg, boxOf(svg), home.a),
     lines: new Map(lines.map((line) => [line.between, line])),

@@ -44,6 +44,8 @@ const STEPS = 32;
 const PASSES = 6;
 /** With more messages, they cover each other anyway. They are small, and take the first place. */
 const CROWD = 40;
+/** With more messages, a second search for their places would delay a frame. */
+const FEW = 12;
 /** The number of messages without room that is not yet a pile. */
 const PILE = 3;
 /** The distance between messages. */
@@ -118,7 +120,10 @@ function wayOf({ line, size, wish, stop }, picture, lines) {
 
   // The way back, and a route that is always drawn, run right beside it.
   const back = line.between.split(", ").reverse().join(", ");
-  const others = lines.filter(({ between }) => between !== line.between && between !== back);
+  const [sender] = line.between.split(", ");
+  const others = lines.filter(({ between, isBare }) => between !== line.between &&
+    // The copies of a broadcast share their label, which may lie on any of their lines.
+    between !== back && !(isBare && between.startsWith(`${sender},`)));
   const [[x1, y1], [x2, y2]] = [points[0], points[STEPS]];
 
   /** @type {Spot[]} */
@@ -243,12 +248,32 @@ function place(messages, ways, order) {
 }
 
 /**
- * Chooses the places of messages, which are given in the order of sending.
- * @type {(messages: Message[], picture: Picture) => Rest}
+ * Chooses the places of messages, which are given in the order of sending. Where actors stand
+ * close together, as on a phone, some only have room between a shape and its values.
+ * @param {Message[]} messages
+ * @param {Picture} picture
+ * @param {Line[]} trails the lines of the messages that have no label
+ * @returns {Rest}
  */
-export function restOf(messages, picture) {
+export function restOf(messages, picture, trails = []) {
   const drawn = [...picture.lines.values()].filter(({ isExtra }) => !isExtra);
-  const lines = [...new Set([...drawn, ...messages.map(({ line }) => line)])];
+  const bare = trails.map((line) => ({ ...line, isBare: true }));
+  const lines = [...new Set([...drawn, ...bare, ...messages.map(({ line }) => line)])];
+  const rest = restAmong(messages, picture, lines);
+  const { visible, names } = picture;
+  if (!rest.faults || !visible || messages.length > FEW) return rest;
+  const closer =
+    restAmong(messages, { ...picture, occupied: [], names: [...names, ...visible] }, lines);
+  /** @param {typeof rest} one */
+  const cost = ({ faults, misplaced }) => faults + messages.length * misplaced.length;
+  return cost(closer) < cost(rest) ? closer : rest;
+}
+
+/**
+ * Tries smaller sizes, and then first letters, until the messages have room.
+ * @type {(messages: Message[], picture: Picture, lines: Line[]) => Rest & ReturnType<typeof place>}
+ */
+function restAmong(messages, picture, lines) {
   const order = [...messages.keys()];
 
   // Between shapes, many routes run close together. If the messages pile up there, their colours

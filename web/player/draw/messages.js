@@ -2,16 +2,16 @@
  * Draws the messages of a moment on the lines between the actors.
  *
  * @import { Actor, Envelope, Happening, Moment, Scene, World } from "../types.js"
- * @import { Picture } from "./connections.js"
+ * @import { Line, Picture } from "./connections.js"
  * @import { Palette } from "./palette.js"
  * @import { Message, Rest } from "./message_placement.js"
  * @import { Seen } from "./visible_messages.js"
- * @import { Side } from "./wall.js"
+ * @import { Side, Wall } from "./wall.js"
  *
  * @typedef {object} Context what else decides how messages are drawn
  * @property {Picture} picture
  * @property {(me: Actor) => string} colourOf
- * @property {Side} [side] the sides of the wall, if there is one
+ * @property {Wall} [wall]
  * @property {number} [focusAt] the time up to which messages that are sent are beside the point
  */
 import { lineBetween } from "./connections.js";
@@ -95,7 +95,9 @@ export class Messages {
     const isQuiet = !moves || now - (ended.at(-1)?.at ?? 0) >= LABEL_DELAY_MS;
     const seen = all.filter((it) => it.state !== "arrived" || (isQuiet && !it.isRepeated));
     const pills = this.#pillsOf(seen, moment, context);
-    const isNew = this.#settle(seen, pills, moment.world, context);
+    const trails = moves ? [] : all.filter((it) => !seen.includes(it))
+      .map(({ envelope: { from, to } }) => lineBetween(picture, from, to, picture.letter));
+    const isNew = this.#settle(seen, pills, trails, moment.world, context);
 
     const glides = (isNew && moves) || this.#moved !== moves;
     this.#moved = moves;
@@ -202,10 +204,12 @@ export class Messages {
 
   /**
    * Chooses where the messages rest, if they or the picture have changed. Returns whether it did.
-   * @type {(seen: Seen[], pills: Pill[], world: World, context: Context) => boolean}
+   * @type {(seen: Seen[], pills: Pill[], trails: Line[], world: World, context: Context)
+   *   => boolean}
    */
-  #settle(seen, pills, world, { picture, side }) {
-    const key = [picture, side, ...seen.flatMap(({ wish }, nth) => [pills[nth].size, wish])];
+  #settle(seen, pills, trails, world, { picture, wall }) {
+    const wishes = seen.flatMap(({ wish }, nth) => [pills[nth].size, wish]);
+    const key = [picture, wall, ...trails, ...wishes];
     // Two wishes with the same values may be about different lines.
     const isKnown =
       key.length === this.#key.length && key.every((one, nth) => one === this.#key[nth]);
@@ -215,11 +219,12 @@ export class Messages {
     this.#messages = seen.map(({ envelope: { from, to }, state, wish }, nth) => {
       const { size } = pills[nth];
       const message = { line: lineBetween(picture, from, to, size[0]), size, wish };
-      const isStopped = side && !/waits|arrived/.test(state) && cutOffEndpoint(world, from, to);
-      return isStopped ? { ...message, stop: stopAtWall(message, side) } : message;
+      const isStopped = wall && !/waits|arrived/.test(state) && cutOffEndpoint(world, from, to);
+      return isStopped ? { ...message, stop: stopAtWall(message, wall.side) } : message;
     });
 
-    this.#rest = restOf(this.#messages, picture);
+    const names = picture.names.concat(wall?.label ?? []);
+    this.#rest = restOf(this.#messages, { ...picture, names }, trails);
     return true;
   }
 }

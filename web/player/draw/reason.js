@@ -11,7 +11,7 @@
  * @property {string[]} parts the comparison in two halves: `serial 1` and `< promised 2`
  */
 import { lineBetween, overlaps } from "./connections.js";
-import { along } from "./message_placement.js";
+import { SHORT, along } from "./message_placement.js";
 import { move, shape } from "./shape.js";
 
 /** How many places are tried to each side, half a letter apart. */
@@ -23,7 +23,11 @@ const [STEPS_ACROSS, STEPS_DOWN] = [30, 12];
  *   => { box: Box, cost: number } | undefined}
  */
 function findPlace(size, target, { shapes, values, labels, names, frame, letter }, line) {
-  const taken = [...shapes, ...values.flat(), ...labels, ...names];
+  // The first letter of the message needs room at least.
+  const side = SHORT * letter;
+  const pill = line.filter((_, nth) => 2 * nth + 1 === line.length)
+    .map((it) => ({ ...it, width: side, height: side }));
+  const taken = [...shapes, ...values.flat(), ...labels, ...names, ...pill];
   let best;
   for (let right = -STEPS_ACROSS; right <= STEPS_ACROSS; right += 1) {
     for (let down = -STEPS_DOWN; down <= STEPS_DOWN; down += 1) {

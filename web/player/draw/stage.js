@@ -173,7 +173,7 @@ export class Stage {
     const outlined = this.#drawOutlines?.(moment.world, picture, knower) ?? picture;
     const withSign = this.#drawJoint?.(this.#blame, outlined) ?? outlined;
     const withReason = this.#drawReason?.(this.reason, withSign) ?? withSign;
-    const side = this.#drawWall?.(knower ? undefined : moment.world, picture);
+    const wall = this.#drawWall?.(knower ? undefined : moment.world, picture);
     const [group, before] = [picture.diagram, first?.before];
     const differing = this.#blame?.differ ? this.#blame.who : [];
     if (group) this.#drawDiagram?.({ group, run, moment, now, knower, before, differing });
@@ -184,7 +184,7 @@ export class Stage {
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
-    const context = { picture: withReason, colourOf, side, focusAt };
+    const context = { picture: withReason, colourOf, wall, focusAt };
     const newSince = beat && recent.length ? since : undefined;
     if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower, newSince);
     else this.#messages.draw(seen, ended, now, moves, context);

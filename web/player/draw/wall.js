@@ -8,9 +8,11 @@
  * @import { Box, Picture, Point } from "./connections.js"
  *
  * @typedef {(point: Point) => number} Side negative on one side of a wall, positive on the other
+ * @typedef {{ side: Side, label: Box }} Wall
  */
 import { word } from "../../words.js";
 import { SPLIT_OFF } from "../simulation/world.js";
+import { overlaps } from "./connections.js";
 import { shape } from "./shape.js";
 
 /** The distance between the points at which the side is looked up, in units of the picture. */
@@ -69,27 +71,51 @@ export function wallBetween(some, others, routes, { cards, names, frame, letter 
 }
 
 /**
- * Returns a function that draws the wall of a world into `layer`, or removes it, and returns which
- * side a point is on. The result stays the same as long as the wall does.
+ * Draws the label at the first point of the wall where it covers nothing, and returns its box. The
+ * ends come first.
+ * @type {(layer: Element, points: Point[], picture: Picture) => Box}
+ */
+function drawLabel(layer, points, { cards, names, frame, letter: height }) {
+  const label = shape("text", { dy: ".35em" }, word("partition"));
+  layer.append(label);
+  const { width } = label.getBBox();
+  /** @type {(at: number, middle: number, room: number) => number} */
+  const clamp = (at, middle, room) => Math.max(middle - room / 2, Math.min(at, middle + room / 2));
+  const boxes = [points[0], ...points.slice(-1), ...points].map(([x, y]) => ({
+    x: clamp(x, frame.x, frame.width - width),
+    y: clamp(y, frame.y, frame.height - height),
+    width,
+    height,
+  }));
+  const taken = [...cards, ...names];
+  const box = boxes.find((it) => !taken.some((other) => overlaps(it, other, 0))) ?? boxes[0];
+  label.setAttribute("x", `${box.x}`);
+  label.setAttribute("y", `${box.y}`);
+  return box;
+}
+
+/**
+ * Returns a function that draws the wall of a world into `layer`, or removes it. The result of that
+ * stays the same as long as the wall does.
  * @type {(layer: Element, actors: Actor[])
- *   => (world: World | undefined, picture: Picture) => Side | undefined}
+ *   => (world: World | undefined, picture: Picture) => Wall | undefined}
  */
 export function wallOf(layer, actors) {
-  /** @type {{ world?: World, picture?: Picture, key?: string, side?: Side }} */
+  /** @type {{ world?: World, picture?: Picture, key?: string, wall?: Wall }} */
   const drawn = {};
 
   return (world, picture) => {
-    if (drawn.world === world && drawn.picture === picture) return drawn.side;
+    if (drawn.world === world && drawn.picture === picture) return drawn.wall;
     const inside = actors.filter(({ outside }) => !outside);
     const groups = [true, false].map((isSplitOff) =>
       inside.filter(({ id }) => (world?.actors[id].apart === SPLIT_OFF) === isSplitOff));
     const key = `${groups[0].map(({ id }) => id)}`;
     const isSame = drawn.key === key && drawn.picture === picture;
     Object.assign(drawn, { world, picture, key });
-    if (isSame) return drawn.side;
+    if (isSame) return drawn.wall;
 
     layer.replaceChildren();
-    drawn.side = undefined;
+    drawn.wall = undefined;
     if (groups.some((group) => !group.length)) return undefined;
 
     const [some, others] = groups.map((group) => group.map(({ id }) => picture.cards[id]));
@@ -98,14 +124,13 @@ export function wallOf(layer, actors) {
     const { pieces, side } = wallBetween(some, others, routes, picture);
     const d = pieces.map((piece) => `M${piece.map((it) => it.map((n) => n.toFixed(1))).join("L")}`);
     layer.append(shape("path", { d: d.join("") }));
-    // The label is at the end that fewer messages pass.
+    if (!pieces.length) return undefined;
+
+    // The label prefers the end that fewer messages pass.
     const boxes = routes.map(([x, y]) => ({ x, y, width: 0, height: 0 }));
-    const [first, last] = [pieces[0]?.[0], pieces.at(-1)?.[0]];
-    const [x, y] = last && distanceTo(boxes, last) > distanceTo(boxes, first) ? last : first ?? [];
-    const reach = picture.frame.width / 2 - 2.5 * picture.letter;
-    const within = Math.max(picture.frame.x - reach, Math.min(x, picture.frame.x + reach));
-    const label = shape("text", { x: within, y, dy: ".35em" }, word("partition"));
-    if (pieces.length) layer.append(label);
-    return (drawn.side = side);
+    const points = pieces.map(([start]) => start);
+    const [first, last] = [points[0], points[points.length - 1]];
+    if (distanceTo(boxes, last) > distanceTo(boxes, first)) points.reverse();
+    return (drawn.wall = { side, label: drawLabel(layer, points, picture) });
   };
 }

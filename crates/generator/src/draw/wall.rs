@@ -3,11 +3,12 @@
 //! The wall is as far from the nearest actor on one side as from that on the other. So it winds
 //! between the two groups wherever they stand, and crosses no actor.
 
-use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::message_placement::{
     PlacementArea, Polyline, point_at_fraction, truncate_polyline,
 };
 use crate::frame::overlay::Partition;
+use crate::measure;
 use std::fmt::Write;
 use svg::node::element::{Group, Path, Text};
 
@@ -52,8 +53,8 @@ pub(super) fn cut_at_wall(
     })
 }
 
-/// Draws the wall, with a label at the end that fewer messages pass. It leaves a gap for texts, and
-/// for actors that can reach both sides.
+/// Draws the wall with its label. It leaves a gap for texts, and for actors that can reach both
+/// sides.
 pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementArea<'_>) -> Group {
     let arrangement = space.arrangement;
     let (inside, outside): (Vec<_>, Vec<_>) = (arrangement.actor_rects.iter())
@@ -104,15 +105,39 @@ pub(super) fn draw_wall(partition: &Partition, label: &str, space: &PlacementAre
     let wall = Group::new()
         .set("class", "wall")
         .add(Path::new().set("d", path));
-    let ends = points.last().into_iter().chain(points.first());
-    let end = ends.max_by_key(|it| distance_to_nearest(corners.clone(), **it));
-    let label = end.map(|it| {
+    // The label prefers the end that fewer messages pass.
+    let room = |end: Option<&Point>| end.map(|it| distance_to_nearest(corners.clone(), *it));
+    if room(points.last()) > room(points.first()) {
+        points.reverse();
+    }
+    let label = place_label(label, &points, space).map(|it| {
         Text::new(label)
             .set("x", it.x)
             .set("y", it.y)
             .set("dy", ".35em")
     });
     label.into_iter().fold(wall, Group::add)
+}
+
+/// Returns the first point of the wall where its label covers nothing. The ends come first.
+fn place_label(label: &str, points: &[Point], space: &PlacementArea<'_>) -> Option<Point> {
+    let (height, frame) = (space.arrangement.font.label_font_size(), space.bounds);
+    let width = measure::bold_text_width(label, height);
+    let candidates = points.first().into_iter().chain(points.last());
+    let mut places = candidates.chain(points).map(|it| {
+        let x = it.x.min(frame.right() - width / 2);
+        let y = it.y.min(frame.bottom() - height / 2);
+        point(
+            x.max(frame.left() + width / 2),
+            y.max(frame.top() + height / 2),
+        )
+    });
+    let first = places.clone().next();
+    let is_free = |it: &Point| {
+        let rect = Rect::from_centre(*it, Size { width, height });
+        !(space.actors.iter().chain(&space.names)).any(|other| rect.overlaps(*other, 0))
+    };
+    places.find(is_free).or(first)
 }
 
 /// Returns where the wall enters and leaves a cell: on the edges whose ends are on different sides.
