@@ -15,8 +15,10 @@ const SCREENS: [(u32, u32); 3] = [(1280, 720), (820, 1180), (390, 844)];
 
 /// The difficult slides, and the only ones that the quick suite checks: many messages rest there,
 /// two share a channel, routes turn sharply, or a sentence repeats the previous one's messages to
-/// other receivers.
-const DIFFICULT_SLIDES: [(&str, u32); 5] = [
+/// other receivers, or actors stand close together on a phone.
+const DIFFICULT_SLIDES: [(&str, u32); 7] = [
+    ("gossip", 30),
+    ("leader-election", 7),
     ("one-seat", 7),
     ("quorums", 1),
     ("raft", 4),
@@ -146,12 +148,11 @@ pub async fn resting_positions_do_not_depend_on_navigation(browser: &mut Browser
     browser
         .wait_for("document.querySelector('.stage').dataset.moving === '3'")
         .await;
-    let time = "document.querySelector('.stage').dataset.time";
-    let mut before = json!(null);
-    while browser.eval(time).await != before {
-        before = browser.eval(time).await;
-        browser.sleep_in_page(300).await;
-    }
+    // A busy machine draws no frame for a while, so a time that stands still says nothing.
+    browser
+        .wait_for(&format!("{MESSAGE_POSITIONS} === {places}"))
+        .await;
+    browser.sleep_in_page(300).await;
     assert_eq!(
         browser.eval(MESSAGE_POSITIONS).await,
         places,
