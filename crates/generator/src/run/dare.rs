@@ -41,15 +41,14 @@ impl Play {
                 .ok()?
                 .first()?;
 
+            let in_flight = |id| timeline.world.flying.iter().find(|it| it.id == id);
             let act = match first {
                 Step::Deliver(id) => {
-                    let mut flying = timeline.world.flying.iter();
-                    let Envelope { from, to, nth, .. } = flying.find(|it| it.id == id)?;
+                    let Envelope { from, to, nth, .. } = in_flight(id)?;
                     ClickAction::Deliver(*from, *to, *nth)
                 }
                 Step::MessageFault(Fault::Drop, id) => {
-                    let mut flying = timeline.world.flying.iter();
-                    let Envelope { from, to, nth, .. } = flying.find(|it| it.id == id)?;
+                    let Envelope { from, to, nth, .. } = in_flight(id)?;
                     ClickAction::MessageFault(Fault::Drop, *from, *to, *nth)
                 }
                 Step::ActorFault(fault @ (Fault::Kill | Fault::Restart), actor) => {
