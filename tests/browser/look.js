@@ -77,7 +77,8 @@
     const hasFrame = borderTopStyle !== "none" && parseFloat(borderLeftWidth) * parseFloat(borderTopWidth) > 0;
     if (!hasFrame && !element.matches("button, a[href], input, select, iframe, svg.stage")) continue;
     const words = `<${element.localName} ${element.id || element.dataset.do || element.className.baseVal || ""}>`;
-    add(element, words, "box", element.getBoundingClientRect());
+    // A link in a text has a box in each of its lines.
+    for (const box of element.getClientRects()) add(element, words, "box", box);
   }
 
   const { scrollWidth, scrollHeight } = document.scrollingElement;
