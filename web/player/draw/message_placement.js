@@ -4,7 +4,7 @@
  *
  * All places are chosen together, from the messages of a moment and the picture alone, so they do
  * not depend on how a reader got there. crates/generator/src/draw/message_placement.rs follows the
- * same rule.
+ * same rule, but never moves a message between a shape and its values.
  *
  * @import { Box, Line, Picture, Point, Size } from "./connections.js"
  *

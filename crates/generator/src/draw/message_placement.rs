@@ -4,7 +4,7 @@
 //!
 //! This is a local search: each message in turn takes its cheapest candidate position, given the
 //! others, until nothing changes. `web/player/draw/message_placement.js` follows the same rule
-//! while a page plays.
+//! while a page plays, and may also move a message between a shape and its values.
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::{CLEARANCE, bow, cut_corners};

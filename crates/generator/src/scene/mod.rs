@@ -72,7 +72,7 @@ pub struct Scene {
     pub has_explicit_connections: bool,
     /// The author's own description, for readers who cannot see the picture.
     pub description: Option<String>,
-    /// The longest message label between each pair of roles, as indices in the cast with the lower
+    /// The widest message label between each pair of roles, as indices in the cast with the lower
     /// one first. Empty if no message travels in the picture.
     pub widest_messages: BTreeMap<(usize, usize), String>,
     /// The roles whose actors send messages to themselves.
@@ -227,7 +227,7 @@ pub struct DisplayRegister {
 /// The way in which a picture displays the value of a register, with the space reserved for it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ValueForm {
-    /// Text. The string is the longest value that has to fit.
+    /// Text. The string is the widest value that has to fit.
     Text(String),
     /// A list as a row of cells.
     Cells {
@@ -235,7 +235,7 @@ pub enum ValueForm {
         items: Vec<String>,
         /// The maximum length of the list while the scene plays.
         len_max: usize,
-        /// The longest content of a cell.
+        /// The widest content of a cell.
         widest: String,
     },
     /// A set of actors as a row of dots, one for each actor of their role.
