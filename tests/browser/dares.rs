@@ -5,7 +5,7 @@ use crate::deck::{
     HEADER, build_with_protocols, file_url, lesson_output_dir, number_on_page, page_file_name,
 };
 use crate::engine::Browser;
-use crate::player::{click_element, open_slide_in};
+use crate::player::{click_actor, click_element, open_slide_in};
 use crate::suite::quick_or_full;
 use fantoccini::key::Key;
 use serde_json::json;
@@ -233,4 +233,21 @@ pub async fn dead_end_says_why(browser: &mut Browser) {
         .await;
     let is_dead_end = format!("{STATUS}.includes('Dead end')");
     assert_eq!(browser.eval(&is_dead_end).await, json!(false));
+}
+
+/// A liar has more than a dozen lies to choose from.
+pub async fn long_menu_stands_beside_its_actor(browser: &mut Browser) {
+    let folder = lesson_output_dir("pbft", browser.needs_error_listener());
+    browser.set_viewport(1280, 720).await;
+    browser.open(&file_url(&folder, &page_file_name(19))).await;
+    browser.wait_for_slide(19).await;
+    let liar = "[data-actor=\"replica 1\"] .shape";
+    click_actor(browser, "replica 1").await;
+    browser.find_element("dialog.menu").await;
+    let measures = format!(
+        "((menu, liar) => [menu.scrollHeight <= menu.clientHeight,
+            menu.getBoundingClientRect().left >= liar.getBoundingClientRect().right]
+        )(document.querySelector('dialog.menu'), document.querySelector('{liar}'))"
+    );
+    assert_eq!(browser.eval(&measures).await, json!([true, true]));
 }

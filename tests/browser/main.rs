@@ -422,6 +422,7 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     course::front_page_says_where_to_continue_and_what_to_repeat,
     course::pages_of_a_course_are_accessible,
     dares::solution_has_the_fewest_moves,
+    dares::long_menu_stands_beside_its_actor,
     resting_messages::messages_rest_apart_after_each_sentence,
     #[ignore = "slow: tests/run full"]
     peer_layout::peers_do_not_overlap_in_any_cast,

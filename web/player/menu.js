@@ -6,6 +6,9 @@
 import { find, make } from "../make.js";
 import { panel } from "../reader/panels.js";
 
+/** The distance between a shape and a menu beside it, in pixels. */
+const GAP = 8;
+
 /**
  * Offers items next to the clicked element. The run pauses until one is chosen. If an item asks for
  * another actor, the reader clicks that one next; if there is no other item, at once.
@@ -60,6 +63,9 @@ export function offer(scene, run, element, name, items, choose, carries = []) {
     const each = carries.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]);
     menu.querySelector("h2")?.after(make("dl", {}, ...each));
   }
-  menu.style.left = `${Math.max(0, Math.min(left, innerWidth - menu.offsetWidth))}px`;
+  // Without room below, it would cover what has been clicked.
+  const { right } = (element.querySelector(".shape") ?? element).getBoundingClientRect();
+  const start = bottom + menu.offsetHeight > innerHeight ? right + GAP : left;
+  menu.style.left = `${Math.max(0, Math.min(start, innerWidth - menu.offsetWidth))}px`;
   menu.style.top = `${Math.min(bottom, innerHeight - menu.offsetHeight)}px`;
 }
