@@ -64,6 +64,18 @@ fn a_set_is_outlined_under_the_label_of_its_register() {
 }
 
 #[test]
+fn no_line_strikes_out_the_label_of_an_outline() {
+    let frame = last_frame("outline = [\"votes\"]");
+    let (below, label) = frame.split_once("set-label").expect("it has a label");
+    assert!(
+        below.contains("trail") && !label.contains("trail"),
+        "{frame}"
+    );
+    let (behind_text, _) = label.split_once("<text").expect("it has a text");
+    assert!(behind_text.contains("class=\"plate\""), "{label}");
+}
+
+#[test]
 fn only_refusals_are_marked_as_such() {
     assert!(!last_frame("").contains("refusal"));
     let frame = last_frame("refusals = [\"refuse\"]");

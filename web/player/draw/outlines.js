@@ -22,6 +22,8 @@ const [RADIUS, NECK] = [1.34, 0.3];
 const EDGE = 3;
 /** The room that the layout leaves around a member, in its radii, and the gap before a label. */
 const [EXTENT, LABEL_GAP] = [1.42, 8];
+/** How far the plate behind a label extends beyond its text: to the sides, and up and down. */
+const PLATE = [6, 2];
 
 /**
  * The outlines in a world: the sets of actors that are up, unless they are empty. If a role has
@@ -128,7 +130,7 @@ function placeLabel(label, members, joints, picture) {
       ({ x: x + right * (reach + width / 2), y: y + down * (reach + height / 2), width, height })));
   const side = Math.sign(Math.round(picture.cards[members[0].id].x - centres[0].x));
   const place = [
-    // Between the rows of a lane, no message is in the way.
+    // Between the rows of a lane, no message rests.
     ...jointsOf(side ? members : [], picture)
       .map(({ x, y }) => ({ x: x + side * (reach + width / 2), y, width, height })),
     // Messages come from the sides, so below or above it is less in their way.
@@ -140,9 +142,16 @@ function placeLabel(label, members, joints, picture) {
     ...placesAt(() => [[0, -1]]).map((it) => ({ ...it, y: it.y - height - LABEL_GAP / 2 })),
   ].find((box) =>
     isUnobstructed(picture, box) && !joints.some((it) => overlaps(it, box, reach - 1)));
-  if (place) move(label, place.x, place.y);
-  else label.remove();
-  return place ? [place] : [];
+  if (!place) {
+    label.remove();
+    return [];
+  }
+  move(label, place.x, place.y);
+  // Routes run between the rows, too, and would strike the text out.
+  const [right, down] = [width / 2 + PLATE[0], height / 2 + PLATE[1]];
+  const area = { x: -right, y: -down, width: 2 * right, height: 2 * down };
+  label.prepend(shape("rect", { class: "plate", ...area, rx: down / 2 }));
+  return [place];
 }
 
 /**

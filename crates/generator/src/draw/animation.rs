@@ -263,7 +263,7 @@ struct AnimatedStory<'a> {
     /// The marks on the cause of a violation, and the walls of partitions, with their times.
     blames: Vec<(Range<u32>, Group)>,
     walls: Vec<(Range<u32>, Group)>,
-    outlines: Vec<(Range<u32>, Group)>,
+    outlines: Vec<(Range<u32>, [Group; 2])>,
     /// The bounding box of everything.
     bounds: Rect,
 }
@@ -391,10 +391,16 @@ impl<'a> AnimatedStory<'a> {
             world = world.add(headers);
         }
 
-        for (time, part) in self.outlines.iter().chain(&self.walls) {
-            world = world.add(keyframes.show_during(part.clone(), time, false));
+        for (time, [bands, _]) in &self.outlines {
+            world = world.add(keyframes.show_during(bands.clone(), time, false));
+        }
+        for (time, wall) in &self.walls {
+            world = world.add(keyframes.show_during(wall.clone(), time, false));
         }
         world = world.add(self.draw_messages(keyframes));
+        for (time, [_, labels]) in &self.outlines {
+            world = world.add(keyframes.show_during(labels.clone(), time, false));
+        }
 
         for actor in scene.cast.actors() {
             world = world.add(draw_animated_actor(

@@ -138,6 +138,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
             ("stroke-width", "6"),
         ],
     ),
+    ("", "plate", &[("fill", "--tint"), ("stroke", "none")]),
     (
         "set-label",
         "text",

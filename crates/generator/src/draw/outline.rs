@@ -5,6 +5,7 @@
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::CLEARANCE;
+use crate::draw::figure::draw_rounded_rect;
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::layout::figure::OUTLINE_EXTENT;
 use crate::draw::look::RoleLooks;
@@ -22,14 +23,17 @@ const RADIUS: i32 = 134;
 const NECK: i32 = 30;
 /// The width of the edge of an outline.
 const EDGE: i32 = 3;
+/// How far the plate behind a label extends beyond its text: to the sides, and up and down.
+const PLATE: [i32; 2] = [6, 2];
 
-/// Draws outlines, and adds their labels to the obstacles in `space`.
+/// Draws outlines and their labels, which belong above the lines of messages. Adds the labels to
+/// the obstacles in `space`.
 pub(super) fn draw_outlines(
     scene: &Scene,
     looks: &RoleLooks,
     outlines: &[Outline],
     space: &mut PlacementArea<'_>,
-) -> Group {
+) -> [Group; 2] {
     let arrangement = space.arrangement;
     let mut group = Group::new().set("class", "sets");
     let mut labels = Vec::new();
@@ -85,7 +89,8 @@ pub(super) fn draw_outlines(
             space,
         ));
     }
-    labels.into_iter().fold(group, Group::add)
+    let above = Group::new().set("class", "sets");
+    [group, labels.into_iter().fold(above, Group::add)]
 }
 
 /// Returns the path through neighbouring members, and that of the necks between the others.
@@ -198,7 +203,7 @@ fn place_label(
     };
     // Diagonally from a single shape, a label would seem to be about its neighbour.
     let diagonal = at_sides([(-1, -1), (1, -1)]).filter(|_| members.len() > 1);
-    // Between the rows of a lane, no message is in the way.
+    // Between the rows of a lane, no message rests.
     let side = -arrangement.card(members[0]).badge.x.signum();
     let between_rows = list_joints(members, arrangement)
         .into_iter()
@@ -212,7 +217,15 @@ fn place_label(
     let mut places = places.chain(diagonal).chain(higher);
     let place = places.find(|it| space.is_unobstructed(*it) && !is_on_outline(*it))?;
     space.names.push(place);
-    let text = Text::new(text).set("dy", ".35em");
-    let group = Group::new().set("class", "set-label").add(text);
+    // Routes run between the rows, too, and would strike the text out.
+    let plate = Size {
+        width: size.width + 2 * PLATE[0],
+        height: size.height + 2 * PLATE[1],
+    };
+    let plate = Rect::from_centre(point(0, 0), plate);
+    let group = Group::new()
+        .set("class", "set-label")
+        .add(draw_rounded_rect("plate", plate, plate.height / 4))
+        .add(Text::new(text).set("dy", ".35em"));
     Some(group.set("transform", place.centre().to_svg_translate()))
 }

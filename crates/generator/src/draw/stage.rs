@@ -175,10 +175,13 @@ fn draw_layers(
     layers.extend(diagram::draw(scene, looks, arrangement).map(|it| Group::new().add(it)));
 
     let mut space = message_placement_area(scene, arrangement);
+    let mut outline_labels = None;
     if !outlines.is_empty() {
         // The player draws its own.
-        let group = Group::new().set("class", "opening");
-        layers.push(group.add(draw_outlines(scene, looks, outlines, &mut space)));
+        let [bands, labels] = draw_outlines(scene, looks, outlines, &mut space)
+            .map(|it| Group::new().set("class", "opening").add(it));
+        layers.push(bands);
+        outline_labels = Some(labels);
     }
     if !scene.still.flights.is_empty() {
         let messages = draw_messages(scene, looks, &scene.still.flights, &space);
@@ -190,6 +193,7 @@ fn draw_layers(
             group
         });
     }
+    layers.extend(outline_labels);
     layers
 }
 
@@ -476,8 +480,11 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
     if let Some(diagram) = diagram::draw(scene, looks, arrangement) {
         world = world.add(diagram);
     }
+    let mut outline_labels = None;
     if let Some(overlay) = moment.overlay.filter(|it| !it.outlines.is_empty()) {
-        world = world.add(draw_outlines(scene, looks, &overlay.outlines, &mut space));
+        let [bands, labels] = draw_outlines(scene, looks, &overlay.outlines, &mut space);
+        world = world.add(bands);
+        outline_labels = Some(labels);
     }
     if let Some(partition) = moment.overlay.and_then(|it| it.partition.as_ref()) {
         world = world.add(draw_wall(partition, scene.words.text("partition"), &space));
@@ -494,6 +501,7 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
         None if flights.is_empty() => {}
         None => world = world.add(draw_messages(scene, looks, flights, &space)),
     }
+    world = outline_labels.into_iter().fold(world, Group::add);
 
     for actor in scene.cast.actors() {
         world = world.add(backdrop.draw_actor_cached(scene, looks, actor));
