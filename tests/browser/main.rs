@@ -150,8 +150,6 @@ in_every_engine! {
     rule_view::line_is_struck_out_in_the_view,
     rule_view::figure_has_a_step_for_each_role,
     rule_view::saved_links_lead_to_the_same_runs,
-    #[ignore = "slow: tests/run full"]
-    rule_view::no_rule_of_a_lesson_is_clipped,
     controls::actor_view_shows_only_its_knowledge,
     controls::diagram_click_seeks_and_history_restores_runs,
     controls::next_plays_the_missing_step_first,
@@ -429,6 +427,8 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     #[ignore = "slow: tests/run full"]
     peer_layout::moving_messages_rarely_cover_a_text,
     peer_layout::nothing_overlaps_in_the_shipped_deck,
+    #[ignore = "slow: tests/run full"]
+    rule_view::no_rule_of_a_lesson_is_clipped,
     lessons::no_text_is_covered_in_any_lesson,
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_passes_axe,
