@@ -3,7 +3,7 @@
 
 use crate::engine::Browser;
 use crate::player::{
-    PICTURE_STATE, SEEK_TO_END, actor_element_script, click_actor, click_element, click_menu_item,
+    PICTURE_STATE, SEEK_TO_END, actor_element_script, click_actor, click_menu_item,
     open_large_slide, open_slide, seek_to_end, select_tab,
 };
 use crate::suite::quick_or_full;
@@ -22,23 +22,29 @@ fn learner_value_script() -> String {
 /// A message that is clicked gets lost and never arrives.
 pub async fn click_drops_a_message(browser: &mut Browser) {
     open_large_slide(browser, 22, "").await;
-    click_actor(browser, "client 1").await;
-    let message = "document.querySelector('[data-message][data-to=\"proposer 2\"]')";
-    browser
-        .wait_for(&format!("{message}?.dataset.click === 'drop'"))
-        .await;
-    click_element(browser, message).await;
-    // Its text is marked but still readable. It soon disappears, so it is read at once.
-    let read = format!(
-        "((it) => it?.dataset.state === 'lost' && !!(window.lost = [
-            it.textContent.trim()[0],
-            getComputedStyle(it.querySelector('text')).textDecorationLine,
-            it.getAttribute('aria-label'),
-        ]))({message})"
+    // The message soon arrives, or disappears once it is lost. On a busy machine, that can happen
+    // between two commands of the driver, so the page looks in every frame.
+    let client = actor_element_script("client 1");
+    let drop_and_read = format!(
+        "new Promise((done) => {{
+            const click = (it) => it.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));
+            const look = () => {{
+                const it = document.querySelector('[data-message][data-to=\"proposer 2\"]');
+                if (it?.dataset.state === 'lost') return done([
+                    it.textContent.trim()[0],
+                    getComputedStyle(it.querySelector('text')).textDecorationLine,
+                    it.getAttribute('aria-label'),
+                ]);
+                if (it?.dataset.click === 'drop') click(it);
+                requestAnimationFrame(look);
+            }};
+            click({client});
+            look();
+        }})"
     );
-    browser.wait_for(&read).await;
+    // Its text is marked but still readable.
     assert_eq!(
-        browser.eval("window.lost").await,
+        browser.eval(&drop_and_read).await,
         json!(["✕", "none", "add 10 from client 1 to proposer 2, lost"])
     );
     seek_to_end(browser).await;
