@@ -147,8 +147,10 @@ pub async fn reduced_motion_shows_arrows(browser: &mut Browser) {
     // This is one script, because on a busy machine the next step comes between two commands.
     let click_and_look = format!(
         "(async () => {{
-            {}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));
+            await document.fonts.ready;
+            // It is set first, so that it ends before the next step even if the click is slow.
             const later = new Promise((done) => setTimeout(done, 500));
+            {}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));
             await new Promise(requestAnimationFrame);
             const {{ time }} = document.querySelector('.stage').dataset;
             const [arrows, before] = [{arrows}, {MESSAGE_POSITIONS}];
