@@ -147,6 +147,7 @@ pub async fn reduced_motion_shows_arrows(browser: &mut Browser) {
     // This is one script, because on a busy machine the next step comes between two commands.
     let click_and_look = format!(
         "(async () => {{
+            // Messages are placed again when the font has loaded.
             await document.fonts.ready;
             // It is set first, so that it ends before the next step even if the click is slow.
             const later = new Promise((done) => setTimeout(done, 500));
