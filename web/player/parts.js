@@ -4,6 +4,7 @@
  *
  * @typedef {object} Parts
  * @property {typeof import("./buttons.js").startButtons} [startButtons]
+ * @property {typeof import("./draw/callouts.js").calloutsOf} [calloutsOf]
  * @property {typeof import("./cover.js").posterOf} [posterOf]
  * @property {typeof import("./dare.js").dareOf} [dareOf]
  * @property {typeof import("./endings.js").markEnding} [markEnding]

@@ -57,6 +57,8 @@
  * @typedef {[from: number, to: number, nth: number, ms: number][]} Times
  * @typedef {[what: "gets" | "does" | "holds", who: any, about: any, more?: any]} Until a condition
  *   that holds when a beat ends; `more` is the sender of the message, or the action's parameter
+ * @typedef {[actors: number[], text: string, register: string | null, entry: number | null]}
+ *   Callout
  * @typedef {[end: number, look: number[], until: Until[]]} Beat
  * @typedef {[clicks: Click[], times: Times, beats: Beat[], isSaid: boolean, endless?: Endless]}
  *   Story `isSaid`: whether the author has written the sentences
@@ -105,6 +107,7 @@
  * @property {string[]} [initials] the short names of all actors, if some have names of their own
  * @property {WirePalette} [palette] the colours of values, unless actors are drawn as cards
  * @property {[sets: [role: number, register: number][], rolesOfMembers: number[]]} [outlines]
+ * @property {Callout[][]} [callouts] those of the opening picture, and of each beat of the story
  * @property {number[]} [refusals] the messages that are drawn in red
  * @property {any} [diagram] the settings of the diagram, which only its own script knows
  * @property {Constants} constants

@@ -16,6 +16,7 @@ use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
 use crate::scene::parse::view_keys;
+use crate::scene::picture::callout::Callouts;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still;
 use crate::scene::play::Protocols;
@@ -176,6 +177,7 @@ fn parse_scene(
         Some(scene)
     };
     let mut scene = build(&raw, cast, reader)?;
+    scene.options.callouts = Callouts::resolve(&raw, &scene, reader);
 
     let build_variant = |combination: &Combination, reader: &Reader| {
         let (raw, cast) = numbers::variant_with_numbers(combination, &raw, &scene.cast);

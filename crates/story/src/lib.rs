@@ -40,6 +40,8 @@ pub struct RawBeat {
     pub until: Vec<Spanned<String>>,
     /// The highlighted actors.
     pub look: Vec<Spanned<String>>,
+    /// The targets and the texts of its callouts.
+    pub callouts: Vec<(Spanned<String>, Spanned<String>)>,
     /// The registers that must change during it, with their new values.
     pub changes: Vec<Spanned<String>>,
 }

@@ -888,6 +888,7 @@ pub fn placeholder_beat(does: &[String], until: &[String], span: &Span) -> RawBe
         does: does.iter().map(spanned).collect(),
         until: until.iter().map(spanned).collect(),
         look: Vec::new(),
+        callouts: Vec::new(),
         changes: Vec::new(),
     }
 }

@@ -337,6 +337,7 @@ impl Names {
             Protocol => choice(&self.protocols),
             Dead | Lit => toggles(&self.actors),
             Names | Says => each(&self.actors, text("")),
+            Callouts => entries(actor, text("")),
             Registers => entries(actor, lines("log empty")),
             Messages => lines(&format!("{actor} > server 1: hello")),
             Channels => lines("client server"),
@@ -372,6 +373,7 @@ impl Names {
                 ("do", lines(actor)),
                 ("until", lines("rest")),
                 ("look", lines("")),
+                ("callouts", entries(actor, text(""))),
                 ("changes", lines("")),
             ]),
             Guess => items([

@@ -1,7 +1,8 @@
 /**
  * Draws the picture at one moment of a run. This module uses no clock and never changes a run.
  *
- * @import { Actor, Beat, Happening, Moment, Parts, Scene, Timeline, Verdict } from "../types.js"
+ * @import { Actor, Beat, Callout, Happening, Moment, Parts } from "../types.js"
+ * @import { Scene, Timeline, Verdict } from "../types.js"
  * @import { StartDiagram } from "../diagram/types.js"
  * @import { Blame } from "./blame.js"
  * @import { Reason } from "./reason.js"
@@ -50,6 +51,8 @@ export class Stage {
   #drawWall;
   /** Draws the sets that the scene outlines. */
   #drawOutlines;
+  /** Draws the callouts, if the scene has any. */
+  #drawCallouts;
   /** The values that the current beat has replaced. */
   #replaced = shape("g", { class: "replaced", "aria-hidden": "true" });
   /** The recent arrivals whose messages stay visible. @type {Happening[]} */
@@ -92,11 +95,16 @@ export class Stage {
         .map((name) => shape("g", { class: name, "aria-hidden": "true" }));
       this.#messages.group.before(outlines, wall);
       find(".world", svg).append(labels, this.#replaced, blame, reason);
-      for (const opening of findAll(".opening", svg)) opening.remove();
       this.#drawOutlines = parts.outlinesOf?.([outlines, labels], scene, this.#figures);
       this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawJoint = jointOf(blame, this.#figures);
       this.#drawReason = reasonOf(reason, this.#figures);
+    }
+    for (const opening of findAll(".opening", svg)) opening.remove();
+    if (parts.calloutsOf) {
+      const layer = shape("g", { class: "callouts" });
+      find(".world", svg).append(layer);
+      this.#drawCallouts = parts.calloutsOf(layer, scene, this.#figures);
     }
     const { startDiagram } = /** @type {{ startDiagram?: StartDiagram }} */ (globalThis);
     const tools = { valueOrMissing, show, text, same, MISSING, palette };
@@ -188,7 +196,25 @@ export class Stage {
     const newSince = beat && recent.length ? since : undefined;
     if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower, newSince);
     else this.#messages.draw(seen, ended, now, moves, context);
+    if (this.#drawCallouts) {
+      const callouts = knower ? undefined : this.#calloutsAt(run, moment, now, moves, beat);
+      this.#drawCallouts(callouts, picture, callouts ? this.#messages.places() : []);
+    }
     return moment;
+  }
+
+  /**
+   * The callouts of the opening picture, or those of a beat once all of it has happened.
+   * @type {(run: Timeline, moment: Moment, now: number, moves: boolean, beat?: Beat)
+   *   => Callout[] | undefined}
+   */
+  #calloutsAt({ events }, { past }, now, moves, beat) {
+    const { callouts, stories } = this.#scene;
+    if (!beat) return past.length ? undefined : callouts?.[0];
+    const nth = stories[0]?.[2].indexOf(beat) ?? -1;
+    const isOver = (events[past.length]?.at ?? Infinity) > beat[0];
+    const isCalm = !moves || now - (past.at(-1)?.at ?? -Infinity) >= FRESH_MS;
+    return nth >= 0 && isOver && isCalm ? callouts?.[nth + 1] : undefined;
   }
 
   /**

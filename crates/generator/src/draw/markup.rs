@@ -99,6 +99,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "text",
         &[("fill", "--on-accent"), ("font-size", ".8em")],
     ),
+    ("", "flap", &[("fill", "none"), ("stroke", "--tone")]),
     ("", "offstage", &[("visibility", "hidden")]),
     (
         "",
@@ -143,6 +144,16 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "set-label",
         "text",
         &[("fill", "--ink"), ("font-size", ".8em"), ("stroke", "none")],
+    ),
+    ("", "backing", &[("fill", "--ink"), ("stroke", "none")]),
+    (
+        "callout",
+        "text",
+        &[
+            ("fill", "--paper"),
+            ("font-weight", "700"),
+            ("stroke", "none"),
+        ],
     ),
     ("", "halo", &[("fill", "--accent"), ("fill-opacity", ".13")]),
     (

@@ -7,6 +7,7 @@
 pub mod animation;
 mod arrangement;
 mod blame;
+mod callout;
 pub mod card;
 pub mod connection;
 pub mod css;

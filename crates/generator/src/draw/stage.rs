@@ -6,6 +6,7 @@
 
 use crate::draw::arrangement::{Arrangement, Connection};
 use crate::draw::blame::draw_blame;
+use crate::draw::callout::draw_callouts;
 use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::connection;
 use crate::draw::emphasis::{draw_highlight, draw_lift, draw_panels, draw_replaced_values};
@@ -51,6 +52,8 @@ pub(super) const FALLBACK_WIDTH: &str = "80vmin";
 
 /// The most routes that are shown while no message is.
 const IDLE_ROUTES_MAX: usize = 10;
+/// The same for arcs between peers, which run closer together.
+const IDLE_ARCS_MAX: usize = 6;
 
 /// The picture of a slide.
 #[derive(Debug)]
@@ -183,6 +186,11 @@ fn draw_layers(
         layers.push(bands);
         outline_labels = Some(labels);
     }
+    let callouts = scene.options.callouts.after(0);
+    let callouts = (!callouts.is_empty()).then(|| {
+        let group = draw_callouts(scene, callouts, &scene.still.flights, &mut space);
+        Group::new().set("class", "opening").add(group)
+    });
     if !scene.still.flights.is_empty() {
         let messages = draw_messages(scene, looks, &scene.still.flights, &space);
         let group = Group::new().add(messages.set("stroke", "none"));
@@ -193,7 +201,7 @@ fn draw_layers(
             group
         });
     }
-    layers.extend(outline_labels);
+    layers.extend(outline_labels.into_iter().chain(callouts));
     layers
 }
 
@@ -352,6 +360,7 @@ fn history_before_story(scene: &Scene) -> Option<SequenceDiagram> {
 fn overlay_at_opening(scene: &Scene) -> Overlay {
     Overlay {
         outlines: find_opening_outlines(scene),
+        callouts: scene.options.callouts.after(0).to_vec(),
         ..Overlay::default()
     }
 }
@@ -489,6 +498,10 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
     if let Some(partition) = moment.overlay.and_then(|it| it.partition.as_ref()) {
         world = world.add(draw_wall(partition, scene.words.text("partition"), &space));
     }
+    // The lines of a sequence diagram leave no place that is sure to be free.
+    let callouts = moment.overlay.filter(|_| moment.history.is_none());
+    let callouts = (callouts.filter(|it| !it.callouts.is_empty()))
+        .map(|it| draw_callouts(scene, &it.callouts, flights, &mut space));
     match moment.history {
         Some(diagram) => {
             world = world.add(sequence_diagram::draw_sequence_diagram(
@@ -518,6 +531,7 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
     if !moment.replaced.is_empty() {
         world = world.add(draw_replaced_values(scene, moment.replaced, &space));
     }
+    world = callouts.into_iter().fold(world, Group::add);
     SVG::new()
         .set("class", "stage")
         .set("viewBox", backdrop.view.to_view_box())
@@ -680,13 +694,13 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
             .connections
             .iter()
             .any(|it| it.corners.len() > 2);
-    let has_own_layout = scene
-        .diagram
-        .as_ref()
-        .is_some_and(|it| matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_)));
+    let has_own_layout = scene.diagram.as_ref().is_some_and(|it| {
+        scene.options.is_exercise || matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
+    });
     // On a phone, the values of peers are inside their circle.
     let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
-    if has_arcs || crosses_values || has_own_layout || ends.len() > IDLE_ROUTES_MAX {
+    let has_tangled_arcs = has_arcs && (ends.len() > IDLE_ARCS_MAX || arrangement.is_tall);
+    if has_tangled_arcs || crosses_values || has_own_layout || ends.len() > IDLE_ROUTES_MAX {
         ends.clear();
     }
     ends

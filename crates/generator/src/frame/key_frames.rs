@@ -59,7 +59,10 @@ pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
             find_replaced_values(pictures),
         );
         frames.push(KeyFrame {
-            overlay: overlays.find(&snapshot, &world, end_ms),
+            overlay: Overlay {
+                callouts: scene.options.callouts.after(index + 1).to_vec(),
+                ..overlays.find(&snapshot, &world, end_ms)
+            },
             scene: snapshot,
             flights,
             subjects,

@@ -9,6 +9,7 @@ use crate::protocol::program::{Claim, Condition, Expr, RegisterId};
 use crate::protocol::value::{ActorId, Value};
 use crate::run::verdict::{self, Reads};
 use crate::scene::cast::Actor;
+use crate::scene::picture::callout::Callout;
 use crate::scene::play::Play;
 use crate::scene::{Scene, View};
 use crate::simulation::claims::{condition_holds_in_world, evaluate_per_binding_in_world};
@@ -23,6 +24,8 @@ pub struct Overlay {
     pub partition: Option<Partition>,
     /// The sets that are drawn around their members.
     pub outlines: Vec<Outline>,
+    /// The words that point at actors or values.
+    pub callouts: Vec<Callout>,
 }
 
 /// The actors that are split off, and the others inside the service.
@@ -67,6 +70,7 @@ impl<'a> OverlayFinder<'a> {
             blame: (self.find_violation(world, time_ms)).or_else(|| self.find_disagreement(world)),
             partition: find_partition(self.scene, self.play, world),
             outlines: find_outlines(snapshot, self.play, world),
+            callouts: Vec::new(),
         }
     }
 

@@ -45,6 +45,7 @@ static DIAGRAMS: &[(&str, &str)] = with_kinds!(embed_diagrams);
 static PLAYER: &[(&str, &str)] = embed_bundles![
     "player/core",
     "player/buttons",
+    "player/callouts",
     "player/cover",
     "player/dare",
     "player/endings",

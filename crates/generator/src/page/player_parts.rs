@@ -25,6 +25,7 @@ pub fn select_bundles(
     let bundles = [
         ("player/core", true),
         ("player/buttons", has("buttons")),
+        ("player/callouts", has("callouts")),
         ("player/cover", is_cover),
         ("player/dare", has("dare")),
         ("player/endings", has("endings")),

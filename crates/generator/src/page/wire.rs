@@ -16,6 +16,7 @@ use crate::protocol::program::{ClaimId, Condition, Expr, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::run::verdict;
 use crate::scene::controls::{Button, Controls};
+use crate::scene::picture::callout::Callout;
 use crate::scene::picture::palette::Fill;
 use crate::scene::play::{DareSolution, Play};
 use crate::scene::{Scene, View};
@@ -93,6 +94,20 @@ fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
     }
     if !options.refusals.is_empty() {
         fields.insert("refusals".to_string(), json!(options.refusals));
+    }
+    if let Some(moments) = options.callouts.by_moment() {
+        let serialize = |callout: &Callout| {
+            let ids = play.cluster.actors().filter(|id| {
+                let actor = play.actor_id_to_cast_actor(&scene.cast, *id);
+                actor.is_some_and(|it| callout.actors.contains(&it))
+            });
+            let ids: Vec<_> = ids.collect();
+            json!([ids, callout.text, callout.register, callout.entry])
+        };
+        let moments = moments
+            .iter()
+            .map(|it| it.iter().map(serialize).collect::<Value>());
+        fields.insert("callouts".to_string(), moments.collect());
     }
     let mut names = play
         .program

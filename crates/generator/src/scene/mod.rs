@@ -151,6 +151,7 @@ impl Scene {
             *text = translate_text(text);
         }
 
+        self.options.callouts.translate(translate_text);
         for flight in &mut self.still.flights {
             flight.label = translate_text(&flight.label);
         }

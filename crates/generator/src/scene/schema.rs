@@ -94,6 +94,9 @@ scene_keys! {
     Messages messages: Strings, Forbidden, Setup, Picture, "messages", Items("message {}");
     /// The speech bubbles of actors.
     Says says: Table<Spanned<String>>, Optional, Setup, Picture, "bubbles", Entries("what {} says");
+    /// The words that point at actors or values in the opening picture.
+    Callouts callouts: Table<Spanned<String>>,
+        Optional, Narration, Picture, "callouts", Entries("callout at {}");
     /// A box around some roles.
     Cluster cluster: Option<RawCluster>,
         Optional, Setup, Picture, "box", Field("title", "title of the box");
@@ -511,6 +514,7 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
     let does = keys.take_string_or_strings("do");
     let until = keys.take_string_or_strings("until");
     let look = keys.take_string_or_strings("look");
+    let callouts = parse_optional_table(&mut keys, "callouts", TableReader::into_string_entries);
     let changes = keys.take_string_or_strings("changes");
     keys.report_unknown_keys();
 
@@ -524,6 +528,7 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
         does,
         until,
         look,
+        callouts,
         changes,
     })
 }

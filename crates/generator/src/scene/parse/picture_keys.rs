@@ -92,9 +92,9 @@ pub(crate) fn inherit_from_earlier_scene(
 
 /// Resolves the names of actors and roles in a cast, and reports unknown ones.
 #[derive(Clone, Copy)]
-struct ActorResolver<'a> {
-    reader: &'a Reader,
-    cast: &'a Cast,
+pub(crate) struct ActorResolver<'a> {
+    pub reader: &'a Reader,
+    pub cast: &'a Cast,
 }
 
 impl ActorResolver<'_> {
@@ -112,7 +112,8 @@ impl ActorResolver<'_> {
             .collect()
     }
 
-    fn resolve_actors(self, name: &Spanned<String>) -> Vec<Actor> {
+    /// Returns the actor with this name, or all actors of the role with it.
+    pub fn resolve_actors(self, name: &Spanned<String>) -> Vec<Actor> {
         let actors = self.cast.find_actors(&name.value);
         if actors.is_empty() {
             let message = format!("this scene has no actor or role `{}`", name.value);
@@ -363,7 +364,7 @@ fn report_too_many_registers(reader: &Reader, span: &Span) {
 }
 
 /// Returns a text for the picture, and reports an error if it is too long or has several lines.
-fn validate_label(reader: &Reader, label: &Spanned<String>) -> String {
+pub(crate) fn validate_label(reader: &Reader, label: &Spanned<String>) -> String {
     let length = label.value.chars().count();
     if length > LABEL_CHARS_MAX || label.value.chars().any(char::is_control) {
         let message = format!(

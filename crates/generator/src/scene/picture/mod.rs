@@ -1,6 +1,7 @@
 //! What a scene says about its picture for the whole of a run: labels, connections, the room that
 //! values need, and the table of colours.
 
+pub mod callout;
 pub mod channels;
 pub mod flight;
 pub mod labels;

@@ -2,6 +2,7 @@
 
 use crate::diagnostic::Span;
 use crate::protocol::program::{MessageId, RegisterId, RoleId};
+use crate::scene::picture::callout::Callouts;
 use std::collections::BTreeSet;
 
 /// What a picture outlines, hides and makes room for. Roles are given by their indices in the cast.
@@ -17,6 +18,8 @@ pub struct PictureOptions {
     pub hidden_clicks: Vec<Span>,
     /// The messages that are drawn in red.
     pub refusals: BTreeSet<MessageId>,
+    /// The words that point at actors or values.
+    pub callouts: Callouts,
     /// The roles whose actors may crash or be isolated.
     pub failing_roles: BTreeSet<usize>,
     /// The words that the actors of a role may hold in registers that are not shown.

@@ -1,0 +1,141 @@
+//! Resolves `callouts`: a few words in the picture that point at actors, or at one of their values.
+
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::suggest;
+use crate::scene::Scene;
+use crate::scene::cast::Actor;
+use crate::scene::diagram::DiagramKind;
+use crate::scene::parse::picture_keys::{ActorResolver, validate_label};
+use crate::scene::schema::RawScene;
+use crate::table::toml_reader::Spanned;
+use std::sync::Arc;
+
+/// The most callouts at one moment. With more, none would stand out.
+const CALLOUTS_MAX: usize = 3;
+
+/// A few words that point at something in the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Callout {
+    /// The actors that it is about.
+    pub actors: Vec<Actor>,
+    /// The register that it points at in each of them, instead of their shapes.
+    pub register: Option<String>,
+    /// The entry of that register, counted from 1, if it is a list. Otherwise it is the last one.
+    pub entry: Option<usize>,
+    /// Its text.
+    pub text: String,
+}
+
+/// The callouts of a scene: those of its opening picture, and then those of each beat.
+#[derive(Clone, Debug, Default)]
+pub struct Callouts(Arc<Vec<Vec<Callout>>>);
+
+impl Callouts {
+    /// Resolves them in a scene whose picture is otherwise complete. Errors go to `reader`.
+    pub(crate) fn resolve(raw: &RawScene, scene: &Scene, reader: &Reader) -> Callouts {
+        let tables = std::iter::once(&raw.callouts).chain(raw.story.iter().map(|it| &it.callouts));
+        let resolve_table = |table: &Vec<(Spanned<String>, Spanned<String>)>| {
+            if let Some((extra, _)) = table.get(CALLOUTS_MAX) {
+                let message = format!("a picture has room for {CALLOUTS_MAX} callouts at a time");
+                reader.error(&extra.span, message, "remove one, or split the sentence");
+            }
+            let entries = table.iter();
+            let callouts =
+                entries.filter_map(|(target, text)| resolve(target, text, scene, reader));
+            callouts.collect()
+        };
+        Callouts(Arc::new(tables.map(resolve_table).collect()))
+    }
+
+    /// Returns those that are shown after this many beats.
+    pub fn after(&self, n_beats: usize) -> &[Callout] {
+        self.0.get(n_beats).map_or(&[], Vec::as_slice)
+    }
+
+    /// Lists those of each moment, unless there are none at all.
+    pub fn by_moment(&self) -> Option<&[Vec<Callout>]> {
+        self.0.iter().any(|it| !it.is_empty()).then(|| &self.0[..])
+    }
+
+    /// Translates their texts.
+    pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
+        for callout in Arc::make_mut(&mut self.0).iter_mut().flatten() {
+            callout.text = translate_text(&callout.text);
+        }
+    }
+}
+
+/// Resolves a target such as `server 1, server 2: log[2]`.
+fn resolve(
+    target: &Spanned<String>,
+    text: &Spanned<String>,
+    scene: &Scene,
+    reader: &Reader,
+) -> Option<Callout> {
+    if text.value.trim().is_empty() {
+        let help = "write a few words, or remove it";
+        reader.error(&text.span, "this callout is empty", help);
+    }
+    let text = validate_label(reader, text);
+    let (names, value) = match target.value.split_once(':') {
+        Some((names, value)) => (names, Some(value.trim())),
+        None => (target.value.as_str(), None),
+    };
+
+    let cast = &scene.cast;
+    let mut actors = Vec::new();
+    for name in names.split(',') {
+        let (value, span) = (name.trim().to_string(), target.span.clone());
+        actors.extend(ActorResolver { reader, cast }.resolve_actors(&Spanned { value, span }));
+    }
+    actors.sort_unstable();
+    actors.dedup();
+    if let Some(actor) = (actors.iter()).find(|it| scene.options.hidden_roles.contains(&it.role)) {
+        let message = format!("`{}` is hidden", cast.actor_name(*actor));
+        let help = "point at another actor, or remove its role from `hide`";
+        return reader.error(&target.span, message, help).into_none();
+    }
+
+    let (register, entry) = match value.map(|it| it.split_once('[').ok_or(it)) {
+        None => (None, None),
+        Some(Err(name)) => (Some(name), None),
+        Some(Ok((name, rest))) => {
+            let number = rest.strip_suffix(']').and_then(|it| it.parse().ok());
+            if number.is_none_or(|it| it == 0) {
+                let message = format!("`[{rest}` is not the number of an entry");
+                let help = format!("entries are counted from 1: `{name}[1]`");
+                return reader.error(&target.span, message, help).into_none();
+            }
+            (Some(name.trim()), number)
+        }
+    };
+    for (actor, name) in actors.iter().filter_map(|it| Some((*it, register?))) {
+        let shown = shown_registers(scene, actor);
+        if !shown.contains(&name) {
+            let who = cast.actor_name(actor);
+            let message = format!("the picture does not show a register `{name}` of `{who}`");
+            let mut help = suggest::unknown_name_help(name, shown);
+            help.text += &format!(" (to point at the actor itself, write `{who}`)");
+            return reader.error(&target.span, message, help).into_none();
+        }
+    }
+    (!actors.is_empty()).then(|| Callout {
+        actors,
+        register: register.map(String::from),
+        entry,
+        text,
+    })
+}
+
+/// Returns the names of the registers that stand beside an actor, or in its row of a grid.
+fn shown_registers(scene: &Scene, actor: Actor) -> Vec<&str> {
+    let in_grid = |index: usize| match scene.diagram.as_ref().map(|it| &*it.kind) {
+        Some(DiagramKind::Grid(grid)) if grid.role == actor.role => {
+            (grid.lists.iter().chain(&grid.columns)).any(|it| it.displayed == index)
+        }
+        _ => false,
+    };
+    let registers = scene.registers.get(&actor).into_iter().flatten();
+    let shown = (registers.enumerate()).filter(|(index, it)| !it.is_hidden || in_grid(*index));
+    shown.map(|(_, it)| it.register.as_str()).collect()
+}
