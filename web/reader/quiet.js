@@ -1,4 +1,4 @@
-/** In full screen, the controls and the pointer are only visible while the mouse moves. */
+/** Most controls are only visible while the mouse moves. In full screen, so is the pointer. */
 
 const root = document.documentElement;
 /** How long they stay visible, in milliseconds. */

@@ -212,7 +212,9 @@ function drawLostEntries(row, now, before, first) {
     const [group, chip, copy] = ["g", "rect", "text"]
       .map((name) => document.createElementNS(`${rect.namespaceURI}`, name));
     const letter = Math.min(LOST_FONT_MAX, parseFloat(getComputedStyle(row).fontSize));
-    const [width, height] = [0.64 * (old.text.length + 1) * letter, 1.3 * letter];
+    // Without a successor, it has the whole cell.
+    const [width, height] = entry ? [0.64 * (old.text.length + 1) * letter, 1.3 * letter]
+      : ["width", "height"].map((it) => Number(rect.getAttribute(it)));
     let [right, down] = [0, entry ? top - letter / 2 : 0];
     if (entry && all(row, ".row-name").length) {
       const own = /** @type {SVGTextElement} */ (text).getComputedTextLength();

@@ -49,7 +49,7 @@ import { bow, cutCorners, pathOf } from "./curves.js";
  */
 const CLEARANCE = 6;
 /** How far a message keeps to the left of its route, at its ends and in its middle, in letters. */
-const BOWS = { peers: [0.28, 1], singles: [0.6, 1.2], reply: [0.85, 1.7] };
+const BOWS = { peers: [0.28, 1], arc: [0.28, 0.4], singles: [0.6, 1.2], reply: [0.85, 1.7] };
 /** The radius of a badge before it is scaled, as in crates/generator/src/draw/figure.rs. */
 const BADGE_RADIUS = 30;
 
@@ -217,7 +217,8 @@ export function lineBetween(picture, from, to, width) {
   else if ((there ?? back)?.isExtra) {
     // If a message may be part of a broadcast, only the way back bends.
     const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
-    const kind = fansOut ? "reply" : from.role === to.role ? "peers" : "singles";
+    const ofPeers = corners.length > 2 ? "arc" : "peers";
+    const kind = fansOut ? "reply" : from.role === to.role ? ofPeers : "singles";
     const [atEnds, inMiddle] = BOWS[kind];
     if (!fansOut || back) {
       corners = bow(corners, atEnds * picture.letter, inMiddle * picture.letter);

@@ -12,6 +12,7 @@
  * @property {Line} line
  * @property {Size} size
  * @property {number} wish the part of its way after which it would rest if it were alone
+ * @property {boolean} [isLabel] whether it only labels its line, and so should leave that visible
  * @property {number} [stop] the part of its line at which a wall stops it; that is its wish then
  *
  * @typedef {object} Spot a place where a message could rest
@@ -34,6 +35,12 @@ import { isUnobstructed, overlaps } from "./connections.js";
 
 /** How far a message may rest beside its line, which it still touches, as fractions of its size. */
 const ASIDE = [[0, 0], [0, -0.5], [0, 0.5], [-0.5, 0], [0.5, 0]];
+/** The gap between a label and the line beside it, in units. */
+const LABEL_GAP = 9;
+/** The most that a label on a line hides of it without any cost, and the cost of hiding all. */
+const [HIDDEN_FREE, HIDES] = [0.27, 14];
+/** The size at which a label or two stand out, if they have room. */
+const LARGE = 1.17;
 /** The sizes of messages. A smaller one is used if more of them then have room. */
 const SCALES = [1, 0.85, 0.7];
 /** The width and height of a message with a single letter, as a fraction of the font size. */
@@ -104,19 +111,31 @@ function longest(all) {
 }
 
 /**
+ * What it costs that a label hides a part of its own line, its arrowhead, or the way back.
+ * @type {(box: Box, own: Point[], opposite: Point[], isOnLine: boolean) => number}
+ */
+function costOfHiding(box, own, opposite, isOnLine) {
+  /** @type {(point: Point, air?: number) => boolean} */
+  const covers = ([x, y], air = 3) => overlaps(box, { x, y, width: 0, height: 0 }, air);
+  const [part, ofOpposite] = [own, opposite].map((it) => it.filter((at) => covers(at)).length);
+  const hidden = Math.max(0, part / STEPS - (isOnLine ? HIDDEN_FREE : 0)) + ofOpposite / STEPS;
+  return HIDES * hidden + (covers(own[STEPS], isOnLine ? 2.5 * LABEL_GAP : LABEL_GAP) ? 2 : 0);
+}
+
+/**
  * The way of a message, and all places where it could rest.
  * @param {Message} message
  * @param {Picture} picture
  * @param {Line[]} lines all lines that are drawn
  * @returns {Way}
  */
-function wayOf({ line, size, wish, stop }, picture, lines) {
+function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
   const [width, height] = size;
   const points = Array.from({ length: STEPS + 1 }, (_, nth) => along(line.corners, nth / STEPS));
   const [first, last] =
     longest(points.map(([x, y]) => isUnobstructed(picture, { x, y, width, height })));
   const [start, end] = first <= last ? [first / STEPS, last / STEPS] : [0.5, 0.5];
-  const best = stop ?? start + (end - start) * wish;
+  const best = stop ?? (isLabel && end - start < 0.3 ? 0.5 : start + (end - start) * wish);
 
   // The way back, and a route that is always drawn, run right beside it.
   const back = line.between.split(", ").reverse().join(", ");
@@ -125,12 +144,15 @@ function wayOf({ line, size, wish, stop }, picture, lines) {
     // The copies of a broadcast share their label, which may lie on any of their lines.
     between !== back && !(isBare && between.startsWith(`${sender},`)));
   const [[x1, y1], [x2, y2]] = [points[0], points[STEPS]];
+  const opposite = lines.filter(({ between }) => isLabel && between === back)
+    .flatMap(({ corners }) => points.map((_, nth) => along(corners, nth / STEPS)));
 
   /** @type {Spot[]} */
   const spots = [];
   points.forEach(([x, y], nth) => {
     for (const [right, down] of ASIDE) {
-      const aside = /** @type {Point} */ ([right * width, down * height]);
+      const gap = isLabel ? 2 * LABEL_GAP : 0;
+      const aside = /** @type {Point} */ ([right * (width + gap), down * (height + gap)]);
       const box = { x: x + aside[0], y: y + aside[1], width, height };
       if (!isUnobstructed(picture, box)) continue;
 
@@ -140,7 +162,8 @@ function wayOf({ line, size, wish, stop }, picture, lines) {
         other < own - STRAYS_FROM ? STRAYS : Math.max(0, 1 - other / picture.letter);
 
       const part = nth / STEPS;
-      const cost = 2 * Math.abs(part - best) + 3 * (Math.abs(right) + Math.abs(down)) + near;
+      const cost = 2 * Math.abs(part - best) + 3 * (Math.abs(right) + Math.abs(down)) + near +
+        (isLabel ? costOfHiding(box, points, opposite, !right && !down) : 0);
       const ahead = (box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1);
       spots.push({ part, aside, box, ahead, cost });
     }
@@ -197,8 +220,8 @@ function waysOf(messages, picture, lines, areShort) {
   const known = new Map();
 
   return messages.map((message) => {
-    const { line, size, wish, stop } = message;
-    const key = [line.between, size, wish, stop].join();
+    const { line, size, wish, stop, isLabel } = message;
+    const key = [line.between, size, wish, stop, isLabel].join();
     let way = known.get(key) || (areShort ? undefined : wayOf(message, picture, lines));
     if (!way?.spots.length) {
       way = { ...wayOf({ ...message, size: short }, picture, lines), isShort: true };
@@ -285,9 +308,12 @@ function restAmong(messages, picture, lines) {
   };
   if (picture.hasShapes && messages.length > CROWD) return abbreviate();
 
+  const mayBeLarge = messages.length <= 2 && messages.every(({ isLabel }) => isLabel);
+  const scales = mayBeLarge ? [LARGE, ...SCALES] : SCALES;
+
   /** @type {Rest & ReturnType<typeof place> | undefined} */
   let best;
-  for (const scale of messages.length > CROWD ? SCALES.slice(-1) : SCALES) {
+  for (const scale of messages.length > CROWD ? SCALES.slice(-1) : scales) {
     const scaled = messages.map((message) => {
       const [width, height] = message.size;
       return { ...message, size: /** @type {Size} */ ([width * scale, height * scale]) };
@@ -296,6 +322,7 @@ function restAmong(messages, picture, lines) {
     const ways = waysOf(scaled, picture, lines, false);
     for (const turn of [order, order.toReversed()]) {
       const found = { ...place(scaled, ways, turn), ways, scale };
+      if (scale === LARGE && found.spots.some(({ cost }) => cost > 2.5)) continue;
       if (!found.faults) return found;
       if (!best || found.faults < best.faults) best = found;
     }

@@ -97,7 +97,7 @@ export class Messages {
     const pills = this.#pillsOf(seen, moment, context);
     const trails = moves ? [] : all.filter((it) => !seen.includes(it))
       .map(({ envelope: { from, to } }) => lineBetween(picture, from, to, picture.letter));
-    const isNew = this.#settle(seen, pills, trails, moment.world, context);
+    const isNew = this.#settle(seen, pills, trails, moment.world, context, moves);
 
     const glides = (isNew && moves) || this.#moved !== moves;
     this.#moved = moves;
@@ -123,6 +123,11 @@ export class Messages {
 
     const trailed = moves && all.length > TRAILS_MAX ? [] : all;
     this.#drawTrails(trailed, (one) => fractions[seen.indexOf(one)], context);
+  }
+
+  /** The places at which the messages rest. */
+  places() {
+    return this.#rest.spots.map(({ box }) => box);
   }
 
   /** @type {(seen: Seen[], fractionOf: (one: Seen) => number, context: Context) => void} */
@@ -204,11 +209,15 @@ export class Messages {
 
   /**
    * Chooses where the messages rest, if they or the picture have changed. Returns whether it did.
-   * @type {(seen: Seen[], pills: Pill[], trails: Line[], world: World, context: Context)
-   *   => boolean}
+   * @type {(seen: Seen[], pills: Pill[], trails: Line[], world: World, context: Context,
+   *   moves: boolean) => boolean}
    */
-  #settle(seen, pills, trails, world, { picture, wall }) {
-    const wishes = seen.flatMap(({ wish }, nth) => [pills[nth].size, wish]);
+  #settle(seen, pills, trails, world, { picture, wall }, moves) {
+    // Those that readers click must stay on their lines.
+    const isLabel = (/** @type {Seen} */ { state, isRepeated }) => picture.hasShapes &&
+      !isRepeated && (state === "arrived" ||
+        (!moves && this.#scene.drive !== "network" && /moves|waits/.test(state)));
+    const wishes = seen.flatMap((it, nth) => [pills[nth].size, it.wish, isLabel(it)]);
     const key = [picture, wall, ...trails, ...wishes];
     // Two wishes with the same values may be about different lines.
     const isKnown =
@@ -218,7 +227,8 @@ export class Messages {
     this.#key = key;
     this.#messages = seen.map(({ envelope: { from, to }, state, wish }, nth) => {
       const { size } = pills[nth];
-      const message = { line: lineBetween(picture, from, to, size[0]), size, wish };
+      const line = lineBetween(picture, from, to, size[0]);
+      const message = { line, size, wish, isLabel: isLabel(seen[nth]) };
       const isStopped = wall && !/waits|arrived/.test(state) && cutOffEndpoint(world, from, to);
       return isStopped ? { ...message, stop: stopAtWall(message, wall.side) } : message;
     });

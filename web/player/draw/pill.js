@@ -15,6 +15,9 @@ import { carriedBy, textOf } from "../simulation/story.js";
 /** The minimum number of characters in a text that is broken into two lines. */
 const WRAP_CHARS_MIN = 12;
 
+/** The width and the height of a message without a text, in letters. */
+const ENVELOPE = [1.3, 0.9];
+
 /** Chinese and Japanese letters. They are twice as wide, and a line may end before each. */
 const SQUARE = /[\u3041-\u9fff]/g;
 
@@ -51,6 +54,8 @@ export class Pill {
   #scene;
   #called;
   #panel = shape("rect", {});
+  /** What makes a copy without a text look like an envelope. */
+  #flap = shape("path", { class: "flap" });
   #text = shape("text", {});
   /** @type {string[]} */
   #lines = [];
@@ -78,7 +83,7 @@ export class Pill {
       "data-nth": nth,
     });
 
-    this.group.append(this.#panel, this.#text);
+    this.group.append(this.#panel, this.#flap, this.#text);
     const ids = [from.id, to.id, nth];
     const carries = () => carriedBy(scene, envelope);
     ABOUT.set(this.group, { called: this.#called, ids, can: () => this.#can(), carries });
@@ -122,8 +127,8 @@ export class Pill {
   measure(letter) {
     const width = Math.ceil(this.#text.getBBox().width + letter);
     const height = Math.ceil(this.#lines.length * letter * 1.2 + letter / 2);
-    const dot = Math.ceil(letter * (this.#lines[0] ? 1.5 : 0.9));
-    this.size = this.#isDot ? [dot, dot] : [width, height];
+    const [wide, high] = (this.#lines[0] ? [1.5, 1.5] : ENVELOPE).map((it) => Math.ceil(letter * it));
+    this.size = this.#isDot ? [wide, high] : [width, height];
   }
 
   /**
@@ -141,7 +146,10 @@ export class Pill {
 
     this.#text.setAttribute("transform", `scale(${scale})`);
     const row = height / (isShort ? 1 : this.#lines.length);
-    const panel = { x: -width / 2, y: -height / 2, width, height, rx: row / 2 };
+    const isEnvelope = this.#isDot && !this.#lines[0];
+    const panel = { x: -width / 2, y: -height / 2, width, height, rx: row / (isEnvelope ? 6 : 2) };
+    const [right, up] = [0.42 * width, -0.36 * height];
+    this.#flap.setAttribute("d", isEnvelope ? `M${-right} ${up}L0 ${height / 8}L${right} ${up}` : "");
     for (const [name, value] of Object.entries(panel)) this.#panel.setAttribute(name, `${value}`);
   }
 }

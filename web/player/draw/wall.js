@@ -121,7 +121,11 @@ export function wallOf(layer, actors) {
     const [some, others] = groups.map((group) => group.map(({ id }) => picture.cards[id]));
     const routes = groups[0].flatMap(({ written: a }) => groups[1].flatMap(({ written: b }) =>
       (picture.lines.get(`${a}, ${b}`) ?? picture.lines.get(`${b}, ${a}`))?.corners ?? []));
-    const { pieces, side } = wallBetween(some, others, routes, picture);
+    // It runs between the rows of a grid, too.
+    const grid = picture.diagram?.matches("[data-diagram=grid]") ? picture.names.at(-1) : undefined;
+    const end = grid ? [/** @type {Point} */ ([grid.x + grid.width / 2 - picture.letter, grid.y])] : [];
+    const names = picture.names.filter((it) => it !== grid);
+    const { pieces, side } = wallBetween(some, others, [...routes, ...end], { ...picture, names });
     const d = pieces.map((piece) => `M${piece.map((it) => it.map((n) => n.toFixed(1))).join("L")}`);
     layer.append(shape("path", { d: d.join("") }));
     if (!pieces.length) return undefined;

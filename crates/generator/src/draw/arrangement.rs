@@ -37,7 +37,7 @@ pub struct Arrangement {
 /// The positions of the parts that only shapes have.
 #[derive(Clone, Debug, Default)]
 pub struct ShapeLayout {
-    /// The quiet panels behind lanes, or else behind actors that have values.
+    /// The quiet panels behind actors that have values.
     pub panels: Vec<Rect>,
     /// The panel behind each actor that a sentence is about. Without one, it gets a halo.
     pub rows: BTreeMap<Actor, Rect>,

@@ -98,8 +98,8 @@ pub struct Card {
     pub radius: i32,
     /// The position of each register.
     pub slots: Vec<RegisterSlot>,
-    /// The distance from the badge to the tags that name its state, if they are beside it.
-    pub tag_offset: Option<i32>,
+    /// The way from the badge to the tags that name its state, unless they are below it.
+    pub tag_offset: Option<Point>,
     /// Whether the actor is drawn as a shape, without an outline around its registers.
     pub is_shape: bool,
 }

@@ -108,12 +108,15 @@ pub fn wrap_message_text(text: &str, lines_max: usize) -> Vec<String> {
     }
 }
 
-/// Returns the size of a message with this text on up to `lines_max` lines. Without a text, it is a
-/// dot. `web/player/draw/pill.js` measures the same.
+/// Returns the size of a message with this text on up to `lines_max` lines. Without a text, it is
+/// an envelope. `web/player/draw/pill.js` measures the same.
 pub fn measure_message_pill(text: &str, font: FontMetrics, lines_max: usize) -> Size {
     let font_size = font.label_font_size();
     if text.is_empty() {
-        return Size::square(font_size * 9 / 10);
+        return Size {
+            width: font_size * 13 / 10,
+            height: font_size * 9 / 10,
+        };
     }
 
     let lines = wrap_message_text(text, lines_max);

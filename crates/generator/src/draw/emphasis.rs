@@ -14,10 +14,10 @@ use crate::scene::cast::Actor;
 use crate::scene::{Scene, ValueForm};
 use svg::node::element::{Group, Rectangle, Text};
 
-/// Draws the quiet panels behind lanes and actors, if there are any.
+/// Draws the quiet panels behind actors, if there are any.
 pub(super) fn draw_panels(arrangement: &Arrangement) -> Option<Group> {
     let panels = &arrangement.shapes.as_ref()?.panels;
-    let radius = arrangement.font.percent_of_value_size(75);
+    let radius = arrangement.font.percent_of_value_size(62);
     let rects = (panels.iter()).map(|it| figure::draw_rounded_rect("ground", *it, radius));
     (!panels.is_empty()).then(|| rects.fold(Group::new(), Group::add))
 }

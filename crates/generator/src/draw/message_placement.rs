@@ -52,6 +52,7 @@ pub struct MessageToPlace {
 /// How far a message keeps to the left of its route, at its ends and in its middle, in percent of
 /// its font size.
 const BOW_BETWEEN_PEERS: [i32; 2] = [28, 100];
+const BOW_OF_ARC: [i32; 2] = [28, 40];
 const BOW_BETWEEN_SINGLES: [i32; 2] = [60, 120];
 const BOW_OF_REPLY: [i32; 2] = [85, 170];
 
@@ -321,6 +322,7 @@ impl PlacementArea<'_> {
             if !fans_out || from > to {
                 let percents = match fans_out {
                     true => BOW_OF_REPLY,
+                    false if from.role == to.role && corners.len() > 2 => BOW_OF_ARC,
                     false if from.role == to.role => BOW_BETWEEN_PEERS,
                     false => BOW_BETWEEN_SINGLES,
                 };

@@ -189,12 +189,24 @@ pub(super) fn draw_message_pill(
         .set("y", -rect.height / 2)
         .set("width", rect.width)
         .set("height", rect.height)
-        .set("rx", (font_size * 85 / 100).min(rect.height / 2));
+        .set(
+            "rx",
+            (font_size * 85 / 100).min(rect.height / if label.is_empty() { 6 } else { 2 }),
+        );
     let mut group = Group::new()
         .set("class", if label.is_empty() { "pill dot" } else { "pill" })
         .set("data-message", "")
         .set("transform", rect.centre().to_svg_translate())
         .add(panel);
+    if label.is_empty() {
+        let (right, up, down) = (
+            rect.width * 42 / 100,
+            -rect.height * 36 / 100,
+            rect.height / 8,
+        );
+        let flap = Path::new().set("class", "flap");
+        group = group.add(flap.set("d", format!("M{} {up}L0 {down}L{right} {up}", -right)));
+    }
 
     let mut lines = connection::wrap_message_text(label, arrangement.message_lines_max);
     lines.retain(|line| !line.is_empty());

@@ -58,8 +58,7 @@ pub fn tag_rect(width_percent: i32, radius: i32, font: FontMetrics) -> Rect {
 /// Returns the centre of the tags of a card.
 pub fn tag_position(card: &Card, font: FontMetrics) -> Point {
     let below = tag_rect(0, card.radius, font).centre();
-    card.badge
-        .plus(card.tag_offset.map_or(below, |x| point(x, 0)))
+    card.badge.plus(card.tag_offset.unwrap_or(below))
 }
 
 /// Draws the tags of an actor. A scene that plays needs them all, even while they are hidden.

@@ -47,8 +47,11 @@ pub const WIDE: Viewport = Viewport {
     height: 456,
     control_row_height: 60,
     is_tall: false,
-    large_sizes: &[(34, 60), (30, 52), (26, 52)],
+    large_sizes: &[(38, 66), (34, 60), (30, 52), (26, 52)],
     sizes: &[
+        (34, 50),
+        (34, 42),
+        (30, 50),
         (30, 42),
         (30, 34),
         (26, 42),

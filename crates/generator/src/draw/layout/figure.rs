@@ -135,7 +135,7 @@ impl FigureBuilder<'_> {
         let (shape, tag_offset) = self.shape_bounds(placement);
         let (slots, areas, headers) = match placement {
             Placement::Row(side) => self.place_row(side, tag_offset.map(|_| shape)),
-            _ => self.place_list(placement, shape),
+            _ => self.place_list(placement, shape, tag_offset),
         };
         let bounds = areas.into_iter().fold(shape, Rect::union);
 
@@ -167,7 +167,7 @@ impl FigureBuilder<'_> {
     }
 
     /// Returns the space of the shape with its tags, and their offset if they are beside it.
-    fn shape_bounds(self, placement: Placement) -> (Rect, Option<i32>) {
+    fn shape_bounds(self, placement: Placement) -> (Rect, Option<Point>) {
         let extent = self.extent();
         let shape = Rect::from_corners(point(-extent, -extent), point(extent, extent));
         let tag = state_tag::tag_rect(self.contents.tag_width, self.radius, self.font);
@@ -175,7 +175,18 @@ impl FigureBuilder<'_> {
             _ if tag.width == 0 => (shape, None),
             Placement::Row(side) if self.spacing <= Spacing::Roomy => {
                 let x = side * (extent + tag.width / 2 + self.radius / 8);
-                (shape.union(Rect { x, y: 0, ..tag }), Some(x))
+                (shape.union(Rect { x, y: 0, ..tag }), Some(point(x, 0)))
+            }
+            // Below a shape in a circle, a tag would be in the way of messages. It heads the list.
+            Placement::ListBeside(side) if self.contents.values.len() <= 2 => {
+                let list = self.font.percent_of_value_size(ROW_PITCH)
+                    * count_to_i32(self.contents.values.len());
+                let x = side * (extent + self.font.percent_of_value_size(30) + tag.width / 2);
+                let place = point(x, -list / 2);
+                (
+                    shape.union(Rect::from_centre(place, tag.size())),
+                    Some(place),
+                )
             }
             _ => (shape.union(tag), None),
         }
@@ -236,6 +247,7 @@ impl FigureBuilder<'_> {
         self,
         placement: Placement,
         shape: Rect,
+        tag_offset: Option<Point>,
     ) -> (Vec<RegisterSlot>, Vec<Rect>, Vec<Rect>) {
         let em = |percent| self.font.percent_of_value_size(percent);
         let Contents {
@@ -267,10 +279,11 @@ impl FigureBuilder<'_> {
         };
         let centre = match placement {
             Placement::ListBeside(side) => {
-                let edge = self
-                    .extent()
-                    .max(shape.right() * i32::from(values.len() > 1));
-                point(side * (edge + em(30) + size.width / 2), 0)
+                let (edge, y) = match tag_offset {
+                    Some(_) => (self.extent(), self.font.tag_font_size() * 3 / 5),
+                    None => (shape.right(), 0),
+                };
+                point(side * (edge + em(30) + size.width / 2), y)
             }
             Placement::ListBelow(-1) => point(0, -self.extent() - size.height / 2),
             _ => point(0, shape.bottom() + self.radius / 8 + size.height / 2),

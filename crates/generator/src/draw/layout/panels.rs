@@ -1,9 +1,9 @@
-//! Places the panels behind actors: quiet ones that hold the values of a lane or of an actor
-//! together, and those that lift an actor while a sentence is about it.
+//! Places the panels behind actors. A quiet one holds an actor and its values together, and a
+//! lifted one takes its place while a sentence is about that actor.
 
 use crate::draw::geometry::{Rect, point};
 use crate::draw::layout::attempt::Attempt;
-use crate::draw::layout::block::{Block, Formation, Role};
+use crate::draw::layout::block::{Block, Formation};
 
 /// How far a lane reaches beyond its rows, in units. The margin of a picture has room for that.
 const LANE_INSET: i32 = 5;
@@ -38,13 +38,25 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         (top, bottom.max(all.bottom() + LANE_INSET))
     });
 
-    let place = |(lane, rows): (usize, &Vec<Rect>)| match edges_of(lane).zip(heights) {
-        Some(((left, right), (top, bottom))) => {
-            let [left, right] = [left - LANE_INSET, right + LANE_INSET];
-            let area = Rect::from_corners(point(left, top), point(right, bottom));
-            place_in_lane(attempt, lane, area, rows)
-        }
-        None => place_without_lane(attempt, &roles[lane], &blocks[lane], rows),
+    let place = |(lane, rows): (usize, &Vec<Rect>)| {
+        let (problem, role) = (attempt.problem, &roles[lane]);
+        let has_values =
+            !role.contents.values.is_empty() || problem.continued_role() == Some(role.index);
+        // Panels would be in the way of outlines.
+        let is_outlined = role.contents.is_outlined;
+        let rows = match edges_of(lane).zip(heights).filter(|_| has_values) {
+            Some(((left, right), (top, bottom))) => {
+                let [left, right] = [left - LANE_INSET, right + LANE_INSET];
+                let area = Rect::from_corners(point(left, top), point(right, bottom));
+                widen_rows(attempt, lane, area, rows)
+            }
+            None if is_outlined && blocks[lane].formation == Formation::Circle => Vec::new(),
+            None => rows.clone(),
+        };
+        // The bands of a phone have no room for them.
+        let is_bare = !has_values || is_outlined || role.is_hidden || problem.is_tall;
+        let quiet = if is_bare { Vec::new() } else { rows.clone() };
+        Panels { quiet, rows }
     };
     rows.iter().enumerate().map(place).collect()
 }
@@ -58,32 +70,40 @@ fn with_full_width(attempt: Attempt<'_>, rect: Rect) -> Rect {
     }
 }
 
-/// Returns the panel of a lane that has this area, and its rows, which reach across it.
-fn place_in_lane(attempt: Attempt<'_>, lane: usize, area: Rect, rows: &[Rect]) -> Panels {
+/// Returns the rows of a lane that has this area. They reach across it.
+fn widen_rows(attempt: Attempt<'_>, lane: usize, area: Rect, rows: &[Rect]) -> Vec<Rect> {
     let problem = attempt.problem;
-    // An empty gutter would push the only lane off centre.
+    let [first, second, ..] = rows[..] else {
+        // Beside columns, a single actor would be lost in a panel of their height.
+        let own = rows.iter().map(|row| match problem.stands_apart(lane) {
+            true => Rect {
+                y: row.y,
+                height: row.height + 2 * LANE_INSET,
+                ..area
+            },
+            false => area,
+        });
+        return own.collect();
+    };
+    // A row begins after the arcs, unless an exercise shows all rows as a table.
     let is_alone = problem.visible_roles().len() == 1
         && problem.diagram.is_none_or(|it| it.role.is_some())
         && problem.boxed_lanes().is_none();
-    let mut quiet = if is_alone {
-        with_full_width(attempt, area)
+    let whole = with_full_width(attempt, area);
+    let left = if is_alone && problem.is_aside() {
+        whole
     } else {
         area
-    };
-
-    let [first, second, ..] = rows[..] else {
-        // Beside columns, a single actor would be lost in a lane of their height.
-        if let Some(row) = rows.first().filter(|_| problem.stands_apart(lane)) {
-            (quiet.y, quiet.height) = (row.y, row.height + 2 * LANE_INSET);
-        }
-        return Panels {
-            quiet: vec![quiet],
-            rows: vec![quiet],
-        };
-    };
-    // A row begins after the arcs, unless an exercise shows all rows as a table.
-    let left = if problem.is_aside() { quiet } else { area }.left() + LANE_INSET;
-    let right = quiet.right() - LANE_INSET;
+    }
+    .left()
+        + LANE_INSET;
+    let right = if is_alone && problem.is_aside() {
+        whole
+    } else {
+        area
+    }
+    .right()
+        - LANE_INSET;
     let widen = |row: &Rect| {
         let in_lane = 2 * ((row.y - area.top()).min(area.bottom() - row.y) - LANE_INSET);
         let room = in_lane.min(second.y - first.y - 2 * LANE_INSET);
@@ -94,33 +114,10 @@ fn place_in_lane(attempt: Attempt<'_>, lane: usize, area: Rect, rows: &[Rect]) -
             height: (room.min(row.height + attempt.radius * 2 / 3)).max(row.height),
         }
     };
-    Panels {
-        quiet: vec![quiet],
-        rows: rows.iter().map(widen).collect(),
-    }
-}
-
-/// Gives each actor that has values a panel of its own, or all of them one if they share headers.
-fn place_without_lane(attempt: Attempt<'_>, role: &Role, block: &Block, rows: &[Rect]) -> Panels {
-    // In a circle, panels would be in the way of outlines.
-    let is_outlined = (attempt.problem.scene.options.outlined_roles).contains(&role.index);
-    let is_bare = is_outlined && block.formation == Formation::Circle;
-    let rows = if is_bare { Vec::new() } else { rows.to_vec() };
-
-    let quiet = match rows.iter().copied().reduce(Rect::union) {
-        // The bands of a phone have no room for panels.
-        _ if role.contents.values.is_empty() || role.is_hidden || attempt.problem.is_tall => {
-            Vec::new()
-        }
-        _ if block.headers.is_empty() => rows.clone(),
-        Some(all) => {
-            let all = all.union(block.bounds_with_gutter());
-            let height = (all.height + attempt.radius).min(attempt.frame.height);
-            vec![with_full_width(attempt, Rect { height, ..all })]
-        }
-        None => Vec::new(),
-    };
-    Panels { quiet, rows }
+    let mut rows: Vec<Rect> = rows.iter().map(widen).collect();
+    let height = rows.iter().map(|it| it.height).min().unwrap_or(0);
+    rows.iter_mut().for_each(|it| it.height = height);
+    rows
 }
 
 /// Returns a panel around each actor of a block. Neighbours do not touch.

@@ -203,15 +203,17 @@ fn route_between_peers(block: &Block, first: usize, last: usize) -> Vec<Point> {
         return vec![port(a, direction), port(b, point(0, 0).minus(direction))];
     }
 
-    // The further apart the peers are, the deeper their arc. The shallowest is in the middle of the
-    // gutter, where a message has room.
+    // The further apart the peers are, the deeper their arc. The shallowest leaves room for a label
+    // beside it.
     let distance = count_to_i32(last - first);
     let n_arcs = count_to_i32(block.actors.len()) - 1;
-    let depth = block.gutter / 2 + (block.gutter / 2 - CLEARANCE) * (distance - 1) / n_arcs;
+    let shallowest = (block.gutter / 2).min(a.card.radius * 7 / 4);
+    let step = ((block.gutter - shallowest - CLEARANCE) / n_arcs).min(a.card.radius * 3 / 2);
+    let depth = shallowest + step * (distance - 1);
     let bounds = block.actor_bounds();
     let [(start, out), (end, back)] = [(a, b), (b, a)].map(|(own, other)| {
         // Shorter arcs leave more steeply, so that they stay inside the longer ones.
-        let steepness = 6 * (n_arcs - distance) / (n_arcs - 1).max(1) - 4;
+        let steepness = 4 * (n_arcs - distance) / (n_arcs - 1).max(1) - 4;
         let along = other.anchor.minus(own.anchor);
         let (x, y) = (along.x.signum() * steepness, along.y.signum() * steepness);
         let is_row = block.formation == Formation::Row;
