@@ -9,6 +9,7 @@
 
 mod binary;
 mod builtins;
+mod callouts;
 mod choices;
 mod colours;
 mod command;

@@ -28,7 +28,9 @@
     const words = texts.filter((text) => !text.closest('[data-message]')).map((text) => ({ text, says: text.textContent.trim(), ...box(text, 0.22) }));
     for (const one of words) {
       // Like a message, the sign between blamed actors may use the room beside a narrow picture.
-      const room = one.text.closest('.blame') ? { ...frame, left: 0, right: innerWidth } : frame;
+      const beside = { ...frame, left: 0, right: innerWidth };
+      // A callout may also use that above the sentence.
+      const room = one.text.closest('.callouts') ? { ...beside, bottom: innerHeight } : one.text.closest('.blame') ? beside : frame;
       if (!within(one, room)) bad.push(`${one.says} leaves the picture`);
       const card = cards.find(({ actor }) => actor.contains(one.text));
       // A label begins at the very edge of an area, and Firefox adds 2 pixels around its letters.
@@ -36,8 +38,8 @@
       if (card?.actor.querySelector('.panel, .area') && !one.text.closest('.bubble, .badge') && !within(one, card, slack)) bad.push(`${one.says} leaves its card`);
       // Unless it compares values, the sign of a broken claim sits on the ring of an actor.
       const isOnRing = one.text.closest('.blame') && (one.says === '!' || svg.querySelectorAll('.culprit').length === 1);
-      // A replaced value and the reason for a refusal stand among an actor's values, so only shapes are in their way.
-      const others = one.text.closest('.replaced, .reason') ? cards.map(({ actor }) => box(actor.querySelector('.shape')))
+      // A replaced value, a callout and the reason for a refusal stand among an actor's values, so only shapes are in their way.
+      const others = one.text.closest('.replaced, .reason, .callouts') ? cards.map(({ actor }) => box(actor.querySelector('.shape')))
         : cards.filter(({ actor }) => !(isOnRing && actor.matches('.culprit')));
       if (!card && !one.text.matches('.sign, .title') && others.some((other) => meet(one, other))) bad.push(`${one.says} lies on a card`);
       if (!one.text.closest('.initial')) least = Math.min(least, parseFloat(getComputedStyle(one.text).fontSize) * one.text.getScreenCTM().a);

@@ -9,6 +9,7 @@ mod accessibility;
 mod animated_svg;
 #[path = "../binary.rs"]
 mod binary;
+mod callouts;
 mod changes;
 mod clock;
 mod code_editor;
@@ -233,6 +234,8 @@ in_every_engine! {
     editor_random::random_typing_loses_nothing,
     #[ignore = "slow: tests/run full"]
     lessons::every_lesson_slide_plays_and_resets,
+    callouts::callout_comes_and_goes_with_its_sentence,
+    callouts::callouts_of_the_paxos_deck_have_room,
     emphasis::sentence_leaves_its_cause_and_its_change,
     emphasis::raised_rows_follow_the_cast,
     emphasis::sentence_keeps_the_message_that_it_names,

@@ -279,8 +279,9 @@ const start = (scene, tools) => {
 
     const indices = all(group, ".index");
     const first = firstIndex(rows, indices.length);
+    const prefix = all(group, ".grid-head")[0].getAttribute("data-prefix");
     indices.forEach((label, position) => {
-      label.textContent = !position && first > 1 ? "…" : `#${first + position}`;
+      label.textContent = !position && first > 1 ? "…" : `${prefix}${first + position}`;
     });
     // When the lists move on by one cell, every text changes, but nothing has arrived there.
     const swells = isPlaying && first === drawnFirst;

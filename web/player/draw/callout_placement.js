@@ -5,17 +5,21 @@
  *
  * @typedef {object} Room
  * @property {Box} frame
+ * @property {Box} inner the part of it that is between the margins
+ * @property {Box[]} headings texts that it would seem to continue, so that it keeps further away
  * @property {Box[]} taken what a callout must not cover, and its pointer should not cross
  * @property {Box[]} avoided what it should not cover: points on faint lines, and on edges of panels
  */
 import { overlaps } from "./connections.js";
 
 /** The distance between the places that are tried, and that to the next thing, in letters. */
-const [STEP, AIR] = [0.34, 0.24];
+const [STEP, AIR] = [0.25, 0.3];
 /** The shortest and the longest pointer, in letters. */
-const [POINTER_MIN, POINTER_MAX] = [0.55, 9];
-/** What it costs if a pointer crosses something, and to cover a point that is avoided. */
-const [CROSSES, COVERS] = [5, 0.12];
+const [POINTER_MIN, POINTER_MAX] = [0.55, 6];
+/** What it costs if a pointer crosses a line, and to cover a point that is avoided. */
+const [CROSSES, COVERS] = [7, 0.22];
+/** What it costs to reach a letter into a margin, and to be close to another thing. */
+const [OVERHANGS, CROWDS] = [1.6, 0.8];
 
 /** The point of a box that is nearest to another point. @type {(box: Box, to: Point) => Point} */
 const nearestIn = ({ x, y, width, height }, [toX, toY]) => [
@@ -47,12 +51,12 @@ const gapBetween = (a, b) => Math.hypot(
   Math.max(0, Math.abs(a.x - b.x) - (a.width + b.width) / 2),
   Math.max(0, Math.abs(a.y - b.y) - (a.height + b.height) / 2));
 
-/** The number of boxes that a line crosses. @type {(line: Point[], boxes: Box[]) => number} */
-function countCrossings([[x1, y1], [x2, y2]], boxes) {
+/** The boxes that a line crosses. @type {(line: Point[], boxes: Box[]) => Box[]} */
+function listCrossed([[x1, y1], [x2, y2]], boxes) {
   const steps = Math.ceil(Math.hypot(x2 - x1, y2 - y1) / 6);
   const points = Array.from({ length: steps }, (_, nth) =>
     ({ x: x1 + ((x2 - x1) * nth) / steps, y: y1 + ((y2 - y1) * nth) / steps, width: 4, height: 4 }));
-  return boxes.filter((box) => points.some((it) => overlaps(it, box, 0))).length;
+  return boxes.filter((box) => points.some((it) => overlaps(it, box, 0)));
 }
 
 /**
@@ -60,7 +64,7 @@ function countCrossings([[x1, y1], [x2, y2]], boxes) {
  * @type {(size: { width: number, height: number }, targets: Box[], room: Room, letter: number)
  *   => { box: Box, cost: number } | undefined}
  */
-export function findPlace(size, targets, { frame, taken, avoided }, letter) {
+export function findPlace(size, targets, { frame, inner, taken, avoided, headings }, letter) {
   const [x, y] = /** @type {const} */ (["x", "y"])
     .map((axis) => targets.reduce((sum, it) => sum + it[axis], 0) / targets.length);
   const step = STEP * letter;
@@ -85,8 +89,13 @@ export function findPlace(size, targets, { frame, taken, avoided }, letter) {
   for (const { box, cost: least } of places.sort((a, b) => a.cost - b.cost)) {
     if (least >= (best?.cost ?? Infinity)) break;
     if (taken.some((it) => overlaps(it, box, AIR * letter))) continue;
-    const crossings = targets.map((it) => countCrossings(pointerOf(box, it, letter), others));
-    const cost = least + CROSSES * Math.min(3, crossings.reduce((a, b) => a + b)) +
+    const crossed = targets.flatMap((it) => listCrossed(pointerOf(box, it, letter), others));
+    // It may cross a line, but would strike out a text.
+    if (crossed.some((it) => it.width > letter / 2)) continue;
+    const overhang = Math.max(0, Math.abs(box.x - inner.x) + (box.width - inner.width) / 2);
+    const nNear = taken.filter((it) => it.width > letter / 2 && overlaps(it, box, letter / 2)).length +
+      2 * headings.filter((it) => overlaps(it, box, 0.7 * letter)).length;
+    const cost = least + OVERHANGS * (overhang / letter) + CROWDS * nNear + CROSSES * Math.min(2, crossed.length) +
       COVERS * avoided.filter((it) => overlaps(it, box, 3)).length;
     if (cost < (best?.cost ?? Infinity)) best = { box, cost };
   }

@@ -8,7 +8,7 @@
  * @import { Box, Picture } from "./connections.js"
  * @import { Figure } from "./figure.js"
  *
- * @typedef {(element: Element) => Box} Measure
+ * @typedef {(element: Element | Range) => Box} Measure
  */
 import { findAll } from "../../make.js";
 import { findPlace, pointerOf } from "./callout_placement.js";
@@ -25,7 +25,15 @@ const FAINT_LINES = ".connection, .route.idle, .history .time, .ground, .lift.on
 /** The distance between the points of a line that are kept free, in units. */
 const SAMPLE_STEP = 12;
 /** The gap between a value and the frame around it, in units. */
-const FRAME_GAP = 6;
+const FRAME_GAP = 4;
+/** The font sizes of callouts, in letters, and their limits in units. */
+const [SCALES, FONT_MIN, FONT_MAX] = [[1.12, 1, 0.9], 22, 30];
+/** The most room that each of several targets in one frame takes, in letters. */
+const JOINED_MAX = 7;
+/** The most characters in a text that is never broken. */
+const ONE_LINE_MAX = 12;
+/** How far a callout may reach into the margins of a slide, and how close to a text, in letters. */
+const [OVERHANG, TEXT_GAP] = [1.6, 0.7];
 /** The classes of callouts that begin with a sign. @type {Record<string, string>} */
 const TONES = { "✕": "callout bad", "✓": "callout good" };
 
@@ -60,7 +68,7 @@ function measurersIn(layer) {
       const { x, y, width, height } = element.getBoundingClientRect();
       const centre = new DOMPoint(x + width / 2, y + height / 2).matrixTransform(home);
       // Part of the box of a text is empty space above and below its letters.
-      const used = element.matches("text") ? 0.75 : 1;
+      const used = element instanceof SVGTextElement ? 0.75 : 1;
       return { x: centre.x, y: centre.y, width: width * home.a, height: height * home.a * used };
     },
     (line) => {
@@ -90,9 +98,9 @@ function elementsOf({ diagram }, me, name, figure, picture) {
 }
 
 /**
- * What a callout points at in an actor, and whether that is a value.
+ * What a callout points at in an actor, and what kind of thing that is.
  * @type {(scene: Scene, callout: Callout, id: number, context: { figures: Figure[],
- *   picture: Picture, measure: Measure }) => [Box, boolean]}
+ *   picture: Picture, measure: Measure }) => [Box, "shape" | "chip" | "text"]}
  */
 function targetOf(scene, [, , name, entry], id, { figures, picture, measure }) {
   const own = (picture.hasShapes ? picture.shapes : picture.cards)[id];
@@ -100,12 +108,12 @@ function targetOf(scene, [, , name, entry], id, { figures, picture, measure }) {
   const filled = all.findLast((it) => it.matches(".filled, :is(.final, .provisional) > *"));
   // A long list in a grid has lost its first entries.
   const nHidden = Number(findAll(".index", picture.diagram ?? figures[id].element)
-    .at(-1)?.textContent.slice(1) ?? all.length) - all.length;
+    .at(-1)?.textContent.split("#").at(-1) ?? all.length) - all.length;
   const element = (entry && all[entry - 1 - Math.max(0, nHidden)]) || filled || all[0];
   if (element) {
     const box = measure(element);
-    const side = element.matches("text") ? 1.35 * box.height : 0;
-    return [{ ...box, width: Math.max(side, box.width + side / 4), height: side || box.height }, true];
+    if (!element.matches("text")) return [box, "chip"];
+    return [{ ...box, width: Math.max(box.height, box.width + box.height / 4) }, "text"];
   }
 
   // On a line of time, it is about what has happened last.
@@ -114,7 +122,32 @@ function targetOf(scene, [, , name, entry], id, { figures, picture, measure }) {
   const { x, y } = picture.badges[id];
   const onLine = events.filter((it) => Math.abs(it.y - y) < 5 || Math.abs(it.x - x) < 5);
   const [last] = onLine.sort((a, b) => b.x + b.y - a.x - a.y);
-  return [grow(last ?? own, 3), false];
+  return [last ?? own, "shape"];
+}
+
+/**
+ * The space for callouts: the picture, a part of the margins beside it, and what the texts of the
+ * slide leave free above and below it.
+ * @type {(svg: Element, picture: Picture, measure: Measure) => Box}
+ */
+function spaceAround(svg, { frame, letter }, measure) {
+  const main = /** @type {Element} */ (svg.parentElement);
+  const [under] = findAll(".under", main);
+  // Otherwise it would hide the callout, or something else may be beside the picture.
+  if (!under || !getComputedStyle(under).getPropertyValue("--is-clear")) return frame;
+
+  const range = document.createRange();
+  const tops = findAll("[role=status], .guess, .buttons, .judged, .dare, .homework, .goal", under)
+    .filter(isSeen).flatMap((element) => {
+      range.selectNodeContents(element);
+      const { y, height } = measure(element.matches("[role=status]") ? range : element);
+      return height ? y - height / 2 : [];
+    });
+  const top = frame.y - frame.height / 2;
+  const bottom = Math.max(top + frame.height, Math.min(top + frame.height + 3 * letter,
+    ...tops.map((it) => it - TEXT_GAP * letter)));
+  const width = frame.width + 2 * OVERHANG * letter;
+  return { x: frame.x, y: (top + bottom) / 2, width, height: bottom - top };
 }
 
 /**
@@ -124,7 +157,7 @@ function targetOf(scene, [, , name, entry], id, { figures, picture, measure }) {
 function inTwoLines(text) {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index).filter((at) => at > 1);
   const [at] = spaces.sort((a, b) => Math.abs(2 * a - text.length) - Math.abs(2 * b - text.length));
-  return at ? [[text.slice(0, at), text.slice(at + 1)]] : [];
+  return at && text.length > ONE_LINE_MAX ? [[text.slice(0, at), text.slice(at + 1)]] : [];
 }
 
 /** @type {(box: Box, attributes: Record<string, string | number>) => Element} */
@@ -137,8 +170,8 @@ const rectangle = ({ x, y, width, height }, attributes) =>
  *   => Box | undefined}
  */
 function drawPlate(group, text, targets, room, letter) {
-  const forms = [1.15, 1].flatMap((scale) => [[text], ...inTwoLines(text)].flatMap((lines) => {
-    const size = scale * letter;
+  const forms = SCALES.flatMap((scale) => [[text], ...inTwoLines(text)].flatMap((lines) => {
+    const size = Math.max(Math.min(FONT_MIN, letter), Math.min(FONT_MAX, scale * letter));
     const texts = lines.map((line) => shape("text", { dy: ".35em" }, line));
     group.setAttribute("font-size", `${size}`);
     group.append(...texts);
@@ -180,37 +213,35 @@ export function calloutsOf(layer, scene, figures) {
   /** @type {any[]} */
   let drawn = [];
 
-  return (callouts, picture, pills) => {
-    const from = callouts?.length ? [callouts, picture, JSON.stringify(pills)] : [];
-    if (from.length === drawn.length && from.every((it, nth) => it === drawn[nth])) return;
-    layer.classList.toggle("new", drawn[0] !== callouts);
-    drawn = from;
-    layer.replaceChildren();
-    if (!callouts?.length) return;
-
+  /** @type {(callouts: Callout[], picture: Picture, pills: Box[]) => void} */
+  const draw = (callouts, picture, pills) => {
     const svg = /** @type {Element} */ (layer.ownerSVGElement);
     const [measure, pointsOn] = measurersIn(layer);
     const seen = (/** @type {string} */ selector) => findAll(selector, svg).filter(isSeen);
     const texts = seen("text").filter((it) => !it.closest("[data-message], .else"));
     const things = [...texts, ...seen(SOLID)].map(measure).concat(pills);
-    // They fade when a message is drawn.
-    const faint = seen(FAINT_LINES).filter((it) => !it.matches(".idle") || !seen(".trail").length);
+    // These may be fading just now.
+    const faded = ".stage:has(.trail) .idle, .begun .idle, .outlined, .world:has(.lift.on, .set) .ground";
+    const faint = seen(FAINT_LINES).filter((it) => !it.matches(faded));
     const [taken, avoided] = [[...things, ...seen(LINES).flatMap(pointsOn)], faint.flatMap(pointsOn)];
-    const { letter, frame } = picture;
+    const { letter } = picture;
 
     // All frames come first, so that no plate covers one.
     const parts = callouts.map((callout) => {
       const [ids, text] = callout;
       const found = ids.map((id) => targetOf(scene, callout, id, { figures, picture, measure }));
-      const boxes = found.map(([box, isValue]) => grow(box, isValue ? FRAME_GAP : 0));
+      const boxes = found.map(([box]) => grow(box, FRAME_GAP));
       // Neighbours share one frame, unless that would enclose something else.
-      const whole = grow(unite(boxes), found[0][1] ? 0 : FRAME_GAP);
-      const isBetween = (/** @type {Box} */ it) =>
+      const whole = grow(unite(boxes), found[0][1] === "shape" ? FRAME_GAP : 1);
+      const isBetween = (/** @type {Box} */ it) => it.width > letter &&
         overlaps(it, whole, -2) && !boxes.some((box) => overlaps(it, box, -2));
+      const pitch = Math.max(whole.width, whole.height) / ids.length;
       const isJoined = ids.length > 1 && !things.some(isBetween) &&
-        Math.min(whole.width, whole.height) < 6 * letter;
+        Math.max(pitch, Math.min(whole.width, whole.height)) < JOINED_MAX * letter;
       const targets = isJoined ? [whole] : boxes;
-      const frames = isJoined || found[0][1] ? targets : [];
+      // Shapes, chips and outlines have edges of their own.
+      const isOutlined = found[0][1] === "shape" && seen(".set").length > 0;
+      const frames = isJoined && !isOutlined ? targets : boxes.filter((_, nth) => found[nth][1] === "text");
 
       const label = `${ids.map((id) => scene.actors[id].name).join(", ")}: ${text}`;
       const group = shape("g", { class: TONES[text[0]] ?? "callout", role: "img", "aria-label": label });
@@ -220,11 +251,35 @@ export function calloutsOf(layer, scene, figures) {
     });
     taken.push(...parts.flatMap(({ frames }) => frames));
 
-    const room = { frame: { ...frame, height: frame.height + letter / 2 }, taken, avoided };
+    const frame = spaceAround(svg, picture, measure);
+    const headings = seen(":is(.roles, .headers, .grid-head) text").map(measure);
+    const room = { frame, inner: picture.frame, taken, avoided, headings };
     for (const { group, text, targets } of parts) {
       const box = drawPlate(group, text, targets, room, letter);
       if (box) taken.push(box, ...findAll("path", group).flatMap(pointsOn));
       else group.remove();
     }
+    // A plate on empty cells would seem to be an entry that does not fit.
+    const plates = findAll("rect.backing", layer).map(measure);
+    for (const cell of seen(".vacant > rect, .cells rect:not(.filled)")) {
+      cell.classList.toggle("under-callout", plates.some((it) => overlaps(it, measure(cell), 0)));
+    }
+  };
+
+  return (callouts, picture, pills) => {
+    const from = callouts?.length ? [callouts, picture, JSON.stringify(pills)] : [];
+    if (from.length === drawn.length && from.every((it, nth) => it === drawn[nth])) return;
+    layer.classList.toggle("new", drawn[0] !== callouts);
+    drawn = from;
+    layer.replaceChildren();
+    for (const cell of findAll(".under-callout")) cell.classList.remove("under-callout");
+    // The note after a list would say the same, or take the place that is needed.
+    const rows = findAll(".grid-row", picture.diagram ?? layer);
+    const named = (callouts ?? []).flatMap(([ids, , name]) => (name ? ids : []))
+      .map((id) => scene.actors[id]).filter(({ role }) => role === scene.diagram?.role);
+    rows.forEach((row, nth) =>
+      row.classList.toggle("called-out", named.some(({ number }) => number === nth + 1)));
+    // The sentence is written after the picture has been drawn, and takes room, too.
+    if (callouts?.length) queueMicrotask(() => drawn === from && draw(callouts, picture, pills));
   };
 }

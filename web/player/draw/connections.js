@@ -30,6 +30,7 @@
  * @property {boolean[]} havePeers whether the role of each actor has others
  * @property {Box[][]} values the values of each actor
  * @property {Box[]} labels the labels beside these values
+ * @property {Box[]} tags the words that may name the states of actors
  * @property {SVGGElement | undefined} diagram the diagram in this arrangement
  * @property {Box[]} names the names of the roles, the headers and the diagram
  * @property {Box} frame
@@ -167,7 +168,8 @@ export function measure(svg, figures, layer) {
   // Any tag may appear later, and a hidden one has no box.
   const tags = findAll(".tag", svg);
   for (const tag of tags) tag.style.display = "inline";
-  const visible = [...shapes, ...values.flat(), ...labels, ...tags.map(boxOf).map(withoutLeading)];
+  const tagBoxes = tags.map(boxOf).map(withoutLeading);
+  const visible = [...shapes, ...values.flat(), ...labels, ...tagBoxes];
   for (const tag of tags) tag.removeAttribute("style");
   return {
     cards,
@@ -182,6 +184,7 @@ export function measure(svg, figures, layer) {
       figures.some((it) => it !== figure && it.dataset.role === figure.dataset.role)),
     values,
     labels,
+    tags: tagBoxes,
     diagram,
     names: findAll(":is(.roles, .headers) text", svg)
       .filter(isDrawn)
@@ -192,7 +195,7 @@ export function measure(svg, figures, layer) {
     lines: new Map(lines.map((line) => [line.between, line])),
     courses: new Map(),
     rows: Number(background.dataset.lines),
-    letter: Math.max(size * 0.8, Math.min(size, 22)),
+    letter: Math.max(size * 0.87, Math.min(size, 22)),
   };
 }
 

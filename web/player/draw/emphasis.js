@@ -18,20 +18,23 @@ const OVERHANG = 6;
 /** The texts that stand for no value, which are not worth striking out. A 0 would look like θ. */
 const EMPTY = /^(nothing|nobody|empty|0|–|-|)$/;
 
+/** @param {Figure} figure */
+const roleOf = ({ element }) => element.dataset.role;
+
 /**
  * Lifts the actor whose rule is shown, or else those that a beat is about, or else those that it
  * has changed. If there are any, all that take no part recede.
  * @type {(svg: SVGSVGElement, figures: Figure[], beat: Beat | undefined, arrivals: Happening[],
- *   ruled?: Actor) => void}
+ *   ruled: Actor | undefined, calledOut: number[]) => void}
  */
-export function emphasize(svg, figures, beat, arrivals, ruled) {
+export function emphasize(svg, figures, beat, arrivals, ruled, calledOut) {
   const ids = [...figures.keys()].filter((id) => !figures[id].element.matches(".offstage"));
   const changed = beat ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
   const named = ids.filter((id) => beat?.[1].includes(id));
   const meant = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
   const subjects = beat && ruled && ids.includes(ruled.id) ? [ruled.id] : meant;
   const ends = arrivals.flatMap(({ envelope }) => [envelope?.from.id, envelope?.to.id]);
-  const involved = [...subjects, ...meant, ...changed, ...ends];
+  const involved = [...subjects, ...meant, ...changed, ...ends, ...calledOut];
 
   for (const id of ids) {
     const { classList } = figures[id].element;
@@ -41,11 +44,16 @@ export function emphasize(svg, figures, beat, arrivals, ruled) {
   // The panels are in the order of the cast, which may differ from that of the protocol.
   const rows = findAll("[data-actor]:not(.offstage)", svg)
     .map((element) => figures.findIndex((it) => it.element === element));
+  /** If all rows of a lane were lifted, none would stand out. @param {number} id */
+  const isLifted = (id) => {
+    const lane = ids.filter((it) => roleOf(figures[it]) === roleOf(figures[id]));
+    return subjects.includes(id) && (lane.length < 2 || lane.some((it) => !subjects.includes(it)));
+  };
   for (const { children } of findAll(".lifts", svg)) {
-    // If all rows were lifted, none would stand out.
-    const isLifted = (/** @type {number} */ id) =>
-      subjects.includes(id) && subjects.length < Math.max(2, ids.length);
-    [...children].forEach((lift, nth) => lift.classList.toggle("on", isLifted(rows[nth])));
+    [...children].forEach((lift, nth) => {
+      lift.classList.toggle("on", isLifted(rows[nth]));
+      lift.dataset.id = rows[nth];
+    });
     svg.classList.add("lifting");
   }
 }
@@ -78,10 +86,8 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
   // A value must not seem to be part of a label.
   const labels = picture.labels.map((it) => ({ ...it, width: it.width + 20 }));
   const height = picture.letter;
-  // Between a shape and the values below it stand its tags.
-  const tags = picture.badges.filter((_, id) => find(".tags", figures[id].element))
-    .map((it) => ({ ...it, y: it.y + (it.height + height) / 2, height }));
-  const taken = [...picture.names, ...shapes, ...tags, ...picture.values.flat(), ...labels];
+  const taken =
+    [...picture.names, ...shapes, ...picture.tags, ...picture.values.flat(), ...labels];
   const widths = replaced.map(({ text }) => text.getBBox().width);
   // A value without a colour may be much narrower than its place.
   const sizes = replaced.map(({ label, value }) =>
@@ -90,8 +96,8 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
   replaced.forEach(({ text, row, value }, nth) => {
     const [width, { x, y, ...size }] = [widths[nth], sizes[nth]];
     const place = [
-      { x: x - (size.width + width) / 2 - 8, y, width, height },
-      { x: x + (size.width + width) / 2 + 8, y, width, height },
+      { x: x - (size.width + width) / 2 - 11, y, width, height },
+      { x: x + (size.width + width) / 2 + 11, y, width, height },
       { x, y: y - (size.height + height) / 2 - 3, width, height },
     ].find((box) =>
       isInside(row, box) && !taken.some((it) => it !== value && overlaps(it, box, -1)));

@@ -38,9 +38,9 @@ const ASIDE = [[0, 0], [0, -0.5], [0, 0.5], [-0.5, 0], [0.5, 0]];
 /** The gap between a label and the line beside it, in units. */
 const LABEL_GAP = 9;
 /** The most that a label on a line hides of it without any cost, and the cost of hiding all. */
-const [HIDDEN_FREE, HIDES] = [0.27, 14];
+const [HIDDEN_FREE, HIDES] = [0.2, 18];
 /** The size at which a label or two stand out, if they have room. */
-const LARGE = 1.17;
+const LARGE = 1.12;
 /** The sizes of messages. A smaller one is used if more of them then have room. */
 const SCALES = [1, 0.85, 0.7];
 /** The width and height of a message with a single letter, as a fraction of the font size. */
@@ -112,13 +112,14 @@ function longest(all) {
 
 /**
  * What it costs that a label hides a part of its own line, its arrowhead, or the way back.
- * @type {(box: Box, own: Point[], opposite: Point[], isOnLine: boolean) => number}
+ * @type {(box: Box, own: Point[], opposite: Point[], isOnLine: boolean, isArc: boolean) => number}
  */
-function costOfHiding(box, own, opposite, isOnLine) {
+function costOfHiding(box, own, opposite, isOnLine, isArc) {
   /** @type {(point: Point, air?: number) => boolean} */
   const covers = ([x, y], air = 3) => overlaps(box, { x, y, width: 0, height: 0 }, air);
   const [part, ofOpposite] = [own, opposite].map((it) => it.filter((at) => covers(at)).length);
-  const hidden = Math.max(0, part / STEPS - (isOnLine ? HIDDEN_FREE : 0)) + ofOpposite / STEPS;
+  const hidden = Math.max(0, part / STEPS - (isOnLine && !isArc ? HIDDEN_FREE : 0)) +
+    ofOpposite / STEPS;
   return HIDES * hidden + (covers(own[STEPS], isOnLine ? 2.5 * LABEL_GAP : LABEL_GAP) ? 2 : 0);
 }
 
@@ -144,6 +145,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
     // The copies of a broadcast share their label, which may lie on any of their lines.
     between !== back && !(isBare && between.startsWith(`${sender},`)));
   const [[x1, y1], [x2, y2]] = [points[0], points[STEPS]];
+  const isArc = Math.abs(x2 - x1) < picture.letter;
   const opposite = lines.filter(({ between }) => isLabel && between === back)
     .flatMap(({ corners }) => points.map((_, nth) => along(corners, nth / STEPS)));
 
@@ -163,7 +165,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
 
       const part = nth / STEPS;
       const cost = 2 * Math.abs(part - best) + 3 * (Math.abs(right) + Math.abs(down)) + near +
-        (isLabel ? costOfHiding(box, points, opposite, !right && !down) : 0);
+        (isLabel ? costOfHiding(box, points, opposite, !right && !down, isArc) : 0);
       const ahead = (box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1);
       spots.push({ part, aside, box, ahead, cost });
     }

@@ -8,6 +8,7 @@
  *
  * @typedef {{ members: Actor[], label: string, fill: string | undefined }} Outline
  */
+import { findAll } from "../../make.js";
 import { fill as fillIn, word } from "../../words.js";
 import { isUnobstructed, overlaps } from "./connections.js";
 import { partWay } from "./curves.js";
@@ -169,6 +170,11 @@ export function outlinesOf([bands, labels], scene, figures) {
     const result = { ...picture, names: [...picture.names] };
     bands.replaceChildren();
     labels.replaceChildren();
+    // An outline on top of a panel would be two things that say the same.
+    const enclosed = outlines.flatMap(({ members }) => members.map(({ id }) => `${id}`));
+    for (const lift of findAll(".lifts > *", bands.parentElement)) {
+      lift.classList.toggle("outlined", enclosed.includes(lift.dataset.id));
+    }
     const joints = outlines.flatMap(({ members }) => jointsOf(members, picture));
     /** @type {(text: string, members: Actor[], role?: string, fill?: string) => void} */
     const addLabel = (text, members, role = "", fill = undefined) => {

@@ -339,7 +339,12 @@ class DiagramPainter {
     group.append(way);
 
     if (end) group.append(end.lost ? drawCross(stop) : drawArrowhead(start, stop));
-    else this.ways.push({ envelope, path: way, words: label, points: [start, middle, stop] });
+    else {
+      this.ways.push({ envelope, path: way, words: label, points: [start, middle, stop] });
+      const ahead = shape("g", { class: "to-come" });
+      ahead.append(shape("path", { d: segmentPathData(start, stop) }), drawArrowhead(start, stop));
+      group.prepend(ahead);
+    }
     return [group];
   }
 

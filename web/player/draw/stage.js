@@ -162,6 +162,7 @@ export class Stage {
     const recent = past.slice(past.findLastIndex((event) => event.at <= since) + 1);
 
     const written = this.#drawActors(run, moment, recent, now, knower, turn, beat);
+    this.#svg.classList.toggle("resting", !moves);
     this.#svg.dataset.time = `${Math.floor(now)}`;
 
     // All changes are made above this line, because measuring after each change would force a new
@@ -180,7 +181,10 @@ export class Stage {
     this.#drawTimers?.(run, moment, now, knower);
     const outlined = this.#drawOutlines?.(moment.world, picture, knower) ?? picture;
     const withSign = this.#drawJoint?.(this.#blame, outlined) ?? outlined;
-    const withReason = this.#drawReason?.(this.reason, withSign) ?? withSign;
+    // An author's own words take the place of a comparison, unless the rule is beside the picture.
+    const isExplained = !!beat && !this.subject && !!this.#calloutsOf(beat)?.length;
+    const reason = isExplained ? undefined : this.reason;
+    const withReason = this.#drawReason?.(reason, withSign) ?? withSign;
     const wall = this.#drawWall?.(knower ? undefined : moment.world, picture);
     const [group, before] = [picture.diagram, first?.before];
     const differing = this.#blame?.differ ? this.#blame.who : [];
@@ -188,7 +192,9 @@ export class Stage {
 
     // No actor knows that a message was lost.
     const seen = knower ? seenBy(moment, knower) : moment;
-    const ended = knower ? [] : recent.filter((it) => this.#staysVisible(it, recent, now));
+    // While a story waits, time passes for the reader.
+    const later = beat && !moves && this.#arrivals.length ? Infinity : now;
+    const ended = knower ? [] : recent.filter((it) => this.#staysVisible(it, recent, later));
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
@@ -209,12 +215,17 @@ export class Stage {
    *   => Callout[] | undefined}
    */
   #calloutsAt({ events }, { past }, now, moves, beat) {
-    const { callouts, stories } = this.#scene;
-    if (!beat) return past.length ? undefined : callouts?.[0];
-    const nth = stories[0]?.[2].indexOf(beat) ?? -1;
+    if (!beat) return past.length ? undefined : this.#scene.callouts?.[0];
     const isOver = (events[past.length]?.at ?? Infinity) > beat[0];
     const isCalm = !moves || now - (past.at(-1)?.at ?? -Infinity) >= FRESH_MS;
-    return nth >= 0 && isOver && isCalm ? callouts?.[nth + 1] : undefined;
+    return isOver && isCalm ? this.#calloutsOf(beat) : undefined;
+  }
+
+  /** Only the author's story has callouts, and no run that a search has found. @param {Beat} beat */
+  #calloutsOf(beat) {
+    const { callouts, stories } = this.#scene;
+    const nth = stories[0]?.[2].indexOf(beat) ?? -1;
+    return nth < 0 ? undefined : callouts?.[nth + 1];
   }
 
   /**
@@ -300,7 +311,8 @@ export class Stage {
       .every((it) => !it || !this.#figures[it.id].element.matches(".offstage"));
     const own = beat && this.subject ? arrivalsOf(this.subject, recent).filter(isSeen) : [];
     this.#arrivals = own.length ? own : lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
-    emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me);
+    const calledOut = (beat && this.#calloutsOf(beat))?.flatMap(([ids]) => ids) ?? [];
+    emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me, calledOut);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>

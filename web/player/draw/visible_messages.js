@@ -19,6 +19,9 @@ export const MESSAGES_MAX = 150;
 /** The part of its way at which a message has its label if it is to be near its receiver. */
 const NEAR_RECEIVER = 0.68;
 
+/** The most arrows between several senders and several receivers that can be followed. */
+const TANGLE = 4;
+
 /** Matches if the reader prefers reduced motion. */
 export const still = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -74,7 +77,12 @@ export function lastWave(recent, weigh, leastWeight) {
   const [request, reply, more] = new Set(arrivals.map(({ envelope }) => envelope));
   const isExchange = request && reply && !more && request.from.role !== request.to.role &&
     request.from === reply.to && request.to === reply.from;
-  return isExchange && wave.length ? arrivals : wave;
+  if (isExchange && wave.length) return arrivals;
+  // If everybody tells everybody, one receiver stands for the others.
+  const [senders, receivers] = /** @type {const} */ (["from", "to"])
+    .map((end) => new Set(wave.map(({ envelope }) => envelope?.[end])).size);
+  const isTangle = wave.length > TANGLE && senders > 1 && receivers > 1;
+  return isTangle ? wave.filter(({ me }) => me === wave.at(-1)?.me) : wave;
 }
 
 /**
@@ -134,11 +142,12 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
 
   // Of the messages that have ended on one line, only the last stays.
   const lines = new Set();
-  for (const { envelope, lost, at } of ended.toReversed()) {
+  for (const { envelope, lost, at, what } of ended.toReversed()) {
     const line = `${envelope?.from.id} ${envelope?.to.id}`;
     if (!envelope || lines.has(line) || seen.some((it) => it.envelope === envelope)) continue;
     lines.add(line);
-    if (lost) see(envelope, "lost", still.matches ? 0.5 : gone(envelope, at, travelMs));
+    const isHalfway = what === "drop" && still.matches;
+    if (lost) see(envelope, "lost", isHalfway ? 0.5 : Math.max(0.5, gone(envelope, at, travelMs)));
     else see(envelope, "arrived", isBetweenNeighbours(envelope) ? 0.5 : NEAR_RECEIVER);
   }
 
@@ -150,19 +159,26 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
 }
 
 /**
- * Lets the messages stand out that have arrived by the end of a sentence. Losses need no label
- * beside them. Replies belong to the next sentence, and are not drawn yet where they would be in
- * the way: among several messages, and after one between peers, whose arcs they would cross.
+ * Lets the messages stand out that have arrived by the end of a sentence. Losses, and a crowd
+ * in flight, need no labels beside them. Replies belong to the next sentence, and are not drawn yet where they would be in
+ * the way: among several messages, and after one between peers, whose arcs they would cross. Nor
+ * are other kinds of messages between those.
  * @type {(scene: Scene, seen: Seen[]) => Seen[]}
  */
 export function quieten({ refusals }, seen) {
   const arrived = seen.filter(({ state }) => state === "arrived").map((it) => it.envelope);
-  for (const one of seen) one.isRepeated ||= one.state === "lost" && arrived.length > 0;
+  for (const one of arrived.length ? seen : []) {
+    const isAside = one.state === "moves" && seen.length > 3;
+    one.isRepeated ||= one.state === "lost" || (isAside && !refusals?.includes(one.envelope.name));
+  }
 
-  /** @type {(reply: Envelope, request: Envelope) => boolean} */
-  const isInTheWay = ({ from, to, left }, request) =>
-    request.to === from && request.arrives <= left &&
-    (request.from.role === from.role || (request.from.role === to.role && seen.length > 2));
+  /** @type {(other: Envelope, request: Envelope) => boolean} */
+  const isInTheWay = ({ from, to, left, name }, request) => {
+    const isReply = request.to === from && request.arrives <= left;
+    const areAllPeers = [to, request.from, request.to].every(({ role }) => role === from.role);
+    return areAllPeers ? isReply || name !== request.name
+      : isReply && (request.from.role === from.role || (request.from.role === to.role && seen.length > 2));
+  };
   return seen.filter(({ envelope, state }) => state !== "moves" ||
     refusals?.includes(envelope.name) || !arrived.some((it) => isInTheWay(envelope, it)));
 }

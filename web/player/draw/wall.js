@@ -135,6 +135,6 @@ export function wallOf(layer, actors) {
     const points = pieces.map(([start]) => start);
     const [first, last] = [points[0], points[points.length - 1]];
     if (distanceTo(boxes, last) > distanceTo(boxes, first)) points.reverse();
-    return (drawn.wall = { side, label: drawLabel(layer, points, picture) });
+    return (drawn.wall = { side, label: drawLabel(layer, points, { ...picture, names }) });
   };
 }

@@ -54,7 +54,7 @@ impl FontMetrics {
 
     /// Returns the font size of tags and of replaced values, which is the smallest.
     pub fn tag_font_size(self) -> i32 {
-        (self.value_size.min(LABEL_SIZE_MIN)).max(self.value_size * 3 / 4)
+        (self.value_size.min(LABEL_SIZE_MIN)).max(self.value_size * 4 / 5)
     }
 
     /// Returns the height of the row with names and headers, and of the gap below it.
@@ -62,11 +62,11 @@ impl FontMetrics {
         self.name_font_size() * 150 / 100
     }
 
-    /// Returns the font size of register names and messages: four fifths of that of values, but at
+    /// Returns the font size of register names and messages: seven eighths of that of values, but at
     /// least `LABEL_SIZE_MIN`, unless values are smaller still.
     #[inline]
     pub fn label_font_size(self) -> i32 {
-        (self.value_size * 4 / 5).max(self.value_size.min(LABEL_SIZE_MIN))
+        (self.value_size * 7 / 8).max(self.value_size.min(LABEL_SIZE_MIN))
     }
 
     /// Converts a length in percent of the label font size to units.

@@ -7,6 +7,7 @@ use crate::draw::figure;
 use crate::draw::geometry::{Rect, Size, point};
 use crate::draw::look::RoleLooks;
 use crate::draw::message_placement::PlacementArea;
+use crate::draw::state_tag;
 use crate::draw::value_size::value_width_percent;
 use crate::frame::key_frames::ReplacedValue;
 use crate::measure;
@@ -18,7 +19,17 @@ use svg::node::element::{Group, Rectangle, Text};
 pub(super) fn draw_panels(arrangement: &Arrangement) -> Option<Group> {
     let panels = &arrangement.shapes.as_ref()?.panels;
     let radius = arrangement.font.percent_of_value_size(62);
-    let rects = (panels.iter()).map(|it| figure::draw_rounded_rect("ground", *it, radius));
+    let rects = panels.iter().map(|panel| {
+        let has_diagram = arrangement
+            .diagram_area
+            .is_some_and(|it| panel.contains(it));
+        let class = if has_diagram {
+            "ground of-diagram"
+        } else {
+            "ground"
+        };
+        figure::draw_rounded_rect(class, *panel, radius)
+    });
     (!panels.is_empty()).then(|| rects.fold(Group::new(), Group::add))
 }
 
@@ -37,7 +48,11 @@ pub(super) fn draw_highlight(
     arrangement: &Arrangement,
     actor: Actor,
 ) -> Group {
-    if scene.options.hidden_roles.contains(&actor.role) {
+    // If all rows of a lane were lifted, none would stand out.
+    let mut lane = scene.cast.actors_of_role(actor.role);
+    let is_whole_lane =
+        scene.cast.roles[actor.role].1 > 1 && lane.all(|it| scene.highlighted.contains(&it));
+    if is_whole_lane || scene.options.hidden_roles.contains(&actor.role) {
         return Group::new();
     }
     if let Some(lift) = draw_lift(arrangement, actor) {
@@ -69,6 +84,10 @@ pub(super) fn draw_replaced_values(
         );
         let shape = Size::square(card.radius * 2);
         taken.push(Rect::from_centre(arrangement.shape_centre(actor), shape));
+        let tag_width = state_tag::reserved_width_percent(scene, actor.role);
+        let tag = state_tag::tag_rect(tag_width, card.radius, font).size();
+        let tag_centre = centre.plus(state_tag::tag_position(card, font));
+        taken.extend((tag_width > 0).then(|| Rect::from_centre(tag_centre, tag)));
         for (slot, (index, register)) in card.slots.iter().zip(scene.visible_registers(actor)) {
             taken.extend(slot.name.map(|start| {
                 let height = font.label_font_size();

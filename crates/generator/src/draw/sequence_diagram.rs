@@ -45,7 +45,7 @@ const MARGIN: i32 = 9;
 /// The highest cost of a font that is still easy to read (see [`Viewport::fonts`]).
 const FONT_COST_MAX: i32 = 100;
 /// The largest distance between two lifelines.
-const PITCH_MAX: i32 = 180;
+const PITCH_MAX: i32 = 220;
 
 /// A part of the diagram, and the interval in which it is visible, in milliseconds.
 pub struct TimedShape {

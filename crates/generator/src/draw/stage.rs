@@ -51,9 +51,7 @@ const FALLBACK_THUMBNAIL_WIDTH: i32 = 320;
 pub(super) const FALLBACK_WIDTH: &str = "80vmin";
 
 /// The most routes that are shown while no message is.
-const IDLE_ROUTES_MAX: usize = 10;
-/// The same for arcs between peers, which run closer together.
-const IDLE_ARCS_MAX: usize = 6;
+const IDLE_ROUTES_MAX: usize = 6;
 
 /// The picture of a slide.
 #[derive(Debug)]
@@ -636,7 +634,10 @@ pub(super) fn draw_cluster_box_and_connections(
             continue;
         }
         let is_cut = scene.blocked_connections.contains(&(*from, *to));
-        let class = if !is_drawn && idle.contains(&(*from, *to)) {
+        let is_idle = !is_drawn && idle.contains(&(*from, *to));
+        let class = if is_idle && from.role == to.role && corners.len() > 2 {
+            "route idle arc"
+        } else if is_idle {
             "route idle"
         } else if !is_drawn {
             "route"
@@ -689,18 +690,12 @@ fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor,
     // Those that pass a lane would cross the others.
     ends.retain(|(a, b)| !has_lanes || b.role == a.role + 1);
 
-    let has_arcs = !has_lanes
-        && arrangement
-            .connections
-            .iter()
-            .any(|it| it.corners.len() > 2);
     let has_own_layout = scene.diagram.as_ref().is_some_and(|it| {
         scene.options.is_exercise || matches!(*it.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
     });
     // On a phone, the values of peers are inside their circle.
     let crosses_values = !has_lanes && arrangement.is_tall && ends.len() > 1;
-    let has_tangled_arcs = has_arcs && (ends.len() > IDLE_ARCS_MAX || arrangement.is_tall);
-    if has_tangled_arcs || crosses_values || has_own_layout || ends.len() > IDLE_ROUTES_MAX {
+    if crosses_values || has_own_layout || ends.len() > IDLE_ROUTES_MAX {
         ends.clear();
     }
     ends

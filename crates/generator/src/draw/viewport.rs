@@ -64,6 +64,7 @@ pub const WIDE: Viewport = Viewport {
     ],
     heights: &[(100, 0)],
     fonts: &[
+        (34, 13),
         (30, 25),
         (26, 38),
         (22, 53),

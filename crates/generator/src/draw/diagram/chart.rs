@@ -65,14 +65,6 @@ pub fn arrange(scene: &Scene, chart: &Chart, viewport: Viewport) -> Arrangement 
     if let Some((area, shapes)) =
         (arrangement.diagram_area.as_mut()).zip(arrangement.shapes.as_mut())
     {
-        // Beside a lane, it is as high as that.
-        let lowest = measure(arrangement.font).min.height;
-        if let [lane] = shapes.panels[..]
-            && lane.height >= lowest
-            && !arrangement.is_tall
-        {
-            (area.y, area.height) = (lane.y, lane.height);
-        }
         shapes.panels.push(*area);
         shapes.used_areas.push(*area);
         (area.width, area.height) = (area.width - padding, area.height - padding);

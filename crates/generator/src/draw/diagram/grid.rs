@@ -380,7 +380,8 @@ impl Layout {
         // If there is room, a note fits after the last cell, or else in its place.
         let pitches =
             [n_cells, n_cells - 1].map(|it| (room - contents.note_width(font)) / to_i32(it));
-        let with_note = pitches.into_iter().find(|it| *it >= narrow);
+        let find = |least: i32| pitches.into_iter().find(|it| *it >= least);
+        let with_note = find(narrow * 4 / 3).or(find(narrow));
         let cell_pitch = (room / to_i32(n_cells)).min(with_note.unwrap_or(wide).min(wide));
 
         // Rounding must not make the bounds smaller than what they contain.
@@ -460,7 +461,15 @@ impl Painter<'_> {
         let left = layout.cells_left.min(layout.bounds.right() - width);
 
         let title_end = point(layout.cell_x(0) - self.em(INDEX_ROOM), index_y);
-        let title = text_at(&self.grid.title, title_end).set("text-anchor", "end");
+        // Before the first index alone, it would look like a header that is off centre.
+        let header = format!("{} #{}", self.grid.title, layout.n_cells);
+        let is_repeated = measure::regular_text_width(&header, font.label_font_size())
+            <= layout.cell_pitch - self.em(3 * GAP);
+        let (title, prefix) = match is_repeated {
+            true => ("", format!("{} #", self.grid.title)),
+            false => (self.grid.title.as_str(), "#".to_string()),
+        };
+        let title = text_at(title, title_end).set("text-anchor", "end");
         let mut legend = Group::new()
             .set("class", "legend")
             .set("text-anchor", "start");
@@ -486,6 +495,7 @@ impl Painter<'_> {
 
         let mut head = Group::new()
             .set("class", "grid-head")
+            .set("data-prefix", prefix.as_str())
             .set("aria-hidden", "true")
             .set("fill", self.theme_colour("muted"))
             .set("font-size", font.label_font_size())
@@ -501,7 +511,7 @@ impl Painter<'_> {
             let index = match self.is_overflow_sign(position) {
                 true => "…".to_string(),
                 // A bare number would look like an entry, or like a part of the title.
-                false => format!("#{}", self.first_index + position),
+                false => format!("{prefix}{}", self.first_index + position),
             };
             let text = text_at(&index, point(layout.cell_x(position), index_y));
             head = head.add(text.set("class", "index"));

@@ -21,7 +21,7 @@ pub struct Contents {
     /// The visible registers.
     pub values: Vec<ValueSize>,
     /// The index in `values` of the one that needs no label in front of it: it is a word that fills
-    /// the shape, among few values, and the label would be repeated.
+    /// the shape, it is the only value, and the label would be repeated.
     unlabelled: Option<usize>,
     /// Whether all actors have the same registers, so that headers can label them.
     pub is_uniform: bool,
@@ -94,7 +94,7 @@ impl Contents {
 
         let longest = labels.iter().max_by_key(|it| it.len());
         let source = (scene.palette.sources.get(&role))
-            .filter(|it| !it.is_by_equality && labels.len() > 1 && values.len() <= 2);
+            .filter(|it| !it.is_by_equality && labels.len() > 1 && values.len() == 1);
         let first = scene.cast.actors_of_role(role).next();
         let mut visible = first.into_iter().flat_map(|it| scene.visible_registers(it));
         Contents {
@@ -178,7 +178,7 @@ impl FigureBuilder<'_> {
                 (shape.union(Rect { x, y: 0, ..tag }), Some(point(x, 0)))
             }
             // Below a shape in a circle, a tag would be in the way of messages. It heads the list.
-            Placement::ListBeside(side) if self.contents.values.len() <= 2 => {
+            Placement::ListBeside(side) if (1..=2).contains(&self.contents.values.len()) => {
                 let list = self.font.percent_of_value_size(ROW_PITCH)
                     * count_to_i32(self.contents.values.len());
                 let x = side * (extent + self.font.percent_of_value_size(30) + tag.width / 2);

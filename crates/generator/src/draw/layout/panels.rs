@@ -42,7 +42,6 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         let (problem, role) = (attempt.problem, &roles[lane]);
         let has_values =
             !role.contents.values.is_empty() || problem.continued_role() == Some(role.index);
-        // Panels would be in the way of outlines.
         let is_outlined = role.contents.is_outlined;
         let rows = match edges_of(lane).zip(heights).filter(|_| has_values) {
             Some(((left, right), (top, bottom))) => {
@@ -50,11 +49,12 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
                 let area = Rect::from_corners(point(left, top), point(right, bottom));
                 widen_rows(attempt, lane, area, rows)
             }
+            // In a circle, panels would be in the way of outlines.
             None if is_outlined && blocks[lane].formation == Formation::Circle => Vec::new(),
             None => rows.clone(),
         };
         // The bands of a phone have no room for them.
-        let is_bare = !has_values || is_outlined || role.is_hidden || problem.is_tall;
+        let is_bare = !has_values || role.is_hidden || problem.is_tall;
         let quiet = if is_bare { Vec::new() } else { rows.clone() };
         Panels { quiet, rows }
     };
@@ -81,7 +81,11 @@ fn widen_rows(attempt: Attempt<'_>, lane: usize, area: Rect, rows: &[Rect]) -> V
                 height: row.height + 2 * LANE_INSET,
                 ..area
             },
-            false => area,
+            // Those of single actors end level.
+            false => Rect::from_corners(
+                point(area.left(), row.top() - LANE_INSET),
+                point(area.right(), area.bottom()),
+            ),
         });
         return own.collect();
     };
@@ -133,7 +137,7 @@ fn row_rects(attempt: Attempt<'_>, block: &Block) -> Vec<Rect> {
         let mut rect = actor.symmetric_body();
         (rect.width, rect.height) = (rect.width + 2 * padding, rect.height + attempt.radius / 3);
         match block.formation {
-            Formation::Column => rect.height = rect.height.min(pitch.y - 4),
+            Formation::Column => rect.height = rect.height.min(pitch.y - 2 * LANE_INSET),
             // A pair stands at the margins, and has room to spare.
             Formation::Row if block.actors.len() == 2 && !attempt.problem.is_tall => {
                 let room = attempt.frame.right() + LANE_INSET - block.actors[1].anchor.x;

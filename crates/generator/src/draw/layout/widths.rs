@@ -21,7 +21,7 @@ const GAPS_MAX: [i32; 2] = [54, 16];
 const GAP_MIN: i32 = 80;
 /// The narrowest gap in which routes can be followed, in the same unit: between single actors, if
 /// they fan out, and if they cross.
-const BUSY_GAPS: [i32; 3] = [0, 850, 1000];
+const BUSY_GAPS: [i32; 3] = [0, 800, 900];
 
 /// A lane, a gap or a diagram, as far as its width is concerned.
 #[derive(Clone, Copy)]

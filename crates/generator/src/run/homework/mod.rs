@@ -24,10 +24,10 @@ use crate::table::toml_reader::Spanned;
 
 /// The keys that let readers change the task, give its answer away, or belong to certain actors
 /// in a way that cannot be renumbered.
-const CONFLICTING_KEYS: [SceneKey; 9] = {
+const CONFLICTING_KEYS: [SceneKey; 10] = {
     use SceneKey::*;
     [
-        Switches, Numbers, Seeds, Never, Endings, Reveal, Buttons, Says, Lit,
+        Switches, Numbers, Seeds, Never, Endings, Reveal, Buttons, Says, Callouts, Lit,
     ]
 };
 
