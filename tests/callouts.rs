@@ -1,4 +1,4 @@
-//! Tests callouts in still pictures, and their errors. `browser/callouts.rs` tests them in the player.
+//! Tests callouts in still pictures, and their errors. `browser/callouts.rs` tests the player's.
 
 use crate::colours::make_deck;
 use crate::deck::{build_or_panic, page_html, try_build};
@@ -7,7 +7,8 @@ use crate::emphasis::COMMITTEE;
 /// Returns a scene with more keys, whose sentence has these callouts.
 fn committee(keys: &str, callouts: &str) -> String {
     format!(
-        "[scene.a]\nprotocol = \"p\"\ncast = {{ chair = 1, member = 3 }}\ndrive = \"auto\"\n{keys}\n\
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ chair = 1, member = 3 }}\n\
+         drive = \"auto\"\n{keys}\n\
          story = [{{ say = \"Two agree.\", do = \"chair 1\", until = \"rest\", \
          callouts = {{ {callouts} }} }}]\n"
     )

@@ -29,9 +29,9 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let name = "it.getAttribute('aria-label')";
     for (beat, expected) in [
-        (1, "replica 1: 50 + 10"),
-        (2, "replica 1, replica 2, replica 3: ✓ all the same"),
-        (0, "replica 1, replica 2, replica 3: three copies"),
+        (1, "client 1: one request to all"),
+        (2, "replica 1: ✓ all three agree"),
+        (0, "replica 1: one of three copies"),
     ] {
         open_at_beat(browser, browser.shipped_deck_dir(), 3, beat).await;
         let names = map_elements(browser, CALLOUTS, name).await;

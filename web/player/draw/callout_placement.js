@@ -1,14 +1,11 @@
 /**
  * Finds the place for a callout: close to what it points at, and covering nothing.
  *
+ * @import { Room } from "./callout_room.js"
  * @import { Box, Point } from "./connections.js"
  *
- * @typedef {object} Room
- * @property {Box} frame
- * @property {Box} inner the part of it that is between the margins
- * @property {Box[]} headings texts that it would seem to continue, so that it keeps further away
- * @property {Box[]} taken what a callout must not cover, and its pointer should not cross
- * @property {Box[]} avoided what it should not cover: points on faint lines, and on edges of panels
+ * @typedef {{ width: number, height: number }} Size
+ * @typedef {{ box: Box, cost: number }} Place
  */
 import { overlaps } from "./connections.js";
 
@@ -54,49 +51,67 @@ const gapBetween = (a, b) => Math.hypot(
 /** The boxes that a line crosses. @type {(line: Point[], boxes: Box[]) => Box[]} */
 function listCrossed([[x1, y1], [x2, y2]], boxes) {
   const steps = Math.ceil(Math.hypot(x2 - x1, y2 - y1) / 6);
-  const points = Array.from({ length: steps }, (_, nth) =>
-    ({ x: x1 + ((x2 - x1) * nth) / steps, y: y1 + ((y2 - y1) * nth) / steps, width: 4, height: 4 }));
+  const points = Array.from({ length: steps }, (_, nth) => nth / steps)
+    .map((part) => ({ x: x1 + (x2 - x1) * part, y: y1 + (y2 - y1) * part, width: 4, height: 4 }));
   return boxes.filter((box) => points.some((it) => overlaps(it, box, 0)));
 }
 
 /**
- * The cheapest place for a plate of some size, if there is any. Costs are in letters.
- * @type {(size: { width: number, height: number }, targets: Box[], room: Room, letter: number)
- *   => { box: Box, cost: number } | undefined}
+ * The places in a frame that are in reach of the targets, the nearest first.
+ * @type {(size: Size, targets: Box[], frame: Box, letter: number) => Place[]}
  */
-export function findPlace(size, targets, { frame, inner, taken, avoided, headings }, letter) {
-  const [x, y] = /** @type {const} */ (["x", "y"])
-    .map((axis) => targets.reduce((sum, it) => sum + it[axis], 0) / targets.length);
+function listPlaces(size, targets, frame, letter) {
   const step = STEP * letter;
-  const [roomX, roomY] = [frame.width - size.width, frame.height - size.height];
+  const axes = /** @type {const} */ ([["x", "width"], ["y", "height"]]);
+  const [x, y] = axes.map(([at]) => targets.reduce((sum, it) => sum + it[at], 0) / targets.length);
+  const [xs, ys] = axes.map(([at, length], nth) => {
+    const [middle, leeway] = [[x, y][nth], (frame[length] - size[length]) / 2];
+    const [first, last] = [-leeway, leeway].map((it) => (frame[at] + it - middle) / step);
+    const count = Math.floor(last) - Math.ceil(first) + 1;
+    return Array.from({ length: count }, (_, index) => middle + (Math.ceil(first) + index) * step);
+  });
 
   const places = [];
-  /** @type {(middle: number, first: number) => number} */
-  const alignedWith = (middle, first) => middle + step * Math.ceil((first - middle) / step);
-  for (let left = alignedWith(x, frame.x - roomX / 2); left <= frame.x + roomX / 2; left += step) {
-    for (let top = alignedWith(y, frame.y - roomY / 2); top <= frame.y + roomY / 2; top += step) {
-      const box = { ...size, x: left, y: top };
-      const gaps = targets.map((it) => gapBetween(box, it) / letter);
-      const [least, most] = [Math.min(...gaps), Math.max(...gaps)];
+  for (const left of xs) {
+    for (const top of ys) {
+      const box = { x: left, y: top, width: size.width, height: size.height };
+      let [least, most] = [Infinity, 0];
+      for (const target of targets) {
+        const gap = gapBetween(box, target) / letter;
+        [least, most] = [Math.min(least, gap), Math.max(most, gap)];
+      }
       // It looks placed on purpose if it lines up with its target.
       const skew = Math.min(Math.abs(left - x) / 2, Math.abs(top - y)) / letter;
       if (least >= POINTER_MIN && least <= POINTER_MAX) places.push({ box, cost: most + skew });
     }
   }
+  return places.sort((a, b) => a.cost - b.cost);
+}
 
+/**
+ * The cheapest place for a plate of some size, if there is any. Costs are in letters.
+ * @type {(size: Size, targets: Box[], room: Room, letter: number) => Place | undefined}
+ */
+export function findPlace(size, targets, { frame, inner, taken, avoided, headings }, letter) {
   const others = taken.filter((box) => !targets.some((it) => overlaps(it, box, -4)));
+  /** The points on lines are small. @param {Box} box */
+  const isThing = ({ width }) => width > letter / 2;
+  const things = taken.filter(isThing);
+
   let best;
-  for (const { box, cost: least } of places.sort((a, b) => a.cost - b.cost)) {
+  for (const { box, cost: least } of listPlaces(size, targets, frame, letter)) {
     if (least >= (best?.cost ?? Infinity)) break;
     if (taken.some((it) => overlaps(it, box, AIR * letter))) continue;
     const crossed = targets.flatMap((it) => listCrossed(pointerOf(box, it, letter), others));
     // It may cross a line, but would strike out a text.
-    if (crossed.some((it) => it.width > letter / 2)) continue;
+    if (crossed.some(isThing)) continue;
+
+    /** @type {(boxes: Box[], air: number) => number} */
+    const countNear = (boxes, air) => boxes.filter((it) => overlaps(it, box, air)).length;
     const overhang = Math.max(0, Math.abs(box.x - inner.x) + (box.width - inner.width) / 2);
-    const nNear = taken.filter((it) => it.width > letter / 2 && overlaps(it, box, letter / 2)).length +
-      2 * headings.filter((it) => overlaps(it, box, 0.7 * letter)).length;
-    const cost = least + OVERHANGS * (overhang / letter) + CROWDS * nNear + CROSSES * Math.min(2, crossed.length) +
-      COVERS * avoided.filter((it) => overlaps(it, box, 3)).length;
+    const cost = least + (OVERHANGS * overhang) / letter + CROSSES * Math.min(2, crossed.length) +
+      CROWDS * (countNear(things, letter / 2) + 2 * countNear(headings, 0.7 * letter)) +
+      COVERS * countNear(avoided, 3);
     if (cost < (best?.cost ?? Infinity)) best = { box, cost };
   }
   return best;

@@ -117,7 +117,8 @@ function longest(all) {
 function costOfHiding(box, own, opposite, isOnLine, isArc) {
   /** @type {(point: Point, air?: number) => boolean} */
   const covers = ([x, y], air = 3) => overlaps(box, { x, y, width: 0, height: 0 }, air);
-  const [part, ofOpposite] = [own, opposite].map((it) => it.filter((at) => covers(at)).length);
+  const part = own.filter((it) => covers(it)).length;
+  const ofOpposite = opposite.filter((it) => covers(it, LABEL_GAP)).length;
   const hidden = Math.max(0, part / STEPS - (isOnLine && !isArc ? HIDDEN_FREE : 0)) +
     ofOpposite / STEPS;
   return HIDES * hidden + (covers(own[STEPS], isOnLine ? 2.5 * LABEL_GAP : LABEL_GAP) ? 2 : 0);

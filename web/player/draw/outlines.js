@@ -172,7 +172,7 @@ export function outlinesOf([bands, labels], scene, figures) {
     labels.replaceChildren();
     // An outline on top of a panel would be two things that say the same.
     const enclosed = outlines.flatMap(({ members }) => members.map(({ id }) => `${id}`));
-    for (const lift of findAll(".lifts > *", bands.parentElement)) {
+    for (const lift of findAll(".lifts > *", bands.parentElement ?? bands)) {
       lift.classList.toggle("outlined", enclosed.includes(lift.dataset.id));
     }
     const joints = outlines.flatMap(({ members }) => jointsOf(members, picture));

@@ -127,8 +127,9 @@ export class Pill {
   measure(letter) {
     const width = Math.ceil(this.#text.getBBox().width + letter);
     const height = Math.ceil(this.#lines.length * letter * 1.2 + letter / 2);
-    const [wide, high] = (this.#lines[0] ? [1.5, 1.5] : ENVELOPE).map((it) => Math.ceil(letter * it));
-    this.size = this.#isDot ? [wide, high] : [width, height];
+    const [wide, high] = this.#lines[0] ? [1.5, 1.5] : ENVELOPE;
+    const bare = /** @type {Size} */ ([Math.ceil(wide * letter), Math.ceil(high * letter)]);
+    this.size = this.#isDot ? bare : [width, height];
   }
 
   /**
@@ -149,7 +150,8 @@ export class Pill {
     const isEnvelope = this.#isDot && !this.#lines[0];
     const panel = { x: -width / 2, y: -height / 2, width, height, rx: row / (isEnvelope ? 6 : 2) };
     const [right, up] = [0.42 * width, -0.36 * height];
-    this.#flap.setAttribute("d", isEnvelope ? `M${-right} ${up}L0 ${height / 8}L${right} ${up}` : "");
+    const flap = `M${-right} ${up}L0 ${height / 8}L${right} ${up}`;
+    this.#flap.setAttribute("d", isEnvelope ? flap : "");
     for (const [name, value] of Object.entries(panel)) this.#panel.setAttribute(name, `${value}`);
   }
 }

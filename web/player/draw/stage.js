@@ -221,7 +221,7 @@ export class Stage {
     return isOver && isCalm ? this.#calloutsOf(beat) : undefined;
   }
 
-  /** Only the author's story has callouts, and no run that a search has found. @param {Beat} beat */
+  /** A run that a search has found has no callouts. @param {Beat} beat */
   #calloutsOf(beat) {
     const { callouts, stories } = this.#scene;
     const nth = stories[0]?.[2].indexOf(beat) ?? -1;

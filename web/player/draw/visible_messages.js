@@ -159,10 +159,10 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
 }
 
 /**
- * Lets the messages stand out that have arrived by the end of a sentence. Losses, and a crowd
- * in flight, need no labels beside them. Replies belong to the next sentence, and are not drawn yet where they would be in
- * the way: among several messages, and after one between peers, whose arcs they would cross. Nor
- * are other kinds of messages between those.
+ * Lets the messages stand out that have arrived by the end of a sentence. Losses, and a crowd in
+ * flight, need no labels beside them. Replies belong to the next sentence, and are not drawn yet
+ * where they would be in the way: among several messages, and between peers, whose arcs they would
+ * cross. Nor are other kinds of messages between those peers.
  * @type {(scene: Scene, seen: Seen[]) => Seen[]}
  */
 export function quieten({ refusals }, seen) {
@@ -176,8 +176,9 @@ export function quieten({ refusals }, seen) {
   const isInTheWay = ({ from, to, left, name }, request) => {
     const isReply = request.to === from && request.arrives <= left;
     const areAllPeers = [to, request.from, request.to].every(({ role }) => role === from.role);
-    return areAllPeers ? isReply || name !== request.name
-      : isReply && (request.from.role === from.role || (request.from.role === to.role && seen.length > 2));
+    if (areAllPeers) return isReply || name !== request.name;
+    return isReply &&
+      (request.from.role === from.role || (request.from.role === to.role && seen.length > 2));
   };
   return seen.filter(({ envelope, state }) => state !== "moves" ||
     refusals?.includes(envelope.name) || !arrived.some((it) => isInTheWay(envelope, it)));

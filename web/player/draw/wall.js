@@ -123,7 +123,8 @@ export function wallOf(layer, actors) {
       (picture.lines.get(`${a}, ${b}`) ?? picture.lines.get(`${b}, ${a}`))?.corners ?? []));
     // It runs between the rows of a grid, too.
     const grid = picture.diagram?.matches("[data-diagram=grid]") ? picture.names.at(-1) : undefined;
-    const end = grid ? [/** @type {Point} */ ([grid.x + grid.width / 2 - picture.letter, grid.y])] : [];
+    /** @type {Point[]} */
+    const end = grid ? [[grid.x + grid.width / 2 - picture.letter, grid.y]] : [];
     const names = picture.names.filter((it) => it !== grid);
     const { pieces, side } = wallBetween(some, others, [...routes, ...end], { ...picture, names });
     const d = pieces.map((piece) => `M${piece.map((it) => it.map((n) => n.toFixed(1))).join("L")}`);

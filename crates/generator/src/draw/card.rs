@@ -62,8 +62,8 @@ impl FontMetrics {
         self.name_font_size() * 150 / 100
     }
 
-    /// Returns the font size of register names and messages: seven eighths of that of values, but at
-    /// least `LABEL_SIZE_MIN`, unless values are smaller still.
+    /// Returns the font size of register names and messages: seven eighths of that of values, but
+    /// at least `LABEL_SIZE_MIN`, unless values are smaller still.
     #[inline]
     pub fn label_font_size(self) -> i32 {
         (self.value_size * 7 / 8).max(self.value_size.min(LABEL_SIZE_MIN))

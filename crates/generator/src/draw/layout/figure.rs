@@ -286,7 +286,7 @@ impl FigureBuilder<'_> {
                 point(side * (edge + em(30) + size.width / 2), y)
             }
             Placement::ListBelow(-1) => point(0, -self.extent() - size.height / 2),
-            _ => point(0, shape.bottom() + self.radius / 8 + size.height / 2),
+            _ => point(0, shape.bottom() + self.radius / 5 + size.height / 2),
         };
         let area = Rect::from_centre(centre, size);
 

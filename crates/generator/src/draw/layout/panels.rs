@@ -47,7 +47,7 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
             Some(((left, right), (top, bottom))) => {
                 let [left, right] = [left - LANE_INSET, right + LANE_INSET];
                 let area = Rect::from_corners(point(left, top), point(right, bottom));
-                widen_rows(attempt, lane, area, rows)
+                widen_rows(attempt, area, rows)
             }
             // In a circle, panels would be in the way of outlines.
             None if is_outlined && blocks[lane].formation == Formation::Circle => Vec::new(),
@@ -71,21 +71,13 @@ fn with_full_width(attempt: Attempt<'_>, rect: Rect) -> Rect {
 }
 
 /// Returns the rows of a lane that has this area. They reach across it.
-fn widen_rows(attempt: Attempt<'_>, lane: usize, area: Rect, rows: &[Rect]) -> Vec<Rect> {
+fn widen_rows(attempt: Attempt<'_>, area: Rect, rows: &[Rect]) -> Vec<Rect> {
     let problem = attempt.problem;
     let [first, second, ..] = rows[..] else {
-        // Beside columns, a single actor would be lost in a panel of their height.
-        let own = rows.iter().map(|row| match problem.stands_apart(lane) {
-            true => Rect {
-                y: row.y,
-                height: row.height + 2 * LANE_INSET,
-                ..area
-            },
-            // Those of single actors end level.
-            false => Rect::from_corners(
-                point(area.left(), row.top() - LANE_INSET),
-                point(area.right(), area.bottom()),
-            ),
+        let own = rows.iter().map(|row| Rect {
+            y: row.y,
+            height: row.height,
+            ..area
         });
         return own.collect();
     };
@@ -135,15 +127,17 @@ fn row_rects(attempt: Attempt<'_>, block: &Block) -> Vec<Rect> {
     let shapes = block.actors.iter().filter(|it| it.card.is_shape);
     let rects = shapes.map(|actor| {
         let mut rect = actor.symmetric_body();
+        // Above a list, messages come up to the shape, and their labels would lie across the edge.
+        if actor.card.has_list_below() && !attempt.problem.is_tall {
+            let first = actor.card.slots[0].value.y - actor.card.badge.y + actor.anchor.y;
+            let top = first - attempt.font.percent_of_value_size(92);
+            let bottom = rect.bottom() + attempt.font.percent_of_value_size(18);
+            let [left, right] = [rect.left() - padding, rect.right() + padding];
+            return Rect::from_corners(point(left, top), point(right, bottom));
+        }
         (rect.width, rect.height) = (rect.width + 2 * padding, rect.height + attempt.radius / 3);
         match block.formation {
             Formation::Column => rect.height = rect.height.min(pitch.y - 2 * LANE_INSET),
-            // A pair stands at the margins, and has room to spare.
-            Formation::Row if block.actors.len() == 2 && !attempt.problem.is_tall => {
-                let room = attempt.frame.right() + LANE_INSET - block.actors[1].anchor.x;
-                rect.width = rect.width.max((2 * room).min(pitch.x * 2 / 3));
-                rect.height = (rect.height + attempt.radius).min(attempt.frame.height);
-            }
             Formation::Row => rect.width = rect.width.min(pitch.x - 4),
             Formation::Circle => {}
         }

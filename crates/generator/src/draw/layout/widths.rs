@@ -12,7 +12,7 @@ use crate::draw::layout::spacing::Spacing;
 const LANE_WEIGHT: i32 = 8;
 const DIAGRAM_WEIGHT: i32 = 16;
 /// Those of the gap with the most routes, of others with routes, and of one with arcs.
-const GAP_WEIGHTS: [i32; 3] = [20, 3, 3];
+const GAP_WEIGHTS: [i32; 3] = [18, 9, 3];
 /// That of every gap in a still picture.
 const STILL_GAP_WEIGHT: i32 = 8;
 /// The widest gap between two lanes, and the widest at an edge, in percent of the width.

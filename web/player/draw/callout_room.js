@@ -1,0 +1,115 @@
+/**
+ * Measures the room that a picture has left for callouts, once everything else is drawn.
+ *
+ * @import { Box, Picture } from "./connections.js"
+ *
+ * @typedef {object} Room
+ * @property {Box} frame all the space that callouts may use
+ * @property {Box} inner the part of it that is between the margins
+ * @property {Box[]} taken what a callout must not cover, and its pointer should not cross
+ * @property {Box[]} headings texts that it would seem to continue, so that it keeps further away
+ * @property {Box[]} avoided what it should not cover: points on faint lines, and on edges of panels
+ */
+import { findAll } from "../../make.js";
+
+/** What a callout must not cover, apart from texts and messages. */
+const SOLID = [
+  ".shape, .dead .crashed, .value[data-fill] > .chip, .cells .filled, .dots, .bubble, .head",
+  ".plate, .reason rect, .blame circle, .history :is(circle, rect, .cross)",
+  ".entry:is(.final, .provisional) > rect, .column[data-fill], .was",
+  ".outline, .chart-area, .ring-place, .ring-pin",
+].join();
+const LINES = ".trail :is(.behind, .ahead), .history .sent, .to-come path, .wall path, .blame path";
+const FAINT_LINES = ".connection, .history .time, .lift.on:not(.outlined), .set .edge, .of-diagram";
+/** What stands below the picture, apart from the sentence. */
+const CONTROLS = ".guess, .buttons, .judged, .dare";
+/** The distance between the points of a line that are kept free, in units. */
+const SAMPLE_STEP = 12;
+/** How far a callout may reach out of the picture, in letters: to the sides, and downwards. */
+const [OVERHANG, DEPTH] = [1.6, 3];
+/** The distance that it keeps from the sentence, in letters. */
+const TEXT_GAP = 0.7;
+
+/** @param {Element} element */
+function isSeen(element) {
+  const { width, height } = element.getBoundingClientRect();
+  return width + height > 0 && getComputedStyle(element).visibility === "visible";
+}
+
+/** Measures what can be seen in a picture, in the units of one of its layers. */
+export class Ruler {
+  #svg;
+  #home;
+
+  /** @param {SVGGraphicsElement} layer */
+  constructor(layer) {
+    this.#svg = /** @type {Element} */ (layer.ownerSVGElement);
+    this.#home = /** @type {DOMMatrix} */ (layer.getScreenCTM()).inverse();
+  }
+
+  /** The elements of the picture that can be seen. @param {string} selector */
+  seen(selector) {
+    return findAll(selector, this.#svg).filter(isSeen);
+  }
+
+  /** @type {(element: Element | Range) => Box} */
+  boxOf = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    const centre = new DOMPoint(x + width / 2, y + height / 2).matrixTransform(this.#home);
+    // Part of the box of a text is empty space above and below its letters.
+    const [scale, used] = [this.#home.a, element instanceof SVGTextElement ? 0.75 : 1];
+    return { x: centre.x, y: centre.y, width: width * scale, height: height * scale * used };
+  };
+
+  /** @type {(line: SVGGeometryElement) => Box[]} */
+  pointsOn = (line) => {
+    const matrix = this.#home.multiply(/** @type {DOMMatrix} */ (line.getScreenCTM()));
+    return Array.from({ length: Math.ceil(line.getTotalLength() / SAMPLE_STEP) }, (_, nth) => {
+      const { x, y } = line.getPointAtLength(nth * SAMPLE_STEP).matrixTransform(matrix);
+      return { x, y, width: 4, height: 4 };
+    });
+  };
+
+  /**
+   * The room in a picture whose messages rest at `pills`.
+   * @type {(picture: Picture, pills: Box[]) => Room}
+   */
+  roomIn(picture, pills) {
+    const texts = this.seen("text").filter((it) => !it.closest("[data-message], .else"));
+    const things = [...texts, ...this.seen(SOLID)].map(this.boxOf);
+    // These make way for messages and lifted rows, but may not have faded yet.
+    const isBusy = this.#svg.matches(".begun") || this.seen(".trail").length > 0;
+    const routes = isBusy ? [] : this.seen(".route.idle");
+    const panels = this.seen(".lift.on, .set").length ? [] : this.seen(".ground");
+    return {
+      frame: this.#spaceAround(picture),
+      inner: picture.frame,
+      taken: [...things, ...pills, ...this.seen(LINES).flatMap(this.pointsOn)],
+      headings: this.seen(":is(.roles, .headers, .grid-head) text").map(this.boxOf),
+      avoided: [...this.seen(FAINT_LINES), ...routes, ...panels].flatMap(this.pointsOn),
+    };
+  }
+
+  /**
+   * The picture, with a part of the margins, and with what the sentence leaves free below it.
+   * @type {(picture: Picture) => Box}
+   */
+  #spaceAround({ frame, letter }) {
+    const [under] = findAll(".under");
+    // Otherwise it would hide the callout, or something else may be beside the picture.
+    if (!under || !getComputedStyle(under).getPropertyValue("--is-clear")) return frame;
+
+    const [status] = findAll("[role=status]", under);
+    const sentence = document.createRange();
+    sentence.selectNodeContents(status);
+    const boxes = [sentence, ...findAll(CONTROLS, under).filter(isSeen)].map(this.boxOf);
+    const tops = boxes.filter(({ height }) => height).map(({ y, height }) => y - height / 2);
+    // The cause of a violation stands above the sentence, where it cannot be measured.
+    const depth = status.dataset.cause ? 0 : DEPTH * letter;
+
+    const [top, end] = [frame.y - frame.height / 2, frame.y + frame.height / 2];
+    const free = Math.min(end + depth, ...tops.map((it) => it - TEXT_GAP * letter));
+    const [bottom, width] = [Math.max(end, free), frame.width + 2 * OVERHANG * letter];
+    return { x: frame.x, y: (top + bottom) / 2, width, height: bottom - top };
+  }
+}
