@@ -461,7 +461,7 @@ fn sample_setting(key: SceneKey) -> (&'static str, &'static str, Value) {
         Cast => table(json!([["client", 3], ["server", 1]])),
         Dead | Lit | Start | Demo => json!(["client 2"]),
         Registers => table(json!([["server 1", ["log empty"]]])),
-        Names | Says => table(json!([["client 1", "Hello"]])),
+        Names | Says | Callouts => table(json!([["client 1", "Hello"]])),
         Messages => json!(["client 1 > server 1: hello"]),
         Cluster => table(json!([["title", "Shop"], ["roles", ["server"]]])),
         Channels => json!(["client server"]),

@@ -19,7 +19,7 @@ const SOLID = [
   ".entry:is(.final, .provisional) > rect, .column[data-fill], .was",
   ".outline, .chart-area, .ring-place, .ring-pin",
 ].join();
-const LINES = ".trail :is(.behind, .ahead), .history .sent, .to-come path, .wall path, .blame path";
+const LINES = ":is(.trail, .coming, .to-come, .wall, .blame) path, .history .sent";
 const FAINT_LINES = ".connection, .history .time, .lift.on:not(.outlined), .set .edge, .of-diagram";
 /** What stands below the picture, apart from the sentence. */
 const CONTROLS = ".guess, .buttons, .judged, .dare";

@@ -333,7 +333,8 @@ class DiagramPainter {
     label.append(...this.#label(says, middle));
     words.push(label);
 
-    const group = shape("g", { class: colour });
+    const fill = fillOfLabel(this.#palette, says);
+    const group = shape("g", { class: colour, ...(fill && { "data-fill": fill }) });
     const way = shape("path", { class: end?.lost ? "sent lost" : "sent" });
     way.setAttribute("d", segmentPathData(start, end ? stop : middle));
     group.append(way);

@@ -76,6 +76,38 @@ pub(super) fn draw_messages(
     Group::new().add(trails).add(pills)
 }
 
+/// Draws dotted arrows for messages that are about to be sent. They have no labels if readers are
+/// asked what will happen.
+pub(super) fn draw_coming_messages(
+    scene: &Scene,
+    looks: &RoleLooks,
+    flights: &[Flight],
+    space: &PlacementArea<'_>,
+) -> Group {
+    let is_asked =
+        (scene.play.iter()).any(|it| !it.answers.is_empty() || it.controls.reveal.is_some());
+    let mut taken = Vec::new();
+    let labelled = flights.iter().zip(list_labels(scene, flights));
+    // Labels lie on top of the arrows that have none.
+    let arrows = labelled.rev().map(|(flight, label)| {
+        let line = space.course(flight.from, flight.to, 0);
+        let mut arrow = Group::new()
+            .set("class", "coming")
+            .add(Path::new().set("d", curve_path_data(&line)))
+            .add(draw_arrowhead(&line, space.arrangement));
+        let size = connection::measure_message_pill(&label, space.arrangement.font, 1);
+        let place = (!is_asked && !label.is_empty())
+            .then(|| find_free_label_rect(&line, size, space, &taken));
+        if let Some(place) = place.flatten() {
+            taken.push(place);
+            let text = Text::new(label).set("dy", ".35em");
+            arrow = arrow.add(text.set("x", place.x).set("y", place.y));
+        }
+        with_message_style(arrow, scene, looks, flight)
+    });
+    arrows.fold(Group::new(), Group::add)
+}
+
 /// Returns the text of each message. The copies of a broadcast share one, unless readers have to
 /// pick among them, and so do equal messages to one actor.
 fn list_labels(scene: &Scene, flights: &[Flight]) -> Vec<String> {

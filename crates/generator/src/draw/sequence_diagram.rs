@@ -12,6 +12,7 @@ use crate::draw::arrangement::{Arrangement, ShapeLayout};
 use crate::draw::card::{self, Card, FontMetrics};
 use crate::draw::geometry::{Point, Rect, Size, point};
 use crate::draw::look::RoleLooks;
+use crate::draw::shape_parts::with_fill;
 use crate::draw::viewport::Viewport;
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::{Fill, Palette};
@@ -702,6 +703,7 @@ impl DiagramPainter<'_> {
             shape: self.add_label(group(), &arrow.label, middle),
         });
 
+        let group = || with_fill(group(), fill_of_label(self.palette, &arrow.label));
         let stroke = Path::new()
             .set("class", "sent")
             .set("d", segment_path_data(start, middle));

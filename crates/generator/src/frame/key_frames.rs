@@ -87,6 +87,26 @@ pub fn build_final_frame(scene: &Scene) -> Option<KeyFrame> {
     })
 }
 
+/// Returns the messages with which the story begins, before anything becomes of them. There are
+/// none if the opening picture has messages of its own.
+pub fn find_first_flights(scene: &Scene, play: &Play) -> Vec<Flight> {
+    if play.story.beats.is_empty() || !play.opening.flying.is_empty() {
+        return Vec::new();
+    }
+    let mut world = play.opening.clone();
+    for event in play.story.events_of_beat(0) {
+        if matches!(event.step, Step::Deliver(_) | Step::MessageFault(..)) {
+            break;
+        }
+        // This cannot fail: the same steps have been applied when the story was built.
+        let _ = world.apply(play.rules(), event.step);
+    }
+    let flying = world.flying.iter();
+    let flights =
+        flying.filter_map(|it| envelope_to_flight(scene, play, it, FlightStatus::InFlight));
+    flights.collect()
+}
+
 /// Returns the actors that the sentence of a beat is about: those that it names, or else the few
 /// whose values differ between the pictures before and after it.
 pub fn subjects_of_beat(

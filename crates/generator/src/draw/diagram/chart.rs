@@ -244,6 +244,12 @@ fn draw_plot(chart: &Chart, canvas: Canvas<'_>, size: Size, fill: &str) -> Group
         .add(area)
         .add(stroke("chart-axis", arrow, "muted").set("transform", at_height(curve.zero)));
 
+    // Later, the curve shows what the axis is, and needs its room.
+    if canvas.now_ms.is_none() {
+        let label = Text::new(canvas.scene.words.text("time")).set("class", "chart-time");
+        let label = label.set("text-anchor", "end").set("x", size.width);
+        group = group.add(label.set("y", curve.zero - letter / 2));
+    }
     if let Some(y) = curve.target {
         let line = stroke("chart-axis", format!("M0 0H{}", size.width), "muted");
         let label = Text::new(format_number(chart.target)).set("x", -letter / 3);
