@@ -15,8 +15,8 @@ const [STEP, AIR] = [0.25, 0.3];
 const [POINTER_MIN, POINTER_MAX] = [0.55, 6];
 /** What it costs if a pointer crosses a line, and to cover a point that is avoided. */
 const [CROSSES, COVERS] = [7, 0.22];
-/** What it costs to reach a letter into a margin, and to be close to another thing. */
-const [OVERHANGS, CROWDS] = [1.6, 0.8];
+/** What it costs to reach a letter into a margin, to be close to something, and to hide a cell. */
+const [OVERHANGS, CROWDS, FILLS] = [1.6, 0.8, 1.3];
 
 /** The point of a box that is nearest to another point. @type {(box: Box, to: Point) => Point} */
 const nearestIn = ({ x, y, width, height }, [toX, toY]) => [
@@ -92,7 +92,8 @@ function listPlaces(size, targets, frame, letter) {
  * The cheapest place for a plate of some size, if there is any. Costs are in letters.
  * @type {(size: Size, targets: Box[], room: Room, letter: number) => Place | undefined}
  */
-export function findPlace(size, targets, { frame, inner, taken, avoided, headings }, letter) {
+export function findPlace(size, targets, room, letter) {
+  const { frame, inner, taken, avoided, headings, cells } = room;
   const others = taken.filter((box) => !targets.some((it) => overlaps(it, box, -4)));
   /** The points on lines are small. @param {Box} box */
   const isThing = ({ width }) => width > letter / 2;
@@ -111,7 +112,7 @@ export function findPlace(size, targets, { frame, inner, taken, avoided, heading
     const overhang = Math.max(0, Math.abs(box.x - inner.x) + (box.width - inner.width) / 2);
     const cost = least + (OVERHANGS * overhang) / letter + CROSSES * Math.min(2, crossed.length) +
       CROWDS * (countNear(things, letter / 2) + 2 * countNear(headings, 0.7 * letter)) +
-      COVERS * countNear(avoided, 3);
+      COVERS * countNear(avoided, 3) + FILLS * countNear(cells, 0);
     if (cost < (best?.cost ?? Infinity)) best = { box, cost };
   }
   return best;

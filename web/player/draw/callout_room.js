@@ -8,6 +8,7 @@
  * @property {Box} inner the part of it that is between the margins
  * @property {Box[]} taken what a callout must not cover, and its pointer should not cross
  * @property {Box[]} headings texts that it would seem to continue, so that it keeps further away
+ * @property {Box[]} cells empty cells, in which it would look like an entry
  * @property {Box[]} avoided what it should not cover: points on faint lines, and on edges of panels
  */
 import { findAll } from "../../make.js";
@@ -21,6 +22,7 @@ const SOLID = [
 ].join();
 const LINES = ":is(.trail, .coming, .to-come, .wall, .blame) path, .history .sent";
 const FAINT_LINES = ".connection, .history .time, .lift.on:not(.outlined), .set .edge, .of-diagram";
+export const EMPTY_CELLS = ".vacant > rect, .cells rect:not(.filled)";
 /** What stands below the picture, apart from the sentence. */
 const CONTROLS = ".guess, .buttons, .judged, .dare";
 /** The distance between the points of a line that are kept free, in units. */
@@ -86,6 +88,7 @@ export class Ruler {
       inner: picture.frame,
       taken: [...things, ...pills, ...this.seen(LINES).flatMap(this.pointsOn)],
       headings: this.seen(":is(.roles, .headers, .grid-head) text").map(this.boxOf),
+      cells: this.seen(EMPTY_CELLS).map(this.boxOf),
       avoided: [...this.seen(FAINT_LINES), ...routes, ...panels].flatMap(this.pointsOn),
     };
   }

@@ -11,7 +11,7 @@
  */
 import { findAll } from "../../make.js";
 import { findPlace, pointerOf } from "./callout_placement.js";
-import { Ruler } from "./callout_room.js";
+import { EMPTY_CELLS, Ruler } from "./callout_room.js";
 import { targetsOf } from "./callout_targets.js";
 import { overlaps } from "./connections.js";
 import { shape } from "./shape.js";
@@ -105,7 +105,7 @@ function drawCallouts(layer, callouts, context, pills) {
 
     room.taken.push(plate, ...findAll("path", group).flatMap(ruler.pointsOn));
     // On empty cells, it would seem to be an entry that does not fit.
-    for (const cell of ruler.seen(".vacant > rect, .cells rect:not(.filled)")) {
+    for (const cell of ruler.seen(EMPTY_CELLS)) {
       if (overlaps(plate, ruler.boxOf(cell), 0)) cell.classList.add("under-callout");
     }
   });

@@ -16,7 +16,7 @@ const CHANGED_ROWS_MAX = 3;
 /** How far a replaced value may reach beyond its actor, and still be on the panel behind that. */
 const OVERHANG = 6;
 /** The texts that stand for no value, which are not worth striking out. A 0 would look like θ. */
-const EMPTY = /^(nothing|nobody|empty|0|–|-|)$/;
+const EMPTY = /^(nothing|nobody|empty|0|[–, ]*|-)$/;
 
 /** @param {Figure} figure */
 const roleOf = ({ element }) => element.dataset.role;

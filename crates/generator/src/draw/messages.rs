@@ -76,16 +76,13 @@ pub(super) fn draw_messages(
     Group::new().add(trails).add(pills)
 }
 
-/// Draws dotted arrows for messages that are about to be sent. They have no labels if readers are
-/// asked what will happen.
+/// Draws dotted arrows for messages that are about to be sent.
 pub(super) fn draw_coming_messages(
     scene: &Scene,
     looks: &RoleLooks,
     flights: &[Flight],
     space: &PlacementArea<'_>,
 ) -> Group {
-    let is_asked =
-        (scene.play.iter()).any(|it| !it.answers.is_empty() || it.controls.reveal.is_some());
     let mut taken = Vec::new();
     let labelled = flights.iter().zip(list_labels(scene, flights));
     // Labels lie on top of the arrows that have none.
@@ -96,7 +93,7 @@ pub(super) fn draw_coming_messages(
             .add(Path::new().set("d", curve_path_data(&line)))
             .add(draw_arrowhead(&line, space.arrangement));
         let size = connection::measure_message_pill(&label, space.arrangement.font, 1);
-        let place = (!is_asked && !label.is_empty())
+        let place = (!label.is_empty() && !gives_answer_away(scene, &label))
             .then(|| find_free_label_rect(&line, size, space, &taken));
         if let Some(place) = place.flatten() {
             taken.push(place);
@@ -106,6 +103,19 @@ pub(super) fn draw_coming_messages(
         with_message_style(arrow, scene, looks, flight)
     });
     arrows.fold(Group::new(), Group::add)
+}
+
+/// Returns whether readers are to guess what comes next, or an answer has a word of this label.
+fn gives_answer_away(scene: &Scene, label: &str) -> bool {
+    let words = |text: &str| -> Vec<String> {
+        let words = text.split(|it: char| !it.is_alphanumeric());
+        (words.filter(|it| !it.is_empty()).map(str::to_lowercase)).collect()
+    };
+    let own = words(label);
+    scene.play.iter().any(|play| {
+        let mut in_answers = play.answers.iter().flat_map(|it| words(&it.say.value));
+        play.controls.reveal.is_some() || in_answers.any(|it| own.contains(&it))
+    })
 }
 
 /// Returns the text of each message. The copies of a broadcast share one, unless readers have to

@@ -190,8 +190,9 @@ fn find_replaced_values([before, after]: [&Scene; 2]) -> Vec<ReplacedValue> {
         for ((index, old), _) in pairs.filter(|((_, old), (_, new))| old.value != new.value) {
             let text = replace_none_with_dash(&old.value);
             // Struck out, a 0 would look like θ.
-            let is_empty =
-                EMPTY_VALUES.contains(&text.as_str()) || old.raw == "none" || text == "0";
+            let is_empty = text.split(", ").all(|it| EMPTY_VALUES.contains(&it))
+                || old.raw == "none"
+                || text == "0";
             if matches!(old.form, ValueForm::Text(_)) && !is_empty {
                 replaced.push(ReplacedValue { actor, index, text });
             }

@@ -12,6 +12,8 @@ use crate::scene::{DisplayRegister, Scene, ValueForm};
 const ROW_PITCH: i32 = 152;
 /// The space around the centre of a shape, in percent of its radius. It includes its timer.
 const SHAPE_EXTENT: i32 = 114;
+/// The radius from which a shape counts as large, in units.
+const LARGE_RADIUS: i32 = 52;
 /// The space around the centre of a shape that outlines may enclose, in the same unit.
 pub const OUTLINE_EXTENT: i32 = 142;
 
@@ -286,7 +288,16 @@ impl FigureBuilder<'_> {
                 point(side * (edge + em(30) + size.width / 2), y)
             }
             Placement::ListBelow(-1) => point(0, -self.extent() - size.height / 2),
-            _ => point(0, shape.bottom() + self.radius / 5 + size.height / 2),
+            _ => {
+                // Between large shapes, the label of a reply passes above their lists.
+                let is_large = self.radius >= LARGE_RADIUS;
+                let gap = if is_large {
+                    LARGE_RADIUS / 2
+                } else {
+                    self.radius / 5
+                };
+                point(0, shape.bottom() + gap + size.height / 2)
+            }
         };
         let area = Rect::from_centre(centre, size);
 
