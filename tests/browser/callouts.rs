@@ -37,7 +37,7 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
         let names = map_elements(browser, CALLOUTS, name).await;
         assert_eq!(names, json!([expected]));
     }
-    browser.click("[data-actor='client 1'] .shape").await;
+    browser.click("[data-actor='client 1'] .initial").await;
     let is_gone = format!("!document.querySelector('{CALLOUTS}')");
     browser.wait_for(&is_gone).await;
 }

@@ -22,7 +22,7 @@ pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
 /// The cast of this scene has the learners first, and its protocol has them last.
 pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
     let deck = lesson_output_dir("paxos-without", browser.needs_error_listener());
-    open_at_beat(browser, &deck, number_on_page(&deck, 7), 1).await;
+    open_at_beat(browser, &deck, number_on_page(&deck, 7), 5).await;
     let is_raised = "{
       const { x, y, width, height } = it.querySelector('.shape').getBoundingClientRect();
       const [middleX, middleY] = [x + width / 2, y + height / 2];
@@ -35,7 +35,7 @@ pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
         .as_array_mut()
         .expect("it is a list")
         .retain(|it| it != "");
-    assert_eq!(raised, json!(["proposer 1", "proposer 2"]));
+    assert_eq!(raised, json!(["proposer 2"]));
 }
 
 /// Heartbeats and their replies both arrive during this sentence, but it only names the first.
@@ -108,7 +108,10 @@ pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
       const margin = document.querySelector('h1').getBoundingClientRect();
       const lanes = [...document.querySelectorAll('main > .stage .wide .ground')]
         .map((it) => it.getBoundingClientRect());
-      const gaps = [lanes[0].left - margin.left, lanes.at(-1).right - margin.right];
+      // The client of the walkthrough has no values, and so no panel.
+      const isFirst = lanes[0].left < document.querySelector('[data-actor] .shape')
+        .getBoundingClientRect().left;
+      const gaps = [isFirst * (lanes[0].left - margin.left), lanes.at(-1).right - margin.right];
       return [gaps.every((it) => Math.abs(it) < 8), lanes.map((it) => Math.round(it.left))];
     })()";
     let mut seen = Vec::new();

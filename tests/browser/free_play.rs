@@ -11,17 +11,17 @@ const ELECTION: [&str; 7] = [
 ];
 
 pub async fn clicks_run_to_their_end_and_keep_the_caption(browser: &mut Browser) {
-    for (state, clicks, balances) in [
-        (3, &["client 1"][..], "60 60 60"),
-        (4, &["client 1"], "60 60 50"),
-        (6, &["client 2"], "50 50 50"),
-        (6, &["client 2", "primary 1"], "100 100 100"),
-        (7, &["client 2", "primary 1"], "50 50 50"),
+    for (state, clicks, register, held) in [
+        (3, &["client 1"][..], "balance", "60 60 60"),
+        (4, &["client 1"], "balance", "60 60 50"),
+        (6, &["client 2"], "log", "  "),
+        (6, &["client 2", "primary 1"], "log", "double double double"),
+        (7, &["client 2", "primary 1"], "balance", "50 50 50"),
     ] {
         open(browser, state).await;
         let caption = json!(browser.text_content(".caption").await);
         click_each(browser, clicks, 5_000).await;
-        assert_eq!(values(browser, "balance").await, balances, "slide {state}");
+        assert_eq!(values(browser, register).await, held, "slide {state}");
         let is_visible = format!("document.body.innerText.includes({caption})");
         assert_eq!(browser.eval(&is_visible).await, true, "slide {state}");
     }

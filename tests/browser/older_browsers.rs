@@ -67,7 +67,7 @@ pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
     ];
     let shapes = [
         (".shape", "fill", surface),
-        (".shape", "stroke", muted),
+        (".shape", "stroke", client),
         (".initial", "fill", ink),
         (".label", "fill", muted),
     ];

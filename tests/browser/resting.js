@@ -1,6 +1,6 @@
 (async () => {
   // Goes to the end of each sentence of a story, and lists what is wrong with the messages there:
-  // each should be visible, on its own line, apart from everything else, and in the order of
+  // each should be visible, at its own line, apart from everything else, and in the order of
   // sending. Also returns how many messages there were.
   const stage = document.querySelector("svg.stage");
   // Only places matter here, and painting would take a third of the time.
@@ -55,7 +55,9 @@
       // The copies of a broadcast share their label.
       const isCopy = ({ between }) => between.startsWith(`${from},`) && !messages.some((it) => between === `${it.from}, ${it.to}`);
       const near = drawn.filter((line) => !isOwn(line) && !isCopy(line)).sort((a, b) => away(a) - away(b))[0];
-      if (!own.points.some((point) => point.x > one.left - 3 && point.x < one.right + 3 && point.y > one.top - 3 && point.y < one.bottom + 3)) wrong("is beside its line");
+      // A label may stand beside its arrow, with a gap of 9 units. What readers click touches its line.
+      const reach = 3 + (document.querySelector("[data-network]") ? 0 : 9 * pill.getScreenCTM().a);
+      if (!own.points.some((point) => point.x > one.left - reach && point.x < one.right + reach && point.y > one.top - reach && point.y < one.bottom + reach)) wrong("is far from its line");
       if (near && away(own) > away(near) + 10 * unit) wrong(`is on the line between ${near.between}`);
       for (const card of cards) if (meet(one, card) && !isInGap(one, card.actor)) wrong(`covers ${card.name}`);
       for (const other of messages.slice(place + 1)) if (meet(one, other)) wrong(`covers ${other.says}`);

@@ -177,7 +177,9 @@ export function chooseJoint(ends, { shapes, values, names, frame, letter }) {
     const points = joint.lines.flatMap(pointsOn);
     const crossed = obstacles.filter((box) => points.some((point) => overlaps(box, point, -3)));
     const covered = obstacles.filter((box) => overlaps(box, sign, -1));
-    return crossed.length + 3 * covered.length + (isInside ? 0 : 5);
+    // Between a shape and its values, it would seem to be about that actor alone.
+    const isAmongValues = ends.some(({ area }) => overlaps(area, sign, -letter / 2));
+    return crossed.length + 3 * covered.length + Number(isAmongValues) / 2 + (isInside ? 0 : 5);
   });
   return joints[costs.indexOf(Math.min(...costs))];
 }

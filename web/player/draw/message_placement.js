@@ -1,10 +1,10 @@
 /**
- * Chooses where messages rest: each on its own line or just touching it, as near as possible to
+ * Chooses where messages rest: each on its own line or right beside it, as near as possible to
  * where it would rest alone, covering nothing, and in the order of sending.
  *
  * All places are chosen together, from the messages of a moment and the picture alone, so they do
  * not depend on how a reader got there. crates/generator/src/draw/message_placement.rs follows the
- * same rule, but never moves a message between a shape and its values.
+ * same rule, but never moves a message between a shape and its values, or off a short arrow.
  *
  * @import { Box, Line, Picture, Point, Size } from "./connections.js"
  *

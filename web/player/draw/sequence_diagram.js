@@ -383,7 +383,7 @@ class DiagramPainter {
       height: letter,
     }));
 
-    const air = letter / LABEL_MARGIN_DIVISOR;
+    const air = Math.trunc(letter / LABEL_MARGIN_DIVISOR);
     const free = places.find((place) => !this.#taken.some((other) => overlaps(place, other, air)));
 
     const place = free || places[0];
