@@ -10,7 +10,7 @@
 import { overlaps } from "./connections.js";
 
 /** The distance between the places that are tried, and that to the next thing, in letters. */
-const [STEP, AIR] = [0.25, 0.3];
+const [STEP, AIR] = [0.3, 0.3];
 /** The shortest and the longest pointer, in letters. */
 const [POINTER_MIN, POINTER_MAX] = [0.55, 6];
 /** What it costs if a pointer crosses a line, and to cover a point that is avoided. */
@@ -44,9 +44,9 @@ export function pointerOf(plate, target, letter) {
 }
 
 /** The distance between two boxes. @type {(a: Box, b: Box) => number} */
-const gapBetween = (a, b) => Math.hypot(
-  Math.max(0, Math.abs(a.x - b.x) - (a.width + b.width) / 2),
-  Math.max(0, Math.abs(a.y - b.y) - (a.height + b.height) / 2));
+const gapBetween = (a, b) => Math.sqrt(
+  Math.max(0, Math.abs(a.x - b.x) - (a.width + b.width) / 2) ** 2 +
+  Math.max(0, Math.abs(a.y - b.y) - (a.height + b.height) / 2) ** 2);
 
 /** The boxes that a line crosses. @type {(line: Point[], boxes: Box[]) => Box[]} */
 function listCrossed([[x1, y1], [x2, y2]], boxes) {
@@ -57,17 +57,22 @@ function listCrossed([[x1, y1], [x2, y2]], boxes) {
 }
 
 /**
- * The places in a frame that are in reach of the targets, the nearest first.
- * @type {(size: Size, targets: Box[], frame: Box, letter: number) => Place[]}
+ * The places in a frame that are in reach of the targets and cost less than `enough`, the nearest
+ * first.
+ * @type {(size: Size, targets: Box[], frame: Box, letter: number, enough: number) => Place[]}
  */
-function listPlaces(size, targets, frame, letter) {
+function listPlaces(size, targets, frame, letter, enough) {
+  const longest = Math.min(POINTER_MAX, enough);
   const step = STEP * letter;
   const axes = /** @type {const} */ ([["x", "width"], ["y", "height"]]);
   const [x, y] = axes.map(([at]) => targets.reduce((sum, it) => sum + it[at], 0) / targets.length);
   const [xs, ys] = axes.map(([at, length], nth) => {
     const [middle, leeway] = [[x, y][nth], (frame[length] - size[length]) / 2];
-    const [first, last] = [-leeway, leeway].map((it) => (frame[at] + it - middle) / step);
-    const count = Math.floor(last) - Math.ceil(first) + 1;
+    const reach = size[length] / 2 + longest * letter +
+      Math.max(...targets.map((it) => Math.abs(it[at] - middle) + it[length] / 2));
+    const [first, last] = [-leeway, leeway]
+      .map((it) => Math.max(-reach, Math.min(frame[at] + it - middle, reach)) / step);
+    const count = leeway < 0 ? 0 : Math.floor(last) - Math.ceil(first) + 1;
     return Array.from({ length: count }, (_, index) => middle + (Math.ceil(first) + index) * step);
   });
 
@@ -82,17 +87,20 @@ function listPlaces(size, targets, frame, letter) {
       }
       // It looks placed on purpose if it lines up with its target.
       const skew = Math.min(Math.abs(left - x) / 2, Math.abs(top - y)) / letter;
-      if (least >= POINTER_MIN && least <= POINTER_MAX) places.push({ box, cost: most + skew });
+      const cost = most + skew;
+      if (least >= POINTER_MIN && least <= longest && cost < enough) places.push({ box, cost });
     }
   }
   return places.sort((a, b) => a.cost - b.cost);
 }
 
 /**
- * The cheapest place for a plate of some size, if there is any. Costs are in letters.
- * @type {(size: Size, targets: Box[], room: Room, letter: number) => Place | undefined}
+ * The cheapest place for a plate of some size, if there is any. Costs are in letters, and the
+ * search gives up at `enough`.
+ * @type {(size: Size, targets: Box[], room: Room, letter: number, enough: number)
+ *   => Place | undefined}
  */
-export function findPlace(size, targets, room, letter) {
+export function findPlace(size, targets, room, letter, enough) {
   const { frame, inner, taken, avoided, headings, cells } = room;
   const others = taken.filter((box) => !targets.some((it) => overlaps(it, box, -4)));
   /** The points on lines are small. @param {Box} box */
@@ -100,7 +108,7 @@ export function findPlace(size, targets, room, letter) {
   const things = taken.filter(isThing);
 
   let best;
-  for (const { box, cost: least } of listPlaces(size, targets, frame, letter)) {
+  for (const { box, cost: least } of listPlaces(size, targets, frame, letter, enough)) {
     if (least >= (best?.cost ?? Infinity)) break;
     if (taken.some((it) => overlaps(it, box, AIR * letter))) continue;
     const crossed = targets.flatMap((it) => listCrossed(pointerOf(box, it, letter), others));
@@ -113,7 +121,7 @@ export function findPlace(size, targets, room, letter) {
     const cost = least + (OVERHANGS * overhang) / letter + CROSSES * Math.min(2, crossed.length) +
       CROWDS * (countNear(things, letter / 2) + 2 * countNear(headings, 0.7 * letter)) +
       COVERS * countNear(avoided, 3) + FILLS * countNear(cells, 0);
-    if (cost < (best?.cost ?? Infinity)) best = { box, cost };
+    if (cost < (best?.cost ?? enough)) best = { box, cost };
   }
   return best;
 }

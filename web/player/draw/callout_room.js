@@ -20,13 +20,15 @@ const SOLID = [
   ".entry:is(.final, .provisional) > rect, .column[data-fill], .was",
   ".outline, .chart-area, .ring-place, .ring-pin",
 ].join();
-const LINES = ":is(.trail, .coming, .to-come, .wall, .blame) path, .history .sent";
+const LINES = ".trail .behind, :is(.coming, .to-come, .wall, .blame) path, .history .sent";
 const FAINT_LINES = ".connection, .history .time, .lift.on:not(.outlined), .set .edge, .of-diagram";
 export const EMPTY_CELLS = ".vacant > rect, .cells rect:not(.filled)";
 /** What stands below the picture, apart from the sentence. */
 const CONTROLS = ".guess, .buttons, .judged, .dare";
 /** The distance between the points of a line that are kept free, in units. */
 const SAMPLE_STEP = 12;
+/** The length of the pieces of a curve that count as straight, in units. */
+const PIECE_LENGTH = 45;
 /** How far a callout may reach out of the picture, in letters: to the sides, and downwards. */
 const [OVERHANG, DEPTH] = [1.6, 3];
 /** The distance that it keeps from the sentence, in letters. */
@@ -37,6 +39,14 @@ function isSeen(element) {
   const { width, height } = element.getBoundingClientRect();
   return width + height > 0 && getComputedStyle(element).visibility === "visible";
 }
+
+/** Points on straight lines through some corners. @param {{ x: number, y: number }[]} corners */
+const pointsBetween = (corners) => corners.slice(1).flatMap((to, nth) => {
+  const { x, y } = corners[nth];
+  const count = Math.ceil(Math.hypot(to.x - x, to.y - y) / SAMPLE_STEP);
+  return Array.from({ length: count }, (_, index) => index / count)
+    .map((part) => ({ x: x + (to.x - x) * part, y: y + (to.y - y) * part, width: 4, height: 4 }));
+});
 
 /** Measures what can be seen in a picture, in the units of one of its layers. */
 export class Ruler {
@@ -63,13 +73,22 @@ export class Ruler {
     return { x: centre.x, y: centre.y, width: width * scale, height: height * scale * used };
   };
 
-  /** @type {(line: SVGGeometryElement) => Box[]} */
+  /**
+   * Points on a line, or on the edge of a rectangle. A browser is slow to find those of a curve, so
+   * most lie between a few that it is asked for.
+   * @type {(line: SVGGeometryElement) => Box[]}
+   */
   pointsOn = (line) => {
+    if (line.matches("rect")) {
+      const { x, y, width, height } = this.boxOf(line);
+      return pointsBetween([[-1, -1], [1, -1], [1, 1], [-1, 1], [-1, -1]]
+        .map(([right, down]) => ({ x: x + (right * width) / 2, y: y + (down * height) / 2 })));
+    }
     const matrix = this.#home.multiply(/** @type {DOMMatrix} */ (line.getScreenCTM()));
-    return Array.from({ length: Math.ceil(line.getTotalLength() / SAMPLE_STEP) }, (_, nth) => {
-      const { x, y } = line.getPointAtLength(nth * SAMPLE_STEP).matrixTransform(matrix);
-      return { x, y, width: 4, height: 4 };
-    });
+    const length = line.getTotalLength();
+    const nPieces = Math.ceil(length / PIECE_LENGTH) || 1;
+    return pointsBetween(Array.from({ length: nPieces + 1 }, (_, nth) =>
+      line.getPointAtLength((length * nth) / nPieces).matrixTransform(matrix)));
   };
 
   /**

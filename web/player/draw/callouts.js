@@ -59,19 +59,26 @@ function drawPointer(plate, target, letter) {
  *   => Box | undefined}
  */
 function drawPlate(group, text, targets, room, letter) {
-  const forms = SCALES.flatMap((scale) => formsOf(text).flatMap((lines) => {
+  // Each line is measured once, because that forces a new layout.
+  group.setAttribute("font-size", `${letter}`);
+  const forms = formsOf(text).map((lines) => lines.map((it) => shape("text", { dy: ".35em" }, it)));
+  group.append(...forms.flat());
+  const widths = forms.map((texts) => Math.max(...texts.map((it) => it.getBBox().width)) / letter);
+  for (const it of forms.flat()) it.remove();
+
+  let best;
+  for (const scale of SCALES) {
     const size = Math.max(Math.min(FONT_MIN, letter), Math.min(FONT_MAX, scale * letter));
-    const texts = lines.map((line) => shape("text", { dy: ".35em" }, line));
-    group.setAttribute("font-size", `${size}`);
-    group.append(...texts);
-    const width = Math.max(...texts.map((it) => it.getBBox().width)) + size;
-    for (const it of texts) it.remove();
-    const height = (0.45 + LINE_HEIGHT * lines.length) * size;
-    const place = findPlace({ width, height }, targets, room, letter);
-    const extra = WRAPS * lines.length - SHRINKS * scale;
-    return place ? { box: place.box, texts, size, cost: place.cost + extra } : [];
-  }));
-  const [best] = forms.sort((one, other) => one.cost - other.cost);
+    for (const [nth, texts] of forms.entries()) {
+      const [width, height] = [widths[nth] + 1, 0.45 + LINE_HEIGHT * texts.length];
+      const extra = WRAPS * texts.length - SHRINKS * scale;
+      /** @type {number} */
+      const enough = (best?.cost ?? Infinity) - extra;
+      const plate = { width: width * size, height: height * size };
+      const place = findPlace(plate, targets, room, letter, enough);
+      if (place) best = { box: place.box, texts, size, cost: place.cost + extra };
+    }
+  }
   if (!best) return undefined;
 
   const { box, texts, size } = best;
