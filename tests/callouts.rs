@@ -26,13 +26,22 @@ fn printed_pictures(scenes: &str) -> Vec<String> {
 #[test]
 fn each_callout_is_printed_at_its_moment() {
     let keys = "callouts = { \"chair 1\" = \"will ask\" }";
-    let pictures = printed_pictures(&committee(keys, "\"member 3: round\" = \"✕ refuses\""));
+    let pictures = printed_pictures(&committee(keys, "\"member 3\" = \"✕ refuses\""));
     let [first, last] = &pictures[..] else {
         panic!("{} pictures", pictures.len());
     };
     assert!(first.contains("will ask") && !first.contains("refuses"));
     assert!(!last.contains("will ask") && last.contains("✕ refuses"));
     assert!(last.contains("callout bad") && !first.contains("callout bad"));
+}
+
+#[test]
+fn a_register_can_be_named_by_its_label() {
+    let protocol = COMMITTEE.replace("\"votes\"", "\"in favour\"");
+    let scene = committee("", "\"chair 1: in favour\" = \"two\"");
+    let site = build_or_panic(&make_deck(&protocol, &scene, ""));
+    let html = page_html(&site, "index.html");
+    assert!(html.contains(r#""two","votes",null"#), "{html}");
 }
 
 #[test]

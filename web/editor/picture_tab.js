@@ -123,7 +123,10 @@ function drawForm(editor, form, view, choose) {
           ]
         : []),
     ),
-    fold("What stands out", ...controls("outline"), ...controls("hide"), ...controls("refusals")),
+    fold(
+      "What stands out",
+      ...["outline", "hide", "refusals", "callouts"].flatMap((name) => controls(name)),
+    ),
     fold(
       "More about the picture",
       ...[...left]

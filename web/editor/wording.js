@@ -62,6 +62,15 @@ const KEYS = {
   dead: ["Crashed from the start"],
   lit: ["Highlighted"],
   says: ["Speech bubbles"],
+  callouts: [
+    "Callouts at the opening",
+    "Write “server 1”, “server 1, server 2” or “server 1: term”. A text that begins with ✓ is " +
+      "green, and one with ✕ is red. Those of sentences are in “All settings of the story”.",
+  ],
+  "callouts.name": ["Points at"],
+  "callouts.value": ["Text"],
+  "story.callouts.name": ["Points at"],
+  "story.callouts.value": ["Text"],
   cluster: ["A box around roles"],
   registers: ["What actors hold"],
   "registers.name": ["Actor or role"],

@@ -88,7 +88,7 @@ function listPlaces(size, targets, frame, letter, enough) {
       // It looks placed on purpose if it lines up with its target.
       const skew = Math.min(Math.abs(left - x) / 2, Math.abs(top - y)) / letter;
       const cost = most + skew;
-      if (least >= POINTER_MIN && least <= longest && cost < enough) places.push({ box, cost });
+      if (least >= POINTER_MIN && most <= longest && cost < enough) places.push({ box, cost });
     }
   }
   return places.sort((a, b) => a.cost - b.cost);

@@ -146,6 +146,7 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
         "text",
         &[("fill", "--ink"), ("font-size", ".8em"), ("stroke", "none")],
     ),
+    ("callout", "frame", &[("fill", "none"), ("stroke", "--ink")]),
     ("", "backing", &[("fill", "--ink"), ("stroke", "none")]),
     (
         "callout",

@@ -209,7 +209,8 @@ fn draw_layers(
     }
     let callouts = scene.options.callouts.after(0);
     let callouts = (!callouts.is_empty()).then(|| {
-        let group = draw_callouts(scene, callouts, &scene.still.flights, &mut space);
+        let view = Rect::from_centre(point(0, 0), arrangement.size);
+        let group = draw_callouts(scene, callouts, &scene.still.flights, view, &mut space);
         Group::new().set("class", "opening").add(group)
     });
     if !scene.still.flights.is_empty() {
@@ -522,7 +523,7 @@ fn draw_still_picture(moment: Moment<'_>, looks: &RoleLooks, backdrop: &mut Back
     // The lines of a sequence diagram leave no place that is sure to be free.
     let callouts = moment.overlay.filter(|_| moment.history.is_none());
     let callouts = (callouts.filter(|it| !it.callouts.is_empty()))
-        .map(|it| draw_callouts(scene, &it.callouts, flights, &mut space));
+        .map(|it| draw_callouts(scene, &it.callouts, flights, backdrop.view, &mut space));
     match moment.history {
         Some(diagram) => {
             world = world.add(sequence_diagram::draw_sequence_diagram(

@@ -1,12 +1,12 @@
 //! Resolves `callouts`: a few words in the picture that point at actors, or at one of their values.
 
 use crate::diagnostic::reader::Reader;
-use crate::diagnostic::suggest;
-use crate::scene::Scene;
+use crate::diagnostic::{Span, suggest};
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
 use crate::scene::parse::picture_keys::{ActorResolver, validate_label};
 use crate::scene::schema::RawScene;
+use crate::scene::{DisplayRegister, Scene};
 use crate::table::toml_reader::Spanned;
 use std::sync::Arc;
 
@@ -109,26 +109,52 @@ fn resolve(
             (Some(name.trim()), number)
         }
     };
-    for (actor, name) in actors.iter().filter_map(|it| Some((*it, register?))) {
-        let shown = shown_registers(scene, actor);
-        if !shown.contains(&name) {
-            let who = cast.actor_name(actor);
-            let message = format!("the picture does not show a register `{name}` of `{who}`");
-            let mut help = suggest::unknown_name_help(name, shown);
-            help.text += &format!(" (to point at the actor itself, write `{who}`)");
-            return reader.error(&target.span, message, help).into_none();
-        }
-    }
-    (!actors.is_empty()).then(|| Callout {
+    let register = match register {
+        Some(name) => Some(resolve_register(
+            name,
+            &actors,
+            scene,
+            &target.span,
+            reader,
+        )?),
+        None => None,
+    };
+    (!actors.is_empty()).then_some(Callout {
         actors,
-        register: register.map(String::from),
+        register,
         entry,
         text,
     })
 }
 
-/// Returns the names of the registers that stand beside an actor, or in its row of a grid.
-fn shown_registers(scene: &Scene, actor: Actor) -> Vec<&str> {
+/// Returns the name of a register that all these actors show, given that name or its label.
+fn resolve_register(
+    written: &str,
+    actors: &[Actor],
+    scene: &Scene,
+    span: &Span,
+    reader: &Reader,
+) -> Option<String> {
+    let first = shown_registers(scene, *actors.first()?);
+    let labelled = first.iter().find(|it| it.name == written);
+    let is_name = first.iter().any(|it| it.register == written);
+    let name = (labelled.filter(|_| !is_name)).map_or(written, |it| &it.register);
+    for actor in actors {
+        let shown = shown_registers(scene, *actor);
+        if !shown.iter().any(|it| it.register == name) {
+            let who = scene.cast.actor_name(*actor);
+            let message = format!("the picture does not show a register `{written}` of `{who}`");
+            let names = shown.iter().map(|it| it.register.as_str());
+            let mut help = suggest::unknown_name_help(written, names);
+            help.text += &format!(" (to point at the actor itself, write `{who}`)");
+            return reader.error(span, message, help).into_none();
+        }
+    }
+    Some(name.to_string())
+}
+
+/// Returns the registers that stand beside an actor, or in its row of a grid.
+fn shown_registers(scene: &Scene, actor: Actor) -> Vec<&DisplayRegister> {
     let in_grid = |index: usize| match scene.diagram.as_ref().map(|it| &*it.kind) {
         Some(DiagramKind::Grid(grid)) if grid.role == actor.role => {
             (grid.lists.iter().chain(&grid.columns)).any(|it| it.displayed == index)
@@ -137,5 +163,5 @@ fn shown_registers(scene: &Scene, actor: Actor) -> Vec<&str> {
     };
     let registers = scene.registers.get(&actor).into_iter().flatten();
     let shown = (registers.enumerate()).filter(|(index, it)| !it.is_hidden || in_grid(*index));
-    shown.map(|(_, it)| it.register.as_str()).collect()
+    shown.map(|(_, it)| it).collect()
 }
