@@ -38,6 +38,19 @@ pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
     assert_eq!(raised, json!(["proposer 2"]));
 }
 
+/// The opening picture shows the first messages of its story, and no later one does.
+pub async fn first_messages_are_pointed_out_until_they_are_sent(browser: &mut Browser) {
+    let seen = "[...document.querySelectorAll('main > .stage .coming')]
+      .filter((it) => it.getClientRects().length).map((it) => it.textContent.trim())";
+    for (width, height) in [(1400, 860), (1000, 900), (500, 900)] {
+        browser.resize_window(width, height).await;
+        for (beat, expected) in [(0, json!(["", "", "", "add 10"])), (1, json!([]))] {
+            open_at_beat(browser, browser.shipped_deck_dir(), 3, beat).await;
+            assert_eq!(browser.eval(seen).await, expected, "{width} pixels");
+        }
+    }
+}
+
 /// Heartbeats and their replies both arrive during this sentence, but it only names the first.
 pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
     let deck = lesson_output_dir("raft", browser.needs_error_listener());

@@ -238,6 +238,7 @@ in_every_engine! {
     callouts::callouts_of_the_paxos_deck_have_room,
     emphasis::sentence_leaves_its_cause_and_its_change,
     emphasis::raised_rows_follow_the_cast,
+    emphasis::first_messages_are_pointed_out_until_they_are_sent,
     emphasis::sentence_keeps_the_message_that_it_names,
     emphasis::answers_stand_beside_the_text,
     emphasis::majorities_are_outlined_and_overlap,

@@ -55,7 +55,7 @@ export class Pill {
   #called;
   #panel = shape("rect", {});
   /** What makes a copy without a text look like an envelope. */
-  #flap = shape("path", { class: "flap" });
+  #flap = shape("path", { class: "flap", fill: "none" });
   #text = shape("text", {});
   /** @type {string[]} */
   #lines = [];

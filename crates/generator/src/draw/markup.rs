@@ -46,7 +46,6 @@ const FALLBACK_ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ("", "tall", &[("display", "none")]),
     ("", "ring", &[("display", "none")]),
     ("", "route", &[("display", "none")]),
-    ("", "coming", &[("display", "none")]),
     ("", "headers", &[("fill", "--muted"), ("font-size", ".8em")]),
     ("", "roles", &[("font-weight", "700")]),
     ("roles", "text", &[("fill", "--accent")]),

@@ -83,26 +83,33 @@ pub(super) fn draw_coming_messages(
     flights: &[Flight],
     space: &PlacementArea<'_>,
 ) -> Group {
-    let mut taken = Vec::new();
-    let labelled = flights.iter().zip(list_labels(scene, flights));
-    // Labels lie on top of the arrows that have none.
-    let arrows = labelled.rev().map(|(flight, label)| {
-        let line = space.course(flight.from, flight.to, 0);
-        let mut arrow = Group::new()
-            .set("class", "coming")
-            .add(Path::new().set("d", curve_path_data(&line)))
-            .add(draw_arrowhead(&line, space.arrangement));
+    let course = |it: &Flight| space.course(it.from, it.to, 0);
+    // Of a broadcast, the straightest copy has the label, because the fewest others cross it.
+    let mut flights = flights.to_vec();
+    flights.sort_by_cached_key(|it| message_placement::polyline_length(&course(it)) as i64);
+    // Only a style sheet that knows them shows them, and only before the story.
+    let group = |flight| {
+        let group = Group::new().set("class", "coming").set("display", "none");
+        with_message_style(group, scene, looks, flight)
+    };
+
+    let (mut arrows, mut texts, mut taken) = (Group::new(), Vec::new(), Vec::new());
+    for (flight, label) in flights.iter().zip(list_labels(scene, &flights)) {
+        let line = course(flight);
+        let path = Path::new().set("d", curve_path_data(&line));
+        let head = draw_arrowhead(&line, space.arrangement);
+        arrows = arrows.add(group(flight).add(path).add(head));
+
         let size = connection::measure_message_pill(&label, space.arrangement.font, 1);
         let place = (!label.is_empty() && !gives_answer_away(scene, &label))
             .then(|| find_free_label_rect(&line, size, space, &taken));
         if let Some(place) = place.flatten() {
             taken.push(place);
             let text = Text::new(label).set("dy", ".35em");
-            arrow = arrow.add(text.set("x", place.x).set("y", place.y));
+            texts.push(group(flight).add(text.set("x", place.x).set("y", place.y)));
         }
-        with_message_style(arrow, scene, looks, flight)
-    });
-    arrows.fold(Group::new(), Group::add)
+    }
+    texts.into_iter().fold(arrows, Group::add)
 }
 
 /// Returns whether readers are to guess what comes next, or an answer has a word of this label.
