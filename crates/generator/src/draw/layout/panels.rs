@@ -85,21 +85,11 @@ fn widen_rows(attempt: Attempt<'_>, area: Rect, rows: &[Rect]) -> Vec<Rect> {
     let is_alone = problem.visible_roles().len() == 1
         && problem.diagram.is_none_or(|it| it.role.is_some())
         && problem.boxed_lanes().is_none();
-    let whole = with_full_width(attempt, area);
-    let left = if is_alone && problem.is_aside() {
-        whole
-    } else {
-        area
-    }
-    .left()
-        + LANE_INSET;
-    let right = if is_alone && problem.is_aside() {
-        whole
-    } else {
-        area
-    }
-    .right()
-        - LANE_INSET;
+    let across = match is_alone && problem.is_aside() {
+        true => with_full_width(attempt, area),
+        false => area,
+    };
+    let (left, right) = (across.left() + LANE_INSET, across.right() - LANE_INSET);
     let widen = |row: &Rect| {
         let in_lane = 2 * ((row.y - area.top()).min(area.bottom() - row.y) - LANE_INSET);
         let room = in_lane.min(second.y - first.y - 2 * LANE_INSET);
