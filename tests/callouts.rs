@@ -26,12 +26,12 @@ fn printed_pictures(scenes: &str) -> Vec<String> {
 #[test]
 fn each_callout_is_printed_at_its_moment() {
     let keys = "callouts = { \"chair 1\" = \"will ask\" }";
-    let pictures = printed_pictures(&committee(keys, "\"member 3\" = \"✕ refuses\""));
+    let pictures = printed_pictures(&committee(keys, "\"chair 1: votes\" = \"✕ not all\""));
     let [first, last] = &pictures[..] else {
         panic!("{} pictures", pictures.len());
     };
-    assert!(first.contains("will ask") && !first.contains("refuses"));
-    assert!(!last.contains("will ask") && last.contains("✕ refuses"));
+    assert!(first.contains("will ask") && !first.contains("not all"));
+    assert!(!last.contains("will ask") && last.contains("✕ not all"));
     assert!(last.contains("callout bad") && !first.contains("callout bad"));
 }
 

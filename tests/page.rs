@@ -273,12 +273,12 @@ fn shared_scripts_and_styles_stay_small() {
             built_in::player_bundles()[0].1.text.clone(),
             53,
         ),
-        ("player.js", text("bundles/player.js"), 65),
-        ("exercise.js", text("bundles/exercise.js"), 45),
+        ("player.js", text("bundles/player.js"), 67),
+        ("exercise.js", text("bundles/exercise.js"), 46),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
-            15,
+            16,
         ),
         ("the typeface", styles.get("font").to_string(), 32),
     ] {

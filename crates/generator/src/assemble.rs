@@ -11,12 +11,12 @@ use crate::scene::algorithm::Algorithm;
 use crate::scene::cast::{ACTORS_PER_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
 use crate::scene::diagram::Diagram;
 use crate::scene::exercise::resolve::{report_conflicting_keys, resolve_exercise};
+use crate::scene::parse::callout_keys::resolve_callouts;
 use crate::scene::parse::emphasis_keys::apply_emphasis_keys;
 use crate::scene::parse::numbers::{self, Combination};
 use crate::scene::parse::options::warn_about_ignored_keys;
 use crate::scene::parse::picture_keys::{build_scene_without_play, inherit_from_earlier_scene};
 use crate::scene::parse::view_keys;
-use crate::scene::picture::callout::Callouts;
 use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still;
 use crate::scene::play::Protocols;
@@ -177,7 +177,7 @@ fn parse_scene(
         Some(scene)
     };
     let mut scene = build(&raw, cast, reader)?;
-    scene.options.callouts = Callouts::resolve(&raw, &scene, reader);
+    scene.options.callouts = resolve_callouts(&raw, &scene, reader);
 
     let build_variant = |combination: &Combination, reader: &Reader| {
         let (raw, cast) = numbers::variant_with_numbers(combination, &raw, &scene.cast);

@@ -148,10 +148,10 @@ const boxOfSign = ({ sign: [x, y] }, letter) =>
 /**
  * Chooses how to join actors: with a bracket if they stand in a line, or else with spokes. The
  * first joint that covers the least wins.
- * @type {(ends: End[], picture: Pick<Picture, "shapes" | "values" | "names" | "frame" | "letter">)
- *   => Joint}
+ * @type {(ends: End[], picture: Pick<Picture, "shapes" | "values" | "names" | "frame" | "letter">
+ *   & { cards?: Box[] }) => Joint}
  */
-export function chooseJoint(ends, { shapes, values, names, frame, letter }) {
+export function chooseJoint(ends, { shapes, values, names, frame, letter, cards = [] }) {
   const texts = values.flat();
   const obstacles = [...shapes, ...texts, ...names];
   const [x, y] = [mean(ends.map(({ shape }) => shape.x)), mean(ends.map(({ shape }) => shape.y))];
@@ -177,8 +177,8 @@ export function chooseJoint(ends, { shapes, values, names, frame, letter }) {
     const points = joint.lines.flatMap(pointsOn);
     const crossed = obstacles.filter((box) => points.some((point) => overlaps(box, point, -3)));
     const covered = obstacles.filter((box) => overlaps(box, sign, -1));
-    // Between a shape and its values, it would seem to be about that actor alone.
-    const isAmongValues = ends.some(({ area }) => overlaps(area, sign, -letter / 2));
+    // In the space of one actor, it would seem to be about that alone.
+    const isAmongValues = cards.some((card) => overlaps(card, sign, -letter / 2));
     return crossed.length + 3 * covered.length + Number(isAmongValues) / 2 + (isInside ? 0 : 5);
   });
   return joints[costs.indexOf(Math.min(...costs))];

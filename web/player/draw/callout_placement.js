@@ -62,7 +62,8 @@ function listCrossed([[x1, y1], [x2, y2]], boxes) {
  * @type {(size: Size, targets: Box[], frame: Box, letter: number, enough: number) => Place[]}
  */
 function listPlaces(size, targets, frame, letter, enough) {
-  const longest = Math.min(POINTER_MAX, enough);
+  // Between targets that are far apart, both pointers are long.
+  const longest = Math.min(POINTER_MAX * (targets.length > 1 ? 1.5 : 1), enough);
   const step = STEP * letter;
   const axes = /** @type {const} */ ([["x", "width"], ["y", "height"]]);
   const [x, y] = axes.map(([at]) => targets.reduce((sum, it) => sum + it[at], 0) / targets.length);

@@ -124,6 +124,18 @@ function occupiedParts(card, badge, values) {
 const withoutLeading = (box) => ({ ...box, height: box.height * 0.6 });
 
 /**
+ * Any tag may appear later, and a hidden one has no box, so all are shown for a moment.
+ * @type {(svg: SVGSVGElement, boxOf: (element: Element) => Box) => Box[]}
+ */
+function measureTags(svg, boxOf) {
+  const tags = findAll(".tag", svg);
+  for (const tag of tags) tag.style.display = "inline";
+  const boxes = tags.map(boxOf).map(withoutLeading);
+  for (const tag of tags) tag.removeAttribute("style");
+  return boxes;
+}
+
+/**
  * Measures the picture, which is arranged differently on a phone and beside an open panel.
  * @param {SVGSVGElement} svg
  * @param {SVGGraphicsElement[]} figures
@@ -165,17 +177,12 @@ export function measure(svg, figures, layer) {
   const isSplit = hasShapes && !background.matches(".tall");
   const shapes = figures.map((figure) => boxOf(figure.querySelector(".shape")));
   const labels = findAll(".label", svg).filter(isDrawn).map(boxOf);
-  // Any tag may appear later, and a hidden one has no box.
-  const tags = findAll(".tag", svg);
-  for (const tag of tags) tag.style.display = "inline";
-  const tagBoxes = tags.map(boxOf).map(withoutLeading);
-  const visible = [...shapes, ...values.flat(), ...labels, ...tagBoxes];
-  for (const tag of tags) tag.removeAttribute("style");
+  const tags = measureTags(svg, boxOf);
   return {
     cards,
     occupied: cards.flatMap((it, id) => (isSplit ? occupiedParts(it, badges[id], values[id]) : it)),
     hasShapes,
-    visible: hasShapes ? visible : undefined,
+    visible: hasShapes ? [...shapes, ...values.flat(), ...labels, ...tags] : undefined,
     shapes,
     badges,
     areSolid: figures.map((figure) => figure.matches(".solid")),
@@ -184,7 +191,7 @@ export function measure(svg, figures, layer) {
       figures.some((it) => it !== figure && it.dataset.role === figure.dataset.role)),
     values,
     labels,
-    tags: tagBoxes,
+    tags,
     diagram,
     names: findAll(":is(.roles, .headers) text", svg)
       .filter(isDrawn)

@@ -1,17 +1,7 @@
-//! Resolves `callouts`: a few words in the picture that point at actors, or at one of their values.
+//! The callouts of a scene: a few words that point at actors, or at one of their values.
 
-use crate::diagnostic::reader::Reader;
-use crate::diagnostic::{Span, suggest};
 use crate::scene::cast::Actor;
-use crate::scene::diagram::DiagramKind;
-use crate::scene::parse::picture_keys::{ActorResolver, validate_label};
-use crate::scene::schema::RawScene;
-use crate::scene::{DisplayRegister, Scene};
-use crate::table::toml_reader::Spanned;
 use std::sync::Arc;
-
-/// The most callouts at one moment. With more, none would stand out.
-const CALLOUTS_MAX: usize = 3;
 
 /// A few words that point at something in the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,20 +21,9 @@ pub struct Callout {
 pub struct Callouts(Arc<Vec<Vec<Callout>>>);
 
 impl Callouts {
-    /// Resolves them in a scene whose picture is otherwise complete. Errors go to `reader`.
-    pub(crate) fn resolve(raw: &RawScene, scene: &Scene, reader: &Reader) -> Callouts {
-        let tables = std::iter::once(&raw.callouts).chain(raw.story.iter().map(|it| &it.callouts));
-        let resolve_table = |table: &Vec<(Spanned<String>, Spanned<String>)>| {
-            if let Some((extra, _)) = table.get(CALLOUTS_MAX) {
-                let message = format!("a picture has room for {CALLOUTS_MAX} callouts at a time");
-                reader.error(&extra.span, message, "remove one, or split the sentence");
-            }
-            let entries = table.iter();
-            let callouts =
-                entries.filter_map(|(target, text)| resolve(target, text, scene, reader));
-            callouts.collect()
-        };
-        Callouts(Arc::new(tables.map(resolve_table).collect()))
+    /// Takes those of each moment.
+    pub fn new(by_moment: Vec<Vec<Callout>>) -> Callouts {
+        Callouts(Arc::new(by_moment))
     }
 
     /// Returns those that are shown after this many beats.
@@ -63,105 +42,4 @@ impl Callouts {
             callout.text = translate_text(&callout.text);
         }
     }
-}
-
-/// Resolves a target such as `server 1, server 2: log[2]`.
-fn resolve(
-    target: &Spanned<String>,
-    text: &Spanned<String>,
-    scene: &Scene,
-    reader: &Reader,
-) -> Option<Callout> {
-    if text.value.trim().is_empty() {
-        let help = "write a few words, or remove it";
-        reader.error(&text.span, "this callout is empty", help);
-    }
-    let text = validate_label(reader, text);
-    let (names, value) = match target.value.split_once(':') {
-        Some((names, value)) => (names, Some(value.trim())),
-        None => (target.value.as_str(), None),
-    };
-
-    let cast = &scene.cast;
-    let mut actors = Vec::new();
-    for name in names.split(',') {
-        let (value, span) = (name.trim().to_string(), target.span.clone());
-        actors.extend(ActorResolver { reader, cast }.resolve_actors(&Spanned { value, span }));
-    }
-    actors.sort_unstable();
-    actors.dedup();
-    if let Some(actor) = (actors.iter()).find(|it| scene.options.hidden_roles.contains(&it.role)) {
-        let message = format!("`{}` is hidden", cast.actor_name(*actor));
-        let help = "point at another actor, or remove its role from `hide`";
-        return reader.error(&target.span, message, help).into_none();
-    }
-
-    let (register, entry) = match value.map(|it| it.split_once('[').ok_or(it)) {
-        None => (None, None),
-        Some(Err(name)) => (Some(name), None),
-        Some(Ok((name, rest))) => {
-            let number = rest.strip_suffix(']').and_then(|it| it.parse().ok());
-            if number.is_none_or(|it| it == 0) {
-                let message = format!("`[{rest}` is not the number of an entry");
-                let help = format!("entries are counted from 1: `{name}[1]`");
-                return reader.error(&target.span, message, help).into_none();
-            }
-            (Some(name.trim()), number)
-        }
-    };
-    let register = match register {
-        Some(name) => Some(resolve_register(
-            name,
-            &actors,
-            scene,
-            &target.span,
-            reader,
-        )?),
-        None => None,
-    };
-    (!actors.is_empty()).then_some(Callout {
-        actors,
-        register,
-        entry,
-        text,
-    })
-}
-
-/// Returns the name of a register that all these actors show, given that name or its label.
-fn resolve_register(
-    written: &str,
-    actors: &[Actor],
-    scene: &Scene,
-    span: &Span,
-    reader: &Reader,
-) -> Option<String> {
-    let first = shown_registers(scene, *actors.first()?);
-    let labelled = first.iter().find(|it| it.name == written);
-    let is_name = first.iter().any(|it| it.register == written);
-    let name = (labelled.filter(|_| !is_name)).map_or(written, |it| &it.register);
-    for actor in actors {
-        let shown = shown_registers(scene, *actor);
-        if !shown.iter().any(|it| it.register == name) {
-            let who = scene.cast.actor_name(*actor);
-            let message = format!("the picture does not show a register `{written}` of `{who}`");
-            let names = shown.iter().map(|it| it.register.as_str());
-            let mut help = suggest::unknown_name_help(written, names);
-            help.text += &format!(" (to point at the actor itself, write `{who}`)");
-            return reader.error(span, message, help).into_none();
-        }
-    }
-    Some(name.to_string())
-}
-
-/// Returns the registers that stand beside an actor, or in its row of a grid.
-fn shown_registers(scene: &Scene, actor: Actor) -> Vec<&DisplayRegister> {
-    let in_grid = |index: usize| match scene.diagram.as_ref().map(|it| &*it.kind) {
-        Some(DiagramKind::Grid(grid)) if grid.role == actor.role => {
-            (grid.lists.iter().chain(&grid.columns)).any(|it| it.displayed == index)
-        }
-        _ => false,
-    };
-    let registers = scene.registers.get(&actor).into_iter().flatten();
-    let shown = (registers.enumerate()).filter(|(index, it)| !it.is_hidden || in_grid(*index));
-    shown.map(|(_, it)| it).collect()
 }
