@@ -35,8 +35,11 @@ const CHART: &str =
 pub async fn chart_follows_the_run(browser: &mut Browser) {
     let slides = "title\tsubtitle\nChart\tHow much?\n";
     let deck = build_with_protocols("chart", slides, SCENES, &[("p", PROTOCOL)], &[]);
+    // Only the slide has the word for the axis, which stands in for the curve until it begins.
     let drawn = format!(
-        "[{CHART}.getAttribute('aria-label'), {CHART}.textContent.replace(/\\s/g, ''), \
+        "[{CHART}.getAttribute('aria-label'), \
+         [...{CHART}.querySelectorAll('text:not(.chart-time)')] \
+         .map(it => it.textContent).join('').replace(/\\s/g, ''), \
          {CHART}.querySelector('.chart-area').getAttribute('d')].join()"
     );
     browser.open(&file_url(&deck, "print.html")).await;
