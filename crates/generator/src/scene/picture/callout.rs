@@ -10,7 +10,7 @@ pub struct Callout {
     pub actors: Vec<Actor>,
     /// The register that it points at in each of them, instead of their shapes.
     pub register: Option<String>,
-    /// The entry of that register, counted from 1, if it is a list. Otherwise it is the last one.
+    /// The entry of a list that it points at, counted from 1. `None` means the last one.
     pub entry: Option<usize>,
     /// Its text.
     pub text: String,
