@@ -5,6 +5,7 @@ use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
 use crate::frame::opening;
+use crate::measure;
 use crate::run::homework;
 use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::algorithm::Algorithm;
@@ -25,6 +26,9 @@ use crate::scene::{Scene, View};
 use crate::table::toml_reader::{self, Spanned, TableReader};
 use crate::words::Words;
 use std::sync::Arc;
+
+/// The width of an answer that leaves room for a text beside it, in percent of its font size.
+const SHORT_ANSWER_WIDTH: i32 = 1500;
 
 /// Parses all scenes in source order, for pages in the language of `words`. Errors go to
 /// `diagnostics`.
@@ -256,10 +260,21 @@ fn count_control_rows(scene: &Scene, raw: &RawScene) -> i32 {
     match &scene.exercise {
         Some(_) => i32::from(!scene.options.has_checkboxes),
         None => {
-            i32::from(!raw.guess.is_empty() || !raw.buttons.is_empty())
+            let has_answer_row = !raw.guess.is_empty() && !are_answers_beside_text(scene, raw);
+            i32::from(has_answer_row || !raw.buttons.is_empty())
                 + i32::from(!raw.numbers.is_empty())
         }
     }
+}
+
+/// Returns whether a scene has two short answers, which are no higher than the text beside them.
+fn are_answers_beside_text(scene: &Scene, raw: &RawScene) -> bool {
+    let has_verdicts = (scene.play.iter()).any(|it| it.displayed_judge_claims().next().is_some());
+    let mut answers = scene.play.iter().flat_map(|it| &it.answers);
+    raw.guess.len() == 2
+        && !has_verdicts
+        && raw.numbers.is_empty()
+        && answers.all(|it| measure::bold_text_width(&it.say.value, 100) <= SHORT_ANSWER_WIDTH)
 }
 
 /// A sequence diagram shows values at its events, so none stand beside its actors. They are hidden

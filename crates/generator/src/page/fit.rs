@@ -132,16 +132,18 @@ pub fn largest_size_beside_answers(texts: &[&[Node]], answers: &[String]) -> Opt
     // An answer's letter and padding take 3em, and the gap before it 3 units.
     let width = CAPTION_BOX.0 - widths.max()? - 3 * size - 3 * UNIT_PX;
     let texts: Vec<Vec<Block>> = texts.iter().map(|it| measure_blocks(it)).collect();
-    let fits = |size: &i32| {
+    let fits = |size: i32, height_max: i32| {
         texts.iter().all(|blocks| {
             let blocks = blocks.iter().filter(|it| **it != Block::Gap);
-            total_height_if_width_fits(blocks, width, *size).is_some_and(|it| it <= height_max)
+            total_height_if_width_fits(blocks, width, size).is_some_and(|it| it <= height_max)
         })
     };
     let normal = SENTENCE_FONT_SIZES.0;
-    (normal - 4..=normal)
-        .rev()
-        .find(fits)
+    let largest = |height| (normal - 4..=normal).rev().find(|it| fits(*it, height));
+    // Beside two answers, a third line would take room from the picture.
+    let two_lines = 2 * normal * LINE_HEIGHT_PERCENT / 100;
+    (largest(two_lines).filter(|_| answers.len() == 2))
+        .or(largest(height_max))
         .filter(|_| answers.len() <= n_max)
 }
 
