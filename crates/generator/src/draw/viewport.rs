@@ -47,7 +47,7 @@ pub const WIDE: Viewport = Viewport {
     height: 456,
     control_row_height: 60,
     is_tall: false,
-    large_sizes: &[(38, 66), (34, 60), (30, 52), (26, 52)],
+    large_sizes: &[(38, 66), (34, 60), (30, 52), (28, 56), (26, 52)],
     sizes: &[
         (34, 50),
         (34, 42),

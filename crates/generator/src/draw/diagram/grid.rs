@@ -21,7 +21,7 @@ use svg::node::element::{Group, Path, Rectangle, Text};
 
 // Lengths are in percent of the font size.
 /// The smallest and the largest distance from one row of a table to the next.
-const ROW_PITCH: [i32; 2] = [150, 260];
+const ROW_PITCH: [i32; 2] = [150, 310];
 /// The smallest and the largest distance from one cell to the next, if its text is short.
 const CELL_PITCH: [i32; 2] = [170, 600];
 /// The gap between two cells.

@@ -153,7 +153,7 @@ impl BlockBuilder<'_> {
     pub fn figure(self, placement: Placement) -> Figure {
         let card = match (&self.role.cards, placement) {
             _ if self.role.is_hidden => card::badge_only_card(1),
-            (Some(contents), Placement::ListBelow(_)) => {
+            (Some(contents), Placement::ListBelow(_) | Placement::BelowName) => {
                 card::lay_out_card(contents, CardForm::Stack, self.font)
             }
             (Some(contents), Placement::Column) => {
@@ -179,7 +179,11 @@ impl BlockBuilder<'_> {
             }
         };
         let headers = Vec::new();
-        Figure { card, headers }
+        Figure {
+            card,
+            headers,
+            name_y: None,
+        }
     }
 
     /// Returns the size of the role's name, which has no width if there is none.
@@ -220,7 +224,10 @@ impl BlockBuilder<'_> {
                     ..*it
                 })
                 .collect(),
-            name: Rect::from_centre(point(0, heading_y), self.name_size()),
+            name: Rect::from_centre(
+                point(0, figure.name_y.unwrap_or(heading_y)),
+                self.name_size(),
+            ),
             free_side,
             lane_edges: None,
             // The longest label of all is rare, and can be set a little smaller.

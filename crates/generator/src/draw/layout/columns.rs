@@ -6,6 +6,7 @@ use crate::draw::layout::block::{ACTOR_GAP, Block, PlacedActor};
 use crate::draw::layout::figure::{Figure, Placement};
 use crate::draw::layout::spacing::Spacing;
 use crate::draw::layout::widths::{self, diagram_gap};
+use crate::scene::View;
 
 /// Returns the blocks and the area of the diagram, or `None` if they do not fit.
 pub(super) fn place(attempt: Attempt<'_>) -> Option<BlockLayout> {
@@ -61,10 +62,13 @@ fn build_columns(attempt: Attempt<'_>, footer: i32) -> Option<Vec<Block>> {
 
     // A single actor has the height to itself, and a header would be far from its value.
     let are_single = problem.has_only_singles();
+    // Their names stand below them, because routes pass above.
+    let has_names_below = are_single && continued.is_none() && problem.scene.view == View::Shapes;
     let figure = |lane: usize| {
         let role = &problem.roles[lane];
         let has_list = role.count == 1 && Some(role.index) != continued;
         let placement = match has_list {
+            true if has_names_below => Placement::BelowName,
             true => Placement::ListBelow(1),
             false => Placement::Row(value_side(lane)),
         };
@@ -75,12 +79,11 @@ fn build_columns(attempt: Attempt<'_>, footer: i32) -> Option<Vec<Block>> {
     let has_headings = problem.visible_roles().len() > 1
         || continued.is_some()
         || figures.iter().any(|it| !it.headers.is_empty());
-    let heading = i32::from(has_headings) * attempt.font.heading_height();
-    // Routes pass single actors between their names and their shapes.
+    let heading = i32::from(has_headings && !has_names_below) * attempt.font.heading_height();
     let is_passed = are_single && lanes.clone().any(|it| attempt.is_passed(it));
     // Otherwise, the panel behind the first row keeps away from the headings.
     let headroom = match is_passed {
-        true => attempt.radius * 2 / 3,
+        true => attempt.radius * 3 / 4,
         false => i32::from(has_headings && attempt.spacing < Spacing::Tight) * attempt.radius / 6,
     };
     let height = frame.height - heading - headroom - footer;
@@ -96,12 +99,13 @@ fn build_columns(attempt: Attempt<'_>, footer: i32) -> Option<Vec<Block>> {
     let (up, down) = (extents.iter()).fold((0, 1), |(a, b), (c, d)| (a.max(*c), b.max(*d)));
     let spare = (height - up - down).max(0);
 
+    // Single shapes stay level, even if one has a longer list.
+    if has_names_below && up + down > height {
+        return None;
+    }
+
     // The headings stay at the top, unless they would be far from everything.
-    let slack = if are_single {
-        attempt.radius / 4
-    } else {
-        attempt.radius
-    };
+    let slack = attempt.radius;
     let top = frame.top() + (spare / 2 - slack).max(0);
     let first = top + heading + headroom;
     let last = frame.bottom() - footer;

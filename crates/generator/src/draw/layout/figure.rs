@@ -12,8 +12,6 @@ use crate::scene::{DisplayRegister, Scene, ValueForm};
 const ROW_PITCH: i32 = 152;
 /// The space around the centre of a shape, in percent of its radius. It includes its timer.
 const SHAPE_EXTENT: i32 = 114;
-/// The radius from which a shape counts as large, in units.
-const LARGE_RADIUS: i32 = 52;
 /// The space around the centre of a shape that outlines may enclose, in the same unit.
 pub const OUTLINE_EXTENT: i32 = 142;
 
@@ -56,6 +54,8 @@ pub enum Placement {
     ListBeside(i32),
     /// In a list below or above the shape, each with its label.
     ListBelow(i32),
+    /// In a list below the shape and the name of its role.
+    BelowName,
     /// In a column below the shape, with headers to the left of the first actor.
     Column,
 }
@@ -68,6 +68,8 @@ pub struct Figure {
     /// The header of each value, if labels are not part of the figure. Above a row, only `x` counts
     /// and is relative to the shape; beside a column, only `y` does.
     pub headers: Vec<Rect>,
+    /// How far below the shape the name of its role stands, unless that is a heading.
+    pub name_y: Option<i32>,
 }
 
 impl Contents {
@@ -139,6 +141,7 @@ impl FigureBuilder<'_> {
             Placement::Row(side) => self.place_row(side, tag_offset.map(|_| shape)),
             _ => self.place_list(placement, shape, tag_offset),
         };
+        let name = (placement == Placement::BelowName).then(|| self.name_rect(shape));
         let bounds = areas.into_iter().fold(shape, Rect::union);
 
         let shift = |it: Point| point(it.x - bounds.x, it.y - bounds.y);
@@ -157,7 +160,11 @@ impl FigureBuilder<'_> {
             ..card::badge_only_card(self.radius)
         };
         let card = card::add_bubble_above(card, self.contents.bubble_width, self.font);
-        Figure { card, headers }
+        Figure {
+            card,
+            headers,
+            name_y: name.map(|it| it.y),
+        }
     }
 
     /// Returns the distance from the centre of the shape within which no value may stand.
@@ -192,6 +199,12 @@ impl FigureBuilder<'_> {
             }
             _ => (shape.union(tag), None),
         }
+    }
+
+    /// Returns the line below a shape for the name of its role. The label of a reply passes above.
+    fn name_rect(self, shape: Rect) -> Rect {
+        let top = (self.extent() + self.radius / 2).max(shape.bottom() + self.radius / 5);
+        Rect::from_corners(point(0, top), point(0, top + self.font.heading_height()))
     }
 
     fn label_size(self, value: ValueSize) -> Size {
@@ -262,16 +275,18 @@ impl FigureBuilder<'_> {
         let labelled = (0..values.len()).filter(|it| has_label(*it));
         let label_width = labelled.map(|it| self.label_size(values[it]).width + em(40));
         let label_width = label_width.max().unwrap_or(0);
-        // A number has room beside it for the one that it has replaced.
+        // A number has room before it for the one that it has replaced.
         let has_labels = label_width > 0 && placement != Placement::ListBeside(-1);
         // Values share their middle. Rows of cells would push that far from the labels.
         let shares_middle = |it: &&ValueSize| !it.is_list || label_width == 0;
         let column = values.iter().filter(shares_middle).map(|it| it.value).max();
-        let indent =
-            |it: &ValueSize| em(column.filter(|_| shares_middle(&it)).unwrap_or(it.value)) / 2;
-        let room = |it: &ValueSize| {
-            indent(it) + em(it.value) * if it.is_number && has_labels { 12 } else { 5 } / 10
+        let numbers = values.iter().filter(|it| it.is_number && has_labels);
+        let for_replaced = numbers.map(|it| em(it.value) * 5 / 4).max().unwrap_or(0);
+        let indent = |it: &ValueSize| match column.filter(|_| shares_middle(&it)) {
+            Some(column) => (em(column) / 2).max(for_replaced),
+            None => em(it.value) / 2,
         };
+        let room = |it: &ValueSize| indent(it) + em(it.value) / 2;
         let value_width = values.iter().map(room).max().unwrap_or(0);
 
         let pitch = em(ROW_PITCH);
@@ -288,16 +303,10 @@ impl FigureBuilder<'_> {
                 point(side * (edge + em(30) + size.width / 2), y)
             }
             Placement::ListBelow(-1) => point(0, -self.extent() - size.height / 2),
-            _ => {
-                // Between large shapes, the label of a reply passes above their lists.
-                let is_large = self.radius >= LARGE_RADIUS;
-                let gap = if is_large {
-                    LARGE_RADIUS / 2
-                } else {
-                    self.radius / 5
-                };
-                point(0, shape.bottom() + gap + size.height / 2)
+            Placement::BelowName => {
+                point(0, self.name_rect(shape).bottom() + em(15) + size.height / 2)
             }
+            _ => point(0, shape.bottom() + self.radius / 5 + size.height / 2),
         };
         let area = Rect::from_centre(centre, size);
 

@@ -34,7 +34,10 @@ pub fn arrange(
     let visible = problem.visible_roles();
     let is_small = visible.len() == 1 || visible.iter().all(|it| it.count < 3);
     let may_spread = (visible.len() == 1 || problem.pairs.is_empty()) && diagram.is_none();
-    let large = viewport.large_sizes.iter().filter(|_| is_small);
+    // In a table, large letters matter more than large shapes.
+    let is_table = problem.continued_role().is_some();
+    let large = (viewport.large_sizes.iter())
+        .filter(|it| is_small && (!is_table || it.0 >= viewport.sizes[0].0));
     let smallest = viewport.sizes[viewport.sizes.len() - 1];
     let mut sizes: Vec<_> = (large.chain(viewport.sizes))
         .flat_map(|size| [Spread, Roomy, Normal, Wrapped, Tight].map(|it| (*size, it)))

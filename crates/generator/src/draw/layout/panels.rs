@@ -43,7 +43,9 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         let has_values =
             !role.contents.values.is_empty() || problem.continued_role() == Some(role.index);
         let is_outlined = role.contents.is_outlined;
-        let rows = match edges_of(lane).zip(heights).filter(|_| has_values) {
+        let is_list = blocks[lane].actors[0].card.has_list_below();
+        let edges = edges_of(lane).filter(|_| has_values && !is_list);
+        let rows = match edges.zip(heights) {
             Some(((left, right), (top, bottom))) => {
                 let [left, right] = [left - LANE_INSET, right + LANE_INSET];
                 let area = Rect::from_corners(point(left, top), point(right, bottom));
@@ -55,10 +57,21 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
         };
         // The bands of a phone have no room for them.
         let is_bare = !has_values || role.is_hidden || problem.is_tall;
+        let is_bare = is_bare || !(is_list || needs_row_panels(attempt, lane, &blocks[lane]));
         let quiet = if is_bare { Vec::new() } else { rows.clone() };
         Panels { quiet, rows }
     };
     rows.iter().enumerate().map(place).collect()
+}
+
+/// Returns whether the rows of a lane always have panels. In every lane, they would all look equally
+/// important. But a table needs them, and so does an arrow that would otherwise end at a value.
+fn needs_row_panels(Attempt { problem, .. }: Attempt<'_>, lane: usize, block: &Block) -> bool {
+    let is_on_value_side = |other: usize| other != lane && (other < lane) == (block.free_side > 0);
+    let mut routes = (problem.pairs.iter()).map(|(a, b)| [a, b].map(|it| problem.lane_of(it.role)));
+    problem.visible_roles().len() == 1
+        || problem.continued_role() == Some(problem.roles[lane].index)
+        || routes.any(|ends| ends.contains(&lane) && ends.into_iter().any(is_on_value_side))
 }
 
 /// Returns a rectangle of the same height that has the whole width of the picture.
@@ -121,7 +134,10 @@ fn row_rects(attempt: Attempt<'_>, block: &Block) -> Vec<Rect> {
         if actor.card.has_list_below() && !attempt.problem.is_tall {
             let first = actor.card.slots[0].value.y - actor.card.badge.y + actor.anchor.y;
             let top = first - attempt.font.percent_of_value_size(92);
-            let bottom = rect.bottom() + attempt.font.percent_of_value_size(18);
+            // The name of the role may be its title.
+            let is_title = block.name.width > 0 && block.name.y > actor.anchor.y;
+            let top = if is_title { block.name.top() - 8 } else { top };
+            let bottom = rect.bottom() + attempt.font.percent_of_value_size(28);
             let [left, right] = [rect.left() - padding, rect.right() + padding];
             return Rect::from_corners(point(left, top), point(right, bottom));
         }

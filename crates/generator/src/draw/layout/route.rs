@@ -64,6 +64,11 @@ impl Router<'_> {
             |(lane, index): (usize, usize)| self.swap(self.blocks[lane].actors[index].anchor);
         let mut corners = self.way_out(from, 1, anchor(to));
         let mut way_in = self.way_out(to, -1, anchor(from));
+        // A single actor that is hidden is nowhere in particular, so its messages come in level.
+        if matches!(&self.blocks[from.0].actors[..], [it] if it.card.radius == 1) {
+            way_in = self.way_out(to, -1, anchor(to));
+            corners = vec![point(corners[0].x, anchor(to).y)];
+        }
         way_in.reverse();
 
         let target = way_in[0];

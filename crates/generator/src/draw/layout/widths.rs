@@ -92,7 +92,7 @@ fn measure_gaps(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<i32> {
         let (all, mut actors) = (block.bounds(), block.actor_bounds());
         // Between single actors, they also stay above the lists.
         if problem.has_only_singles() && block.actors[0].card.has_list_below() {
-            actors = Rect::from_centre(block.actors[0].anchor, Size::square(3 * attempt.radius));
+            actors = Rect::from_centre(block.actors[0].anchor, Size::square(2 * attempt.radius));
         }
         gaps[lane] = (gaps[lane] - (actors.left() - all.left())).max(0);
         gaps[lane + 1] = (gaps[lane + 1] - (all.right() - actors.right())).max(0);
@@ -140,6 +140,8 @@ fn list_spans(
             0 => 0,
             _ if problem.is_aside() => 0,
             _ if !is_inner => GAP_WEIGHTS[2],
+            // The lists below single actors keep them apart anyway.
+            _ if problem.has_only_singles() && lane != problem.busiest_gap() => GAP_WEIGHTS[2],
             _ => GAP_WEIGHTS[usize::from(lane != problem.busiest_gap())],
         };
         Span {
@@ -158,6 +160,7 @@ fn list_spans(
         let is_continued = problem.continued_role() == Some(problem.roles[lane].index);
         let max = match is_continued || is_alone {
             true => width + attempt.radius * 3 / 2,
+            false if problem.has_only_singles() && blocks.len() > 3 => min,
             false if problem.pairs.is_empty() => frame.width,
             false => (width + 5 * attempt.radius).max(frame.width / 5),
         };
