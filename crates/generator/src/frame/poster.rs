@@ -73,6 +73,7 @@ fn build_poster(scene: &Scene, play: &Play, world: &World, time_ms: u32) -> Post
 }
 
 /// Returns how much a moment tells. Colours tell the most: on actors, and on a few messages.
+/// Messages that cross tell less.
 fn score(KeyFrame { scene, flights, .. }: &KeyFrame) -> usize {
     let hidden = &scene.options.hidden_roles;
     let is_visible =
@@ -89,5 +90,15 @@ fn score(KeyFrame { scene, flights, .. }: &KeyFrame) -> usize {
         .collect();
     let sent: Vec<Fill> = flights.iter().filter_map(|it| it.fill).collect();
     let [n_held, n_sent] = [&held, &sent].map(|it| BTreeSet::from_iter(it).len());
-    (flights.len() + 2 * held.len()) * (1 + n_held) * (1 + 2 * n_sent)
+    let richness = (flights.len() + 2 * held.len()) * (1 + n_held) * (1 + 2 * n_sent);
+    let pairs = flights
+        .iter()
+        .flat_map(|a| flights.iter().map(move |b| (a, b)));
+    richness.div_ceil(1 + pairs.filter(|(a, b)| do_cross(a, b)).count())
+}
+
+/// Returns whether the routes of two messages between the same lanes cross.
+fn do_cross(one: &Flight, other: &Flight) -> bool {
+    let [(a, b), (c, d)] = [one, other].map(|it| (it.from.min(it.to), it.from.max(it.to)));
+    a.role != b.role && (a.role, b.role) == (c.role, d.role) && a < c && b > d
 }
