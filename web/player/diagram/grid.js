@@ -209,13 +209,17 @@ function drawLostEntries(row, now, before, first) {
     // One that has only moved is not lost.
     if (now.some((it, at) => it?.text === old.text && before[at]?.text !== old.text)) return;
     const [x, top] = [text.getAttribute("x"), rect.getAttribute("y")].map(Number);
-    const [group, chip, copy] = ["g", "rect", "text"]
+    const [group, chip, copy, stroke] = ["g", "rect", "text", "path"]
       .map((name) => document.createElementNS(`${rect.namespaceURI}`, name));
     const letter = Math.min(LOST_FONT_MAX, parseFloat(getComputedStyle(row).fontSize));
+    // Cells of two lines show no pairs such as 1:y.
+    const [short] = (all(row, ".detail").length && old.lines) || [old.text];
     // Without a successor, it has the whole cell.
-    const [width, height] = entry ? [0.64 * (old.text.length + 1) * letter, 1.3 * letter]
+    const [width, height] = entry ? [0.64 * (short.length + 1.5) * letter, 1.3 * letter]
       : ["width", "height"].map((it) => Number(rect.getAttribute(it)));
-    let [right, down] = [0, entry ? top - letter / 2 : 0];
+    // On the corner of a high cell, it keeps away from the heading.
+    const corner = [(width - Number(rect.getAttribute("width")) - letter / 2) / 2, top];
+    let [right, down] = !entry ? [0, 0] : short === old.text ? [0, top - letter / 2] : corner;
     if (entry && all(row, ".row-name").length) {
       const own = /** @type {SVGTextElement} */ (text).getComputedTextLength();
       [right, down] = [(own + width + letter / 2) / 2, 0];
@@ -224,13 +228,15 @@ function drawLostEntries(row, now, before, first) {
     }
     const place = { x: -width / 2, y: -height / 2, width, height, rx: letter / 3 };
     for (const [name, value] of Object.entries(place)) chip.setAttribute(name, `${value}`);
-    copy.textContent = old.text;
+    copy.textContent = short;
     copy.setAttribute("dy", ".35em");
     group.setAttribute("class", "was");
     group.setAttribute("transform", `translate(${x + right} ${down})`);
     group.toggleAttribute("data-above", !!entry);
     setAttribute(group, "data-fill", old.fill);
-    group.append(chip, copy);
+    // A level line would make a short text look like another letter.
+    stroke.setAttribute("d", `M${-0.4 * width} ${0.35 * height}l${0.8 * width} ${-0.7 * height}`);
+    group.append(chip, stroke, copy);
     row.append(group);
   });
 }

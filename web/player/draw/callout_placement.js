@@ -7,16 +7,16 @@
  * @typedef {{ width: number, height: number }} Size
  * @typedef {{ box: Box, cost: number }} Place
  */
-import { overlaps } from "./connections.js";
+import { liesOnEdge, overlaps } from "./connections.js";
 
 /** The distance between the places that are tried, and that to the next thing, in letters. */
 const [STEP, AIR] = [0.3, 0.3];
 /** The shortest and the longest pointer, in letters. */
 const [POINTER_MIN, POINTER_MAX] = [0.55, 6];
-/** What it costs if a pointer crosses a line, and to cover a point that is avoided. */
-const [CROSSES, COVERS] = [7, 0.22];
+/** What it costs if a pointer crosses a line, and to cover an avoided point or a panel's edge. */
+const [CROSSES, COVERS, STRADDLES] = [7, 0.22, 2];
 /** What it costs to reach a letter into a margin, to be close to something, and to hide a cell. */
-const [OVERHANGS, CROWDS, FILLS] = [1.6, 0.8, 1.3];
+const [OVERHANGS, CROWDS, FILLS] = [3, 0.8, 1.3];
 
 /** The point of a box that is nearest to another point. @type {(box: Box, to: Point) => Point} */
 const nearestIn = ({ x, y, width, height }, [toX, toY]) => [
@@ -102,7 +102,7 @@ function listPlaces(size, targets, frame, letter, enough) {
  *   => Place | undefined}
  */
 export function findPlace(size, targets, room, letter, enough) {
-  const { frame, inner, taken, avoided, headings, cells } = room;
+  const { frame, inner, taken, avoided, headings, cells, panels } = room;
   const others = taken.filter((box) => !targets.some((it) => overlaps(it, box, -4)));
   /** The points on lines are small. @param {Box} box */
   const isThing = ({ width }) => width > letter / 2;
@@ -121,7 +121,8 @@ export function findPlace(size, targets, room, letter, enough) {
     const overhang = Math.max(0, Math.abs(box.x - inner.x) + (box.width - inner.width) / 2);
     const cost = least + (OVERHANGS * overhang) / letter + CROSSES * Math.min(2, crossed.length) +
       CROWDS * (countNear(things, letter / 2) + 2 * countNear(headings, 0.7 * letter)) +
-      COVERS * countNear(avoided, 3) + FILLS * countNear(cells, 0);
+      COVERS * countNear(avoided, 3) + FILLS * countNear(cells, 0) +
+      STRADDLES * Number(panels.some((it) => liesOnEdge(box, it)));
     if (cost < (best?.cost ?? enough)) best = { box, cost };
   }
   return best;

@@ -9,7 +9,8 @@
  * @property {Box[]} taken what a callout must not cover, and its pointer should not cross
  * @property {Box[]} headings texts that it would seem to continue, so that it keeps further away
  * @property {Box[]} cells empty cells, in which it would look like an entry
- * @property {Box[]} avoided what it should not cover: points on faint lines, and on edges of panels
+ * @property {Box[]} avoided what it should not cover: points on faint lines
+ * @property {Box[]} panels those on whose edges it should not lie
  */
 import { findAll } from "../../make.js";
 
@@ -21,7 +22,8 @@ const SOLID = [
   ".outline, .chart-area, .ring-place, .ring-pin",
 ].join();
 const LINES = ".trail .behind, :is(.coming, .to-come, .wall, .blame) path, .history .sent";
-const FAINT_LINES = ".connection, .history .time, .lift.on:not(.outlined), .set .edge, .of-diagram";
+const FAINT_LINES = ".connection, .history .time, .set .edge, .of-diagram";
+const LIFTS = ".lift.on:not(.outlined)";
 export const EMPTY_CELLS = ".vacant > rect, .cells rect:not(.filled)";
 /** What stands below the picture, apart from the sentence. */
 const CONTROLS = ".guess, .buttons, .judged, .dare";
@@ -101,14 +103,15 @@ export class Ruler {
     // These make way for messages and lifted rows, but may not have faded yet.
     const isBusy = this.#svg.matches(".begun") || this.seen(".trail").length > 0;
     const routes = isBusy ? [] : this.seen(".route.idle");
-    const panels = this.seen(".lift.on, .set").length ? [] : this.seen(".ground");
+    const panels = this.seen(this.seen(".lift.on, .set").length ? LIFTS : ".ground");
     return {
       frame: this.#spaceAround(picture),
       inner: picture.frame,
       taken: [...things, ...pills, ...this.seen(LINES).flatMap(this.pointsOn)],
       headings: this.seen(":is(.roles, .headers, .grid-head) text").map(this.boxOf),
       cells: this.seen(EMPTY_CELLS).map(this.boxOf),
-      avoided: [...this.seen(FAINT_LINES), ...routes, ...panels].flatMap(this.pointsOn),
+      avoided: [...this.seen(FAINT_LINES), ...routes].flatMap(this.pointsOn),
+      panels: panels.map(this.boxOf),
     };
   }
 

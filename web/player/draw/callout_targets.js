@@ -62,7 +62,8 @@ function targetIn(me, callout, context) {
   if (element) {
     const box = ruler.boxOf(element);
     const width = Math.max(box.height, box.width + box.height / 4);
-    const isText = element.matches("text");
+    // A number that has just changed stands out already.
+    const isText = element.matches("text:not(.fresh.number > *)");
     return isText ? { box: { ...box, width }, kind: "text" } : { box, kind: "chip" };
   }
 
@@ -86,9 +87,10 @@ export function targetsOf(callout, context, taken) {
   const boxes = found.map(({ box }) => grow(box, FRAME_GAP));
   const areShapes = found[0].kind === "shape";
 
-  const whole = grow(unite(boxes), areShapes ? FRAME_GAP : 1);
+  const inner = unite(boxes);
+  const whole = grow(inner, areShapes ? 2 * FRAME_GAP : 1);
   const isBetween = (/** @type {Box} */ it) =>
-    it.width > letter && overlaps(it, whole, -2) && !boxes.some((box) => overlaps(it, box, -2));
+    it.width > letter && overlaps(it, inner, -2) && !boxes.some((box) => overlaps(it, box, -2));
   const [short, long] = [whole.width, whole.height].sort((a, b) => a - b);
   const areClose = Math.max(short, long / boxes.length) < JOINED_MAX * letter;
   // Shapes, chips and outlines have edges of their own.

@@ -29,6 +29,7 @@
  * @property {boolean[]} areHidden whether each actor is only a point at the edge
  * @property {boolean[]} havePeers whether the role of each actor has others
  * @property {Box[][]} values the values of each actor
+ * @property {(Box | undefined)[]} lifts the panel that lifts each actor
  * @property {Box[]} labels the labels beside these values
  * @property {Box[]} tags the words that may name the states of actors
  * @property {SVGGElement | undefined} diagram the diagram in this arrangement
@@ -42,7 +43,7 @@
  * @import { Actor } from "../types.js"
  */
 import { findAll } from "../../make.js";
-import { bow, cutCorners, pathOf } from "./curves.js";
+import { bow, cutCorners, pathOf, turnOf } from "./curves.js";
 
 /**
  * The distance that messages keep from cards: one less than in
@@ -50,7 +51,9 @@ import { bow, cutCorners, pathOf } from "./curves.js";
  */
 const CLEARANCE = 6;
 /** How far a message keeps to the left of its route, at its ends and in its middle, in letters. */
-const BOWS = { peers: [0.28, 1], arc: [0.28, 0.4], singles: [0.6, 1.2], reply: [0.85, 1.7] };
+const BOWS = { peers: [0.28, 1], arc: [0.28, 0.4], singles: [0.6, 1.2], reply: [0.15, 0.9] };
+/** A reply that curves keeps to the side of its sender, so that several end side by side. */
+const REPLY_SHIFT = 1.15;
 /** The radius of a badge before it is scaled, as in crates/generator/src/draw/figure.rs. */
 const BADGE_RADIUS = 30;
 
@@ -61,6 +64,11 @@ const BADGE_RADIUS = 30;
 export const overlaps = (a, b, air) =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + air &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + air;
+
+/** Whether a box is partly outside a panel. @type {(box: Box, panel: Box) => boolean} */
+export const liesOnEdge = (box, panel) => overlaps(box, panel, CLEARANCE) &&
+  (Math.abs(box.x - panel.x) > (panel.width - box.width) / 2 - CLEARANCE ||
+    Math.abs(box.y - panel.y) > (panel.height - box.height) / 2 - CLEARANCE);
 
 /**
  * Whether a message covers nothing here: it is inside the picture and keeps its distance from cards
@@ -105,16 +113,14 @@ function spaceAround({ parentElement }, own, scale) {
 
 /**
  * The parts of an actor that messages must not cover. Above a list, they may come up to the shape.
- * @type {(card: Box, badge: Box, values: Box[]) => Box[]}
+ * @type {(card: Box, badge: Box, values: Box[], lift?: Box) => Box[]}
  */
-function occupiedParts(card, badge, values) {
+function occupiedParts(card, badge, values, lift) {
   const edge = badge.y + badge.height / 2;
   if (!values.length || values.some(({ y }) => y <= edge)) return [card];
   const [top, bottom] = [card.y - card.height / 2, card.y + card.height / 2];
-  return [
-    { ...badge, y: (top + edge) / 2, height: edge - top },
-    { ...card, y: (edge + bottom) / 2, height: bottom - edge },
-  ];
+  const list = { ...card, y: (edge + bottom) / 2, height: bottom - edge };
+  return [{ ...badge, y: (top + edge) / 2, height: edge - top }, lift ?? list];
 }
 
 /**
@@ -178,9 +184,14 @@ export function measure(svg, figures, layer) {
   const shapes = figures.map((figure) => boxOf(figure.querySelector(".shape")));
   const labels = findAll(".label", svg).filter(isDrawn).map(boxOf);
   const tags = measureTags(svg, boxOf);
+  // The panels are in the order of the cast, which may differ from that of the protocol.
+  const inCast = findAll("[data-actor]:not(.offstage)", svg);
+  const panels = findAll(".lifts > *", svg).filter((it) => isDrawn(it.parentNode)).map(boxOf);
+  const lifts = figures.map((figure) => panels[inCast.indexOf(figure)]);
   return {
     cards,
-    occupied: cards.flatMap((it, id) => (isSplit ? occupiedParts(it, badges[id], values[id]) : it)),
+    occupied: cards.flatMap((it, id) =>
+      (isSplit ? occupiedParts(it, badges[id], values[id], lifts[id]) : it)),
     hasShapes,
     visible: hasShapes ? [...shapes, ...values.flat(), ...labels, ...tags] : undefined,
     shapes,
@@ -190,6 +201,7 @@ export function measure(svg, figures, layer) {
     havePeers: figures.map((figure) =>
       figures.some((it) => it !== figure && it.dataset.role === figure.dataset.role)),
     values,
+    lifts,
     labels,
     tags,
     diagram,
@@ -229,7 +241,8 @@ export function lineBetween(picture, from, to, width) {
     const fansOut = from.role !== to.role && [from, to].some(({ id }) => picture.havePeers[id]);
     const ofPeers = corners.length > 2 ? "arc" : "peers";
     const kind = fansOut ? "reply" : from.role === to.role ? ofPeers : "singles";
-    const [atEnds, inMiddle] = BOWS[kind];
+    const shift = fansOut ? turnOf(corners) * REPLY_SHIFT : 0;
+    const [atEnds, inMiddle] = shift ? [shift, shift] : BOWS[kind];
     if (!fansOut || back) {
       corners = bow(corners, atEnds * picture.letter, inMiddle * picture.letter);
     }

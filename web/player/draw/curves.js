@@ -42,6 +42,13 @@ export function bow(route, atEnds, inMiddle) {
   });
 }
 
+/** Whether a route turns right (1) or left (-1), or goes straight. @param {Point[]} corners */
+export function turnOf(corners) {
+  const [[x, y], [aheadX, aheadY]] = corners;
+  const [endX, endY] = corners[corners.length - 1];
+  return Math.sign((aheadX - x) * (endY - y) - (aheadY - y) * (endX - x));
+}
+
 /** The data of the path along the curve of some corners. @param {Point[]} corners */
 export function pathOf(corners) {
   /** @param {Point} point */

@@ -13,8 +13,10 @@ import { shape } from "./shape.js";
 
 /** The most rows that are lifted although the sentence does not name them. */
 const CHANGED_ROWS_MAX = 3;
-/** How far a replaced value may reach beyond its actor, and still be on the panel behind that. */
-const OVERHANG = 6;
+/** The distance that a replaced value keeps from the edge of its row. */
+const MARGIN = 2;
+/** How much larger a number is that has just changed, as in `emphasis.css`. */
+const FRESH_SCALE = 1.3;
 /** The texts that stand for no value, which are not worth striking out. A 0 would look like θ. */
 const EMPTY = /^(nothing|nobody|empty|0|[–, ]*|-)$/;
 
@@ -23,18 +25,18 @@ const roleOf = ({ element }) => element.dataset.role;
 
 /**
  * Lifts the actor whose rule is shown, or else those that a beat is about, or else those that it
- * has changed. If there are any, all that take no part recede.
+ * has changed. If there are any, all that take no part recede, apart from `others`.
  * @type {(svg: SVGSVGElement, figures: Figure[], beat: Beat | undefined, arrivals: Happening[],
- *   ruled: Actor | undefined, calledOut: number[]) => void}
+ *   ruled: Actor | undefined, others: number[]) => void}
  */
-export function emphasize(svg, figures, beat, arrivals, ruled, calledOut) {
+export function emphasize(svg, figures, beat, arrivals, ruled, others) {
   const ids = [...figures.keys()].filter((id) => !figures[id].element.matches(".offstage"));
   const changed = beat ? ids.filter((id) => find(".fresh", figures[id].element)) : [];
   const named = ids.filter((id) => beat?.[1].includes(id));
   const meant = named.length || changed.length > CHANGED_ROWS_MAX ? named : changed;
   const subjects = beat && ruled && ids.includes(ruled.id) ? [ruled.id] : meant;
   const ends = arrivals.flatMap(({ envelope }) => [envelope?.from.id, envelope?.to.id]);
-  const involved = [...subjects, ...meant, ...changed, ...ends, ...calledOut];
+  const involved = [...subjects, ...meant, ...changed, ...ends, ...others];
 
   for (const id of ids) {
     const { classList } = figures[id].element;
@@ -75,7 +77,8 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
       const text = withDashes(pictured(scene, me, registers, register));
       const wasEmpty = registers[register] === null || EMPTY.test(text);
       if (wasEmpty || text === label.textContent?.trim()) return [];
-      const [value, row] = [picture.values[me.id][slot], picture.cards[me.id]];
+      const value = picture.values[me.id][slot];
+      const row = picture.lifts[me.id] ?? picture.cards[me.id];
       return [{ text: shape("text", { dy: ".35em" }, text), label, value, row }];
     }));
   layer.replaceChildren(...replaced.map(({ text }) => text));
@@ -92,7 +95,7 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
   // A value without a colour may be much narrower than its place.
   const sizes = replaced.map(({ label, value }) =>
     (label.matches("[data-fill], .blamed")
-      ? value : { ...value, width: find("text", label).getBBox().width + 10 }));
+      ? value : { ...value, width: find("text", label).getBBox().width * FRESH_SCALE + 4 }));
   replaced.forEach(({ text, row, value }, nth) => {
     const [width, { x, y, ...size }] = [widths[nth], sizes[nth]];
     const place = [
@@ -109,5 +112,5 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
 
 /** @type {(row: Box, box: Box) => boolean} */
 const isInside = (row, box) =>
-  Math.abs(box.x - row.x) <= (row.width - box.width) / 2 + OVERHANG &&
-  Math.abs(box.y - row.y) <= (row.height - box.height) / 2 + OVERHANG;
+  Math.abs(box.x - row.x) <= (row.width - box.width) / 2 - MARGIN &&
+  Math.abs(box.y - row.y) <= (row.height - box.height) / 2 - MARGIN;

@@ -35,10 +35,12 @@ import { isUnobstructed, overlaps } from "./connections.js";
 
 /** How far a message may rest beside its line, which it still touches, as fractions of its size. */
 const ASIDE = [[0, 0], [0, -0.5], [0, 0.5], [-0.5, 0], [0.5, 0]];
+/** A label can also touch a sloping line with its corner. */
+const CORNERS = [[-0.5, -0.5], [0.5, -0.5], [-0.5, 0.5], [0.5, 0.5]];
 /** The gap between a label and the line beside it, in units. */
 const LABEL_GAP = 9;
 /** The most that a label on a line hides of it without any cost, and the cost of hiding all. */
-const [HIDDEN_FREE, HIDES] = [0.2, 18];
+const [HIDDEN_FREE, HIDES] = [0.42, 18];
 /** The size at which a label or two stand out, if they have room. */
 const LARGE = 1.12;
 /** The sizes of messages. A smaller one is used if more of them then have room. */
@@ -150,11 +152,13 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
   const opposite = lines.filter(({ between }) => isLabel && between === back)
     .flatMap(({ corners }) => points.map((_, nth) => along(corners, nth / STEPS)));
 
+  const offsets = opposite.length ? [...ASIDE, ...CORNERS] : ASIDE;
+
   /** @type {Spot[]} */
   const spots = [];
   points.forEach(([x, y], nth) => {
-    for (const [right, down] of ASIDE) {
-      const gap = isLabel ? 2 * LABEL_GAP : 0;
+    for (const [right, down] of offsets) {
+      const gap = isLabel && !(right && down) ? 2 * LABEL_GAP : 0;
       const aside = /** @type {Point} */ ([right * (width + gap), down * (height + gap)]);
       const box = { x: x + aside[0], y: y + aside[1], width, height };
       if (!isUnobstructed(picture, box)) continue;
@@ -165,7 +169,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
         other < own - STRAYS_FROM ? STRAYS : Math.max(0, 1 - other / picture.letter);
 
       const part = nth / STEPS;
-      const cost = 2 * Math.abs(part - best) + 3 * (Math.abs(right) + Math.abs(down)) + near +
+      const cost = 2 * Math.abs(part - best) + 3.2 * Math.hypot(right, down) + near +
         (isLabel ? costOfHiding(box, points, opposite, !right && !down, isArc) : 0);
       const ahead = (box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1);
       spots.push({ part, aside, box, ahead, cost });

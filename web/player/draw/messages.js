@@ -11,6 +11,7 @@
  * @typedef {object} Context what else decides how messages are drawn
  * @property {Picture} picture
  * @property {(me: Actor) => string} colourOf
+ * @property {string} sentence that of the current beat, if any
  * @property {Wall} [wall]
  * @property {number} [focusAt] the time up to which messages that are sent are beside the point
  */
@@ -85,13 +86,13 @@ export class Messages {
     const { picture } = context;
     const moves = goesOn && !still.matches;
     const isTold = !moves && context.focusAt !== undefined && this.#scene.drive !== "network";
-    // A trail to the edge says little once its message has arrived, or beside a sentence.
+    // Beside a sentence, a message on its way to the edge says little.
     const inPicture = seenIn(this.#scene, moment, ended, moves ? now : undefined).filter((it) => {
       const hidden = [it.envelope.from, it.envelope.to].filter(({ id }) => picture.areHidden[id]);
-      const isPast = it.state === "arrived" || (isTold && hidden.includes(it.envelope.to));
+      const isPast = isTold && it.state !== "arrived" && hidden.includes(it.envelope.to);
       return hidden.length < (isPast ? 1 : 2);
     });
-    const all = isTold ? quieten(this.#scene, inPicture) : inPicture;
+    const all = isTold ? quieten(this.#scene, inPicture, context.sentence) : inPicture;
     const isQuiet = !moves || now - (ended.at(-1)?.at ?? 0) >= LABEL_DELAY_MS;
     const seen = all.filter((it) => it.state !== "arrived" || (isQuiet && !it.isRepeated));
     const pills = this.#pillsOf(seen, moment, context);
@@ -145,7 +146,9 @@ export class Messages {
         this.#trails.set(envelope, (trail = new Trail(this.#styleOf(envelope, context))));
         this.group.prepend(trail.group);
       }
-      setData(trail.group, "course", state);
+      // The line of a lost message goes below those that still matter.
+      const isNew = setData(trail.group, "course", state);
+      if (isNew && state === "lost") this.group.prepend(trail.group);
       trail.group.classList.toggle("recedes", this.#recedes(one, context));
       const line = lineBetween(picture, envelope.from, envelope.to, picture.letter);
       trail.draw(line, state === "arrived" ? 1 : fractionOf(one), picture.letter);

@@ -6,7 +6,12 @@
  * @import { Box, Picture } from "./connections.js"
  * @import { Figure } from "./figure.js"
  *
- * @typedef {{ members: Actor[], label: string, fill: string | undefined }} Outline
+ * @typedef {object} Outline
+ * @property {Actor[]} members
+ * @property {Actor} owner
+ * @property {string} name that of the set
+ * @property {string} label the same with its owner, if that is not the only one of its role
+ * @property {string | undefined} fill
  */
 import { findAll } from "../../make.js";
 import { fill as fillIn, word } from "../../words.js";
@@ -57,12 +62,26 @@ function findOutlines(scene, world, owners, figures) {
         (it && figures[it.id].element.dataset.fill) || []);
       outlines.push({
         members,
+        owner: me,
+        name,
         label: isAlone ? name : fillIn(word("set_of"), { who: me.short, name }),
         fill: outlines.some((it) => it.fill === fill) ? undefined : fill,
       });
     }
   }
   return outlines;
+}
+
+/**
+ * The outlines that a sentence is about. Those of other owners would only be in its way, and so
+ * would a ring around one member or around idle ones, and the name of the only owner.
+ * @type {(all: Outline[], receding: boolean[]) => Outline[]}
+ */
+function chooseForSentence(all, receding) {
+  const owned = all.filter(({ owner }) => !receding[owner.id]);
+  const chosen = (owned.length ? owned : all)
+    .filter(({ members }) => members.length > 1 && members.some(({ id }) => !receding[id]));
+  return owned.length && chosen.length === 1 ? [{ ...chosen[0], label: chosen[0].name }] : chosen;
 }
 
 /**
@@ -121,7 +140,7 @@ const jointsOf = (members, { badges }) => [0.5, 0.25, 0.75].flatMap((part) =>
  */
 function placeLabel(label, members, joints, picture) {
   const centres = members.map(({ id }) => picture.badges[id]);
-  const [width, height] = [label.getBBox().width, picture.letter];
+  const [width, height] = [label.getBBox().width + 2 * PLATE[0], picture.letter];
   const reach = (centres[0].width / 2) * EXTENT + LABEL_GAP;
   // Between two members, no route ends.
   const origins = [...jointsOf(members, picture), ...centres];
@@ -130,10 +149,15 @@ function placeLabel(label, members, joints, picture) {
     sidesAt(x < picture.frame.x ? 1 : -1).map(([right, down]) =>
       ({ x: x + right * (reach + width / 2), y: y + down * (reach + height / 2), width, height })));
   const side = Math.sign(Math.round(picture.cards[members[0].id].x - centres[0].x));
-  const place = [
-    // Between the rows of a lane, no message rests.
-    ...jointsOf(side ? members : [], picture)
-      .map(({ x, y }) => ({ x: x + side * (reach + width / 2), y, width, height })),
+  // Between the rows of a lane, no message rests, and it may reach into the space of neighbours.
+  const isInLane = picture.badges.filter(({ x }) => Math.abs(x - centres[0].x) < 2).length > 2;
+  const seen = isInLane ? { ...picture, occupied: picture.visible } : picture;
+  const isOffOutline = (/** @type {Box} */ box) =>
+    !joints.some((it) => overlaps(it, box, reach - 1));
+  const betweenRows = jointsOf(side ? members : [], picture)
+    .map(({ x, y }) => ({ x: x + side * (reach + width / 2), y, width, height }))
+    .find((box) => isUnobstructed(seen, { ...box, height: height / 2 }) && isOffOutline(box));
+  const place = betweenRows ?? [
     // Messages come from the sides, so below or above it is less in their way.
     ...placesAt(() => [[0, 1], [0, -1]]),
     ...placesAt((inwards) => [[inwards, 0], [-inwards, 0]]),
@@ -141,15 +165,14 @@ function placeLabel(label, members, joints, picture) {
     ...placesAt((inwards) => (members.length > 1 ? [[-inwards, -1], [inwards, -1]] : [])),
     // On a phone, two labels may only fit above each other.
     ...placesAt(() => [[0, -1]]).map((it) => ({ ...it, y: it.y - height - LABEL_GAP / 2 })),
-  ].find((box) =>
-    isUnobstructed(picture, box) && !joints.some((it) => overlaps(it, box, reach - 1)));
+  ].find((box) => isUnobstructed(picture, box) && isOffOutline(box));
   if (!place) {
     label.remove();
     return [];
   }
   move(label, place.x, place.y);
   // Routes run between the rows, too, and would strike the text out.
-  const [right, down] = [width / 2 + PLATE[0], height / 2 + PLATE[1]];
+  const [right, down] = [width / 2, height / 2 + PLATE[1]];
   const area = { x: -right, y: -down, width: 2 * right, height: 2 * down };
   label.prepend(shape("rect", { class: "plate", ...area, rx: down / 2 }));
   return [place];
@@ -216,9 +239,11 @@ export function outlinesOf([bands, labels], scene, figures) {
   };
 
   return (world, picture, knower) => {
-    const from = [world, picture, knower];
+    const receding = figures.map(({ element }) => element.classList.contains("recedes"));
+    const from = [world, picture, knower, ...receding];
     if (drawn.result && from.every((it, nth) => it === drawn.from[nth])) return drawn.result;
-    const outlines = findOutlines(scene, world, knower ? [knower] : scene.actors, figures);
+    const all = findOutlines(scene, world, knower ? [knower] : scene.actors, figures);
+    const outlines = receding.includes(true) ? chooseForSentence(all, receding) : all;
     const key = outlines.map((it) => [it.label, it.fill, it.members.map(({ id }) => id)]).join(";");
     if (!drawn.result || key !== drawn.key || picture !== drawn.from[1]) {
       drawn.result = draw(outlines, picture);

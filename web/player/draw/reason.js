@@ -10,19 +10,22 @@
  * @property {number[]} registers those of its actor that have decided
  * @property {string[]} parts the comparison in two halves: `serial 1` and `< promised 2`
  */
-import { lineBetween, overlaps } from "./connections.js";
+import { liesOnEdge, lineBetween, overlaps } from "./connections.js";
 import { SHORT, along } from "./message_placement.js";
 import { move, shape } from "./shape.js";
 
 /** How many places are tried to each side, half a letter apart. */
 const [STEPS_ACROSS, STEPS_DOWN] = [30, 12];
+/** What it costs to be on a message's line, at another actor, or on a panel's edge, in steps. */
+const [ON_LINE, ASTRAY, ON_EDGE] = [20, 10, 25];
 
 /**
  * Finds the free place for a label that is closest to the values, or else to their actor.
- * @type {(size: { width: number, height: number }, target: Box, picture: Picture, line: Box[])
- *   => { box: Box, cost: number } | undefined}
+ * @type {(size: { width: number, height: number }, target: Box, picture: Picture, line: Box[],
+ *   id: number) => { box: Box, cost: number } | undefined}
  */
-function findPlace(size, target, { shapes, values, labels, names, frame, letter }, line) {
+function findPlace(size, target, picture, line, id) {
+  const { shapes, values, labels, names, lifts, frame, letter } = picture;
   // The first letter of the message needs room at least.
   const side = SHORT * letter;
   const pill = line.filter((_, nth) => 2 * nth + 1 === line.length)
@@ -40,7 +43,13 @@ function findPlace(size, target, { shapes, values, labels, names, frame, letter 
       if (!isInside || distance >= (best?.cost ?? Infinity)) continue;
       if (taken.some((it) => overlaps(it, box, 3))) continue;
       // The messages between the two need their line.
-      const cost = distance + (line.some((it) => overlaps(it, box, letter)) ? 20 : 0);
+      const isOnLine = line.some((it) => overlaps(it, box, letter));
+      // Above or below another actor, it would seem to be that one's.
+      const isAstray = shapes.some((it, other) =>
+        other !== id && it.x > shapes[id].x + letter && overlaps(it, box, letter));
+      const isOnEdge = !!lifts[id] && liesOnEdge(box, lifts[id]);
+      const cost = distance + ON_LINE * Number(isOnLine) + ASTRAY * Number(isAstray) +
+        ON_EDGE * Number(isOnEdge);
       if (cost < (best?.cost ?? Infinity)) best = { box, cost };
     }
   }
@@ -66,7 +75,7 @@ function drawLabel(layer, { event: { me, envelope }, parts }, target, picture) {
     const width = Math.max(...texts.map((it) => it.getBBox().width)) + 0.7 * letter;
     for (const text of texts) text.remove();
     const height = (0.2 + 1.15 * rows.length) * letter;
-    const place = findPlace({ width, height }, target, picture, line);
+    const place = findPlace({ width, height }, target, picture, line, me.id);
     return place ? { ...place, texts, cost: place.cost + 3 * rows.length } : [];
   }).sort((one, other) => one.cost - other.cost);
   if (!best) return undefined;

@@ -1,7 +1,7 @@
 /**
  * Draws the picture at one moment of a run. This module uses no clock and never changes a run.
  *
- * @import { Actor, Beat, Callout, Happening, Moment, Parts } from "../types.js"
+ * @import { Actor, Beat, Callout, Envelope, Happening, Moment, Parts } from "../types.js"
  * @import { Scene, Timeline, Verdict } from "../types.js"
  * @import { StartDiagram } from "../diagram/types.js"
  * @import { Blame } from "./blame.js"
@@ -57,6 +57,8 @@ export class Stage {
   #replaced = shape("g", { class: "replaced", "aria-hidden": "true" });
   /** The recent arrivals whose messages stay visible. @type {Happening[]} */
   #arrivals = [];
+  /** The sentence of the current beat. */
+  #sentence = "";
   /** Draws the diagram, if the scene has one. */
   #drawDiagram;
   /** Updates the entries of a list that the reader looks at. */
@@ -198,7 +200,7 @@ export class Stage {
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
-    const context = { picture: withReason, colourOf, wall, focusAt };
+    const context = { picture: withReason, colourOf, wall, focusAt, sentence: this.#sentence };
     const newSince = beat && recent.length ? since : undefined;
     if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower, newSince);
     else this.#messages.draw(seen, ended, now, moves, context);
@@ -301,18 +303,13 @@ export class Stage {
     });
 
     const nth = this.#scene.stories[0]?.[2].findIndex((it) => it === beat) ?? -1;
-    const sentence = find("#told")?.children[nth]?.textContent ?? "";
-    const weigh = (/** @type {Happening} */ event) => this.#weigh(event, sentence, beat);
-    const { travelMs } = this.#scene.constants;
-    // In free play, arrows would be a trace of everything, unless nothing moves.
-    const causes = beat || still.matches ? sinceLastPause(recent, travelMs) : [];
-    const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));
-    const isSeen = (/** @type {Happening} */ { envelope }) => [envelope?.from, envelope?.to]
-      .every((it) => !it || !this.#figures[it.id].element.matches(".offstage"));
-    const own = beat && this.subject ? arrivalsOf(this.subject, recent).filter(isSeen) : [];
-    this.#arrivals = own.length ? own : lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
+    this.#sentence = find("#told")?.children[nth]?.textContent ?? "";
+    this.#arrivals = this.#chooseArrivals(recent, [...flying], beat);
     const calledOut = (beat && this.#calloutsOf(beat))?.flatMap(([ids]) => ids) ?? [];
-    emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me, calledOut);
+    // The receivers of what the sentence has sent take part, too.
+    const sent = this.#arrivals.length ? [] : recent.flatMap((it) => it.sent);
+    const others = [...calledOut, ...sent.map(({ to }) => to.id)];
+    emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me, others);
 
     for (const line of this.#lines) {
       const [from, to] = `${line.dataset.between}`.split(", ").map((written) =>
@@ -324,6 +321,32 @@ export class Stage {
     else if (before) this.#light();
     this.#svg.dataset.moving = `${flying.size}`;
     return written;
+  }
+
+  /**
+   * Chooses the recent arrivals whose messages stay visible.
+   * @type {(recent: Happening[], flying: Envelope[], beat?: Beat) => Happening[]}
+   */
+  #chooseArrivals(recent, flying, beat) {
+    const { constants, roles } = this.#scene;
+    /** @type {(envelope?: Envelope | null) => Actor[]} */
+    const hiddenEnds = (envelope) => (envelope ? [envelope.from, envelope.to] : [])
+      .filter(({ id }) => this.#figures[id].element.matches(".offstage"));
+    const isSeen = (/** @type {Happening} */ { envelope }) => !hiddenEnds(envelope).length;
+    const own = beat && this.subject ? arrivalsOf(this.subject, recent).filter(isSeen) : [];
+    if (own.length) return own;
+
+    // In free play, arrows would be a trace of everything, unless nothing moves.
+    const causes = beat || still.matches ? sinceLastPause(recent, constants.travelMs) : [];
+    const weigh = (/** @type {Happening} */ event) => this.#weigh(event, this.#sentence, beat);
+    const hasSubject = !!beat && (beat[1].length > 0 || !!find(".fresh", this.#svg));
+    const wave = lastWave(causes.filter(isSeen), weigh, Number(hasSubject));
+    if (wave.length || flying.some((it) => !hiddenEnds(it).length)) return wave;
+
+    // If nothing else is to be seen, the message of a hidden actor is, once the sentence names it.
+    const isNamed = (/** @type {Actor} */ { role }) => this.#sentence.toLowerCase()
+      .includes((roles[role].called?.one || roles[role].name).toLowerCase());
+    return recent.filter((it) => !it.lost && hiddenEnds(it.envelope).some(isNamed)).slice(0, 1);
   }
 
   /** Measures the picture. Null in a frame that is not displayed, or has no size yet. */

@@ -18,6 +18,8 @@ import { textOf } from "../simulation/story.js";
 export const MESSAGES_MAX = 150;
 /** The part of its way at which a message has its label if it is to be near its receiver. */
 const NEAR_RECEIVER = 0.68;
+/** Where routes cross, the messages of neighbours rest apart: before the crossing, and after it. */
+const CROWDED = [0.82, 0.36];
 
 /** The most arrows between several senders and several receivers that can be followed. */
 const TANGLE = 4;
@@ -107,6 +109,10 @@ const isCrowded = (scene, envelope) => !isBetweenNeighbours(envelope) &&
 const isBetweenNeighbours = ({ from, to }) =>
   from.role === to.role && Math.abs(from.number - to.number) <= 1;
 
+/** No other route is near its middle. @type {(scene: Scene, envelope: Envelope) => boolean} */
+const hasRoomInMiddle = (scene, envelope) => isBetweenNeighbours(envelope) ||
+  [envelope.from, envelope.to].every((it) => countPeers(scene, it) === 1);
+
 /**
  * How much a message is among others of its broadcast, from 0 to 1.
  * @type {(scene: Scene, envelope: Envelope) => number}
@@ -137,7 +143,7 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
   for (const one of flying) {
     const part = now === undefined ? 0.5 : gone(one, now, travelMs);
     if (held.has(one)) see(one, "held", 0.5, Math.min(0.5, part));
-    else see(one, "moves", isCrowded(scene, one) ? NEAR_RECEIVER : 0.5, part);
+    else see(one, "moves", isCrowded(scene, one) ? CROWDED[one.from.number % 2] : 0.5, part);
   }
 
   // Of the messages that have ended on one line, only the last stays.
@@ -148,7 +154,7 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
     lines.add(line);
     const isHalfway = what === "drop" && still.matches;
     if (lost) see(envelope, "lost", isHalfway ? 0.5 : Math.max(0.5, gone(envelope, at, travelMs)));
-    else see(envelope, "arrived", isBetweenNeighbours(envelope) ? 0.5 : NEAR_RECEIVER);
+    else see(envelope, "arrived", hasRoomInMiddle(scene, envelope) ? 0.5 : NEAR_RECEIVER);
   }
 
   const sorted = seen
@@ -159,29 +165,38 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
 }
 
 /**
- * Lets the messages stand out that have arrived by the end of a sentence. Losses, and a crowd in
- * flight, need no labels beside them. Replies belong to the next sentence, and are not drawn yet
- * where they would be in the way: among several messages, and between peers, whose arcs they would
- * cross. Nor are other kinds of messages between those peers.
- * @type {(scene: Scene, seen: Seen[]) => Seen[]}
+ * Lets the messages stand out that have arrived by the end of a sentence. Losses, copies and a
+ * crowd in flight need no labels beside them. Replies belong to the next sentence, and are not
+ * drawn yet where they would be in the way: among several messages, and between peers, whose arcs
+ * they would cross. Nor is a tangle of arcs, or in a crowd, a kind of message that the sentence
+ * does not name.
+ * @type {(scene: Scene, seen: Seen[], sentence: string) => Seen[]}
  */
-export function quieten({ refusals }, seen) {
+export function quieten(scene, seen, sentence) {
+  const { refusals } = scene;
   const arrived = seen.filter(({ state }) => state === "arrived").map((it) => it.envelope);
   for (const one of arrived.length ? seen : []) {
     const isAside = one.state === "moves" && seen.length > 3;
-    one.isRepeated ||= one.state === "lost" || (isAside && !refusals?.includes(one.envelope.name));
+    const { from, to, name } = one.envelope;
+    const isCopy = one.state === "moves" &&
+      arrived.some((it) => it.from === from && it.to === to && it.name === name);
+    one.isRepeated ||= one.state === "lost" || isCopy || (isAside && !refusals?.includes(name));
   }
 
   /** @type {(other: Envelope, request: Envelope) => boolean} */
   const isInTheWay = ({ from, to, left, name }, request) => {
     const isReply = request.to === from && request.arrives <= left;
     const areAllPeers = [to, request.from, request.to].every(({ role }) => role === from.role);
-    if (areAllPeers) return isReply || name !== request.name;
+    if (areAllPeers) return isReply || name !== request.name || seen.length > TANGLE + 1;
     return isReply &&
       (request.from.role === from.role || (request.from.role === to.role && seen.length > 2));
   };
+  /** @param {Envelope} other */
+  const isNoise = (other) => seen.length > 3 && arrived.length > 0 &&
+    arrived.every(({ name }) => name !== other.name) && !isNamedIn(sentence, scene, other);
   return seen.filter(({ envelope, state }) => state !== "moves" ||
-    refusals?.includes(envelope.name) || !arrived.some((it) => isInTheWay(envelope, it)));
+    refusals?.includes(envelope.name) ||
+    !(isNoise(envelope) || arrived.some((it) => isInTheWay(envelope, it))));
 }
 
 /**

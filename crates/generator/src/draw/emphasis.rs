@@ -36,6 +36,13 @@ pub(super) fn draw_panels(arrangement: &Arrangement) -> Option<Group> {
 /// Draws the panel that lifts the row of an actor off the page, if it has one.
 pub(super) fn draw_lift(arrangement: &Arrangement, actor: Actor) -> Option<Rectangle> {
     let row = *arrangement.shapes.as_ref()?.rows.get(&actor)?;
+    let (card, centre) = (arrangement.card(actor), arrangement.shape_centre(actor));
+    // Around a shape alone, a rectangle would look like a second shape.
+    if card.slots.is_empty() && row.width < 4 * card.radius {
+        let radius = card.radius * 13 / 10;
+        let disc = Rect::from_centre(centre, Size::square(2 * radius));
+        return Some(figure::draw_rounded_rect("lift", disc, radius));
+    }
     let radius = arrangement.font.percent_of_value_size(62);
     Some(figure::draw_rounded_rect("lift", row, radius))
 }

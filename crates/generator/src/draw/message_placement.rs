@@ -54,7 +54,10 @@ pub struct MessageToPlace {
 const BOW_BETWEEN_PEERS: [i32; 2] = [28, 100];
 const BOW_OF_ARC: [i32; 2] = [28, 40];
 const BOW_BETWEEN_SINGLES: [i32; 2] = [60, 120];
-const BOW_OF_REPLY: [i32; 2] = [85, 170];
+const BOW_OF_REPLY: [i32; 2] = [15, 90];
+/// The same for a reply that curves. It keeps to the side of its sender, so that the replies of
+/// several end side by side.
+const SHIFT_OF_REPLY: i32 = 115;
 
 /// The area in which messages are placed, with its obstacles.
 #[derive(Clone, Debug)]
@@ -320,7 +323,10 @@ impl PlacementArea<'_> {
             };
             let fans_out = from.role != to.role && (has_peer(from) || has_peer(to));
             if !fans_out || from > to {
+                let [ahead, chord] = [1, corners.len() - 1].map(|it| corners[it].minus(corners[0]));
+                let turn = (ahead.x * chord.y - ahead.y * chord.x).signum();
                 let percents = match fans_out {
+                    true if turn != 0 => [turn * SHIFT_OF_REPLY; 2],
                     true => BOW_OF_REPLY,
                     false if from.role == to.role && corners.len() > 2 => BOW_OF_ARC,
                     false if from.role == to.role => BOW_BETWEEN_PEERS,

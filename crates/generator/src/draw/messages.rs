@@ -86,7 +86,14 @@ pub(super) fn draw_coming_messages(
     let course = |it: &Flight| space.course(it.from, it.to, 0);
     // Of a broadcast, the straightest copy has the label, because the fewest others cross it.
     let mut flights = flights.to_vec();
-    flights.sort_by_cached_key(|it| message_placement::polyline_length(&course(it)) as i64);
+    // Even without a label, the colour of an arrow could tell the answer.
+    flights.retain(|it| it.fill.is_none() || !gives_answer_away(scene, &it.label));
+    // Among arcs, the longest is on the outside.
+    flights.sort_by_cached_key(|it| {
+        let line = course(it);
+        let is_arc = (line[0].x - line[line.len() - 1].x).abs() < space.arrangement.font.value_size;
+        message_placement::polyline_length(&line) as i64 * if is_arc { -1 } else { 1 }
+    });
     // Only a style sheet that knows them shows them, and only before the story.
     let group = |flight| {
         let group = Group::new().set("class", "coming").set("display", "none");
@@ -96,7 +103,10 @@ pub(super) fn draw_coming_messages(
     let (mut arrows, mut texts, mut taken) = (Group::new(), Vec::new(), Vec::new());
     for (flight, label) in flights.iter().zip(list_labels(scene, &flights)) {
         let line = course(flight);
-        let path = Path::new().set("d", curve_path_data(&line));
+        // The dots end inside the arrowhead.
+        let length = message_placement::polyline_length(&line).max(1.0);
+        let shaft = truncate_polyline(&line, (1.0 - 8.0 / length).max(0.5));
+        let path = Path::new().set("d", curve_path_data(&shaft));
         let head = draw_arrowhead(&line, space.arrangement);
         arrows = arrows.add(group(flight).add(path).add(head));
 
@@ -105,8 +115,10 @@ pub(super) fn draw_coming_messages(
             .then(|| find_free_label_rect(&line, size, space, &taken));
         if let Some(place) = place.flatten() {
             taken.push(place);
+            let plate = figure::draw_rounded_rect("plate", place, place.height / 2);
             let text = Text::new(label).set("dy", ".35em");
-            texts.push(group(flight).add(text.set("x", place.x).set("y", place.y)));
+            let text = text.set("x", place.x).set("y", place.y);
+            texts.push(group(flight).add(plate).add(text));
         }
     }
     texts.into_iter().fold(arrows, Group::add)
@@ -118,7 +130,9 @@ fn gives_answer_away(scene: &Scene, label: &str) -> bool {
         let words = text.split(|it: char| !it.is_alphanumeric());
         (words.filter(|it| !it.is_empty()).map(str::to_lowercase)).collect()
     };
-    let own = words(label);
+    // A number alone tells nothing.
+    let mut own = words(label);
+    own.retain(|it| it.chars().any(char::is_alphabetic));
     scene.play.iter().any(|play| {
         let mut in_answers = play.answers.iter().flat_map(|it| words(&it.say.value));
         play.controls.reveal.is_some() || in_answers.any(|it| own.contains(&it))
@@ -213,8 +227,12 @@ fn find_free_label_rect(
 ) -> Option<Rect> {
     // Every position on the line is tried before the rows above and below it, which are three
     // quarters of a label apart. Labels stay 2 units apart.
-    for row_offset in [0, -1, 1, -2, 2] {
-        for fraction in [0.6, 0.5, 0.7, 0.4, 0.3, 0.8, 0.2, 0.1, 0.9, 0.0] {
+    // But on a short line, it would hide the arrow.
+    let chord = line[line.len() - 1].minus(line[0]);
+    let is_short = chord.x.abs() < 2 * size.width && chord.y.abs() < size.width;
+    let first_rows = if is_short { [-1, 0] } else { [0, -1] };
+    for row_offset in first_rows.into_iter().chain([1, -2, 2]) {
+        for fraction in [0.5, 0.6, 0.7, 0.4, 0.3, 0.8, 0.2, 0.1, 0.9, 0.0] {
             let Point { x, y } = point_at_fraction(line, fraction);
             let rect = Rect::from_centre(point(x, y + row_offset * size.height * 3 / 4), size);
             if space.is_unobstructed(rect) && !taken.iter().any(|other| rect.overlaps(*other, 2)) {

@@ -177,7 +177,7 @@ fn place_label(
     let arrangement = space.arrangement;
     let font_size = arrangement.font.label_font_size();
     let size = Size {
-        width: measure::bold_text_width(text, font_size),
+        width: measure::bold_text_width(text, font_size) + 2 * PLATE[0],
         height: font_size,
     };
     let reach = arrangement.card(members[0]).radius * OUTLINE_EXTENT / 100 + CLEARANCE + 1;
@@ -219,7 +219,7 @@ fn place_label(
     space.names.push(place);
     // Routes run between the rows, too, and would strike the text out.
     let plate = Size {
-        width: size.width + 2 * PLATE[0],
+        width: size.width,
         height: size.height + 2 * PLATE[1],
     };
     let plate = Rect::from_centre(point(0, 0), plate);

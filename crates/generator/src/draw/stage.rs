@@ -152,7 +152,7 @@ fn find_coming_messages(scene: &Scene) -> Vec<Flight> {
     });
     let mut flights = play.map_or(Vec::new(), |it| key_frames::find_first_flights(scene, it));
     let is_visible = |it: Actor| !scene.options.hidden_roles.contains(&it.role);
-    flights.retain(|it| it.from != it.to && is_visible(it.from) && is_visible(it.to));
+    flights.retain(|it| it.from != it.to && is_visible(it.to));
     if flights.len() > IDLE_ROUTES_MAX {
         flights.clear();
     }
@@ -661,9 +661,7 @@ pub(super) fn draw_cluster_box_and_connections(
         }
         let is_cut = scene.blocked_connections.contains(&(*from, *to));
         let is_idle = !is_drawn && idle.contains(&(*from, *to));
-        let class = if is_idle && from.role == to.role && corners.len() > 2 {
-            "route idle arc"
-        } else if is_idle {
+        let class = if is_idle {
             "route idle"
         } else if !is_drawn {
             "route"
@@ -675,8 +673,12 @@ pub(super) fn draw_cluster_box_and_connections(
 
         let roles = [from.role, to.role];
         let mut coming = coming.into_iter().flatten();
+        // Between single actors, a line beside an arrow would look like a second message.
+        let are_single = scene.cast.roles.iter().all(|(_, count)| *count == 1);
         let gives_way = is_idle
-            && coming.any(|it| roles.contains(&it.from.role) && roles.contains(&it.to.role));
+            && coming.any(|it| {
+                are_single || roles.contains(&it.from.role) && roles.contains(&it.to.role)
+            });
         let mut line = Path::new()
             .set(
                 "class",
@@ -713,11 +715,10 @@ pub(super) fn draw_cluster_box_and_connections(
 /// tangle.
 fn routes_shown_at_rest(scene: &Scene, arrangement: &Arrangement) -> Vec<(Actor, Actor)> {
     let hidden = &scene.options.hidden_roles;
-    let mut ends: Vec<_> = arrangement
-        .connections
-        .iter()
-        .map(|it| (it.from, it.to))
-        .collect();
+    // Arcs between the rows of a table would look like messages.
+    let routes = arrangement.connections.iter();
+    let routes = routes.filter(|it| it.from.role != it.to.role || it.corners.len() == 2);
+    let mut ends: Vec<_> = routes.map(|it| (it.from, it.to)).collect();
     ends.retain(|(a, b)| !hidden.contains(&a.role) && !hidden.contains(&b.role));
     let has_lanes = ends.iter().any(|(a, b)| a.role != b.role);
     // Those that pass a lane would cross the others.
