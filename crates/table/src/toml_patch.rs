@@ -100,37 +100,61 @@ pub fn quote_in_original_style(text: &str, original: &Span) -> String {
 }
 
 /// Returns the edit that sets or removes the value at `key_path`, creating parent tables as needed.
-/// Returns `None` if the file is invalid or a parent is not a table.
+/// Returns `None` if the file is invalid or a parent is not a table. An array index counts as a
+/// key.
 pub fn edit_to_set_key(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
     let mut document: DocumentMut = source.text.parse().ok()?;
     let (last, tables) = key_path.split_last()?;
 
-    let mut table: &mut dyn toml_edit::TableLike = document.as_table_mut();
+    let mut item = document.as_item_mut();
     for key in tables {
+        if item.is_array() || item.is_array_of_tables() {
+            item = item.get_mut(key.parse::<usize>().ok()?)?;
+            continue;
+        }
+        let table = item.as_table_like_mut()?;
         if matches!(value, KeyValue::Nothing) && !table.contains_key(key) {
             return Some((0..0, String::new()));
         }
-        let item = table.entry(key).or_insert_with(|| {
+        item = table.entry(key).or_insert_with(|| {
             let mut new = Table::new();
             // `[role.client]` needs no `[role]` above it.
             new.set_implicit(true);
             Item::Table(new)
         });
-        table = item.as_table_like_mut()?;
     }
 
-    let Some(mut new) = value.to_toml() else {
-        table.remove(last);
-        return Some(minimal_edit(&source.text, &document.to_string()));
-    };
-    // Keep the comments and whitespace around the old value.
-    if let Some(Item::Value(old)) = table.get_mut(last) {
-        *new.decor_mut() = old.decor().clone();
-        *old = new;
-    } else {
-        table.insert(last, Item::Value(new));
+    // The space before a closing brace belongs to the last value, which may be another one soon.
+    let is_padded = replace_last_suffix(item, " ", "");
+    let table = item.as_table_like_mut()?;
+    match (value.to_toml(), table.get_mut(last)) {
+        (None, _) => drop(table.remove(last)),
+        // Keep the comments and whitespace around the old value.
+        (Some(mut new), Some(Item::Value(old))) => {
+            *new.decor_mut() = old.decor().clone();
+            *old = new;
+        }
+        (Some(new), _) => drop(table.insert(last, Item::Value(new))),
+    }
+    if is_padded {
+        replace_last_suffix(item, "", " ");
     }
     Some(minimal_edit(&source.text, &document.to_string()))
+}
+
+/// Replaces the text after the last value of an inline table, and returns whether it was `old`.
+fn replace_last_suffix(item: &mut Item, old: &str, new: &str) -> bool {
+    let Some((_, last)) = item
+        .as_inline_table_mut()
+        .and_then(|it| it.iter_mut().last())
+    else {
+        return false;
+    };
+    let is_old = last.decor().suffix().and_then(|it| it.as_str()) == Some(old);
+    if is_old {
+        last.decor_mut().set_suffix(new);
+    }
+    is_old
 }
 
 /// Describes which table to copy, and under which name.
@@ -232,7 +256,12 @@ fn to_inline_table(entries: &[(String, KeyValue)]) -> toml_edit::Value {
 pub fn read_value(source: &Source, key_path: &[&str]) -> KeyValue {
     let (root, _) = DeTable::parse_recoverable(&source.text);
     let root = DeValue::Table(root.into_inner());
-    let found = (key_path.iter()).try_fold(&root, |value, key| Some(value.get(*key)?.get_ref()));
+    let found = key_path.iter().try_fold(&root, |value, key| {
+        let inner = value
+            .get(*key)
+            .or_else(|| value.get(key.parse::<usize>().ok()?));
+        Some(inner?.get_ref())
+    });
     found.and_then(from_toml).unwrap_or(KeyValue::Nothing)
 }
 
@@ -274,29 +303,30 @@ fn from_toml(value: &DeValue<'_>) -> Option<KeyValue> {
     }
 }
 
-/// Returns the path of the key that begins last before `offset`, with at most `depth` keys.
+/// Returns the path of the key that begins last before `offset`, with at most `depth` keys. An
+/// array index counts as a key.
 pub fn find_keys_at(source: &Source, offset: usize, depth: usize) -> Vec<String> {
-    fn search(table: &DeTable<'_>, offset: usize, depth: usize) -> Option<(usize, Vec<String>)> {
-        let paths = table.iter().filter_map(|(key, value)| {
-            let inner = (value.get_ref().as_table().filter(|_| depth > 1))
-                .and_then(|inner| search(inner, offset, depth - 1));
-            let own = (key.span().start <= offset).then(|| (key.span().start, Vec::new()));
+    fn search(value: &DeValue<'_>, offset: usize, depth: usize) -> Option<(usize, Vec<String>)> {
+        let entries = value.as_table().into_iter().flatten();
+        let entries = entries.map(|(key, value)| (key.to_string(), key.span().start, value));
+        let items = value.as_array().into_iter().flatten().enumerate();
+        let items = items.map(|(index, item)| (index.to_string(), item.span().start, item));
+        let paths = entries.chain(items).filter_map(|(key, start, value)| {
+            let inner = search(value.get_ref(), offset, depth.checked_sub(1)?);
+            let own = (start <= offset).then(|| (start, Vec::new()));
             let (start, mut path) = inner.or(own)?;
-            path.insert(0, key.to_string());
+            path.insert(0, key);
             Some((start, path))
         });
         paths.max_by_key(|(start, _)| *start)
     }
     // The span of a table begins at its bracket, before its key.
-    let line_end = source.text[offset..].find(['\n', ']']).unwrap_or(0);
-    let offset = offset
-        + if source.text[offset..].starts_with('[') {
-            line_end
-        } else {
-            0
-        };
+    let (before, after) = source.text.split_at(offset);
+    let is_header = after.starts_with('[') && !before.trim_end().ends_with('=');
+    let offset = offset + after.find(['\n', ']']).filter(|_| is_header).unwrap_or(0);
     let (root, _) = DeTable::parse_recoverable(&source.text);
-    search(root.get_ref(), offset, depth).map_or(Vec::new(), |(_, path)| path)
+    let root = DeValue::Table(root.into_inner());
+    search(&root, offset, depth).map_or(Vec::new(), |(_, path)| path)
 }
 
 /// Returns one edit that turns `before` into `after`, leaving out their common prefix and suffix.
@@ -326,7 +356,10 @@ pub fn minimal_edit(before: &str, after: &str) -> Edit {
 
 #[cfg(test)]
 mod tests {
-    use super::{KeyValue, edit_to_set_key, find_toml_strings, quote_in_original_style};
+    use super::{
+        KeyValue, edit_to_set_key, find_keys_at, find_toml_strings, quote_in_original_style,
+        read_value,
+    };
     use diagnostic::Source;
 
     /// Returns `file` with its first string replaced by `text`.
@@ -380,6 +413,35 @@ mod tests {
                 let source = Source::new("a.toml", file.as_str());
                 assert_eq!(find_toml_strings(&source)[0].text.value, text, "{file}");
             }
+        }
+    }
+
+    #[test]
+    fn a_path_leads_through_an_array() {
+        let path = ["a", "1", "c"];
+        for (file, expected) in [
+            (
+                "a = [{ b = 1 }, { b = 2 }] # d\n",
+                "a = [{ b = 1 }, { b = 2, c = 3 }] # d\n",
+            ),
+            (
+                "[[a]]\nb = 1\n[[a]]\nb = 2\n",
+                "[[a]]\nb = 1\n[[a]]\nb = 2\nc = 3\n",
+            ),
+        ] {
+            let source = Source::new("a.toml", file);
+            let edit = edit_to_set_key(&source, &path, &KeyValue::Number(3));
+            let (range, new) = edit.expect("there is room for it");
+            let mut after = file.to_string();
+            after.replace_range(range, &new);
+            assert_eq!(after, expected);
+            assert!(edit_to_set_key(&source, &["a", "2", "c"], &KeyValue::Number(3)).is_none());
+
+            let source = Source::new("a.toml", expected);
+            assert!(matches!(read_value(&source, &path), KeyValue::Number(3)));
+            let offset = expected.find('c').expect("it was added");
+            assert_eq!(find_keys_at(&source, offset, 3), path);
+            assert_eq!(find_keys_at(&source, offset, 1), ["a"]);
         }
     }
 
