@@ -53,6 +53,26 @@ fn a_static_scene_has_its_callouts_as_text() {
 }
 
 #[test]
+fn a_name_from_the_picture_is_answered_with_the_one_to_write() {
+    let deck = "[role.node]\nnames = [\"Ada\", \"Bernd\"]";
+    for (target, remedy) in [
+        ("R3", "refer to R3 as `replica 3`"),
+        ("R1", "write `reader 1` or `replica 1`"),
+        ("R", "refer to R as `reader 1`"),
+        ("Ada", "refer to Ada as `node 1`"),
+        ("B", "refer to B as `node 2`"),
+        ("Oslo", "refer to Oslo as `replica 2`"),
+    ] {
+        let scene = format!(
+            "[scene.a]\ncast = {{ reader = 1, replica = 3, node = 2 }}\n\
+             names = {{ \"replica 2\" = \"Oslo\" }}\ncallouts = {{ {target} = \"a\" }}\n"
+        );
+        let (_, messages) = try_build(&make_deck(COMMITTEE, &scene, deck));
+        assert!(messages.contains(remedy), "{messages}");
+    }
+}
+
+#[test]
 fn wrong_callouts_say_what_to_do() {
     let long = format!("member = \"{}\"", "x".repeat(33));
     let four = "chair = \"a\", \"member 1\" = \"b\", \"member 2\" = \"c\", \"member 3\" = \"d\"";

@@ -50,6 +50,11 @@ pub fn unknown_name_help<'a>(word: &str, known: impl IntoIterator<Item = &'a str
     }
 }
 
+/// Returns the help for a `word` that means the actor `name`, which pictures call `shown`.
+pub fn shown_name_help(word: &str, shown: &str, name: &str) -> Help {
+    Help::from(format!("refer to {shown} as `{name}` here")).with_replacement(word, name)
+}
+
 /// Like [`unknown_name_help`], for actors. `known` pairs the name that scenes use for each actor
 /// with its display name, which authors may type by mistake.
 pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
@@ -58,8 +63,7 @@ pub fn unknown_actor_help(word: &str, known: &[(String, String)]) -> Help {
         .iter()
         .find(|(_, display_name)| matches_word(display_name))
     {
-        let text = format!("refer to {display_name} as `{name}` here");
-        return Help::from(text).with_replacement(word, name);
+        return shown_name_help(word, display_name, name);
     }
 
     // A likely typo gets the usual hint. Otherwise, the list includes display names, so that

@@ -1,5 +1,6 @@
 //! The cast of a scene: its roles in order, and the number of actors in each.
 
+use crate::protocol::format::{abbreviate_custom_name, uppercase_initial};
 use crate::protocol::program::RoleName;
 use std::collections::BTreeMap;
 
@@ -61,6 +62,18 @@ impl Cast {
         let own_name = called.and_then(|called| called.actor_name(actor.number));
         let role = called.map_or(self.role_name(actor), |called| &called.one);
         own_name.map_or_else(|| format!("{role} {}", actor.number), str::to_string)
+    }
+
+    /// Returns whether a picture may shorten the name of an actor to this: `R3`, or `A` for Ada.
+    pub fn is_abbreviation(&self, actor: Actor, short: &str) -> bool {
+        let called = self.display_names.get(self.role_name(actor));
+        let short = short.to_lowercase();
+        if let Some(own) = called.and_then(|it| abbreviate_custom_name(it, actor.number)) {
+            return own.to_lowercase() == short;
+        }
+        let initial = uppercase_initial(&self.display_name(actor)).to_lowercase();
+        let is_alone = self.roles[actor.role].1 == 1;
+        short == format!("{initial}{}", actor.number) || is_alone && short == initial
     }
 
     /// Looks up one actor (`acceptor 2`) or all actors of a role (`acceptor`). The result is empty

@@ -49,6 +49,13 @@ fn resolve(
     let mut actors = Vec::new();
     for name in names.split(',') {
         let (value, span) = (name.trim().to_string(), target.span.clone());
+        // The cast does not know the `names` of a static scene.
+        let named = scene.still.names.iter().find(|(_, shown)| **shown == value);
+        if let Some((actor, shown)) = named.filter(|_| cast.find_actors(&value).is_empty()) {
+            let message = format!("this scene has no actor or role `{value}`");
+            let help = suggest::shown_name_help(&value, shown, &cast.actor_name(*actor));
+            return reader.error(&span, message, help).into_none();
+        }
         actors.extend(ActorResolver { reader, cast }.resolve_actors(&Spanned { value, span }));
     }
     actors.sort_unstable();

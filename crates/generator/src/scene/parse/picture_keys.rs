@@ -138,6 +138,16 @@ impl ActorResolver<'_> {
             return suggest::unknown_actor_help(unknown, &actors);
         }
 
+        let meant = cast
+            .actors()
+            .filter(|it| cast.is_abbreviation(*it, unknown));
+        match &meant.map(|it| cast.actor_name(it)).collect::<Vec<_>>()[..] {
+            [] => {}
+            [name] => return suggest::shown_name_help(unknown, unknown, name),
+            // Roles can have the same initial.
+            names => return format!("write `{}`", names.join("` or `")).into(),
+        }
+
         let roles = cast.roles.iter().map(|(name, _)| {
             let shown = cast
                 .display_names
