@@ -529,3 +529,41 @@ pub async fn label_with_a_value_is_changed_by_a_click(browser: &mut Browser) {
     assert_saved(editor, &watched, PROTOCOL_FILE, "\"has v{light}\"").await;
     close_editor(editor, &watched).await;
 }
+
+/// The callouts of the second sentence.
+const CALLOUTS: &str = ".beats li:nth-child(2) .key";
+
+/// Adds a callout to the second sentence.
+async fn add_callout(editor: Editor<'_>, target: &str, text: &str) {
+    editor.click_on(&format!("{CALLOUTS} .link")).await;
+    editor.type_text(target).await;
+    editor.press("Tab").await;
+    editor.type_text(text).await;
+}
+
+pub async fn callout_is_edited_at_its_sentence(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    add_callout(editor, "client 1", "has").await;
+    // The slide shows a callout only at the end of its sentence.
+    editor
+        .wait_for_slide_text("main > .stage .callout", "has")
+        .await;
+    editor.type_text(" it").await;
+    editor
+        .wait_for_slide_text("main > .stage .callout", "has it")
+        .await;
+    let expected = SCENES.replace(
+        "reply\" }",
+        "reply\", callouts = { \"client 1\" = \"has it\" } }",
+    );
+    assert_eq!(read_saved(editor, &watched, "scenes.toml").await, expected);
+
+    editor.click_on(&format!("{CALLOUTS} .entry button")).await;
+    editor
+        .wait_for_slide_count("main > .stage .callout", 0)
+        .await;
+    assert_eq!(read_saved(editor, &watched, "scenes.toml").await, SCENES);
+    close_editor(editor, &watched).await;
+}

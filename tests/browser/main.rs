@@ -213,6 +213,7 @@ in_every_engine! {
     editor_drafts::changes_of_a_story_wait_their_turn,
     editor_scenes::empty_deck_gets_a_protocol_of_its_own,
     editor_scenes::broken_story_is_named_and_recorded_again,
+    editor_scenes::callout_is_edited_at_its_sentence,
     editor_scenes::accepted_story_notices_other_values,
     editor_scenes::accepting_does_not_cover_later_typing,
     editor_scenes::recording_waits_for_the_latest_protocol,

@@ -20,7 +20,9 @@ import { describeKey, describeOption } from "./wording.js";
  */
 export function makeKeyControl({ deck, drafts, inputs }, { path, control, ...key }, label) {
   const target = /** @type {const} */ ({ kind: "key", slide: deck.selected, path });
-  const name = path[0] === "scene" ? path[2] : `${path[0]}.${path[2] ?? ""}`;
+  // The position of a sentence is not part of the name.
+  const inScene = path[4] ? `${path[2]}.${path[4]}` : path[2];
+  const name = path[0] === "scene" ? inScene : `${path[0]}.${path[2] ?? ""}`;
   const [title, help] = describeKey(name, key.label);
   const box = make("div", { class: "key", "data-key": name });
   const redraw = redrawer(box);

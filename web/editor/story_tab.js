@@ -23,6 +23,9 @@ import { button, fold, hint, labelled, redrawer, section, toast } from "./widget
 /** @type {StoryBeat} */
 const NEW_BEAT = { say: "…", does: [], until: [], changes: [], is_unchecked: false, happens: [] };
 
+/** Whether a key belongs to the sentence at the position `path[3]`. @param {string[]} path */
+const isOfSentence = (path) => path.length > 3;
+
 /** @type {(editor: Editor) => Tab} */
 export function makeStoryTab(editor) {
   const { deck, drafts, frame } = editor;
@@ -68,9 +71,10 @@ export function makeStoryTab(editor) {
     if (!current) return redraw("loading", () => []);
     const steps = current.story.map((beat) => ({ ...beat, say: "" }));
     const answers = current.texts.filter(({ called }) => called.startsWith("answer ")).length;
+    // A sentence's first callout is saved while it is typed, which must not replace its field.
     const keys = current.form
       .filter(({ group }) => group === "story")
-      .map(({ control, value }) => [control, value === null]);
+      .map(({ path, control, value }) => [control, !isOfSentence(path) && value === null]);
     const isUnfinished = !!drafts.find({ kind: "local", slide: slide.key, name: RECORDING });
     const hasDraft = !!drafts.find({ kind: "local", slide: slide.key, name: "exercise" });
     const resume = () => button("Continue your exercise", () => open("exercise"), { class: "row" });
@@ -150,7 +154,7 @@ function drawStory(editor, slide, story, isUnfinished, open) {
   const shownKeys = isGame ? ["exercise", "dare", "never"] : ["exercise"];
   const others =
     deck.current?.form.filter(
-      ({ group, path }) => group === "story" && !shownKeys.includes(path[2]),
+      ({ group, path }) => group === "story" && !isOfSentence(path) && !shownKeys.includes(path[2]),
     ) ?? [];
   return [
     ...(isGame ? [drawGame(editor)] : [told]),
@@ -183,7 +187,10 @@ function drawBeats(editor, story) {
   const rearrange = (change) => {
     // A draft knows its sentence only by its number.
     const hasDraft = editor.drafts.all.some(
-      ({ target, error }) => error && target.kind === "field" && target.slide === slide,
+      ({ target, error }) =>
+        error &&
+        (target.kind === "field" || (target.kind === "key" && isOfSentence(target.path))) &&
+        target.slide === slide,
     );
     if (hasDraft) return toast("First correct or discard the sentence that could not be saved.");
     deck.edit(({ page }) => {
@@ -219,6 +226,7 @@ function drawBeats(editor, story) {
         title: "Remove this sentence, and what happens during it",
       }),
     ];
+    const keys = deck.current?.form.filter(({ path }) => path[3] === `${index}`) ?? [];
     const item = make(
       "li",
       {},
@@ -228,10 +236,15 @@ function drawBeats(editor, story) {
       ...listAdvice(editor)
         .filter(([sentence]) => sentence === index)
         .map(([, message]) => make("small", { class: "advice" }, ...toSentence(message))),
+      ...keys.map((key) => makeKeyControl(editor, key)),
       make("div", { class: "beat-tools" }, ...tools),
     );
     for (const name of ["focusin", "click"]) {
-      item.addEventListener(name, () => frame.beat === index + 1 || frame.goToBeat(index + 1));
+      item.addEventListener(name, ({ target }) => {
+        // The current sentence is taller, so a pressed button would move away before its click.
+        if (name === "focusin" && /** @type {Element} */ (target).matches("button:active")) return;
+        if (frame.beat !== index + 1) frame.goToBeat(index + 1);
+      });
     }
     return item;
   });

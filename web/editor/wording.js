@@ -1,5 +1,9 @@
 /** The words with which the editor offers the keys of a scene. Others get the schema's label. */
 
+const CALLOUT_HELP =
+  "Write “server 1”, “server 1, server 2” or “server 1: term”. A text that begins with ✓ is " +
+  "green, and one with ✕ is red.";
+
 /** The label of a key or of a field in it, and what it is for. @type {Record<string, string[]>} */
 const KEYS = {
   cast: ["Number of actors"],
@@ -62,11 +66,8 @@ const KEYS = {
   dead: ["Crashed from the start"],
   lit: ["Highlighted"],
   says: ["Speech bubbles"],
-  callouts: [
-    "Callouts at the opening",
-    "Write “server 1”, “server 1, server 2” or “server 1: term”. A text that begins with ✓ is " +
-      "green, and one with ✕ is red. Those of sentences are in “All settings of the story”.",
-  ],
+  callouts: ["Callouts at the opening", `${CALLOUT_HELP} Each sentence has its own, on “Story”.`],
+  "story.callouts": ["Callouts", CALLOUT_HELP],
   "callouts.name": ["Points at"],
   "callouts.value": ["Text"],
   "story.callouts.name": ["Points at"],

@@ -81,7 +81,8 @@ pub enum Control {
     },
 }
 
-/// Lists the keys of a scene, and those of `deck.toml` about its roles and values.
+/// Lists the keys of a scene, the callouts of its sentences, and the keys of `deck.toml` about its
+/// roles and values.
 pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey> {
     let read = |file, path: &[&str]| {
         decode_text_file(inputs, file).map_or(KeyValue::Nothing, |it| read_value(&it, path))
@@ -117,6 +118,24 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
         value: value_of(*key).cloned().unwrap_or(KeyValue::Nothing),
     });
 
+    let sentences = match value_of(SceneKey::Story) {
+        Some(KeyValue::Tables(sentences)) => &sentences[..],
+        _ => &[],
+    };
+    let callouts = sentences.iter().enumerate().map(|(index, sentence)| {
+        let (story, key) = (SceneKey::Story, SceneKey::Callouts);
+        let entry = sentence.iter().find(|(it, _)| it == key.name());
+        FormKey {
+            path: ["scene", name, story.name(), &index.to_string(), key.name()]
+                .map(String::from)
+                .into(),
+            label: key.spec().label.to_string(),
+            group: story.spec().group,
+            control: names.control_for(key, has_protocol),
+            value: entry.map_or(KeyValue::Nothing, |it| it.1.clone()),
+        }
+    });
+
     let setting = |path: &[&str], label: String, control| FormKey {
         path: path.iter().map(ToString::to_string).collect(),
         label,
@@ -137,7 +156,7 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
     styles.extend(Mark::ALL.map(Mark::name).into_iter().chain(["plain"]));
     let values = (names.words.iter())
         .map(|word| setting(&["value", word], word.replace('_', " "), choice(&styles)));
-    keys.chain(looks).chain(values).collect()
+    keys.chain(callouts).chain(looks).chain(values).collect()
 }
 
 /// The names that the keys of a scene can refer to.
@@ -373,7 +392,6 @@ impl Names {
                 ("do", lines(actor)),
                 ("until", lines("rest")),
                 ("look", lines("")),
-                ("callouts", entries(actor, text(""))),
                 ("changes", lines("")),
             ]),
             Guess => items([
