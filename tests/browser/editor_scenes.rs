@@ -567,3 +567,28 @@ pub async fn callout_is_edited_at_its_sentence(browser: &mut Browser) {
     assert_eq!(read_saved(editor, &watched, "scenes.toml").await, SCENES);
     close_editor(editor, &watched).await;
 }
+
+pub async fn wrong_callout_is_corrected_or_removed_alone(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    add_callout(editor, "clent 1", "S").await;
+    editor
+        .wait_for_text(".problem", "Remove this callout")
+        .await;
+    assert!(!editor.read_text(".problem").await.contains("the story"));
+    editor.click_control("Write “client 1”").await;
+    assert_saved(editor, &watched, "scenes.toml", "{ \"client 1\" = \"S\" }").await;
+
+    add_callout(editor, "S", "b").await;
+    editor.click_control("Write “server 1”").await;
+    let both = "callouts = { \"client 1\" = \"S\", \"server 1\" = \"b\" }";
+    assert_saved(editor, &watched, "scenes.toml", both).await;
+
+    add_callout(editor, "nobody", "c").await;
+    editor.click_control("Remove this callout").await;
+    assert_saved(editor, &watched, "scenes.toml", both).await;
+    let rows = format!("document.querySelectorAll('{CALLOUTS} .entry').length === 2");
+    editor.wait_for(&rows).await;
+    close_editor(editor, &watched).await;
+}

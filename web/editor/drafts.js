@@ -258,8 +258,10 @@ export class Drafts {
     if (details?.key === deck.selected) deck.details = details;
 
     draft.before = this.saved(target, details);
+    // A repair may have removed a part of the value, which must then leave the form, too.
+    const typed = target.kind === "key" && draft.remove?.length ? draft.before : text;
     draft.remove = draft.accept = undefined;
-    this.#echoes.set(idOf(target), { typed: text, saved: draft.before });
+    this.#echoes.set(idOf(target), { typed, saved: draft.before });
     if (draft.text === text && this.find(target) === draft) this.#drafts.delete(idOf(target));
   }
 }

@@ -211,11 +211,26 @@ function describeRefusal(editor, draft, all, { slide, file, from }) {
   const entries = problems.map((problem) => {
     const entry = describe(editor, problem, repair);
     const { word = "", candidates = [] } = problem.replacement ?? {};
-    const isOwn = target.kind !== "key" && (!file || problem.file === file) && text.includes(word);
+    const callout = calloutOf(problem);
+    const isOwn =
+      target.kind === "key"
+        ? callout && `${target.path}` === `${problem.setting.slice(0, -1)}`
+        : !callout && (!file || problem.file === file) && text.includes(word);
     // Several candidates are just all names that there are.
     for (const candidate of isOwn && candidates.length === 1 ? candidates : []) {
       const line = file ? problem.line : null;
-      const fix = () => drafts.write(target, replaceWord(draft.text, line, word, candidate));
+      /** @param {string} old */
+      const correct = (old) => replaceWord(old, line, word, candidate);
+      // The word may also be in the text of a callout, or in another target.
+      /** @param {string} name */
+      const entryOf = (name) => `[${JSON.stringify(name)},`;
+      const fix = () =>
+        drafts.write(
+          target,
+          callout
+            ? draft.text.replace(entryOf(callout), () => entryOf(correct(callout)))
+            : correct(draft.text),
+        );
       entry.fixes.unshift([`Write “${candidate}”`, fix]);
     }
     return { ...entry, slide: entry.slide ?? slide, from, file: file ?? entry.file };
@@ -237,6 +252,10 @@ function describeRefusal(editor, draft, all, { slide, file, from }) {
   last.fixes.push(["Discard the draft", discard]);
   return entries;
 }
+
+/** The target of the callout that a problem is about, if any. @param {Problem} problem */
+const calloutOf = ({ setting }) =>
+  setting.length > 3 && setting.at(-2) === "callouts" ? setting.at(-1) : undefined;
 
 /**
  * The old and the new name of a role, if nothing else differs.
@@ -271,6 +290,7 @@ function describe(editor, problem, repair) {
   const remove = (paths) => repair({ remove: paths });
   const { setting, file, line, row, counterexample } = problem;
   const [table, scene, key] = setting;
+  const isInCallouts = setting.length > 3;
   const isAbout = (/** @type {Slide} */ slide) =>
     table === "scene"
       ? slide.scene === scene
@@ -292,7 +312,10 @@ function describe(editor, problem, repair) {
   if (problem.can_accept) {
     fixes.push(["Accept the story’s new values", () => repair({ accept: [scene] })]);
   }
-  if (table === "scene" && key && !NEEDED_KEYS.includes(key) && !problem.is_warning) {
+  if (isInCallouts && !problem.is_warning) {
+    const what = calloutOf(problem) === undefined ? "these callouts" : "this callout";
+    fixes.push([`Remove ${what}`, () => remove([setting])]);
+  } else if (table === "scene" && key && !NEEDED_KEYS.includes(key) && !problem.is_warning) {
     fixes.push(...fixesForKey(editor, setting, slide, remove));
   } else if (table === "scene" && !slide) fixes.push(["Remove it", () => remove([[table, scene]])]);
   else if (/^(role|value)$/.test(table))
@@ -308,7 +331,7 @@ function describe(editor, problem, repair) {
   }
   if (problem.is_warning) fixes.push(["Dismiss", () => dismiss(editor, problem)]);
 
-  const isBroken = key === "story" && !problem.is_warning && !problem.can_accept;
+  const isBroken = key === "story" && !isInCallouts && !problem.is_warning && !problem.can_accept;
   const message = `${isBroken ? "The story does not fit: " : ""}${problem.message}`;
   // Remedies are also written for a terminal. Nobody in the editor needs a command, or the key
   // that follows the description of a setting.

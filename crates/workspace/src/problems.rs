@@ -33,7 +33,7 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         None => span.line_and_column().0,
     };
     let setting = match file {
-        SCENES_FILE => find_keys_at(&span.source, span.range.start, 3),
+        SCENES_FILE => find_scene_setting(span),
         SETTINGS_FILE => find_keys_at(&span.source, span.range.start, 2),
         _ => Vec::new(),
     };
@@ -65,6 +65,18 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         counterexample: diagnostic.scene.clone(),
         details: strip_str(&report::render(std::slice::from_ref(diagnostic))).to_string(),
     }
+}
+
+/// Returns the path of the scene's key that a span is in. For a callout, it leads on to that entry,
+/// which can be corrected or removed without touching the rest.
+fn find_scene_setting(span: &Span) -> Vec<String> {
+    // The longest is `scene`, its name, `story`, the position, `callouts` and the target.
+    let mut path = find_keys_at(&span.source, span.range.start, 6);
+    let has = |index: usize, key: SceneKey| path.get(index).is_some_and(|it| it == key.name());
+    if !(has(2, SceneKey::Callouts) || has(2, SceneKey::Story) && has(4, SceneKey::Callouts)) {
+        path.truncate(3);
+    }
+    path
 }
 
 /// Returns the position of the sentence that a span is in, and the key.
