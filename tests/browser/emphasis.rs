@@ -59,6 +59,63 @@ pub async fn sentence_keeps_the_message_that_it_names(browser: &mut Browser) {
     assert_eq!(arrived, json!(["heartbeat 1"]));
 }
 
+/// The client is hidden, but its command is pointed out, and stays after the sentence about it.
+pub async fn message_of_a_hidden_role_comes_from_the_edge(browser: &mut Browser) {
+    let deck = lesson_output_dir("raft", browser.needs_error_listener());
+    let slide = number_on_page(&deck, 12);
+    open_at_beat(browser, &deck, slide, 0).await;
+    let coming = map_elements(
+        browser,
+        "main > .stage .wide .coming text",
+        "it.textContent.trim()",
+    )
+    .await;
+    assert_eq!(coming, json!(["x: add 10"]));
+    open_at_beat(browser, &deck, slide, 1).await;
+    let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
+    assert_eq!(arrived, json!(["client 1, server 1"]));
+}
+
+/// Both proposers have a majority, but this sentence is only about the second.
+pub async fn sentence_has_only_its_own_outline(browser: &mut Browser) {
+    open_at_beat(browser, browser.shipped_deck_dir(), 22, 3).await;
+    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
+    assert_eq!(labels, json!(["promises: 2/2"]));
+}
+
+/// Two short answers leave the picture as high as on a slide without any.
+pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    let height =
+        "Math.round(document.querySelector('main > .stage').getBoundingClientRect().height)";
+    let mut heights = Vec::new();
+    for slide in [3, 7] {
+        open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
+        heights.push(browser.eval(height).await);
+    }
+    assert_eq!(heights[0], heights[1]);
+}
+
+/// The announcement passes above the acceptor, so the names stand below the shapes.
+pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
+    browser.resize_window(1400, 860).await;
+    open_at_beat(browser, browser.shipped_deck_dir(), 19, 1).await;
+    let bottoms = map_elements(
+        browser,
+        "main > .stage .shape",
+        "it.getBoundingClientRect().bottom",
+    )
+    .await;
+    let tops = map_elements(
+        browser,
+        "main > .stage .roles text",
+        "it.getBoundingClientRect().top",
+    )
+    .await;
+    let is_below = |it: usize| tops[it].as_f64() > bottoms[it].as_f64();
+    assert!((0..4).all(is_below), "{tops} {bottoms}");
+}
+
 /// Short answers stand beside the text, and the picture stays where it is from the question to the
 /// marked answer.
 pub async fn answers_stand_beside_the_text(browser: &mut Browser) {

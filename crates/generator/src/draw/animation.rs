@@ -9,6 +9,7 @@
 
 use crate::draw::arrangement::Arrangement;
 use crate::draw::blame::draw_blame;
+use crate::draw::callout::draw_callouts;
 use crate::draw::diagram;
 use crate::draw::geometry::{Point, Rect};
 use crate::draw::layout;
@@ -96,6 +97,7 @@ pub fn draw_animated_svg(
     let mut keyframes = Keyframes::new("", end, end - 1);
     let run = AnimatedStory::new(scene, play, looks);
     let world = run.draw_actors_and_messages(&mut keyframes);
+    let world = (run.draw_callouts(&mut keyframes).into_iter()).fold(world, Group::add);
     let bounds = run.bounds;
 
     // A cast that is too wide is scaled down.
@@ -257,7 +259,9 @@ struct AnimatedStory<'a> {
     play: &'a Play,
     looks: &'a RoleLooks,
     /// The scene after each event, with the time of the event in milliseconds.
-    snapshots: Vec<(u32, Scene)>,
+    snapshots: Timed<Scene>,
+    /// What is drawn across the actors then.
+    overlays: Timed<Overlay>,
     arrangement: Arrangement,
     flights: Trajectories,
     /// The marks on the cause of a violation, and the walls of partitions, with their times.
@@ -330,6 +334,7 @@ impl<'a> AnimatedStory<'a> {
             play,
             looks,
             snapshots,
+            overlays,
             arrangement,
             flights,
             blames,
@@ -418,6 +423,36 @@ impl<'a> AnimatedStory<'a> {
             world = world.add(keyframes.show_during(marks.clone(), time, false));
         }
         world
+    }
+
+    /// Draws the callouts of each sentence, for the time after its last event.
+    fn draw_callouts(&self, keyframes: &mut Keyframes) -> Vec<Group> {
+        let mut groups = Vec::new();
+        for index in 0..self.play.story.beats.len() {
+            let callouts = self.scene.options.callouts.after(index + 1);
+            // The lines of a sequence diagram leave no place that is sure to be free.
+            if callouts.is_empty() || self.scene.sequence_diagram.is_some() {
+                continue;
+            }
+            let beat = beat_interval_ms(self.play, index, keyframes.duration_ms);
+            let last = self.snapshots.iter().rfind(|(at, _)| *at < beat.end);
+            let (last_ms, scene) = last.unwrap_or(&self.snapshots[0]);
+            let time = beat.start.max(*last_ms)..beat.end;
+
+            let mut space = stage::message_placement_area(scene, &self.arrangement);
+            let is_seen = |it: &Range<u32>| it.start < time.end && time.start < it.end;
+            let messages = self.flights.messages.iter().filter(|it| is_seen(&it.time));
+            let flights: Vec<_> = messages.clone().map(|it| it.flight.clone()).collect();
+            (space.names).extend(messages.map(|it| it.rect_at(it.time.end.min(time.end) - 1)));
+            // The labels of outlines take room, too.
+            let overlay = self.overlays.iter().rfind(|(at, _)| *at < beat.end);
+            if let Some((_, overlay)) = overlay {
+                draw_outlines(scene, self.looks, &overlay.outlines, &mut space);
+            }
+            let group = draw_callouts(scene, callouts, &flights, self.bounds, &mut space);
+            groups.push(keyframes.show_during(group, &time, false));
+        }
+        groups
     }
 
     /// Draws every message with its trail while it is in flight, and for a while after it was lost.
