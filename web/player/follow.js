@@ -53,7 +53,9 @@ export function followerOf() {
     const findFitting = (/** @type {number} */ room) =>
       [picture, ...places].find((place) => place.bottom - place.top <= room);
     // The air around an actor is the first thing to go.
-    const hasRoom = findFitting(end) || findFitting(end + 2 * AIR);
+    const tight = findFitting(end + 2 * AIR);
+    const hasRoom = findFitting(end) ||
+      (tight && { top: tight.top + AIR, bottom: tight.bottom - AIR });
     const { top, bottom } = hasRoom || places[places.length - 1];
 
     // The page only scrolls as far as it must.
