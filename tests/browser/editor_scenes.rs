@@ -568,6 +568,27 @@ pub async fn callout_is_edited_at_its_sentence(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+/// The edit before it stays.
+pub async fn undo_puts_back_a_refused_setting(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    add_callout(editor, "client 1", "a").await;
+    let saved = "callouts = { \"client 1\" = \"a\" }";
+    assert_saved(editor, &watched, "scenes.toml", saved).await;
+
+    add_callout(editor, "nobody", "b").await;
+    editor
+        .wait_for_text(".problem", "Remove this callout")
+        .await;
+    editor.click_control("Story").await;
+    editor.press("Ctrl+z").await;
+    let rows = format!("document.querySelectorAll('{CALLOUTS} .entry').length === 1");
+    editor.wait_for(&rows).await;
+    assert_saved(editor, &watched, "scenes.toml", saved).await;
+    close_editor(editor, &watched).await;
+}
+
 pub async fn wrong_callout_is_corrected_or_removed_alone(browser: &mut Browser) {
     let watched = watch_playing_deck();
     let editor = open_editor(browser, &watched, 3).await;

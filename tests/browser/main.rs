@@ -215,6 +215,7 @@ in_every_engine! {
     editor_scenes::broken_story_is_named_and_recorded_again,
     editor_scenes::callout_is_edited_at_its_sentence,
     editor_scenes::wrong_callout_is_corrected_or_removed_alone,
+    editor_scenes::undo_puts_back_a_refused_setting,
     editor_scenes::accepted_story_notices_other_values,
     editor_scenes::accepting_does_not_cover_later_typing,
     editor_scenes::recording_waits_for_the_latest_protocol,

@@ -72,6 +72,12 @@ export class Drafts {
     return [...this.#drafts.values()];
   }
 
+  /** The setting that was changed last, if the deck has refused that. */
+  get refusedSetting() {
+    const draft = this.#drafts.get(this.#last.id);
+    return draft?.error && draft.target.kind === "key" ? draft.target : undefined;
+  }
+
   /** @param {Target} target */
   find(target) {
     return this.#drafts.get(idOf(target));

@@ -22,6 +22,8 @@ main > .question { display: none !important; }
 main:has(> .question) :is(h1, .exercise > .ask) { position: static !important;
   width: auto !important; height: auto !important; clip-path: none !important; }
 [data-edits] { cursor: text; }
+/* The name of a role may be behind the invisible area of its actor. */
+.figure > .area { pointer-events: none; }
 [data-edits]:hover { outline: 2px dashed var(--muted); outline-offset: 2px; }
 [data-points-at] .value[data-register] { cursor: crosshair; pointer-events: bounding-box;
   outline: 2px dashed var(--muted); outline-offset: 3px; }

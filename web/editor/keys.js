@@ -64,7 +64,7 @@ function onKey(editor, event) {
 
 /**
  * The deck has one history. A text that it has refused is not part of that, and is undone in its
- * field.
+ * field. A refused setting is put back.
  * @type {(editor: Editor, way: "undo" | "redo", event: Event) => void}
  */
 function revert({ deck, drafts, inputs }, way, event) {
@@ -75,6 +75,8 @@ function revert({ deck, drafts, inputs }, way, event) {
 
   const { focused } = inputs;
   const target = focused?.target();
+  const setting = way === "undo" && !target && drafts.refusedSetting;
+  if (setting) return drafts.discard(setting);
   const draft = target && drafts.find(target);
   const isLocal = draft && (draft.error || draft.target.kind === "local" || !deck.isOnline);
   if (!isLocal) deck.revert(way);
