@@ -54,12 +54,13 @@ fn a_static_scene_has_its_callouts_as_text() {
 
 #[test]
 fn a_name_from_the_picture_is_answered_with_the_one_to_write() {
-    let deck = "[role.node]\nnames = [\"Ada\", \"Bernd\"]";
+    let deck = "[role.node]\nnames = [\"Ada\", \"Bernd\"]\n[role.replica]\nname = \"remote copy\"";
     for (target, remedy) in [
         ("R3", "refer to R3 as `replica 3`"),
         ("R1", "write `reader 1` or `replica 1`"),
         ("R", "refer to R as `reader 1`"),
         ("Ada", "refer to Ada as `node 1`"),
+        ("\"remote copy\"", "refer to remote copy as `replica`"),
         ("B", "refer to B as `node 2`"),
         ("Oslo", "refer to Oslo as `replica 2`"),
     ] {

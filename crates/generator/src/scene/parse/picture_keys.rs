@@ -134,7 +134,10 @@ impl ActorResolver<'_> {
         let mut shown = actors.iter().map(|(_, shown)| shown.to_lowercase());
         let is_shown = shown.any(|shown| shown == unknown.to_lowercase());
 
-        if unknown.contains(' ') || is_shown {
+        let mut role_names = cast.display_names.values();
+        let is_role = role_names.any(|it| it.one.to_lowercase() == unknown.to_lowercase());
+
+        if unknown.contains(' ') && !is_role || is_shown {
             return suggest::unknown_actor_help(unknown, &actors);
         }
 
