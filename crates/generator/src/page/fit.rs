@@ -123,8 +123,17 @@ pub fn largest_fitting_answer_size(answers: &[String]) -> i32 {
 /// The most answers that stand below each other, their font size, and the height of their band.
 const STACKED_ANSWERS: (usize, i32, i32) = (3, 26, 144);
 
-/// Returns the largest font size at which texts fit beside a stack of answers, if there is one.
-pub fn largest_size_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<i32> {
+/// How texts fit beside a stack of answers.
+#[derive(Clone, Copy)]
+pub struct BesideAnswers {
+    /// Their largest font size.
+    pub font_size: i32,
+    /// Whether two lines are high enough for all of it.
+    pub is_low: bool,
+}
+
+/// Returns how texts fit beside a stack of answers, if they do.
+pub fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<BesideAnswers> {
     let (n_max, size, height_max) = STACKED_ANSWERS;
     let widths = answers
         .iter()
@@ -142,9 +151,10 @@ pub fn largest_size_beside_answers(texts: &[&[Node]], answers: &[String]) -> Opt
     let largest = |height| (normal - 4..=normal).rev().find(|it| fits(*it, height));
     // Beside two answers, a third line would take room from the picture.
     let two_lines = 2 * normal * LINE_HEIGHT_PERCENT / 100;
-    (largest(two_lines).filter(|_| answers.len() == 2))
-        .or(largest(height_max))
-        .filter(|_| answers.len() <= n_max)
+    let low = largest(two_lines).filter(|_| answers.len() == 2);
+    let font_size = low.or_else(|| largest(height_max))?;
+    let is_low = low.is_some();
+    (answers.len() <= n_max).then_some(BesideAnswers { font_size, is_low })
 }
 
 /// Whether a caption of this length class fits below a picture without scrolling.

@@ -393,10 +393,11 @@ impl<'a> PageRenderer<'a> {
 
         let [rich_text, blocks] = TextStyles::of_slide(slide, scene).names();
 
-        let size_beside_answers = scene.and_then(|it| font_size_beside_answers(slide, it));
-        if let Some(size) = size_beside_answers {
-            let units = format_two_decimals_max(f64::from(size) / f64::from(UNIT_PX));
-            text_css += &format!(".said{{--fits-beside:{units}}}");
+        let beside_answers = scene.and_then(|it| fit_beside_answers(slide, it));
+        if let Some(fit::BesideAnswers { font_size, is_low }) = beside_answers {
+            let units = format_two_decimals_max(f64::from(font_size) / f64::from(UNIT_PX));
+            let is_low = u8::from(is_low);
+            text_css += &format!(".said{{--fits-beside:{units};--is-low:{is_low}}}");
         }
 
         // The sheets are concatenated in this order, so later ones win ties in the cascade.
@@ -409,7 +410,7 @@ impl<'a> PageRenderer<'a> {
             ("pictured", is_drawn || is_cover),
             ("parts", scene.is_some_and(player_parts::has_extra_controls)),
             ("playing", plays),
-            ("answers", size_beside_answers.is_some()),
+            ("answers", beside_answers.is_some()),
             ("plain", !is_drawn),
             (rich_text, true),
             (blocks, true),
@@ -691,9 +692,9 @@ fn fitting_font_size_css(heading: &str, slide: &Slide, scene: Option<&Scene>) ->
     css
 }
 
-/// Returns the font size of the text beside the answers of a slide, if they have room there. They
-/// are seen with the caption, and with the last sentence.
-fn font_size_beside_answers(slide: &Slide, scene: &Scene) -> Option<i32> {
+/// Returns how the text of a slide fits beside its answers, if they have room there. They are seen
+/// with the caption, and with the last sentence.
+fn fit_beside_answers(slide: &Slide, scene: &Scene) -> Option<fit::BesideAnswers> {
     let play = scene.play.as_ref()?;
     let is_place_taken = play.displayed_judge_claims().next().is_some()
         || play.findings.dare.is_some()
@@ -714,7 +715,7 @@ fn font_size_beside_answers(slide: &Slide, scene: &Scene) -> Option<i32> {
         .collect();
     let answers = scene.answers_on(slide).iter();
     let answers: Vec<String> = answers.map(|it| html_to_plain_text(&it.html)).collect();
-    fit::largest_size_beside_answers(&texts, &answers)
+    fit::fit_beside_answers(&texts, &answers)
 }
 
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
