@@ -29,11 +29,11 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let name = "it.getAttribute('aria-label')";
     for (beat, expected) in [
-        (1, "client 1: one request to all"),
-        (2, "replica 1: ✓ all three agree"),
-        (0, "replica 1: one of three copies"),
+        (1, "primary 1: add 10, then double"),
+        (2, "primary 1: double has to wait"),
+        (0, "primary 1: sets the order"),
     ] {
-        open_at_beat(browser, browser.shipped_deck_dir(), 3, beat).await;
+        open_at_beat(browser, browser.shipped_deck_dir(), 6, beat).await;
         let names = map_elements(browser, CALLOUTS, name).await;
         assert_eq!(names, json!([expected]));
     }

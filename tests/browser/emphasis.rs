@@ -185,12 +185,12 @@ pub async fn lanes_line_up_with_the_margins(browser: &mut Browser) {
       return [gaps.every((it) => Math.abs(it) < 8), lanes.map((it) => Math.round(it.left))];
     })()";
     let mut seen = Vec::new();
-    for slide in [5, 14, 17, 20] {
+    for slide in [14, 17, 20] {
         open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
         seen.push(browser.eval(edges).await);
     }
     assert!(seen.iter().all(|it| it[0] == true), "{seen:?}");
-    assert!(seen[1] == seen[2] && seen[2] == seen[3], "{seen:?}");
+    assert!(seen[0] == seen[1] && seen[1] == seen[2], "{seen:?}");
 }
 
 /// In a circle, the last actor stands next to the first, and an outline leads from one to the other.

@@ -141,6 +141,20 @@ function measureTags(svg, boxOf) {
   return boxes;
 }
 
+/** @param {Element} element */
+const isDrawn = (element) => getComputedStyle(element).display !== "none";
+
+/**
+ * The panel that lifts each figure. They are in the order of the cast, which may differ from that
+ * of the protocol.
+ * @type {(svg: SVGSVGElement, figures: Element[]) => (Element | undefined)[]}
+ */
+function findLifts(svg, figures) {
+  const inCast = findAll("[data-actor]:not(.offstage)", svg);
+  const panels = findAll(".lifts", svg).find(isDrawn)?.children;
+  return figures.map((figure) => panels?.[inCast.indexOf(figure)]);
+}
+
 /**
  * Measures the picture, which is arranged differently on a phone and beside an open panel.
  * @param {SVGSVGElement} svg
@@ -159,7 +173,6 @@ export function measure(svg, figures, layer) {
   };
 
   const backgrounds = findAll("[data-lines]", svg);
-  const isDrawn = (/** @type {Element} */ one) => getComputedStyle(one).display !== "none";
   const background = [...backgrounds].find(isDrawn) || backgrounds[0];
 
   const lines = findAll("path", background)
@@ -184,10 +197,7 @@ export function measure(svg, figures, layer) {
   const shapes = figures.map((figure) => boxOf(figure.querySelector(".shape")));
   const labels = findAll(".label", svg).filter(isDrawn).map(boxOf);
   const tags = measureTags(svg, boxOf);
-  // The panels are in the order of the cast, which may differ from that of the protocol.
-  const inCast = findAll("[data-actor]:not(.offstage)", svg);
-  const panels = findAll(".lifts > *", svg).filter((it) => isDrawn(it.parentNode)).map(boxOf);
-  const lifts = figures.map((figure) => panels[inCast.indexOf(figure)]);
+  const lifts = findLifts(svg, figures).map((it) => it && boxOf(it));
   return {
     cards,
     occupied: cards.flatMap((it, id) =>
@@ -206,9 +216,7 @@ export function measure(svg, figures, layer) {
     tags,
     diagram,
     names: findAll(":is(.roles, .headers) text", svg)
-      .filter(isDrawn)
-      .map(boxOf)
-      .map(withoutLeading)
+      .filter(isDrawn).map(boxOf).map(withoutLeading)
       .concat(findAll("[data-obstacle]", diagram ?? layer).map(boxOf)),
     frame: spaceAround(svg, boxOf(svg), home.a),
     lines: new Map(lines.map((line) => [line.between, line])),

@@ -89,8 +89,12 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
   // A value must not seem to be part of a label.
   const labels = picture.labels.map((it) => ({ ...it, width: it.width + 20 }));
   const height = picture.letter;
-  const taken =
-    [...picture.names, ...shapes, ...picture.tags, ...picture.values.flat(), ...labels];
+  // Nor to be part of the name that heads its list.
+  const names = picture.names.map((name) => {
+    const list = picture.lifts.find((it) => it && isInside(it, name) && name.height < height);
+    return list ? { ...name, width: list.width } : name;
+  });
+  const taken = [...names, ...shapes, ...picture.tags, ...picture.values.flat(), ...labels];
   const widths = replaced.map(({ text }) => text.getBBox().width);
   // A value without a colour may be much narrower than its place.
   const sizes = replaced.map(({ label, value }) =>

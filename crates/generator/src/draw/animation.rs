@@ -95,7 +95,8 @@ pub fn draw_animated_svg(
     let end = loop_duration_ms(play);
     // The poster frame is the last millisecond, because intervals exclude their end.
     let mut keyframes = Keyframes::new("", end, end - 1);
-    let run = AnimatedStory::new(scene, play, looks);
+    let mut run = AnimatedStory::new(scene, play, looks);
+    run.bounds = stage::with_room_for_callouts(scene, &run.arrangement, run.bounds);
     let world = run.draw_actors_and_messages(&mut keyframes);
     let world = (run.draw_callouts(&mut keyframes).into_iter()).fold(world, Group::add);
     let bounds = run.bounds;

@@ -69,6 +69,7 @@ pub(super) fn draw_callouts(
             let mut nearby = on_lines.iter().chain(&targets);
             space.is_unobstructed(*plate) && !nearby.any(|it| plate.overlaps(*it, letter / 2))
         };
+        let others = [others, space.names.clone()].concat();
         let mut places = list_places(size, &targets, letter).into_iter();
         if let Some(plate) = places.find(|it| is_free(it) && can_point(*it, &targets, &others)) {
             space.names.push(plate);

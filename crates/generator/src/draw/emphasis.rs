@@ -142,7 +142,12 @@ pub(super) fn draw_replaced_values(
             .as_ref()
             .and_then(|it| it.rows.get(actor));
         let row = row.unwrap_or(&arrangement.actor_rects[actor]);
-        let is_free = |it: &Rect| !taken.iter().any(|other| it.overlaps(*other, 0));
+        // It must not seem to be part of the name that heads its list.
+        let titles = space.names.iter().filter(|it| row.contains(**it));
+        let is_free = |it: &Rect| {
+            !taken.iter().any(|other| it.overlaps(*other, 0))
+                && titles.clone().all(|title| it.y > title.bottom())
+        };
         if let Some(place) = places.find(|it| row.contains(*it) && is_free(it)) {
             taken.push(place);
             let text = Text::new(text.as_str()).set("dy", ".35em");

@@ -325,6 +325,7 @@ pub fn draw_key_frames_for_print(
     let viewport = if frames.len() == 1 { WIDE } else { PRINT_FRAME };
     let arrangement = layout::arrange_scene(&first.scene, viewport);
     let view = bounds_with_blame(frames, &arrangement);
+    let view = with_room_for_callouts(scene, &arrangement, view);
     let backdrop = &mut Backdrop::new(scene, looks, &arrangement, view);
 
     frames
@@ -345,6 +346,7 @@ pub fn draw_frames_for_screen(
 ) -> Vec<String> {
     let arrangement = layout::arrange_scene(scene, viewport);
     let used = bounds_with_blame(frames, &arrangement);
+    let used = with_room_for_callouts(scene, &arrangement, used);
     // The minimum width keeps a small cast from being blown up.
     let width = used.width.max(arrangement.size.width);
     let view = Rect::from_centre(
@@ -385,6 +387,17 @@ fn overlay_at_opening(scene: &Scene) -> Overlay {
         callouts: scene.options.callouts.after(0).to_vec(),
         ..Overlay::default()
     }
+}
+
+/// Extends a part of a picture downwards, where the callouts of its sentences find the most room.
+pub(super) fn with_room_for_callouts(scene: &Scene, arrangement: &Arrangement, view: Rect) -> Rect {
+    let n_beats = scene.play.as_ref().map_or(0, |it| it.story.beats.len());
+    if (1..=n_beats).all(|it| scene.options.callouts.after(it).is_empty()) {
+        return view;
+    }
+    let bottom = view.bottom() + 2 * arrangement.font.label_font_size();
+    let bottom = bottom.min(arrangement.size.height / 2);
+    view.union(Rect::from_centre(point(view.x, bottom), Size::ZERO))
 }
 
 /// Returns the bounding box of a picture, with room for the blame in all of these frames.

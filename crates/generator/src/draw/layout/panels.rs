@@ -64,7 +64,7 @@ pub(super) fn place(attempt: Attempt<'_>, blocks: &[Block]) -> Vec<Panels> {
     rows.iter().enumerate().map(place).collect()
 }
 
-/// Returns whether the rows of a lane always have panels. In every lane, they would all look equally
+/// Returns whether the rows of a lane always have panels. In every lane, all would look equally
 /// important. But a table needs them, and so does an arrow that would otherwise end at a value.
 fn needs_row_panels(Attempt { problem, .. }: Attempt<'_>, lane: usize, block: &Block) -> bool {
     let is_on_value_side = |other: usize| other != lane && (other < lane) == (block.free_side > 0);
