@@ -179,6 +179,15 @@ function offerCheck({ deck }, { scene }) {
   );
 }
 
+/** Whether a text or a callout of the selected slide could not be saved. @param {Editor} editor */
+const hasRefusedDraft = ({ deck, drafts }) =>
+  drafts.all.some(
+    ({ target, error }) =>
+      error &&
+      (target.kind === "field" || (target.kind === "key" && isOfSentence(target.path))) &&
+      target.slide === deck.selected,
+  );
+
 /** @type {(editor: Editor, story: StoryBeat[]) => HTMLElement} */
 function drawBeats(editor, story) {
   const { deck, frame, inputs } = editor;
@@ -186,13 +195,8 @@ function drawBeats(editor, story) {
   /** @param {(beats: StoryBeat[]) => unknown} change */
   const rearrange = (change) => {
     // A draft knows its sentence only by its number.
-    const hasDraft = editor.drafts.all.some(
-      ({ target, error }) =>
-        error &&
-        (target.kind === "field" || (target.kind === "key" && isOfSentence(target.path))) &&
-        target.slide === slide,
-    );
-    if (hasDraft) return toast("First correct or discard the sentence that could not be saved.");
+    if (hasRefusedDraft(editor))
+      return toast("First correct or discard the sentence that could not be saved.");
     deck.edit(({ page }) => {
       const before = deck.current?.story ?? story;
       const after = [...before];
