@@ -83,6 +83,11 @@ pub(super) fn draw_coming_messages(
     flights: &[Flight],
     space: &PlacementArea<'_>,
 ) -> Group {
+    // An arc may leave the picture, but its label must not reach the headline.
+    let space = &PlacementArea {
+        bounds: Rect::from_centre(point(0, 0), space.arrangement.size),
+        ..space.clone()
+    };
     let course = |it: &Flight| space.course(it.from, it.to, 0);
     // Of a broadcast, the straightest copy has the label, because the fewest others cross it.
     let mut flights = flights.to_vec();

@@ -282,11 +282,16 @@ impl FigureBuilder<'_> {
         let column = values.iter().filter(shares_middle).map(|it| it.value).max();
         let numbers = values.iter().filter(|it| it.is_number && has_labels);
         let for_replaced = numbers.map(|it| em(it.value) * 5 / 4).max().unwrap_or(0);
+        // Beside a shape, that would tear a number from its label, so the room comes after it.
+        let [before, after] = match placement {
+            Placement::ListBeside(_) => [0, for_replaced],
+            _ => [for_replaced, 0],
+        };
         let indent = |it: &ValueSize| match column.filter(|_| shares_middle(&it)) {
-            Some(column) => (em(column) / 2).max(for_replaced),
+            Some(column) => (em(column) / 2).max(before),
             None => em(it.value) / 2,
         };
-        let room = |it: &ValueSize| indent(it) + em(it.value) / 2;
+        let room = |it: &ValueSize| indent(it) + (em(it.value) / 2).max(after);
         let value_width = values.iter().map(room).max().unwrap_or(0);
 
         let pitch = em(ROW_PITCH);
