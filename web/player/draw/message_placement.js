@@ -84,15 +84,18 @@ export function along(corners, part) {
 }
 
 /**
- * How far a point is from the nearest of these lines.
- * @type {(lines: Line[], point: Box) => number}
+ * How far a point is from the nearest of these lines, up to a limit.
+ * @type {(lines: Line[], point: Box, limit?: number) => number}
  */
-function distance(lines, { x, y }) {
-  let least = Infinity;
+function distance(lines, { x, y }, limit = Infinity) {
+  let least = limit ** 2;
   for (const { corners } of lines) {
     for (let nth = 1; nth < corners.length; nth++) {
-      const [fromX, fromY] = corners[nth - 1];
+      // Most pieces are out of reach, which one axis is enough to tell.
+      const fromX = corners[nth - 1][0];
       const dx = corners[nth][0] - fromX;
+      if (Math.abs(x - fromX - dx / 2) > Math.abs(dx) / 2 + limit) continue;
+      const fromY = corners[nth - 1][1];
       const dy = corners[nth][1] - fromY;
       const part = ((x - fromX) * dx + (y - fromY) * dy) / (dx * dx + dy * dy || 1);
       const near = Math.max(0, Math.min(1, part));
@@ -164,7 +167,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
       if (!isUnobstructed(picture, box)) continue;
 
       const own = distance([line], box);
-      const other = distance(others, box);
+      const other = distance(others, box, Math.max(own, picture.letter));
       const near =
         other < own - STRAYS_FROM ? STRAYS : Math.max(0, 1 - other / picture.letter);
 

@@ -195,9 +195,9 @@ impl<'a> PageRenderer<'a> {
             && slide.caption.images.figures.is_empty()
             && !self.build_heading_context(index, scene).untitled
             && text::is_section_opener(index, slide);
-        let mut picture_css = picture
-            .as_ref()
-            .map(|picture| responsive_layout_css(picture, is_cover));
+        let mut picture_css = picture.as_ref().map(|picture| {
+            responsive_layout_css(picture, is_cover, scene.is_some_and(|it| it.play.is_some()))
+        });
         if let Some(picture) = picture.as_mut().filter(|_| !casts.is_empty()) {
             // The player may swap the picture for that of another cast, so its CSS must go with it.
             let style = picture_css.take().unwrap_or_default();
@@ -330,7 +330,7 @@ impl<'a> PageRenderer<'a> {
         let pictures: Vec<_> = pictures.collect::<Option<_>>()?;
         let variants = pictures.iter().map(|(variant, shown)| {
             let picture = stage::draw_slide_picture(shown, self.looks, "picture");
-            let style = responsive_layout_css(&picture, false);
+            let style = responsive_layout_css(&picture, false, true);
             let svg = embed_style_in_svg(&picture.svg, &style, style_hashes);
             exercise::build_variant_context(scene, variant, shown, svg)
         });
@@ -366,7 +366,7 @@ impl<'a> PageRenderer<'a> {
                     cast: counts.collect::<Vec<_>>().join(","),
                     picture: embed_style_in_svg(
                         &picture.svg,
-                        &responsive_layout_css(&picture, false),
+                        &responsive_layout_css(&picture, false, true),
                         style_hashes,
                     ),
                     described: describe::scene_alt_text(variant),
@@ -728,7 +728,7 @@ fn embed_style_in_svg(svg: &str, style: &str, style_hashes: &mut Vec<String>) ->
 /// Returns the media queries that choose among a picture's layouts by the shape of the window. Each
 /// layout is used only from the width at which its text is legible. A cover or an open panel leaves
 /// less space.
-fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
+fn responsive_layout_css(picture: &Picture, is_cover: bool, plays: bool) -> String {
     let Picture {
         wide, beside, tall, ..
     } = picture;
@@ -754,9 +754,12 @@ fn responsive_layout_css(picture: &Picture, is_cover: bool) -> String {
     let narrower = if is_cover {
         format!("@media {MEDIA_WIDE}{{{}}}", rules("beside", &beside.style))
     } else {
+        // A slide that plays always has the panel. With `:has`, Chromium would restyle all of the
+        // page whenever a message comes or goes.
+        let has_panel = if plays { "" } else { ":has(#explore)" };
         format!(
             "@media {MEDIA_SIDE_PANEL}\
-             {{[data-tab]:not([data-tab=closed], [data-embed]) main:has(#explore),\
+             {{[data-tab]:not([data-tab=closed], [data-embed]) main{has_panel},\
              main.ruled:not(.cropped){{{}}}}}",
             rules("beside", &beside.style)
         )
