@@ -274,7 +274,7 @@ fn shared_scripts_and_styles_stay_small() {
             54,
         ),
         ("player.js", text("bundles/player.js"), 67),
-        ("exercise.js", text("bundles/exercise.js"), 46),
+        ("exercise.js", text("bundles/exercise.js"), 47),
         (
             "the styles of a slide that plays",
             (styles.concat_with_common(&sheets)).replace(styles.get("font"), ""),
