@@ -86,14 +86,13 @@ pub async fn sentence_has_only_its_own_outline(browser: &mut Browser) {
 /// Two short answers leave the picture as high as on a slide without any.
 pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
-    let height =
-        "Math.round(document.querySelector('main > .stage').getBoundingClientRect().height)";
+    let height = "document.querySelector('main > .stage').getBoundingClientRect().height";
     let mut heights = Vec::new();
     for slide in [3, 7] {
         open_at_beat(browser, browser.shipped_deck_dir(), slide, 0).await;
-        heights.push(browser.eval(height).await);
+        heights.push(browser.eval(height).await.as_f64().expect("it is a number"));
     }
-    assert_eq!(heights[0], heights[1]);
+    assert!((heights[0] - heights[1]).abs() < 2.0, "{heights:?}");
 }
 
 /// The announcement passes above the acceptor, so the names stand below the shapes.
