@@ -63,10 +63,12 @@ fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
 }
 
 /// On projectors and computers nothing scrolls, and everything has the same position on every
-/// slide. Only the answers to a question take some room from the picture.
+/// slide. Only the answers to a question change that, by the height of their band.
 pub async fn layout_is_the_same_on_every_slide(browser: &mut Browser) {
     const SCREENS: [(u32, u32); 4] = [(1280, 720), (1024, 640), (1366, 768), (1920, 1080)];
-    let mut firsts = [const { [None::<Value>, None] }; SCREENS.len()];
+    const ANSWER_BAND: &str = "document.querySelector('.guess') ? getComputedStyle(
+      document.querySelector('.said')).getPropertyValue('--is-low') : 'none'";
+    let mut firsts = [const { [None::<Value>, None, None] }; SCREENS.len()];
     let screens = &SCREENS[..quick_or_full(2, SCREENS.len())];
     for row in shipped_slide_rows() {
         browser
@@ -86,9 +88,12 @@ pub async fn layout_is_the_same_on_every_slide(browser: &mut Browser) {
             if row.state == 0 {
                 continue;
             }
-            let has_answers =
-                browser.eval("!!document.querySelector('.guess')").await == json!(true);
-            let first = first[usize::from(has_answers)].get_or_insert_with(|| places.clone());
+            let kind = match browser.eval(ANSWER_BAND).await.as_str() {
+                Some("none") => 0,
+                Some("1") => 1,
+                _ => 2,
+            };
+            let first = first[kind].get_or_insert_with(|| places.clone());
             assert!(
                 is_within_a_pixel(first, &places),
                 "{at}: {places} instead of {first}"
