@@ -2,7 +2,7 @@
  * The picture of a cover: it shows a telling moment of a run, and plays that run when it is
  * clicked. crates/generator/src/frame/poster.rs picks the moment.
  *
- * @import { Click, Run, Scene, Timeline } from "./types.js"
+ * @import { Click, Poster, Run, Scene } from "./types.js"
  */
 import { find, make } from "../make.js";
 import { word } from "../words.js";
@@ -15,7 +15,7 @@ const RUN_MS = 15_000;
 /**
  * Returns a function that gives the run and the time that the cover shows, until something happens.
  * The run is the one in which everybody who can act at the start does so.
- * @type {(scene: Scene, run: Run) => (() => [Timeline, number] | undefined) | undefined}
+ * @type {(scene: Scene, run: Run) => (() => Poster | undefined) | undefined}
  */
 export function posterOf(scene, run) {
   const opening = run.played.at(0);

@@ -2,7 +2,7 @@
  * Connects the picture, the run, the controls and the panels.
  *
  * @import { dareOf } from "./dare.js"
- * @import { Act, Actor, Linked, Moment, Parts, Scene, Story, Timeline, World } from "./types.js"
+ * @import { Act, Actor, Linked, Moment, Parts, Poster, Scene, Story, World } from "./types.js"
  */
 import { fill, word } from "../words.js";
 import { markWay, WITHIN } from "../reader/go.js";
@@ -154,22 +154,18 @@ function followLinks(scene, run) {
 }
 
 /**
- * The time at which the current beat began. What has happened since then stays visible. A beat in
- * which nothing happens comments on the one before, whose traces therefore stay.
- * @param {Run} run
- * @param {boolean} keepsTraces
+ * The time at which a beat began. What has happened since then stays visible. A beat in which
+ * nothing happens comments on the one before, whose traces therefore stay.
+ * @type {(scene: Scene, story: Story, played: Poster[0], beat: number) => number}
  */
-function beganAt(run, keepsTraces) {
-  const story = run.told();
-  if (!story || !run.beat()) return undefined;
-  let beat = run.beat();
-  run.played.advance(endOfBeat(story, beat));
-  while (keepsTraces && beat > 1 && !eventsOf(story, run.played, beat).length) beat -= 1;
-  return endOfBeat(story, beat - 1);
+function beganAt(scene, story, played, beat) {
+  // Outlines and rings already show what has come of earlier messages.
+  const keepsTraces = !scene.outlines && !find("[data-diagram=ring]");
+  let first = beat;
+  played.advance(endOfBeat(story, beat));
+  while (keepsTraces && first > 1 && !eventsOf(story, played, first).length) first -= 1;
+  return endOfBeat(story, first - 1);
 }
-
-/** The current beat, if a story is told. @param {Run} run */
-const beatOf = (run) => run.told()?.[2][run.beat() - 1];
 
 /**
  * Draws the picture, and returns the moment of the run.
@@ -177,16 +173,20 @@ const beatOf = (run) => run.told()?.[2][run.beat() - 1];
  * @param {Stage} stage
  * @param {Run} run
  * @param {Actor | undefined} knower
- * @param {[Timeline, number] | undefined} poster the moment that a cover shows instead
+ * @param {Poster | undefined} poster the moment to show instead
  */
 function drawStage(scene, stage, run, knower, poster) {
-  const { played, now, moves } = run;
-  find("svg.stage").classList.toggle("poster", !!poster);
-  // Outlines and rings already show what has come of earlier messages.
-  const since = beganAt(run, !scene.outlines && !find("[data-diagram=ring]"));
-  if (!poster) return stage.draw(played, now, knower, run.verdict(), since, moves, beatOf(run));
-  stage.draw(...poster, undefined, undefined, poster[1]);
-  return played.at(now);
+  const [played, now, beat] = poster ?? [run.played, run.now, run.beat()];
+  const story = poster ? scene.stories[0] : run.told();
+  const isCover = beat === undefined;
+  find("svg.stage").classList.toggle("poster", isCover);
+  if (isCover) {
+    stage.draw(played, now, undefined, undefined, now);
+    return run.played.at(run.now);
+  }
+  stage.isPreview = !!poster;
+  const since = story && beat ? beganAt(scene, story, played, beat) : undefined;
+  return stage.draw(played, now, knower, run.verdict(), since, run.moves, story?.[2][beat - 1]);
 }
 
 /**
@@ -212,13 +212,15 @@ function tellPresenter(scene, run, isUnsolved) {
  * @param {Story | undefined} told
  * @param {number} beat
  * @param {Actor | undefined} knower
+ * @param {boolean} isPreview
  */
-function markPicture(scene, told, beat, knower) {
+function markPicture(scene, told, beat, knower, isPreview) {
   const svg = find("svg.stage");
 
   find("main").dataset.beat = `${beat}`;
-  // Hints about clicks are hidden while a story is being told.
-  svg.classList.toggle("telling", !!told && beat > 0);
+  // Hints about clicks are hidden while a story is being told, and in its preview, unless the
+  // slide explains them.
+  svg.classList.toggle("telling", isPreview ? !find(".hint") : !!told && beat > 0);
 
   const look = (told && told[2][beat - 1]?.[1]) || [];
   svg.classList.toggle("known", !!knower);
@@ -336,7 +338,7 @@ function startPlayer(parts) {
     drawHint(begun);
     drawGuess?.(isInVain);
     markWays(scene, run, begun, isUnsolved);
-    const look = markPicture(scene, told, beat, knower);
+    const look = markPicture(scene, told, beat, knower, stage.isPreview);
     drawReminder(hasLeft && !isInVain);
     sayAbout(moment, begun, aboutDare, knower);
     drawCause(run, stage.hasBlame());
@@ -347,7 +349,7 @@ function startPlayer(parts) {
     drawOutcome(scene, run, moment, begun ? parts.markEnding : undefined);
     // This is measured, so it comes after all else that takes room.
     rules?.draw(knower);
-    follow(told && beat ? eventsOf(told, run.played, beat) : past.slice(-1), look);
+    if (!stage.isPreview) follow(told && beat ? eventsOf(told, run.played, beat) : past.slice(-1), look);
   }
 
   const knows = knowerOf(scene, draw);

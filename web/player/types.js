@@ -60,6 +60,8 @@
  * @typedef {[actors: number[], text: string, register: string | null, entry: number | null]}
  *   Callout
  * @typedef {[end: number, look: number[], until: Until[]]} Beat
+ * @typedef {[run: Timeline, time: number, beat?: number]} Poster the later moment on which a slide
+ *   opens
  * @typedef {[clicks: Click[], times: Times, beats: Beat[], isSaid: boolean, endless?: Endless]}
  *   Story `isSaid`: whether the author has written the sentences
  * @typedef {[words: string, last: number, at: number, first: number | null, beat: number | null]}
@@ -108,6 +110,9 @@
  * @property {WirePalette} [palette] the colours of values, unless actors are drawn as cards
  * @property {[sets: [role: number, register: number][], rolesOfMembers: number[]]} [outlines]
  * @property {Callout[][]} [callouts] those of the opening picture, and of each beat of the story
+ * @property {([from: number, to: number, nth: number][] | null)[]} [arrows] the messages that the
+ *   author has chosen for each beat of the story
+ * @property {number} [preview] the beat at whose end the slide opens
  * @property {number[]} [refusals] the messages that are drawn in red
  * @property {any} [diagram] the settings of the diagram, which only its own script knows
  * @property {Constants} constants

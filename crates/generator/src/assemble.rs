@@ -6,6 +6,8 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
 use crate::frame::opening;
 use crate::measure;
+use crate::frame::arrows::resolve_arrows;
+use crate::frame::preview::resolve_preview;
 use crate::run::homework;
 use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::algorithm::Algorithm;
@@ -182,6 +184,8 @@ fn parse_scene(
     };
     let mut scene = build(&raw, cast, reader)?;
     scene.options.callouts = resolve_callouts(&raw, &scene, reader);
+    scene.options.arrows = resolve_arrows(&raw, &scene, reader).into();
+    scene.options.preview = resolve_preview(&raw, reader);
 
     let build_variant = |combination: &Combination, reader: &Reader| {
         let (raw, cast) = numbers::variant_with_numbers(combination, &raw, &scene.cast);

@@ -42,6 +42,10 @@ pub struct RawBeat {
     pub look: Vec<Spanned<String>>,
     /// The targets and the texts of its callouts.
     pub callouts: Vec<(Spanned<String>, Spanned<String>)>,
+    /// The messages that are drawn at its end, if the author chooses them.
+    pub arrows: Option<Vec<Spanned<String>>>,
+    /// Whether the slide opens on the picture at its end.
+    pub is_preview: bool,
     /// The registers that must change during it, with their new values.
     pub changes: Vec<Spanned<String>>,
 }

@@ -889,6 +889,8 @@ pub fn placeholder_beat(does: &[String], until: &[String], span: &Span) -> RawBe
         until: until.iter().map(spanned).collect(),
         look: Vec::new(),
         callouts: Vec::new(),
+        arrows: None,
+        is_preview: false,
         changes: Vec::new(),
     }
 }

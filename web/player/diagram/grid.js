@@ -285,9 +285,13 @@ const start = (scene, tools) => {
 
     const indices = all(group, ".index");
     const first = firstIndex(rows, indices.length);
+    // While a story is told, an empty cell only means something below or above an entry.
+    const ends = rows.flatMap((it) => [it.entries.length, ...it.pointedAt.flat()]);
+    const isUnused = (/** @type {number} */ position) => first + position > Math.max(1, ...ends);
     const prefix = all(group, ".grid-head")[0].getAttribute("data-prefix");
     indices.forEach((label, position) => {
       label.textContent = !position && first > 1 ? "…" : `${prefix}${first + position}`;
+      label.classList.toggle("unused", isUnused(position));
     });
     // When the lists move on by one cell, every text changes, but nothing has arrived there.
     const swells = isPlaying && first === drawnFirst;
@@ -316,8 +320,10 @@ const start = (scene, tools) => {
       const old = before && alive ? readEntries(settings, tools, me, before.actors[me.id]) : [];
       drawLostEntries(element, rows[nth].entries, old, first);
       drawNote(element);
-      all(element, ".entry").forEach((entry, position) =>
-        entry.classList.toggle("blamed", differing.includes(me) && first + position === conflict));
+      all(element, ".entry").forEach(({ classList }, position) => {
+        classList.toggle("blamed", differing.includes(me) && first + position === conflict);
+        classList.toggle("unused", isUnused(position));
+      });
       return [...columns, ...cells];
     }));
   };

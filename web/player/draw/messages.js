@@ -12,6 +12,8 @@
  * @property {Picture} picture
  * @property {(me: Actor) => string} colourOf
  * @property {string} sentence that of the current beat, if any
+ * @property {(envelope: Envelope) => boolean} [isChosen] whether the author wants a message to be
+ *   seen at the end of that beat
  * @property {Wall} [wall]
  * @property {number} [focusAt] the time up to which messages that are sent are beside the point
  */
@@ -83,11 +85,13 @@ export class Messages {
    * @param {Context} context
    */
   draw(moment, ended, now, goesOn, context) {
-    const { picture } = context;
+    const { picture, focusAt, isChosen } = context;
     const moves = goesOn && !still.matches;
-    const isTold = !moves && context.focusAt !== undefined && this.#scene.drive !== "network";
+    const isTold = !moves && !isChosen && focusAt !== undefined && this.#scene.drive !== "network";
+    const isSeen = (!moves && isChosen) || (() => true);
     // Beside a sentence, a message on its way to the edge says little.
-    const inPicture = seenIn(this.#scene, moment, ended, moves ? now : undefined).filter((it) => {
+    const time = moves ? now : undefined;
+    const inPicture = seenIn(this.#scene, moment, ended, time, isSeen).filter((it) => {
       const hidden = [it.envelope.from, it.envelope.to].filter(({ id }) => picture.areHidden[id]);
       const isPast = isTold && it.state !== "arrived" && hidden.includes(it.envelope.to);
       return hidden.length < (isPast ? 1 : 2);
@@ -159,8 +163,9 @@ export class Messages {
    * Whether a message in flight is beside the point of the sentence.
    * @type {(one: Seen, context: Context) => boolean}
    */
-  #recedes({ envelope: { left, name }, state }, { focusAt = -1 }) {
-    const { drive, refusals } = this.#scene;
+  #recedes({ envelope, state }, { focusAt = -1, isChosen }) {
+    const [{ drive, refusals }, { left, name }] = [this.#scene, envelope];
+    if (isChosen) return state === "moves" && !isChosen(envelope);
     return state === "moves" && left <= focusAt && drive !== "network" && !refusals?.includes(name);
   }
 

@@ -32,6 +32,8 @@ export class Stage {
   reason;
   /** The event whose rule is beside the picture. @type {Happening | undefined} */
   subject;
+  /** Whether it shows the end of a beat before the story has begun. */
+  isPreview = false;
   #drawReason;
   #scene;
   #svg;
@@ -196,14 +198,17 @@ export class Stage {
     const seen = knower ? seenBy(moment, knower) : moment;
     // While a story waits, time passes for the reader.
     const later = beat && !moves && this.#arrivals.length ? Infinity : now;
-    const ended = knower ? [] : recent.filter((it) => this.#staysVisible(it, recent, later));
+    const isChosen = this.#arrowsOf(beat);
+    const staysVisible = (/** @type {Happening} */ it) => this.#staysVisible(it, recent, later);
+    const ended = isChosen ? past.filter((it) => isChosen(it.envelope)) : recent.filter(staysVisible);
     const colourOf = (/** @type {Actor} */ me) => this.#figures[me.id].element.classList[0];
     // Messages recede that were sent before the sentence, or before its own message arrived.
     const focusAt = beat && recent.length ? (this.#arrivals[0]?.at ?? since + 1) - 1 : undefined;
-    const context = { picture: withReason, colourOf, wall, focusAt, sentence: this.#sentence };
+    const sentence = this.#sentence;
+    const context = { picture: withReason, colourOf, wall, focusAt, sentence, isChosen };
     const newSince = beat && recent.length ? since : undefined;
     if (this.#history) this.#history.draw(run, moment, now, colourOf, moves, knower, newSince);
-    else this.#messages.draw(seen, ended, now, moves, context);
+    else this.#messages.draw(seen, knower ? [] : ended, now, moves, context);
     if (this.#drawCallouts) {
       const callouts = knower ? undefined : this.#calloutsAt(run, moment, now, moves, beat);
       this.#drawCallouts(callouts, picture, callouts ? this.#messages.places() : []);
@@ -217,7 +222,7 @@ export class Stage {
    *   => Callout[] | undefined}
    */
   #calloutsAt({ events }, { past }, now, moves, beat) {
-    if (!beat) return past.length ? undefined : this.#scene.callouts?.[0];
+    if (!beat) return past.length || this.#scene.preview ? undefined : this.#scene.callouts?.[0];
     const isOver = (events[past.length]?.at ?? Infinity) > beat[0];
     const isCalm = !moves || now - (past.at(-1)?.at ?? -Infinity) >= FRESH_MS;
     return isOver && isCalm ? this.#calloutsOf(beat) : undefined;
@@ -227,7 +232,19 @@ export class Stage {
   #calloutsOf(beat) {
     const { callouts, stories } = this.#scene;
     const nth = stories[0]?.[2].indexOf(beat) ?? -1;
-    return nth < 0 ? undefined : callouts?.[nth + 1];
+    return nth < 0 ? undefined : callouts?.[this.isPreview ? 0 : nth + 1];
+  }
+
+  /**
+   * Returns a test for the messages that the author has chosen for a beat, if there is a choice.
+   * @type {(beat?: Beat) => ((envelope?: Envelope | null) => boolean) | undefined}
+   */
+  #arrowsOf(beat) {
+    const { arrows, stories, without, lacks } = this.#scene;
+    // With other lines, the same numbers may stand for other messages.
+    const chosen = beat && `${without}` === `${lacks}` && arrows?.[stories[0]?.[2].indexOf(beat)];
+    if (!chosen) return undefined;
+    return (it) => !!it && chosen.some((one) => same(one, [it.from.id, it.to.id, it.nth]));
   }
 
   /**
@@ -304,10 +321,13 @@ export class Stage {
 
     const nth = this.#scene.stories[0]?.[2].findIndex((it) => it === beat) ?? -1;
     this.#sentence = find("#told")?.children[nth]?.textContent ?? "";
-    this.#arrivals = this.#chooseArrivals(recent, [...flying], beat);
+    const isChosen = this.#arrowsOf(beat);
+    this.#arrivals = isChosen ? past.filter((it) => !it.lost && isChosen(it.envelope))
+      : this.#chooseArrivals(recent, [...flying], beat);
     const calledOut = (beat && this.#calloutsOf(beat))?.flatMap(([ids]) => ids) ?? [];
     // The receivers of what the sentence has sent take part, too.
-    const sent = this.#arrivals.length ? [] : recent.flatMap((it) => it.sent);
+    const sent = isChosen ? [...flying].filter(isChosen)
+      : recent.flatMap((it) => (this.#arrivals.length ? [] : it.sent));
     const others = [...calledOut, ...sent.map(({ to }) => to.id)];
     emphasize(this.#svg, this.#figures, beat, this.#arrivals, this.subject?.me, others);
 

@@ -129,9 +129,10 @@ function crowdingOf(scene, { from, to }) {
  * @param {Moment} moment
  * @param {Happening[]} ended recent events whose messages stay visible, be they lost or not
  * @param {number | undefined} now the time, if the run goes on
+ * @param {(envelope: Envelope) => boolean} isSeen
  * @returns {Seen[]}
  */
-export function seenIn(scene, { world, flying, past }, ended, now) {
+export function seenIn(scene, { world, flying, past }, ended, now, isSeen) {
   const { travelMs } = scene.constants;
   /** @type {Seen[]} */
   const seen = [];
@@ -158,6 +159,7 @@ export function seenIn(scene, { world, flying, past }, ended, now) {
   }
 
   const sorted = seen
+    .filter(({ envelope }) => isSeen(envelope))
     .slice(0, MESSAGES_MAX)
     .sort(({ envelope: a }, { envelope: b }) => a.left - b.left || a.nth - b.nth);
   markRepeated(scene, sorted, now !== undefined);

@@ -28,6 +28,7 @@ use crate::frame::describe;
 use crate::frame::key_frames::{self, KeyFrame, ReplacedValue};
 use crate::frame::outlines::{Outline, find_opening_outlines};
 use crate::frame::overlay::Overlay;
+use crate::frame::preview::build_preview;
 use crate::measure;
 use crate::scene::cast::Actor;
 use crate::scene::diagram::DiagramKind;
@@ -148,7 +149,7 @@ fn find_coming_messages(scene: &Scene) -> Vec<Flight> {
     // In a game or an exercise, they would be a hint.
     let play = (scene.play.as_ref()).filter(|it| {
         let is_told = it.story.has_authored_sentences() && !it.drive.has_manual_delivery();
-        has_routes && is_told && !scene.options.is_exercise
+        has_routes && is_told && !scene.options.is_exercise && scene.options.preview.is_none()
     });
     let mut flights = play.map_or(Vec::new(), |it| key_frames::find_first_flights(scene, it));
     let is_visible = |it: Actor| !scene.options.hidden_roles.contains(&it.role);
@@ -208,7 +209,8 @@ fn draw_layers(
         outline_labels = Some(labels);
     }
     let callouts = scene.options.callouts.after(0);
-    let callouts = (!callouts.is_empty()).then(|| {
+    // Those of a preview are about another moment.
+    let callouts = (!callouts.is_empty() && scene.options.preview.is_none()).then(|| {
         let view = Rect::from_centre(point(0, 0), arrangement.size);
         let group = draw_callouts(scene, callouts, &scene.still.flights, view, &mut space);
         Group::new().set("class", "opening").add(group)
@@ -287,15 +289,22 @@ pub fn draw_reading_pictures(scene: &Scene, looks: &RoleLooks) -> (String, Optio
 
 fn draw_opening(scene: &Scene, looks: &RoleLooks, arrangement: &Arrangement, view: Rect) -> String {
     let backdrop = &mut Backdrop::new(scene, looks, arrangement, view);
+    let svg = draw_opening_moment(scene, looks, backdrop);
+    to_inline_svg(svg.set("width", FALLBACK_WIDTH).into(), looks)
+}
+
+/// Draws the preview of the story, or else the moment before it.
+fn draw_opening_moment(scene: &Scene, looks: &RoleLooks, backdrop: &mut Backdrop<'_>) -> SVG {
+    if let Some(frame) = build_preview(scene) {
+        return draw_still_picture(Moment::from_key_frame(&frame), looks, backdrop);
+    }
     let (history, overlay) = (history_before_story(scene), overlay_at_opening(scene));
     let moment = Moment {
         history: history.as_ref(),
         overlay: Some(&overlay),
         ..Moment::at_start(scene)
     };
-
-    let svg = draw_still_picture(moment, looks, backdrop);
-    to_inline_svg(svg.set("width", FALLBACK_WIDTH).into(), looks)
+    draw_still_picture(moment, looks, backdrop)
 }
 
 /// Draws the moment that a cover shows, for where no script does.
@@ -358,19 +367,14 @@ pub fn draw_frames_for_screen(
     );
     let backdrop = &mut Backdrop::new(scene, looks, &arrangement, view);
 
-    let (history, overlay) = (history_before_story(scene), overlay_at_opening(scene));
-    let opening = Moment {
-        history: history.as_ref(),
-        overlay: Some(&overlay),
-        ..Moment::at_start(scene)
-    };
-    let beats = frames.iter().map(Moment::from_key_frame);
-    let pictures = [opening].into_iter().chain(beats).map(|moment| {
+    let opening = draw_opening_moment(scene, looks, backdrop);
+    let beats = frames.iter().map(|frame| {
         // An actor's speech bubble is only in the first picture, and the cache does not know that.
         backdrop.figures.clear();
-        to_inline_svg(draw_still_picture(moment, looks, backdrop).into(), looks)
+        draw_still_picture(Moment::from_key_frame(frame), looks, backdrop)
     });
-    pictures.collect()
+    let pictures = [opening].into_iter().chain(beats);
+    pictures.map(|it| to_inline_svg(it.into(), looks)).collect()
 }
 
 /// Returns the sequence diagram before its story has begun. That of a still picture is whole.

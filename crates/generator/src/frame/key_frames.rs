@@ -1,6 +1,7 @@
 //! Turns the beats of a scene into key frames for paper: the state of the scene at the end of each
 //! sentence, and the messages that travelled during it.
 
+use crate::frame::arrows::play_beat;
 use crate::frame::equality::EMPTY_VALUES;
 use crate::frame::overlay::{Overlay, OverlayFinder, find_partition};
 use crate::protocol::format::replace_none_with_dash;
@@ -12,7 +13,6 @@ use crate::scene::picture::sequence_diagram::SequenceDiagram;
 use crate::scene::picture::still::StillPicture;
 use crate::scene::play::Play;
 use crate::scene::{Scene, ValueForm};
-use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, Step, World};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,26 +47,35 @@ pub struct ReplacedValue {
 
 /// Returns a key frame for each beat of the story.
 pub fn build_key_frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
+    build_first_key_frames(scene, play, usize::MAX)
+}
+
+/// Returns at most `n_frames` of them.
+pub fn build_first_key_frames(scene: &Scene, play: &Play, n_frames: usize) -> Vec<KeyFrame> {
     let mut world = play.opening.clone();
     let mut frames: Vec<KeyFrame> = Vec::new();
     let overlays = OverlayFinder::new(scene, play);
-    for index in 0..play.story.beats.len() {
-        let end_ms = play.story.schedule.beat_ends_ms[index];
-        let (snapshot, flights) = play_beat(scene, play, index, &mut world);
+    for index in 0..play.story.beats.len().min(n_frames) {
+        let now = play.story.schedule.beat_ends_ms[index];
+        let travelled = play_beat(play, index, &mut world);
+        let arrows = scene.options.arrows.get(&index).unwrap_or(&travelled);
+        let flights = (arrows.iter())
+            .filter_map(|(envelope, status)| envelope_to_flight(scene, play, envelope, *status));
+        let history = scene.sequence_diagram.clone();
+        let snapshot = Scene {
+            sequence_diagram: history.map(|it| SequenceDiagram { now, ..it }),
+            ..snapshot_scene(scene, play, &world, now)
+        };
         let pictures = [frames.last().map_or(scene, |it| &it.scene), &snapshot];
-        let (subjects, replaced) = (
-            subjects_of_beat(play, index, pictures),
-            find_replaced_values(pictures),
-        );
         frames.push(KeyFrame {
             overlay: Overlay {
                 callouts: scene.options.callouts.after(index + 1).to_vec(),
-                ..overlays.find(&snapshot, &world, end_ms)
+                ..overlays.find(&snapshot, &world, now)
             },
+            flights: flights.collect(),
+            subjects: subjects_of_beat(play, index, pictures),
+            replaced: find_replaced_values(pictures),
             scene: snapshot,
-            flights,
-            subjects,
-            replaced,
         });
     }
     frames
@@ -132,52 +141,6 @@ pub fn subjects_of_beat(
         });
     }
     subjects
-}
-
-/// Advances `world` from the start of a beat to its end. Returns the picture there, and the
-/// messages that have travelled.
-fn play_beat(
-    scene: &Scene,
-    play: &Play,
-    beat_index: usize,
-    world: &mut World,
-) -> (Scene, Vec<Flight>) {
-    // Keyed by the id of the envelope, which puts the messages in the order of sending.
-    let mut travelled = BTreeMap::new();
-
-    for event in play.story.events_of_beat(beat_index) {
-        let ends = matches!(
-            event.step,
-            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
-        );
-        if let Some(envelope) = event.outcome.envelope.as_ref().filter(|_| ends) {
-            let fate = if event.outcome.lost {
-                FlightStatus::Lost
-            } else {
-                FlightStatus::Arrived
-            };
-            travelled.insert(envelope.id, envelope_to_flight(scene, play, envelope, fate));
-        }
-        // This cannot fail: the same steps have been applied when the story was built.
-        let _ = world.apply(play.rules(), event.step);
-    }
-    for envelope in &world.flying {
-        travelled.insert(
-            envelope.id,
-            envelope_to_flight(scene, play, envelope, FlightStatus::InFlight),
-        );
-    }
-
-    let now = play.story.schedule.beat_ends_ms[beat_index];
-    let history = scene
-        .sequence_diagram
-        .clone()
-        .map(|history| SequenceDiagram { now, ..history });
-    let snapshot = Scene {
-        sequence_diagram: history,
-        ..snapshot_scene(scene, play, world, now)
-    };
-    (snapshot, travelled.into_values().flatten().collect())
 }
 
 /// Returns the values of one picture that differ in the next, unless they were empty.

@@ -1,6 +1,7 @@
 //! Turns a parsed scene into what is visible at one moment of its run: colours, values, messages,
 //! outlines and walls, and their description in words. `draw` places all that.
 
+pub mod arrows;
 pub mod colouring;
 pub mod describe;
 pub(crate) mod equality;
@@ -11,4 +12,5 @@ pub(crate) mod opening;
 pub mod outlines;
 pub mod overlay;
 pub mod poster;
+pub mod preview;
 pub mod sequence_diagram;

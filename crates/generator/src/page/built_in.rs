@@ -55,6 +55,7 @@ static PLAYER: &[(&str, &str)] = embed_bundles![
     "player/lists",
     "player/numbers",
     "player/outlines",
+    "player/preview",
     "player/switches",
     "player/timers",
     "player/values",

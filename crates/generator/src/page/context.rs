@@ -268,7 +268,7 @@ pub struct Sheet<'a> {
     pub goal: Option<GoalTable>,
 }
 
-/// The moment that a cover shows.
+/// The later moment on which a slide opens.
 #[derive(Debug, Serialize)]
 pub struct PosterContext {
     /// Its time in the run, in milliseconds.
@@ -440,7 +440,7 @@ pub struct SlideContext<'a> {
     pub pages: Option<String>,
     /// Whether it is the first slide and has no title.
     pub cover: bool,
-    /// The moment of its run that a cover shows, if it has one.
+    /// The later moment of its run on which it opens: that of a cover, or the preview of a story.
     pub poster: Option<PosterContext>,
     /// Sanitized HTML, or empty.
     pub caption: Cow<'a, str>,

@@ -35,6 +35,7 @@ pub fn select_bundles(
         ("player/lists", contains(wire, is_list_node)),
         ("player/numbers", !play.numbers.is_empty()),
         ("player/outlines", has("outlines")),
+        ("player/preview", has("preview") && !is_cover),
         (
             "player/switches",
             has("switches") || has("lacks") || has("off"),

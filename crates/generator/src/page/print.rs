@@ -8,6 +8,7 @@ use crate::diagnostic::Diagnostics;
 use crate::draw::look::RoleLooks;
 use crate::draw::space_time_diagram::{self, DiagramSlice};
 use crate::draw::stage;
+use crate::frame::preview::opening_alt_text;
 use crate::frame::describe;
 use crate::frame::key_frames;
 use crate::frame::poster::find_poster;
@@ -262,7 +263,7 @@ fn draw_printed_scene(scene: &Scene, looks: &RoleLooks, is_cover: bool) -> Print
     PrintedScene {
         exercise: variant.map(|it| build_variant_context(scene, it, shown, String::new()).into()),
         picture: poster.or_else(|| Some(stage::draw_print_picture(shown, looks))),
-        description: describe::scene_alt_text(shown),
+        description: opening_alt_text(shown),
         play: play_if_it_has_story(scene).map(|play| draw_story_frames(scene, play, looks)),
     }
 }

@@ -5,7 +5,7 @@
 
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
-use crate::frame::describe;
+use crate::frame::preview::opening_alt_text;
 use crate::page::context::{ExitLink, HeadingContext, PageHead};
 use crate::page::csp::{FinishedPage, insert_csp_allowing_frames};
 use crate::page::homework::{GoalTable, build_goal_table};
@@ -125,7 +125,7 @@ impl PageRenderer<'_> {
             caption: caption.into_owned() + &images.unwrap_or_default(),
             picture: picture.unwrap_or_default(),
             tall_picture: tall_picture.flatten().unwrap_or_default(),
-            described: shown.map(describe::scene_alt_text).unwrap_or_default(),
+            described: shown.map(opening_alt_text).unwrap_or_default(),
             algorithm: algorithm.map_or(String::new(), |(algorithm, words)| {
                 AlgorithmFigure::new(algorithm, words).render_whole(self.looks)
             }),

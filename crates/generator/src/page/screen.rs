@@ -7,6 +7,7 @@ use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
 use crate::draw::viewport::{BESIDE_PANEL, WIDE};
+use crate::frame::preview::opening_alt_text;
 use crate::frame::poster::find_poster;
 use crate::frame::{describe, key_frames};
 use crate::page::context::{HeadingContext, PageHead};
@@ -223,7 +224,7 @@ impl PageRenderer<'_> {
 
         let mut sheets = vec![ScreenSheet {
             picture: pictures.remove(0),
-            described: describe::scene_alt_text(scene),
+            described: opening_alt_text(scene),
             ..opening
         }];
         let Some(play) = play else {

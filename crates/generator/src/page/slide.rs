@@ -9,6 +9,7 @@ use crate::draw::look::RoleLooks;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, Picture};
+use crate::frame::preview::opening_alt_text;
 use crate::frame::describe;
 use crate::frame::poster::find_poster;
 use crate::page::context::PosterContext;
@@ -227,7 +228,7 @@ impl<'a> PageRenderer<'a> {
                 score: is_last && has_guesses(slides, scenes),
                 pages: self.shows_progress(index).then(|| self.list_pages()),
                 cover: is_cover,
-                poster: (scene.filter(|_| is_cover)).and_then(|it| self.build_poster_context(it)),
+                poster: scene.and_then(|it| self.build_poster_context(it, is_cover)),
                 caption,
                 points: count_text_steps(slide, scene),
                 length: word_count_class(&slide.caption.text),
@@ -244,7 +245,7 @@ impl<'a> PageRenderer<'a> {
                 hint: self.shows_legend(index, scenes),
                 stage: (exercise_picture.or(picture.map(|it| it.svg)).or(images))
                     .or(figure.map(|it| it.render_in_steps(self.looks))),
-                described: (exercise_described.or_else(|| scene.map(describe::scene_alt_text)))
+                described: (exercise_described.or_else(|| scene.map(opening_alt_text)))
                     .unwrap_or_default(),
                 exercise: exercise.map(Box::new),
                 play,
@@ -275,7 +276,14 @@ impl<'a> PageRenderer<'a> {
         pages.join(" ")
     }
 
-    fn build_poster_context(&self, scene: &Scene) -> Option<PosterContext> {
+    fn build_poster_context(&self, scene: &Scene, is_cover: bool) -> Option<PosterContext> {
+        if !is_cover {
+            let (play, number) = scene.play.as_ref().zip(scene.options.preview)?;
+            return Some(PosterContext {
+                time_ms: *play.story.schedule.beat_ends_ms.get(number - 1)?,
+                picture: stage::draw_print_picture(scene, self.looks),
+            });
+        }
         find_poster(scene).map(|it| PosterContext {
             time_ms: it.time_ms,
             picture: stage::draw_poster(&it.frame, self.looks),

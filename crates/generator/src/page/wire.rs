@@ -95,6 +95,16 @@ fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
     if !options.refusals.is_empty() {
         fields.insert("refusals".to_string(), json!(options.refusals));
     }
+    if !options.arrows.is_empty() {
+        let beats = (0..play.story.beats.len()).map(|index| {
+            let arrows = options.arrows.get(&index)?.iter();
+            Some(Value::from_iter(arrows.map(|(it, _)| json!([it.from, it.to, it.nth]))))
+        });
+        fields.insert("arrows".to_string(), beats.collect());
+    }
+    if let Some(number) = options.preview {
+        fields.insert("preview".to_string(), number.into());
+    }
     if let Some(moments) = options.callouts.by_moment() {
         let serialize = |callout: &Callout| {
             let ids = play.cluster.actors().filter(|id| {

@@ -515,6 +515,8 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
     let until = keys.take_string_or_strings("until");
     let look = keys.take_string_or_strings("look");
     let callouts = parse_optional_table(&mut keys, "callouts", TableReader::into_string_entries);
+    let arrows = <Option<Strings>>::parse_key(&mut keys, "arrows");
+    let is_preview = keys.take_bool("preview");
     let changes = keys.take_string_or_strings("changes");
     keys.report_unknown_keys();
 
@@ -529,6 +531,8 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
         until,
         look,
         callouts,
+        arrows,
+        is_preview,
         changes,
     })
 }

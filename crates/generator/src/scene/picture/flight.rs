@@ -2,6 +2,10 @@
 
 use crate::scene::cast::Actor;
 use crate::scene::picture::palette::Fill;
+use crate::simulation::world::Envelope;
+
+/// A message of a story, and what has become of it by the end of a sentence.
+pub type Arrow = (Envelope, FlightStatus);
 
 /// A message that travels in a picture.
 #[derive(Clone, Debug)]

@@ -3,7 +3,9 @@
 use crate::diagnostic::Span;
 use crate::protocol::program::{MessageId, RegisterId, RoleId};
 use crate::scene::picture::callout::Callouts;
-use std::collections::BTreeSet;
+use crate::scene::picture::flight::Arrow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// What a picture outlines, hides and makes room for. Roles are given by their indices in the cast.
 #[derive(Clone, Debug, Default)]
@@ -20,6 +22,10 @@ pub struct PictureOptions {
     pub refusals: BTreeSet<MessageId>,
     /// The words that point at actors or values.
     pub callouts: Callouts,
+    /// The messages that are drawn at the end of a sentence, by its index, if the author chose them.
+    pub arrows: Arc<BTreeMap<usize, Vec<Arrow>>>,
+    /// The number of the sentence at whose end the slide opens, from 1.
+    pub preview: Option<usize>,
     /// The roles whose actors may crash or be isolated.
     pub failing_roles: BTreeSet<usize>,
     /// The words that the actors of a role may hold in registers that are not shown.

@@ -1,0 +1,49 @@
+/**
+ * Opens a slide on a later moment of its story: the one that its question is about.
+ * `build_preview` in crates/generator/src/frame/key_frames.rs finds the same for still pictures.
+ *
+ * @import { Poster, Run, Scene } from "./types.js"
+ */
+import { find } from "../make.js";
+import { still } from "./draw/visible_messages.js";
+import { endOf, telling } from "./simulation/story_timing.js";
+import { playRun } from "./simulation/timeline.js";
+
+/** How long the picture takes to fade in at the beginning of the story, in milliseconds. */
+const FADE_MS = 500;
+
+/**
+ * Returns a function that gives the moment that the slide shows, until something happens.
+ * @type {(scene: Scene, run: Run) => () => Poster | undefined}
+ */
+export function previewOf(scene, run) {
+  const [story] = scene.stories;
+  const [beat, main] = [Number(scene.preview), find("main")];
+  const time = endOf(story, beat);
+  /** @type {Poster | undefined} */
+  let poster;
+  let isShown = false;
+
+  // Readers click on what they see, so the run has to be there first.
+  /** @param {any} event */
+  const catchUp = (event) => {
+    const element = event.target.closest?.("svg.stage [data-click]");
+    const isPress = event.type === "click" || /^(Enter| )$/.test(event.key);
+    if (!isShown || !element || !isPress) return;
+    run.toBeat(beat);
+    // The run has messages of its own, which have taken the place of this one.
+    if (!element.isConnected) event.stopPropagation();
+  };
+  for (const type of ["click", "keydown"]) main.addEventListener(type, catchUp, true);
+
+  return () => {
+    const wasShown = isShown;
+    const isUntouched = !run.clicks.length || run.told() === story;
+    isShown = run.isWhole() && isUntouched && !run.beat() && !run.moves;
+    if (wasShown && !isShown && run.now < time && !still.matches) {
+      find("svg.stage").animate({ opacity: [0, 1] }, FADE_MS);
+    }
+    if (!isShown) return undefined;
+    return (poster ??= [playRun(scene, 0, telling(scene), time), time, beat]);
+  };
+}
