@@ -15,7 +15,7 @@ fn committee(keys: &str, callouts: &str) -> String {
 }
 
 /// Returns the pictures of the handout.
-fn printed_pictures(scenes: &str) -> Vec<String> {
+pub fn printed_pictures(scenes: &str) -> Vec<String> {
     let site = build_or_panic(&make_deck(COMMITTEE, scenes, ""));
     let html = page_html(&site, "print.html");
     let pictures = html.split("<svg").filter_map(|it| it.split_once("</svg>"));

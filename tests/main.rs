@@ -73,6 +73,7 @@ mod runs;
 mod scenes;
 mod scripting;
 mod searches;
+mod sentence_keys;
 mod shapes;
 mod slide_regressions;
 mod slides;

@@ -31,9 +31,10 @@ pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {
     for (beat, expected) in [
         (1, "primary 1: add 10, then double"),
         (2, "primary 1: double has to wait"),
-        (0, "primary 1: sets the order"),
+        (0, "client 1: start here"),
     ] {
-        open_at_beat(browser, browser.shipped_deck_dir(), 6, beat).await;
+        let slide = if beat == 0 { 21 } else { 6 };
+        open_at_beat(browser, browser.shipped_deck_dir(), slide, beat).await;
         let names = map_elements(browser, CALLOUTS, name).await;
         assert_eq!(names, json!([expected]));
     }

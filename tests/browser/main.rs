@@ -62,6 +62,7 @@ mod reference_runs;
 mod resting_messages;
 mod rule_view;
 mod screens;
+mod sentence_keys;
 mod shapes;
 mod slide_layout;
 mod slow_pages;
@@ -239,6 +240,8 @@ in_every_engine! {
     lessons::every_lesson_slide_plays_and_resets,
     callouts::callout_comes_and_goes_with_its_sentence,
     callouts::callouts_of_the_paxos_deck_have_room,
+    sentence_keys::only_the_listed_messages_stay,
+    sentence_keys::slide_opens_on_its_preview,
     emphasis::sentence_leaves_its_cause_and_its_change,
     emphasis::raised_rows_follow_the_cast,
     emphasis::first_messages_are_pointed_out_until_they_are_sent,

@@ -253,6 +253,9 @@ function describeRefusal(editor, draft, all, { slide, file, from }) {
   return entries;
 }
 
+/** The keys of a sentence that can be removed by themselves. @type {Record<string, string>} */
+const DETAILS = { callouts: "these callouts", arrows: "these arrows", preview: "this preview" };
+
 /** The target of the callout that a problem is about, if any. @param {Problem} problem */
 const calloutOf = ({ setting }) =>
   setting.length > 3 && setting.at(-2) === "callouts" ? setting.at(-1) : undefined;
@@ -290,7 +293,7 @@ function describe(editor, problem, repair) {
   const remove = (paths) => repair({ remove: paths });
   const { setting, file, line, row, counterexample } = problem;
   const [table, scene, key] = setting;
-  const isInCallouts = setting.length > 3;
+  const isDetail = setting.length > 3;
   const isAbout = (/** @type {Slide} */ slide) =>
     table === "scene"
       ? slide.scene === scene
@@ -312,8 +315,8 @@ function describe(editor, problem, repair) {
   if (problem.can_accept) {
     fixes.push(["Accept the story’s new values", () => repair({ accept: [scene] })]);
   }
-  if (isInCallouts && !problem.is_warning) {
-    const what = calloutOf(problem) === undefined ? "these callouts" : "this callout";
+  if (isDetail && !problem.is_warning) {
+    const what = calloutOf(problem) === undefined ? DETAILS[setting[4]] : "this callout";
     fixes.push([`Remove ${what}`, () => remove([setting])]);
   } else if (table === "scene" && key && !NEEDED_KEYS.includes(key) && !problem.is_warning) {
     fixes.push(...fixesForKey(editor, setting, slide, remove));
@@ -331,7 +334,7 @@ function describe(editor, problem, repair) {
   }
   if (problem.is_warning) fixes.push(["Dismiss", () => dismiss(editor, problem)]);
 
-  const isBroken = key === "story" && !isInCallouts && !problem.is_warning && !problem.can_accept;
+  const isBroken = key === "story" && !isDetail && !problem.is_warning && !problem.can_accept;
   const message = `${isBroken ? "The story does not fit: " : ""}${problem.message}`;
   // Remedies are also written for a terminal. Nobody in the editor needs a command, or the key
   // that follows the description of a setting.

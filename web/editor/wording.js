@@ -68,6 +68,8 @@ const KEYS = {
   says: ["Speech bubbles"],
   callouts: ["Callouts at the opening", `${CALLOUT_HELP} Each sentence has its own, on “Story”.`],
   "story.callouts": ["Callouts", CALLOUT_HELP],
+  "story.preview": ["Open the slide on this picture"],
+  "story.arrows": ["Messages that stay as arrows"],
   "callouts.name": ["Points at"],
   "callouts.value": ["Text"],
   "story.callouts.name": ["Points at"],

@@ -4,10 +4,10 @@
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, Span, suggest};
-use crate::frame::opening;
-use crate::measure;
 use crate::frame::arrows::resolve_arrows;
+use crate::frame::opening;
 use crate::frame::preview::resolve_preview;
+use crate::measure;
 use crate::run::homework;
 use crate::run::setup::{DeckContext, PlayResolver};
 use crate::scene::algorithm::Algorithm;

@@ -20,6 +20,7 @@ pub mod sentences;
 pub mod solve;
 
 use crate::clicks::RawClick;
+use diagnostic::Span;
 use protocol::evaluate::Message;
 use protocol::format;
 use protocol::program::{Claim, ClaimId, MessageId};
@@ -44,8 +45,8 @@ pub struct RawBeat {
     pub callouts: Vec<(Spanned<String>, Spanned<String>)>,
     /// The messages that are drawn at its end, if the author chooses them.
     pub arrows: Option<Vec<Spanned<String>>>,
-    /// Whether the slide opens on the picture at its end.
-    pub is_preview: bool,
+    /// Where `preview = true` stands, if the slide opens on the picture at its end.
+    pub preview: Option<Span>,
     /// The registers that must change during it, with their new values.
     pub changes: Vec<Spanned<String>>,
 }

@@ -890,7 +890,7 @@ pub fn placeholder_beat(does: &[String], until: &[String], span: &Span) -> RawBe
         look: Vec::new(),
         callouts: Vec::new(),
         arrows: None,
-        is_preview: false,
+        preview: None,
         changes: Vec::new(),
     }
 }

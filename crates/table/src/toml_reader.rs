@@ -311,11 +311,15 @@ impl<'a> TableReader<'a> {
 
     /// Takes a boolean that defaults to `false`.
     pub fn take_bool(&mut self, name: &'static str) -> bool {
-        let value = self.take_entry(name).and_then(|entry| {
-            let value = entry.value.get_ref().as_bool();
-            value.or_else(|| entry.report_wrong_type("`true` or `false`"))
-        });
-        value.unwrap_or_default()
+        self.take_flag(name).is_some()
+    }
+
+    /// Takes a boolean, and returns its span if it is `true`.
+    pub fn take_flag(&mut self, name: &'static str) -> Option<Span> {
+        let entry = self.take_entry(name)?;
+        let (span, value) = (entry.value_span(), entry.value.get_ref().as_bool());
+        let value = value.or_else(|| entry.report_wrong_type("`true` or `false`"))?;
+        value.then_some(span)
     }
 
     /// Takes a non-negative integer.

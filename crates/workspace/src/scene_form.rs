@@ -81,8 +81,8 @@ pub enum Control {
     },
 }
 
-/// Lists the keys of a scene, the callouts of its sentences, and the keys of `deck.toml` about its
-/// roles and values.
+/// Lists the keys of a scene, the callouts and the preview of its sentences, and the keys of
+/// `deck.toml` about its roles and values.
 pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey> {
     let read = |file, path: &[&str]| {
         decode_text_file(inputs, file).map_or(KeyValue::Nothing, |it| read_value(&it, path))
@@ -122,18 +122,22 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
         Some(KeyValue::Tables(sentences)) => &sentences[..],
         _ => &[],
     };
-    let callouts = sentences.iter().enumerate().map(|(index, sentence)| {
-        let (story, key) = (SceneKey::Story, SceneKey::Callouts);
-        let entry = sentence.iter().find(|(it, _)| it == key.name());
-        FormKey {
-            path: ["scene", name, story.name(), &index.to_string(), key.name()]
+    let of_sentences = sentences.iter().enumerate().flat_map(|(index, sentence)| {
+        let (story, callouts) = (SceneKey::Story, SceneKey::Callouts);
+        let controls = [
+            (callouts.name(), names.control_for(callouts, has_protocol)),
+            ("preview", Control::Flag),
+        ];
+        controls.map(|(key, control)| FormKey {
+            path: ["scene", name, story.name(), &index.to_string(), key]
                 .map(String::from)
                 .into(),
-            label: key.spec().label.to_string(),
+            label: key.to_string(),
             group: story.spec().group,
-            control: names.control_for(key, has_protocol),
-            value: entry.map_or(KeyValue::Nothing, |it| it.1.clone()),
-        }
+            control,
+            value: (sentence.iter().find(|(it, _)| it == key))
+                .map_or(KeyValue::Nothing, |it| it.1.clone()),
+        })
     });
 
     let setting = |path: &[&str], label: String, control| FormKey {
@@ -156,7 +160,8 @@ pub fn build_form(inputs: &Inputs, deck: &ParsedDeck, name: &str) -> Vec<FormKey
     styles.extend(Mark::ALL.map(Mark::name).into_iter().chain(["plain"]));
     let values = (names.words.iter())
         .map(|word| setting(&["value", word], word.replace('_', " "), choice(&styles)));
-    keys.chain(callouts).chain(looks).chain(values).collect()
+    let keys = keys.chain(of_sentences);
+    keys.chain(looks).chain(values).collect()
 }
 
 /// The names that the keys of a scene can refer to.
@@ -392,6 +397,7 @@ impl Names {
                 ("do", lines(actor)),
                 ("until", lines("rest")),
                 ("look", lines("")),
+                ("arrows", lines("")),
                 ("changes", lines("")),
             ]),
             Guess => items([

@@ -35,7 +35,7 @@ const STEP_MS_MAX = 500;
 /** The gap between the last entry and its note, in units. */
 const NOTE_GAP = 12;
 /** The largest font size of an entry that has been lost, as in `grid.css`. */
-const LOST_FONT_MAX = 22;
+const LOST_FONT_MAX = 30;
 
 /** @type {(parent: Element, selector: string) => Element[]} */
 const all = (parent, selector) => [...parent.querySelectorAll(selector)];
@@ -205,7 +205,7 @@ function drawLostEntries(row, now, before, first) {
   all(row, ".entry").forEach(({ children: [rect, text] }, position) => {
     const [old, entry] = [before, now].map((it) => it[first + position - 1]);
     // An entry that has become final may be written in another way.
-    if (!old || old.text === entry?.text || (old.fill && old.fill === entry?.fill)) return;
+    if (!old || `:${old.text}`.endsWith(`:${entry?.text}`) || (old.fill && old.fill === entry?.fill)) return;
     // One that has only moved is not lost.
     if (now.some((it, at) => it?.text === old.text && before[at]?.text !== old.text)) return;
     const [x, top] = [text.getAttribute("x"), rect.getAttribute("y")].map(Number);

@@ -207,16 +207,17 @@ export function jointOf(layer, figures) {
     if (drawn.blame === blame && drawn.picture === picture) return drawn.withSign ?? picture;
     drawn = { blame, picture };
     layer.replaceChildren();
-    if (!blame?.who.length) return picture;
+    const who = blame?.who.filter(({ id }) => !picture.areHidden[id]);
+    if (!blame || !who?.length) return picture;
 
-    const ends = blame.who.map((me) => {
+    const ends = who.map((me) => {
       const [area, shape] = [picture.cards[me.id], picture.shapes[me.id]];
       const slot = [...figures[me.id].labels.keys()].findIndex((register) =>
         blame.read.some(([actor, at]) => actor === me && at === register));
       return { area, shape, value: picture.values[me.id][slot] ?? shape };
     });
     // Lines to many actors of several roles would cross everything. Their values are marked anyway.
-    const isScattered = ends.length > 2 && blame.who.some(({ role }) => role !== blame.who[0].role);
+    const isScattered = ends.length > 2 && who.some(({ role }) => role !== who[0].role);
     const joint = ends.length > 1 && !isScattered
       ? chooseJoint(ends, picture) : signOn(ends[0].shape, picture.letter);
 

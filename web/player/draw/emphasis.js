@@ -79,7 +79,9 @@ export function drawReplacedValues(layer, scene, figures, first, picture) {
       if (wasEmpty || text === label.textContent?.trim()) return [];
       const value = picture.values[me.id][slot];
       const row = picture.lifts[me.id] ?? picture.cards[me.id];
-      return [{ text: shape("text", { dy: ".35em" }, text), label, value, row }];
+      // Unless the line reaches beyond it, a single letter would look like another one.
+      const struck = /^\p{L}$/u.test(text) ? `\u00a0${text}\u00a0` : text;
+      return [{ text: shape("text", { dy: ".35em" }, struck), label, value, row }];
     }));
   layer.replaceChildren(...replaced.map(({ text }) => text));
 

@@ -116,16 +116,16 @@ function longest(all) {
 }
 
 /**
- * What it costs that a label hides a part of its own line, its arrowhead, or the way back.
- * @type {(box: Box, own: Point[], opposite: Point[], isOnLine: boolean, isArc: boolean) => number}
+ * What it costs that a label hides a part of its own line, its arrowhead, or other lines.
+ * @type {(box: Box, own: Point[], others: Point[], isOnLine: boolean, isArc: boolean) => number}
  */
-function costOfHiding(box, own, opposite, isOnLine, isArc) {
+function costOfHiding(box, own, others, isOnLine, isArc) {
   /** @type {(point: Point, air?: number) => boolean} */
   const covers = ([x, y], air = 3) => overlaps(box, { x, y, width: 0, height: 0 }, air);
   const part = own.filter((it) => covers(it)).length;
-  const ofOpposite = opposite.filter((it) => covers(it, LABEL_GAP)).length;
+  const ofOthers = others.filter((it) => covers(it, LABEL_GAP)).length;
   const hidden = Math.max(0, part / STEPS - (isOnLine && !isArc ? HIDDEN_FREE : 0)) +
-    ofOpposite / STEPS;
+    ofOthers / STEPS;
   return HIDES * hidden + (covers(own[STEPS], isOnLine ? 2.5 * LABEL_GAP : LABEL_GAP) ? 2 : 0);
 }
 
@@ -152,10 +152,12 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
     between !== back && !(isBare && between.startsWith(`${sender},`)));
   const [[x1, y1], [x2, y2]] = [points[0], points[STEPS]];
   const isArc = Math.abs(x2 - x1) < picture.letter;
-  const opposite = lines.filter(({ between }) => isLabel && between === back)
+  const isInTheWay = (/** @type {Line} */ { between, isExtra }) =>
+    between === back || (isExtra && between !== line.between && lines.length <= FEW);
+  const crossed = lines.filter((it) => isLabel && isInTheWay(it))
     .flatMap(({ corners }) => points.map((_, nth) => along(corners, nth / STEPS)));
 
-  const offsets = opposite.length ? [...ASIDE, ...CORNERS] : ASIDE;
+  const offsets = crossed.length ? [...ASIDE, ...CORNERS] : ASIDE;
 
   /** @type {Spot[]} */
   const spots = [];
@@ -173,7 +175,7 @@ function wayOf({ line, size, wish, stop, isLabel }, picture, lines) {
 
       const part = nth / STEPS;
       const cost = 2 * Math.abs(part - best) + 3.2 * Math.hypot(right, down) + near +
-        (isLabel ? costOfHiding(box, points, opposite, !right && !down, isArc) : 0);
+        (isLabel ? costOfHiding(box, points, crossed, !right && !down, isArc) : 0);
       const ahead = (box.x - x1) * (x2 - x1) + (box.y - y1) * (y2 - y1);
       spots.push({ part, aside, box, ahead, cost });
     }

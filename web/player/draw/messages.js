@@ -22,6 +22,7 @@ import { GLIDE_MS, Glider } from "./glide.js";
 import { Pill } from "./pill.js";
 import { along, fractionOf, placeOf, restOf } from "./message_placement.js";
 import { setData } from "./palette.js";
+import { tidier } from "./ports.js";
 import { shape, update } from "./shape.js";
 import { textOf } from "../simulation/story.js";
 import { Trail } from "./trail.js";
@@ -59,6 +60,7 @@ export class Messages {
   /** @type {Map<Envelope, Trail>} */
   #trails = new Map();
   #glider = new Glider();
+  #tidy = tidier();
   /** What the resting places depend on. @type {any[]} */
   #key = [];
   /** @type {Message[]} */
@@ -97,12 +99,15 @@ export class Messages {
       return hidden.length < (isPast ? 1 : 2);
     });
     const all = isTold ? quieten(this.#scene, inPicture, context.sentence) : inPicture;
+    // In a game, the lines must not shift under the messages that wait for a click.
+    const rests = !moves && this.#scene.drive !== "network";
+    const routes = this.#tidy(picture, all.map(({ envelope }) => envelope), rests);
     const isQuiet = !moves || now - (ended.at(-1)?.at ?? 0) >= LABEL_DELAY_MS;
     const seen = all.filter((it) => it.state !== "arrived" || (isQuiet && !it.isRepeated));
     const pills = this.#pillsOf(seen, moment, context);
     const trails = moves ? [] : all.filter((it) => !seen.includes(it))
       .map(({ envelope: { from, to } }) => lineBetween(picture, from, to, picture.letter));
-    const isNew = this.#settle(seen, pills, trails, moment.world, context, moves);
+    const isNew = this.#settle(seen, pills, trails, moment.world, context, moves, routes);
 
     const glides = (isNew && moves) || this.#moved !== moves;
     this.#moved = moves;
@@ -218,15 +223,15 @@ export class Messages {
   /**
    * Chooses where the messages rest, if they or the picture have changed. Returns whether it did.
    * @type {(seen: Seen[], pills: Pill[], trails: Line[], world: World, context: Context,
-   *   moves: boolean) => boolean}
+   *   moves: boolean, routes: string) => boolean}
    */
-  #settle(seen, pills, trails, world, { picture, wall }, moves) {
+  #settle(seen, pills, trails, world, { picture, wall }, moves, routes) {
     // Those that readers click must stay on their lines.
     const isLabel = (/** @type {Seen} */ { state, isRepeated }) => picture.hasShapes &&
       !isRepeated && (state === "arrived" ||
         (!moves && this.#scene.drive !== "network" && /moves|waits/.test(state)));
     const wishes = seen.flatMap((it, nth) => [pills[nth].size, it.wish, isLabel(it)]);
-    const key = [picture, wall, ...trails, ...wishes];
+    const key = [picture, wall, routes, ...trails, ...wishes];
     // Two wishes with the same values may be about different lines.
     const isKnown =
       key.length === this.#key.length && key.every((one, nth) => one === this.#key[nth]);

@@ -11,7 +11,7 @@ export class Trail {
   group;
   #ahead = shape("path", { class: "ahead" });
   #behind = shape("path", { class: "behind", pathLength: 100 });
-  #head = shape("path", { class: "head", d: "M3 0-12 8v-16z" });
+  #head = shape("path", { class: "head", d: "M3 0-15 9.5v-19z" });
   /** What it was last drawn from. @type {{ line?: Line, percent?: number }} */
   #drawn = {};
 

@@ -109,9 +109,16 @@ const isCrowded = (scene, envelope) => !isBetweenNeighbours(envelope) &&
 const isBetweenNeighbours = ({ from, to }) =>
   from.role === to.role && Math.abs(from.number - to.number) <= 1;
 
-/** No other route is near its middle. @type {(scene: Scene, envelope: Envelope) => boolean} */
-const hasRoomInMiddle = (scene, envelope) => isBetweenNeighbours(envelope) ||
-  [envelope.from, envelope.to].every((it) => countPeers(scene, it) === 1);
+/**
+ * The part of its way at which an arrow has its label: away from an end that it shares with others.
+ * @type {(one: Seen, seen: Seen[]) => number}
+ */
+function placeOfLabel({ envelope }, seen) {
+  if (isBetweenNeighbours(envelope)) return 0.5;
+  const [fansOut, fansIn] = /** @type {const} */ ([["from", "to"], ["to", "from"]]).map(([a, b]) =>
+    seen.some(({ envelope: other }) => other[a] === envelope[a] && other[b] !== envelope[b]));
+  return fansOut ? NEAR_RECEIVER : fansIn ? 1 - NEAR_RECEIVER : 0.5;
+}
 
 /**
  * How much a message is among others of its broadcast, from 0 to 1.
@@ -155,13 +162,14 @@ export function seenIn(scene, { world, flying, past }, ended, now, isSeen) {
     lines.add(line);
     const isHalfway = what === "drop" && still.matches;
     if (lost) see(envelope, "lost", isHalfway ? 0.5 : Math.max(0.5, gone(envelope, at, travelMs)));
-    else see(envelope, "arrived", hasRoomInMiddle(scene, envelope) ? 0.5 : NEAR_RECEIVER);
+    else see(envelope, "arrived", 0.5);
   }
 
   const sorted = seen
     .filter(({ envelope }) => isSeen(envelope))
     .slice(0, MESSAGES_MAX)
     .sort(({ envelope: a }, { envelope: b }) => a.left - b.left || a.nth - b.nth);
+  for (const one of sorted) if (one.state === "arrived") one.wish = placeOfLabel(one, sorted);
   markRepeated(scene, sorted, now !== undefined);
   return sorted;
 }
@@ -221,7 +229,5 @@ function markRepeated(scene, seen, moves) {
     const isEqual = !!equal && equal.envelope.from !== envelope.from;
     one.isRepeated = !isPicked && (isEqual || (!!copy && copy.envelope.to !== envelope.to));
     if (!one.isRepeated) first.set(from, one).set(to, one);
-    // Near their receiver, a label would cover them all.
-    if (isEqual && equal.state === "arrived" && equal.wish > 0.5) equal.wish = 1 - NEAR_RECEIVER;
   }
 }

@@ -54,10 +54,10 @@ pub struct MessageToPlace {
 const BOW_BETWEEN_PEERS: [i32; 2] = [28, 100];
 const BOW_OF_ARC: [i32; 2] = [28, 40];
 const BOW_BETWEEN_SINGLES: [i32; 2] = [60, 120];
-const BOW_OF_REPLY: [i32; 2] = [15, 90];
+const BOW_OF_REPLY: [i32; 2] = [70, 70];
 /// The same for a reply that curves. It keeps to the side of its sender, so that the replies of
 /// several end side by side.
-const SHIFT_OF_REPLY: i32 = 115;
+const SHIFT_OF_REPLY: i32 = 90;
 
 /// The area in which messages are placed, with its obstacles.
 #[derive(Clone, Debug)]

@@ -18,7 +18,7 @@ use crate::scene::picture::flight::{Flight, FlightStatus};
 use svg::node::element::{Group, Path, Rectangle, Text};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
-const ARROWHEAD: (i32, i32) = (70, 36);
+const ARROWHEAD: (i32, i32) = (80, 42);
 
 /// Draws messages, with their labels where they cover nothing.
 pub(super) fn draw_messages(

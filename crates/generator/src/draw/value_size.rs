@@ -5,6 +5,8 @@ use crate::scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.
 const CHIP_PADDING: i32 = 70;
+/// The least width of a value, in the same unit. The colour behind one letter must be seen from afar.
+const CHIP_WIDTH_MIN: i32 = 190;
 /// The font size of short numbers, in percent of that of other values.
 const NUMBER_SIZE: i32 = 120;
 
@@ -13,7 +15,7 @@ pub fn value_width_percent(register: &DisplayRegister) -> i32 {
     let width = card::max_value_width_percent(register);
     match register.form {
         ValueForm::Text(_) if is_short_number(register) => width * NUMBER_SIZE / 100 + CHIP_PADDING,
-        ValueForm::Text(_) => width + CHIP_PADDING,
+        ValueForm::Text(_) => (width + CHIP_PADDING).max(CHIP_WIDTH_MIN),
         _ => width,
     }
 }

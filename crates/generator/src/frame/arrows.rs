@@ -60,7 +60,8 @@ pub(crate) fn resolve_arrows(
         };
         if scene.sequence_diagram.is_some() || scene.view == View::Cards {
             let message = "cards and lines always show all of their messages";
-            reader.error(&sentence.say.span, message, "remove `arrows`");
+            let span = &entries.first().unwrap_or(&sentence.say).span;
+            reader.error(span, message, "remove `arrows`");
             continue;
         }
         let found = entries.iter().filter_map(|entry| {

@@ -9,12 +9,13 @@ use crate::scene::schema::RawScene;
 
 /// Returns the number of the sentence that is the preview, from 1. Errors go to `reader`.
 pub(crate) fn resolve_preview(raw: &RawScene, reader: &Reader) -> Option<usize> {
-    let mut previews = (1..).zip(&raw.story).filter(|(_, it)| it.is_preview);
+    let sentences = (1..).zip(&raw.story);
+    let mut previews = sentences.filter_map(|(number, it)| Some((number, it.preview.as_ref()?)));
     let (number, _) = previews.next()?;
-    for (_, sentence) in previews {
+    for (_, span) in previews {
         let message = format!("sentence {number} is already the preview");
         let help = "remove `preview` from one of the two";
-        reader.error(&sentence.say.span, message, help);
+        reader.error(span, message, help);
     }
     Some(number)
 }

@@ -8,10 +8,10 @@ use crate::diagnostic::Diagnostics;
 use crate::draw::look::RoleLooks;
 use crate::draw::space_time_diagram::{self, DiagramSlice};
 use crate::draw::stage;
-use crate::frame::preview::opening_alt_text;
 use crate::frame::describe;
 use crate::frame::key_frames;
 use crate::frame::poster::find_poster;
+use crate::frame::preview::opening_alt_text;
 use crate::page::context::{
     DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
 };

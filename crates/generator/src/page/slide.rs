@@ -9,9 +9,9 @@ use crate::draw::look::RoleLooks;
 use crate::draw::number::format_two_decimals_max;
 use crate::draw::space_time_diagram;
 use crate::draw::stage::{self, Picture};
-use crate::frame::preview::opening_alt_text;
 use crate::frame::describe;
 use crate::frame::poster::find_poster;
+use crate::frame::preview::opening_alt_text;
 use crate::page::context::PosterContext;
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, DeckContext, EndingContext, ExitLink, HeadingContext,

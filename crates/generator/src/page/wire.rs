@@ -98,7 +98,9 @@ fn serialize_picture(scene: &Scene, play: &Play) -> Map<String, Value> {
     if !options.arrows.is_empty() {
         let beats = (0..play.story.beats.len()).map(|index| {
             let arrows = options.arrows.get(&index)?.iter();
-            Some(Value::from_iter(arrows.map(|(it, _)| json!([it.from, it.to, it.nth]))))
+            Some(Value::from_iter(
+                arrows.map(|(it, _)| json!([it.from, it.to, it.nth])),
+            ))
         });
         fields.insert("arrows".to_string(), beats.collect());
     }

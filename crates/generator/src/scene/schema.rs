@@ -516,7 +516,7 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
     let look = keys.take_string_or_strings("look");
     let callouts = parse_optional_table(&mut keys, "callouts", TableReader::into_string_entries);
     let arrows = <Option<Strings>>::parse_key(&mut keys, "arrows");
-    let is_preview = keys.take_bool("preview");
+    let preview = keys.take_flag("preview");
     let changes = keys.take_string_or_strings("changes");
     keys.report_unknown_keys();
 
@@ -532,7 +532,7 @@ fn parse_beat(mut keys: TableReader<'_>) -> Option<RawBeat> {
         look,
         callouts,
         arrows,
-        is_preview,
+        preview,
         changes,
     })
 }

@@ -12,6 +12,9 @@ pub const ACTOR_GAP: i32 = 2;
 /// The step by which a circle grows until its actors fit.
 const CIRCLE_STEP: usize = 12;
 
+/// Four points of a circle, like those of [`points_on_ellipse`].
+const DIAMOND: [(i32, i32); 4] = [(0, -1000), (1000, 0), (0, 1000), (-1000, 0)];
+
 /// A role, independent of the font size.
 #[derive(Clone, Debug)]
 pub struct Role {
@@ -270,7 +273,11 @@ impl BlockBuilder<'_> {
             true => self.figure(Placement::ListBelow(side)).card,
             false => self.figure(Placement::ListBeside(side)).card,
         });
-        let places = points_on_ellipse(self.role.count);
+        // In a wide picture, the sides of a diamond are longer than the short ones of a rectangle.
+        let places = match self.role.count {
+            4 if !is_tall && self.role.contents.values.is_empty() => DIAMOND.to_vec(),
+            count => points_on_ellipse(count),
+        };
         let with_radii = |radius_x: i32, radius_y: i32| {
             let actors = places.iter().map(|&(x, y)| PlacedActor {
                 anchor: point(x * radius_x / 1000, y * radius_y / 1000),
@@ -297,7 +304,8 @@ impl BlockBuilder<'_> {
             let mut circles = radii.map(|y| with_radii(x_max, y));
             return circles.find(|it| x_max > 0 && self.has_room_in_circle(it));
         }
-        let radii = (x_max.min(y_max * 5 / 2)..=x_max).step_by(CIRCLE_STEP);
+        let radii =
+            (x_max.min((y_max * 5 / 2).max(self.radius * 11 / 2))..=x_max).step_by(CIRCLE_STEP);
         let mut circles = radii.map(|x| with_radii(x, y_max.min(x)));
         circles.find(|it| x_max.min(y_max) > 0 && self.has_room_in_circle(it))
     }

@@ -187,7 +187,7 @@ impl FigureBuilder<'_> {
                 (shape.union(Rect { x, y: 0, ..tag }), Some(point(x, 0)))
             }
             // Below a shape in a circle, a tag would be in the way of messages. It heads the list.
-            Placement::ListBeside(side) if (1..=2).contains(&self.contents.values.len()) => {
+            Placement::ListBeside(side) if self.contents.values.len() <= 2 => {
                 let list = self.font.percent_of_value_size(ROW_PITCH)
                     * count_to_i32(self.contents.values.len());
                 let x = side * (extent + self.font.percent_of_value_size(30) + tag.width / 2);
@@ -203,7 +203,7 @@ impl FigureBuilder<'_> {
 
     /// Returns the line below a shape for the name of its role. The label of a reply passes above.
     fn name_rect(self, shape: Rect) -> Rect {
-        let top = (self.extent() + self.radius / 2).max(shape.bottom() + self.radius / 5);
+        let top = shape.bottom() + self.radius / 4;
         Rect::from_corners(point(0, top), point(0, top + self.font.heading_height()))
     }
 

@@ -149,10 +149,7 @@ impl Grid {
             cells: raw.cells.as_ref().map(|it| it.value as usize),
             title: title.or(label).unwrap_or_default().to_string(),
             legend: raw.legend.iter().map(|it| it.value.clone()).collect(),
-            number_name: match &program.records[..] {
-                [record] if record.fields.len() == 2 => Some(record.fields[0].replace('_', " ")),
-                _ => None,
-            },
+            number_name: find_number_name(&program, colour),
             names: Vec::new(),
             short_names: BTreeMap::new(),
             role_id,
@@ -324,6 +321,18 @@ impl Grid {
             "numberName": self.number_name,
             "fills": Fill::ALL.map(Fill::name),
         })
+    }
+}
+
+/// Returns the name of the first field, if entries are pairs. Values do not know their record, so
+/// it must be the only one, or the only one with the field that colours them.
+fn find_number_name(program: &Program, colour: Option<&Spanned<String>>) -> Option<String> {
+    let all = &program.records;
+    let records = (all.iter())
+        .filter(|it| all.len() == 1 || colour.is_some_and(|name| it.fields.contains(&name.value)));
+    match records.collect::<Vec<_>>()[..] {
+        [record] if record.fields.len() == 2 => Some(record.fields[0].replace('_', " ")),
+        _ => None,
     }
 }
 

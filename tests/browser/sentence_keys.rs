@@ -1,0 +1,93 @@
+//! Tests how the player follows `arrows` and `preview`.
+
+use crate::deck::{build_with_protocols, slide_url};
+use crate::engine::Browser;
+use crate::shapes::{map_elements, open_at_beat};
+use fantoccini::key::Key;
+use serde_json::{Value, json};
+use std::path::PathBuf;
+
+const PROTOCOL: &str = r#"role client
+    told = 0  "told"
+    action pay by hand
+        when told < 2
+        send pay() to servers
+    on done(total) from server
+        told = total
+
+role server
+    total = 0  "total"
+    on pay() from client
+        total = total + 1
+        send done(total) to client
+"#;
+
+const SCENES: &str = r#"[scene.a]
+protocol = "p"
+cast = { client = 1, server = 2 }
+drive = "auto"
+budget = { states = 200, orders = 5 }
+callouts = { "server 1" = "has it" }
+story = [
+  { say = "It pays.", do = "client 1", arrows = "client > server 2" },
+  { say = "Both count.", until = "server gets pay", arrows = "pay", preview = true },
+  { say = "They reply.", until = "rest", arrows = ["client > server 1", "server 2 > client"] },
+]
+"#;
+
+fn build_deck(browser: &Browser, test: &str) -> PathBuf {
+    let name = format!("{test}-{}", browser.engine.name);
+    let slides = "title\tsubtitle\tscene\nA\tBoth have the payment.\ta\n";
+    build_with_protocols(&name, slides, SCENES, &[("p", PROTOCOL)], &[])
+}
+
+/// Lists the values of the client and the servers, the routes with arrows, and the callouts.
+async fn read_picture(browser: &Browser) -> Value {
+    let values = map_elements(browser, "main > .stage [data-value]", "it.dataset.value").await;
+    let route = "`${it.dataset.between} ${it.dataset.course}`";
+    let mut arrows = map_elements(browser, "main > .stage .trail", route).await;
+    (arrows.as_array_mut().expect("it is a list")).sort_by_key(Value::to_string);
+    let callouts = map_elements(browser, "main > .stage .callout", "it.textContent").await;
+    json!([values, arrows, callouts])
+}
+
+pub async fn only_the_listed_messages_stay(browser: &mut Browser) {
+    let deck = build_deck(browser, "arrows");
+    open_at_beat(browser, &deck, 0, 1).await;
+    let sent = json!([["0", "0", "0"], ["client 1, server 2 moves"], []]);
+    assert_eq!(read_picture(browser).await, sent);
+
+    open_at_beat(browser, &deck, 0, 3).await;
+    let arrows = ["client 1, server 1 arrived", "client 1, server 2 arrived"];
+    let replied = json!([["1", "1", "1"], arrows, []]);
+    assert_eq!(read_picture(browser).await, replied);
+}
+
+pub async fn slide_opens_on_its_preview(browser: &mut Browser) {
+    let deck = build_deck(browser, "preview");
+    browser.open(&slide_url(&deck, 0)).await;
+    browser.wait_for_slide(0).await;
+    let has_callout = "!!document.querySelector('main > .stage .callout')";
+    browser.wait_for(has_callout).await;
+    let arrows = ["client 1, server 1 arrived", "client 1, server 2 arrived"];
+    let preview = json!([["0", "1", "1"], arrows, ["has it"]]);
+    assert_eq!(read_picture(browser).await, preview);
+    let caption = browser.text_content("[role=status]").await;
+    assert_eq!(caption.trim(), "Both have the payment.");
+
+    // The story begins at its beginning, and leads back to the preview.
+    let is_at = |beat| format!("document.querySelector('main').dataset.beat === '{beat}'");
+    browser
+        .press_keys(&char::from(Key::Right).to_string())
+        .await;
+    browser.wait_for(&is_at(1)).await;
+    assert_eq!(read_picture(browser).await[0], json!(["0", "0", "0"]));
+    browser.press_keys(&char::from(Key::Left).to_string()).await;
+    browser.wait_for(has_callout).await;
+    assert_eq!(read_picture(browser).await, preview);
+
+    // A click is a second payment, because the first one is in the picture.
+    browser.click("[data-actor='client 1'] .initial").await;
+    let total = "document.querySelector('[data-actor=\"server 1\"] [data-value]').dataset.value";
+    browser.wait_for(&format!("{total} === '2'")).await;
+}
